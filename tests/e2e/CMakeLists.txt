@@ -19,6 +19,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   ctl_beside_etcdctl.cpp
   ctl_decode.cpp
   ctl_postmortem.cpp
+  declared_gaps.cpp
   inference_beside_reports.cpp
   inference_on_etcd.cpp
   mixed_cluster.cpp

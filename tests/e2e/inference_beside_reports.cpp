@@ -5,6 +5,7 @@
 // the events that its node reports.
 #include "cluster/client/admin_client.h"
 #include "cluster/telemetry/operation_text.h"
+#include "tests/e2e/declared_gaps.h"
 #include "tests/e2e/observed_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -17,6 +18,12 @@ using namespace raftarium;
 
 namespace {
 
+struct EventFact {
+    std::uint64_t position = 0;  // the first of its numbers: an entry's index, or a change's revision
+    std::string text;
+    friend auto operator<=>(const EventFact&, const EventFact&) = default;
+};
+
 // EventFacts restates a node's events as single facts, because two streams may group the same facts differently.
 class EventFacts {
 public:
@@ -24,17 +31,31 @@ public:
         m_node = event.node;
         m_cause = event.cause;
         m_reported = event.source == observe::Source::reported;
+        gaps.add(event);
         std::visit([this](const auto& kind) { take(kind); }, event.kind);
     }
-    std::map<std::string, std::set<std::string>> byTopic;
-    // A busy node says that it has left out some entries or key changes, so its reports on those topics have gaps.
-    std::set<std::string> topicsWithGaps;
+    // Lists the wanted facts that these events lack, except for those that a declared gap excuses.
+    std::string missing(const std::string& topic, const std::set<EventFact>& wanted) {
+        const bool isChange = topic == "change" || topic == "index of change";
+        e2e::DeclaredGaps unused = gaps;
+        std::string list;
+        for (const EventFact& fact : wanted) {
+            if (byTopic[topic].contains(fact)) continue;
+            if (topic == "entry" && unused.excuseEntry(fact.position)) continue;
+            if (isChange && !m_revisions.contains(fact.position) && unused.excuseChange(fact.position)) continue;
+            list += " [" + fact.text + "]";
+        }
+        return list.empty() ? list : list + " (" + gaps.describe() + ")";
+    }
+
+    std::map<std::string, std::set<EventFact>> byTopic;
+    e2e::DeclaredGaps gaps;
 
 private:
     void note(const char* topic, std::initializer_list<std::uint64_t> numbers, const std::string& text = {}) {
         std::string fact = text;
         for (const std::uint64_t number : numbers) fact += " " + std::to_string(number);
-        byTopic[topic].insert(fact);
+        byTopic[topic].insert({*numbers.begin(), fact});
     }
     void noteUpTo(const char* topic, std::uint64_t& known, std::uint64_t index) {
         while (known < index) note(topic, {++known});
@@ -66,9 +87,7 @@ private:
         if (granted && !vote.preVote)
             note("vote details", {vote.term, vote.candidateLastTerm, vote.candidateLastIndex, requestedBy});
     }
-    void take(const observe::Lost&) { topicsWithGaps.insert({"change", "index of change"}); }
     void take(const observe::LogAppended& appended) {
-        if (appended.entries.size() <= appended.lastIndex - appended.firstIndex) topicsWithGaps.insert("entry");
         for (const observe::LogEntry& entry : appended.entries)
             note("entry", {entry.index, entry.term, entry.requestId}, telemetry::summaryOf(*entry.operation));
     }
@@ -78,6 +97,7 @@ private:
     void take(const observe::Applied& applied) { noteUpTo("applied", m_applied, applied.lastIndex); }
     void take(const observe::KeyChanged& change) {
         const auto revision = static_cast<std::uint64_t>(change.main);
+        m_revisions.insert(revision);
         note("change", {revision, change.deleted, change.valueSize}, std::string(change.key.view()));
         if (change.index != 0) note("index of change", {revision, change.index, change.requestId});
     }
@@ -88,6 +108,7 @@ private:
     bool m_reported = false;
     observe::Cause m_cause;
     std::uint64_t m_commit = 0, m_applied = 0, m_durable = 0;
+    std::set<std::uint64_t> m_revisions;  // of the listed changes; each write of this test changes one key
 };
 
 // A node's own telemetry, from the admin socket that the proxy does not use.
@@ -112,13 +133,6 @@ private:
     std::unique_ptr<client::TelemetryStream> m_stream;
 };
 
-std::string factsMissingFrom(const std::set<std::string>& facts, const std::set<std::string>& wanted) {
-    std::string missing;
-    for (const std::string& fact : wanted)
-        if (!facts.contains(fact)) missing += " [" + fact + "]";
-    return missing;
-}
-
 }  // namespace
 
 class TestInferenceBesideReports : public QObject {
@@ -141,19 +155,54 @@ class TestInferenceBesideReports : public QObject {
     static std::string differences(EventFacts inferred, EventFacts reported, const std::set<std::string>& complete) {
         std::string problem;
         for (const auto& [topic, facts] : inferred.byTopic) {
-            const std::string invented = factsMissingFrom(reported.byTopic[topic], facts);
-            if (!invented.empty() && !reported.topicsWithGaps.contains(topic))
-                problem += topic + " inferred but not reported:" + invented + "; ";
+            const std::string invented = reported.missing(topic, facts);
+            if (!invented.empty()) problem += topic + " inferred but not reported:" + invented + "; ";
         }
         for (const std::string& topic : complete) {
-            const std::string missed = factsMissingFrom(inferred.byTopic[topic], reported.byTopic[topic]);
-            if (!missed.empty() && !inferred.topicsWithGaps.contains(topic))
-                problem += topic + " reported but not inferred:" + missed + "; ";
+            const std::string missed = inferred.missing(topic, reported.byTopic[topic]);
+            if (!missed.empty()) problem += topic + " reported but not inferred:" + missed + "; ";
         }
         return problem;
     }
 
+    // Returns the facts of writes at revisions 2 to 9, one per second, with a Lost event after revision 5.
+    static EventFacts writesWithout(const std::set<std::int64_t>& leftOut, std::uint64_t lostCount) {
+        EventFacts facts;
+        for (std::int64_t revision = 2; revision <= 9; ++revision) {
+            const observe::TimeNs atNs = revision * base::kSecond;
+            observe::KeyChanged change;
+            change.main = revision;
+            if (!leftOut.contains(revision)) facts.add({atNs, 1, 0, change});
+            facts.add({atNs, 1, 0, observe::Applied{0, 0, revision}});
+            if (revision == 5) facts.add({atNs, 1, 0, observe::Lost{lostCount, true}});
+        }
+        return facts;
+    }
+
 private slots:
+    void aLostEventExcusesOnlyItsGap() {
+        const auto isExcused = [](const std::set<std::int64_t>& leftOut, std::uint64_t lostCount) {
+            return differences(writesWithout({}, 0), writesWithout(leftOut, lostCount), {}).empty();
+        };
+        QVERIFY(isExcused({5}, 1));
+        QVERIFY(isExcused({5, 6}, 2));
+        QVERIFY(!isExcused({5, 6}, 1));
+        QVERIFY(!isExcused({3}, 100));
+        QVERIFY(!isExcused({7}, 100));
+        QVERIFY(!writesWithout({}, 100).missing("change", {{5, "another key"}}).empty());
+        QVERIFY(!writesWithout({}, 100).missing("entry", {{5, "an entry"}}).empty());
+    }
+
+    void anAppendExcusesOnlyItsUnlistedEntries() {
+        e2e::DeclaredGaps gaps;
+        gaps.add({0, 1, 0, observe::LogAppended{std::vector<observe::LogEntry>(2), 10, 13, 1}});
+        QVERIFY(!gaps.excuseEntry(9));
+        QVERIFY(!gaps.excuseEntry(12));
+        QVERIFY(gaps.excuseEntry(10));
+        QVERIFY(gaps.excuseEntry(11));
+        QVERIFY(!gaps.excuseEntry(11));
+    }
+
     void everyInferredEventIsReported() {
         const QTemporaryDir directory;
         e2e::ObservedCluster cluster;
@@ -181,17 +230,16 @@ private slots:
             EventFacts inferred;
             std::string problem;
             // A state that lasts only a moment can go unseen, but nothing that the store depends on may be missing.
-            cluster.await([&, &own = own] {
+            cluster.await([&, &stream = own] {
                 inferred = {};
                 for (const observe::Event& event : cluster.events)
                     if (event.node == id && event.atNs > beginNs) inferred.add(event);
-                return (problem = differences(inferred, own.facts(), {"committed", "applied", "durable", "change"}))
+                return (problem = differences(inferred, stream.facts(), {"committed", "applied", "durable", "change"}))
                     .empty();
             });
             QVERIFY2(problem.empty(), (name + ": " + problem).c_str());
             const EventFacts reported = own.facts();
-            for (const std::string& topic : reported.topicsWithGaps)
-                qInfo("%s was too busy to report every %s", name.c_str(), topic.c_str());
+            qInfo("%s: %s", name.c_str(), reported.gaps.describe().c_str());
             for (const auto& [topic, facts] : reported.byTopic) {
                 counts[topic].first += inferred.byTopic[topic].size();
                 counts[topic].second += facts.size();
