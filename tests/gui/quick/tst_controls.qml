@@ -26,7 +26,7 @@ Item {
         function init() {
             bench.model(5)
             controls = createTemporaryObject(controlsComponent, root)
-            wait(20)
+            Find.finishLayout(root)
         }
         function does(action, expected) {
             action()

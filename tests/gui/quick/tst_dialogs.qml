@@ -51,7 +51,6 @@ Item {
             verify(bench.session.player.past)
             bench.session.actions.node(Actions.Kill, "n2")
             tryVerify(() => Find.button(all(), "Go live and continue") !== null)
-            wait(20)
             mouseClick(Find.button(all(), "Go live and continue"))
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "kill n2")

@@ -256,7 +256,7 @@ Item {
             click("long")
             press("Delete")
             tryVerify(() => Find.beginning(Find.top(panel), "Delete long?") !== null, patience)
-            wait(20)
+            tryVerify(() => Find.button(Find.beginning(Find.top(panel), "Delete long?").parent, "Cancel").activeFocus, patience)
             keyClick(Qt.Key_Return)
             tryVerify(() => Find.beginning(Find.top(panel), "Delete long?") === null, patience)
             verify(row("long") !== null)
@@ -267,7 +267,8 @@ Item {
             tryVerify(() => Find.beginning(Find.top(panel), "Delete 120 keys?") !== null, patience)
             const yes = Find.button(Find.beginning(Find.top(panel), "Delete 120 keys?").parent, "Delete")
             verify(!yes.enabled)
-            wait(20)
+            tryVerify(() => Find.first(Find.beginning(Find.top(panel), "Delete 120 keys?").parent,
+                                       item => item.activeFocus) !== null, patience)
             keyClick(Qt.Key_Return)
             verify(row("many/") !== null)
             for (const digit of "120")

@@ -26,7 +26,7 @@ Item {
         function init() {
             bench.model(5)
             panel = createTemporaryObject(panelComponent, root)
-            wait(20)
+            Find.finishLayout(root)
         }
         function says(text) { tryVerify(() => Find.beginning(panel, text) !== null, 5000, text) }
 

@@ -45,7 +45,7 @@ Item {
         }
         function choose(text) {
             tryVerify(() => entry(text) !== null, 5000, text)
-            wait(20)  // the menu is laid out with the next frame
+            Find.finishLayout(Find.top(stage))
             mouseClick(entry(text))
         }
 
@@ -88,7 +88,7 @@ Item {
             verify(stopped.length > 0, "the model's leader is down at 8 s")
             clickNode(stopped)
             tryVerify(() => entry("Start") !== null)
-            wait(20)  // the menu is laid out with the next frame
+            Find.finishLayout(Find.top(stage))
             verify(entry("Kill (SIGKILL)").why.length > 0)
             mouseClick(entry("Kill (SIGKILL)"))  // says why, and nothing else
             compare(bench.done(), [])
@@ -122,7 +122,6 @@ Item {
         function test_heldMessage(data) {
             bench.holdMessage("n1", "n3")
             tryVerify(() => Find.button(stage, data.button) !== null)
-            wait(20)
             mouseClick(Find.button(stage, data.button))
             tryVerify(() => bench.done().length === 1)
             verify(bench.done()[0].startsWith(data.does + " n1:"), bench.done()[0])

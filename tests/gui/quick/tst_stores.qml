@@ -58,7 +58,6 @@ Item {
             let heading = null
             const isTitle = item => item.lineCount !== undefined && String(item.text).startsWith(title) && String(item.text).endsWith("?")
             tryVerify(() => { heading = Find.first(Find.top(panel), isTitle); return heading !== null }, patience, title)
-            wait(20)
             press(heading.parent, text)
         }
 
