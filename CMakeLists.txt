@@ -13,7 +13,7 @@ set_property(GLOBAL PROPERTY USE_FOLDERS ON)
 option(RAFTARIUM_GUI "Build the desktop app" ON)
 option(RAFTARIUM_TESTS "Build the tests" ON)
 option(RAFTARIUM_FUZZERS "Build the libFuzzer targets (clang)" OFF)
-option(RAFTARIUM_UNITY "Compile several sources at a time" ON)
+option(RAFTARIUM_WERROR "Treat compiler warnings as errors" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, such as address,undefined or thread")
 
 include(GNUInstallDirs)
@@ -39,23 +39,28 @@ if(RAFTARIUM_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Gui Qml Quick QuickControls2 QuickTest Svg LinguistTools)
 endif()
 
-find_program(CCACHE ccache)
-if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+include(packaging/cmake/compiler_cache.cmake)
+include(packaging/cmake/optimization.cmake)
+include(packaging/cmake/unity.cmake)
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # Clang 19 warns that std::stable_sort of libstdc++ 12 calls a deprecated function. This affects only the standard library.
+  add_compile_options(-U__DEPRECATED)
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # ccache then sees which precompiled header a source was compiled with.
-  add_compile_options(-fpch-preprocess)
-endif()
+# Every unused library would slow down the start of a program.
+add_link_options(LINKER:--as-needed)
 find_program(MOLD mold)
 if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
-# Our code: warnings are errors. Generated code does not link this.
+# The warnings for our code. Generated code does not link this.
 add_library(raftarium_warnings INTERFACE)
 target_compile_options(raftarium_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion
-  -Wnon-virtual-dtor -Woverloaded-virtual -Werror)
+  -Wnon-virtual-dtor -Woverloaded-virtual)
+if(RAFTARIUM_WERROR)
+  target_compile_options(raftarium_warnings INTERFACE -Werror)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 warns of code inside its own standard library when it inlines it.
   target_compile_options(raftarium_warnings INTERFACE -Wno-restrict -Wno-maybe-uninitialized -Wno-stringop-overflow
@@ -84,8 +89,9 @@ add_compile_options(-pthread -fno-semantic-interposition)
 set(RAFTARIUM_EMPTY_SOURCE ${CMAKE_BINARY_DIR}/empty.cpp)
 file(CONFIGURE OUTPUT ${RAFTARIUM_EMPTY_SOURCE} CONTENT "// Owns precompiled headers.\n")
 set(RAFTARIUM_COMMON_HEADERS <absl/container/btree_map.h> <absl/container/btree_set.h> <absl/container/flat_hash_map.h>
-  <absl/container/flat_hash_set.h> <algorithm> <array> <atomic> <chrono> <cstdint> <cstdio> <cstring> <deque> <functional> <limits>
-  <map> <memory> <mutex> <optional> <set> <string> <string_view> <thread> <utility> <variant> <vector>)
+  <absl/container/flat_hash_set.h> <algorithm> <array> <atomic> <chrono> <cmath> <condition_variable> <cstdint> <cstdio> <cstring>
+  <deque> <filesystem> <fstream> <functional> <future> <limits> <map> <memory> <mutex> <optional> <set> <span> <sstream> <string>
+  <string_view> <thread> <utility> <variant> <vector>)
 
 # raftarium_layer(NAME DEPS ... [PRECOMPILED base|messages|services] [SOURCES a.cpp ...]): one folder of cluster/ with its rooms
 # as a static library raftarium_NAME, made of all sources in it unless some are named. PRECOMPILED names the library
@@ -99,6 +105,8 @@ function(raftarium_layer name)
     add_library(raftarium_${name} STATIC ${ARG_SOURCES})
     target_include_directories(raftarium_${name} PUBLIC ${PROJECT_SOURCE_DIR})
     target_link_libraries(raftarium_${name} PUBLIC ${ARG_DEPS} PRIVATE raftarium_warnings ${ARG_PRIVATE_DEPS})
+    raftarium_unity(raftarium_${name})
+    raftarium_link_first(raftarium_${name})
     if(ARG_PRECOMPILED)
       target_precompile_headers(raftarium_${name} REUSE_FROM raftarium_${ARG_PRECOMPILED})
     endif()
@@ -107,14 +115,6 @@ function(raftarium_layer name)
     target_include_directories(raftarium_${name} INTERFACE ${PROJECT_SOURCE_DIR})
     target_link_libraries(raftarium_${name} INTERFACE ${ARG_DEPS})
   endif()
-endfunction()
-
-# raftarium_cool(TARGET...): code in which no time is spent is optimised less, and compiles in two thirds of the time. Members,
-# the observer and the drawing are not among it.
-function(raftarium_cool)
-  foreach(target IN LISTS ARGN)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
-  endforeach()
 endfunction()
 
 # raftarium_moc(TARGET): its classes are read by moc.
@@ -127,10 +127,6 @@ function(raftarium_moc target)
 endfunction()
 
 add_subdirectory(proto)
-# Sources of one library are compiled several at a time, which more than halves a whole build: so names in anonymous namespaces differ
-# within a folder. -DRAFTARIUM_UNITY=OFF compiles each alone, which finds a missing include.
-set(CMAKE_UNITY_BUILD ${RAFTARIUM_UNITY})
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 add_subdirectory(cluster)
 if(RAFTARIUM_GUI)
   add_subdirectory(gui)

@@ -33,7 +33,6 @@ add_subdirectory(laboratory)
 add_subdirectory(lesson)
 add_subdirectory(exercise)
 add_subdirectory(course)
-raftarium_cool(raftarium_course)
 add_subdirectory(tools)
-raftarium_cool(raftarium_control raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson raftarium_manual
-  raftarium_schedule raftarium_yaml raftariumctl)
+raftarium_unoptimized(raftarium_control raftarium_course raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson
+  raftarium_manual raftarium_page raftarium_schedule raftarium_yaml raftariumctl)

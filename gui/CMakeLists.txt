@@ -19,31 +19,9 @@ target_link_libraries(raftarium_gui_plugin_precompiled PRIVATE Qt6::Quick)
 target_compile_definitions(raftarium_gui_plugin_precompiled PRIVATE QT_DEPRECATED_WARNINGS QT_PLUGIN QT_STATICPLUGIN)
 target_precompile_headers(raftarium_gui_plugin_precompiled PRIVATE <QtPlugin> <QtQml/qqmlextensionplugin.h>)
 
-# CMake compiles no sources together that have options of their own, as those of an area have: this does. The sources stay in the
-# target, where moc finds them.
-function(raftarium_compile_together target sources options)
-  list(FILTER sources INCLUDE REGEX "\\.cpp$")
-  if(NOT RAFTARIUM_UNITY OR NOT sources)
-    return()
-  endif()
-  set_source_files_properties(${sources} PROPERTIES HEADER_FILE_ONLY ON)
-  set(number 0)
-  while(sources)
-    list(SUBLIST sources 0 ${CMAKE_UNITY_BUILD_BATCH_SIZE} batch)
-    list(REMOVE_ITEM sources ${batch})
-    list(TRANSFORM batch REPLACE "(.+)" "#include \"${CMAKE_CURRENT_SOURCE_DIR}/\\1\"")
-    list(JOIN batch "\n" content)
-    set(together ${CMAKE_CURRENT_BINARY_DIR}/together_${number}.cpp)
-    file(CONFIGURE OUTPUT ${together} CONTENT "${content}\n" @ONLY)
-    set_source_files_properties(${together} PROPERTIES COMPILE_OPTIONS "${options}" SKIP_AUTOMOC ON)
-    target_sources(${target} PRIVATE ${together})
-    math(EXPR number "${number} + 1")
-  endwhile()
-endfunction()
-
 # raftarium_gui_area(NAME MODULE Raftarium.Name IMPORTS ... DEPS ...): all sources and QML files of the folder as library
-# raftarium_gui_NAME with its plugin raftarium_gui_NAMEplugin; main.cpp is a program's own. Warnings are errors in these sources, not
-# in the code generated from QML.
+# raftarium_gui_NAME with its plugin raftarium_gui_NAMEplugin; main.cpp is a program's own. Our warnings apply to these sources, not
+# to the code generated from QML.
 function(raftarium_gui_area name)
   cmake_parse_arguments(ARG "" "MODULE" "DEPS;IMPORTS" ${ARGN})
   file(GLOB_RECURSE ARG_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
@@ -60,7 +38,13 @@ function(raftarium_gui_area name)
   qt_add_qml_module(raftarium_gui_${name} URI ${ARG_MODULE} VERSION 1.0 RESOURCE_PREFIX /qt/qml QML_FILES ${ARG_QML}
     DEPENDENCIES QtQuick ${ARG_IMPORTS} ${cache})
   set_source_files_properties(${ARG_SOURCES} PROPERTIES COMPILE_OPTIONS "${RAFTARIUM_WARNING_OPTIONS}")
-  raftarium_compile_together(raftarium_gui_${name} "${ARG_SOURCES}" "${RAFTARIUM_WARNING_OPTIONS}")
+  get_target_property(generated raftarium_gui_${name} SOURCES)
+  list(FILTER generated INCLUDE REGEX "_(qml|qmltyperegistrations)\\.cpp$")
+  raftarium_unity(raftarium_gui_${name} SOURCES ${ARG_SOURCES} OPTIONS ${RAFTARIUM_WARNING_OPTIONS})
+  # moc's output and the type registrations need the same headers and templates.
+  raftarium_unity(raftarium_gui_${name} NAME generated BATCH_SIZE 1000
+    SOURCES ${CMAKE_CURRENT_BINARY_DIR}/raftarium_gui_${name}_autogen/mocs_compilation.cpp ${generated})
+  raftarium_link_first(raftarium_gui_${name})
   target_include_directories(raftarium_gui_${name} PUBLIC ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
   # The code that Qt generates for QML types includes their headers by the file's name alone.
   set(rooms)
@@ -88,11 +72,14 @@ function(raftarium_gui_area name)
   endif()
 endfunction()
 
-# raftarium_gui_library(NAME DEPS ...): all sources of the folder as library raftarium_gui_NAME, which has no QML types.
+# raftarium_gui_library(NAME DEPS ... [SOURCES ...]): all sources of the folder, and SOURCES, as library raftarium_gui_NAME,
+# which has no QML types.
 function(raftarium_gui_library name)
-  cmake_parse_arguments(ARG "" "" "DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "DEPS;SOURCES" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-  add_library(raftarium_gui_${name} STATIC ${sources})
+  add_library(raftarium_gui_${name} STATIC ${sources} ${ARG_SOURCES})
+  raftarium_unity(raftarium_gui_${name})
+  raftarium_link_first(raftarium_gui_${name})
   target_include_directories(raftarium_gui_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(raftarium_gui_${name} PUBLIC Qt6::Quick ${ARG_DEPS} PRIVATE raftarium_warnings)
   target_precompile_headers(raftarium_gui_${name} REUSE_FROM raftarium_gui_precompiled)
@@ -123,24 +110,21 @@ add_subdirectory(lessons)
 add_subdirectory(laboratory)
 add_subdirectory(guide)
 add_subdirectory(browser)
-raftarium_cool(raftarium_gui_browser)
 add_subdirectory(app)
-raftarium_cool(raftarium_gui_app raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_laboratory
-  raftarium_gui_keys raftarium_gui_lessons raftarium_gui_panels raftarium_gui_postmortem raftarium_gui_wal raftarium_gui_widgets)
-
-raftarium_cool(raftarium_gui_exercises)
+raftarium_unoptimized(raftarium raftarium_gui_app raftarium_gui_browser raftarium_gui_document raftarium_gui_exercises
+  raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_keys raftarium_gui_laboratory raftarium_gui_lessons
+  raftarium_gui_panels raftarium_gui_postmortem raftarium_gui_wal raftarium_gui_widgets)
 
 # Translations (gui/models/text/language.h). The target update_translations takes the texts of all sources into the .ts files: those of
 # gui/ and, where RAFTARIUM_TEXT marks them, of cluster/. English has entries only for plural forms.
 set(RAFTARIUM_TRANSLATIONS ${PROJECT_SOURCE_DIR}/resources/translations)
 set(RAFTARIUM_LUPDATE $<TARGET_FILE:Qt6::lupdate> -silent -locations none -no-obsolete -extensions cpp,h,qml
-  -tr-function-alias QT_TRANSLATE_NOOP+=RAFTARIUM_TEXT -I ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/gui ${PROJECT_SOURCE_DIR}/cluster)
-set(RAFTARIUM_TRANSLATIONS ${RAFTARIUM_TRANSLATIONS} PARENT_SCOPE)
+  -tr-function-alias QT_TRANSLATE_NOOP+=RAFTARIUM_TEXT -I . gui cluster)
 set(RAFTARIUM_LUPDATE ${RAFTARIUM_LUPDATE} PARENT_SCOPE)
 add_custom_target(update_translations
   COMMAND ${RAFTARIUM_LUPDATE} -ts ${RAFTARIUM_TRANSLATIONS}/raftarium_zh_CN.ts
   COMMAND ${RAFTARIUM_LUPDATE} -pluralonly -ts ${RAFTARIUM_TRANSLATIONS}/raftarium_en.ts
-  VERBATIM)
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
 qt_add_lrelease(raftarium_gui_models QM_FILES_OUTPUT_VARIABLE RAFTARIUM_QM_FILES NO_GLOBAL_TARGET
   TS_FILES ${RAFTARIUM_TRANSLATIONS}/raftarium_en.ts ${RAFTARIUM_TRANSLATIONS}/raftarium_zh_CN.ts)
 qt_add_resources(raftarium_gui_models raftarium_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${RAFTARIUM_QM_FILES})

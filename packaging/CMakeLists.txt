@@ -11,6 +11,7 @@ if(RAFTARIUM_GUI)
   target_compile_definitions(write_manual PRIVATE RAFTARIUM_HAS_GUI)
   target_link_libraries(write_manual PRIVATE Qt6::Core)
 endif()
+raftarium_unoptimized(write_manual)
 file(GLOB MANUAL_TEMPLATES CONFIGURE_DEPENDS manual/*.1.in)
 add_custom_command(OUTPUT ${MANUAL}/written
   COMMAND ${CMAKE_COMMAND} -E make_directory ${MANUAL}

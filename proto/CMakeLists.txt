@@ -56,18 +56,14 @@ foreach(file IN LISTS SERVICE_PROTOS)
   list(APPEND SERVICE_SOURCES ${GENERATED}/${stem}.grpc.pb.cc)
 endforeach()
 
-# Generated code is compiled in two pieces each, so that two processors have something to do. Two names stand in every message
-# source; in one piece they are told apart by the file.
-set(UNITY_BEFORE "#define RAFTARIUM_JOIN_NAMES(name, file) name##file
-#define RAFTARIUM_JOIN(name, file) RAFTARIUM_JOIN_NAMES(name, file)
-#define schemas RAFTARIUM_JOIN(schemas_, RAFTARIUM_FILE)
-#define file_default_instances RAFTARIUM_JOIN(file_default_instances_, RAFTARIUM_FILE)")
 add_library(raftarium_proto STATIC ${MESSAGE_SOURCES})
-set_target_properties(raftarium_proto PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 8 UNITY_BUILD_UNIQUE_ID RAFTARIUM_FILE
-  UNITY_BUILD_CODE_BEFORE_INCLUDE "${UNITY_BEFORE}" UNITY_BUILD_CODE_AFTER_INCLUDE "#undef schemas\n#undef file_default_instances")
+# Everything else waits for this library, so its batches are small enough to keep two cores busy.
+raftarium_unity(raftarium_proto BATCH_SIZE 10 RENAME schemas file_default_instances)
+raftarium_link_first(raftarium_proto)
 target_include_directories(raftarium_proto SYSTEM PUBLIC ${GENERATED})
 target_link_libraries(raftarium_proto PUBLIC protobuf::libprotobuf)
 
 add_library(raftarium_proto_services STATIC ${SERVICE_SOURCES})
-set_target_properties(raftarium_proto_services PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 3)
+raftarium_unity(raftarium_proto_services)
+raftarium_unoptimized(raftarium_proto_services)
 target_link_libraries(raftarium_proto_services PUBLIC raftarium_proto gRPC::grpc++)

@@ -1,6 +1,6 @@
+set_source_files_properties(version.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_VERSION="${PROJECT_VERSION}" SKIP_UNITY_BUILD_INCLUSION ON)
 raftarium_layer(base PRIVATE_DEPS OpenSSL::Crypto)
 target_precompile_headers(raftarium_base PRIVATE ${RAFTARIUM_COMMON_HEADERS})
-set_source_files_properties(version.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_VERSION="${PROJECT_VERSION}")
 
 # Of the commit (commit.h). Git adds a line to its log of HEAD with each one: so a build that has nothing to do still does nothing.
 set(RAFTARIUM_COMMIT "" CACHE STRING "The commit that --version names, where the source is no git checkout")

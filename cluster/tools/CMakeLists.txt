@@ -14,6 +14,7 @@ install(TARGETS raftariumctl RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 add_library(raftarium_node_program STATIC node_program.cpp)
 target_link_libraries(raftarium_node_program PUBLIC raftarium_rpc PRIVATE raftarium_commit raftarium_warnings)
+target_precompile_headers(raftarium_node_program REUSE_FROM raftarium_messages)
 add_executable(raftarium-node node_main.cpp)
 target_link_libraries(raftarium-node PRIVATE raftarium_node_program raftarium_warnings)
 
@@ -21,6 +22,7 @@ target_link_libraries(raftarium-node PRIVATE raftarium_node_program raftarium_wa
 # before the sound one among what is linked.
 file(GLOB RAFTARIUM_MUTANT_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} mutant/*.cpp)
 add_executable(raftarium-node-mutant ${RAFTARIUM_MUTANT_SOURCES} $<TARGET_OBJECTS:raftarium_raft_mutants>)
+raftarium_unity(raftarium-node-mutant)
 target_compile_definitions(raftarium-node-mutant PRIVATE RAFTARIUM_MUTANTS)
 target_link_libraries(raftarium-node-mutant PRIVATE raftarium_node_program raftarium_schedule raftarium_warnings)
 install(TARGETS raftarium-node raftarium-node-mutant RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -1,16 +1,19 @@
 # ./dev bench. Not a test: it states ratios, it does not judge.
 add_executable(benchmarks compare.cpp heartbeat_probe.cpp limits.cpp long_work.cpp loop_stalls.cpp noop_edge.cpp open_keys.cpp server_process.cpp service_rates.cpp subscriber_process.cpp telemetry_cost.cpp)
+raftarium_unity(benchmarks)
 target_link_libraries(benchmarks PRIVATE raftarium_load raftarium_client raftarium_rpc raftarium_tls raftarium_test_ports PkgConfig::LMDB CLI11::CLI11 raftarium_warnings)
 set_target_properties(benchmarks PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 find_package(benchmark QUIET)
 if(benchmark_FOUND)
   add_executable(benchmark_parts parts.cpp edge_call.cpp)
+  raftarium_unity(benchmark_parts)
   target_link_libraries(benchmark_parts PRIVATE raftarium_rpc raftarium_observe raftarium_synthetic benchmark::benchmark raftarium_warnings)
   set_target_properties(benchmark_parts PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 endif()
 
 add_executable(watch_scale watch_scale.cpp server_process.cpp)
+raftarium_unity(watch_scale)
 target_link_libraries(watch_scale PRIVATE raftarium_load raftarium_client raftarium_tls raftarium_test_ports CLI11::CLI11 raftarium_warnings)
 set_target_properties(watch_scale PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
@@ -20,3 +23,7 @@ if(RAFTARIUM_GUI)
   target_compile_options(benchmark_gui PRIVATE -UQT_NO_EMIT)  # the app's headers emit
   set_target_properties(benchmark_gui PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 endif()
+
+# ./dev bench uses the optimized preset. Other builds only check that the benchmarks compile.
+get_directory_property(programs BUILDSYSTEM_TARGETS)
+raftarium_unoptimized(${programs})

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "tests/conformance/drivers.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
@@ -16,7 +17,7 @@ class TestConformance : public QObject {
 private slots:
     void given_data() { addRows(givenDirectory()); }
     void given() { replayRow(); }
-    void own_data() { addRows(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raft/testdata")); }
+    void own_data() { addRows(raftarium::test::sourcePath("tests/raft/testdata")); }
     // With RAFTARIUM_REWRITE_TRANSCRIPTS=1 the own files are written anew instead of compared.
     void own() {
         if (qEnvironmentVariableIntValue("RAFTARIUM_REWRITE_TRANSCRIPTS") == 1) return rewriteRow();
@@ -53,7 +54,7 @@ private slots:
 private:
     static QString givenDirectory() {
         const QString named = qEnvironmentVariable("RAFTARIUM_CONFORMANCE_DIR");
-        return named.isEmpty() ? QStringLiteral(RAFTARIUM_SOURCE_DIR "/../shared/conformance") : named;
+        return named.isEmpty() ? raftarium::test::sourcePath("../shared/conformance") : named;
     }
 
     // A checkout of etcd-io/raft keeps transcripts in testdata/, quorum/testdata/ and confchange/testdata/. Any other

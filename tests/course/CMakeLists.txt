@@ -1,2 +1,1 @@
 raftarium_tests(course LABEL unit SOURCES test_course.cpp test_course_search.cpp test_guides.cpp DEPS raftarium_course)
-target_compile_definitions(test_course PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

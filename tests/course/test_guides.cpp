@@ -4,6 +4,7 @@
 // These tests keep the manual in step with the product. With RAFTARIUM_UPDATE_MANUAL set, they rewrite the lesson
 // tables in the teacher's guides first, which is what `./dev pictures` does.
 #include "cluster/course/built_in.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QDirIterator>
@@ -17,7 +18,7 @@ using namespace raftarium;
 
 namespace {
 
-const QDir kManualRoot(QStringLiteral(RAFTARIUM_SOURCE_DIR));
+const QDir kManualRoot(test::sourcePath({}));
 
 QString readPage(const QString& path) {
     QFile file(kManualRoot.filePath(path));

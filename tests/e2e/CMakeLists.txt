@@ -65,9 +65,6 @@ add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
 add_dependencies(test_e2e raftarium-node-mutant)
-set_source_files_properties(cluster_lights.cpp PROPERTIES
-  COMPILE_DEFINITIONS "MUTANT_NODE=\"$<TARGET_FILE:raftarium-node-mutant>\"")
-set_source_files_properties(peers.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
 set_tests_properties(test_node_mix test_node_mixed_random PROPERTIES TIMEOUT 3600)
 # These start some hundred short processes, or are the load themselves.

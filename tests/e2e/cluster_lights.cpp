@@ -63,7 +63,7 @@ private slots:
         QFETCH(int, property);
         QFETCH(QString, rule);
         QFETCH(int, scene);
-        start(MUTANT_NODE, mutant);
+        start(e2e::ClusterFixture::binary("raftarium-node-mutant"), mutant);
         if (QTest::currentTestFailed()) return;
         // Which of two messages comes first is not in our hand, so a scene may have to be played again.
         const auto broken = [this] { return m_checker.violation().has_value(); };
@@ -117,7 +117,7 @@ private slots:
             QFile program(QString::fromStdString(path));
             return program.open(QIODevice::ReadOnly) && program.readAll().contains("RAFTARIUM_MUTANT");
         };
-        QVERIFY(names(MUTANT_NODE));
+        QVERIFY(names(e2e::ClusterFixture::binary("raftarium-node-mutant")));
         QVERIFY(!names(e2e::ClusterFixture::binary("raftarium-node")));
         static_assert(!raft::mutated(Mutant::voteTwice));
     }
@@ -127,7 +127,7 @@ private:
     static constexpr int kSceneMs = 5000;  // what a scene brings about is seen within it
 
     void start(const std::string& program, int mutant) {
-        m_sound = program != MUTANT_NODE;
+        m_sound = program != e2e::ClusterFixture::binary("raftarium-node-mutant");
         m_checker = {};
         m_seen = 0;
         m_order = std::make_unique<control::EventOrder>();

@@ -11,6 +11,7 @@
 #include "cluster/observe/trace/trace_file.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/e2e/peers.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QProcess>
@@ -23,7 +24,7 @@ class ClusterOldData : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
-        const QString archive = e2e::sourcePath("tests/e2e/testdata/made_by_c8712e6.tar.gz");
+        const QString archive = test::sourcePath("tests/e2e/testdata/made_by_c8712e6.tar.gz");
         QCOMPARE(QProcess::execute("tar", {"-xzf", archive, "-C", m_unpacked.path()}), 0);
     }
 

@@ -5,6 +5,7 @@
 // flag (ctl/table.py) against both kinds of server, and the commands of an etcd course with both sets of tools.
 #include "tests/e2e/node_cluster.h"
 #include "tests/e2e/peers.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFileInfo>
@@ -45,8 +46,8 @@ private slots:
     }
 
     void theCourse() {
-        run("course.py", {sourcePath("cluster/COURSE.md"), "--node", qEnvironmentVariable("RAFTARIUM_BIN"), "--tools",
-                          m_real, "--tools", m_ours.path()});
+        run("course.py", {raftarium::test::sourcePath("cluster/COURSE.md"), "--node",
+                          qEnvironmentVariable("RAFTARIUM_BIN"), "--tools", m_real, "--tools", m_ours.path()});
     }
 };
 

@@ -6,6 +6,7 @@
 
 #include "tests/e2e/node_cluster.h"
 #include "tests/e2e/peers.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFileInfo>
@@ -20,7 +21,7 @@ namespace {
 // Stubs of etcd's API for Python; empty if they cannot be made.
 QString makeStubs(const QString& folder) {
     const QString plugin = QStandardPaths::findExecutable(QStringLiteral("grpc_python_plugin"));
-    const QString root = sourcePath({});
+    const QString root = raftarium::test::sourcePath({});
     QStringList arguments{QStringLiteral("-I") + root, QStringLiteral("--python_out=") + folder,
                           QStringLiteral("--grpc_out=") + folder, QStringLiteral("--plugin=protoc-gen-grpc=") + plugin};
     for (const char* name : {"rpc", "kv", "auth", "lock", "election"})
@@ -39,7 +40,7 @@ QString installEtcd3(QByteArray& why) {
     }
     if (!QDir().mkpath(folder)) return {};
     writeFile(folder + QLatin1String("/package.json"),
-              contentOf(sourcePath(QStringLiteral("tests/e2e/clients/package.json"))));
+              contentOf(raftarium::test::sourcePath(QStringLiteral("tests/e2e/clients/package.json"))));
     const Output installed =
         runProgram(QStringLiteral("npm"),
                    {QStringLiteral("install"), QStringLiteral("--prefix"), folder, QStringLiteral("--no-package-lock"),

@@ -4,6 +4,7 @@
 #include "tests/e2e/peers.h"
 
 #include "tests/e2e/node_cluster.h"
+#include "tests/runner/paths.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -43,8 +44,15 @@ QString pythonWith(const QString& module) {
     return {};
 }
 
-QString etcd35() { return version35(QStringLiteral("etcd")); }
-QString etcdctl35() { return version35(QStringLiteral("etcdctl")); }
+QString etcd35() {
+    static const QString program = version35(QStringLiteral("etcd"));
+    return program;
+}
+
+QString etcdctl35() {
+    static const QString program = version35(QStringLiteral("etcdctl"));
+    return program;
+}
 
 QString makeCertificates(const QString& folder) {
     const auto path = [&](const char* name) { return folder + QLatin1Char('/') + QLatin1String(name); };
@@ -74,13 +82,11 @@ QString makeCertificates(const QString& folder) {
     return folder;
 }
 
-QString sourcePath(const QString& relative) { return QStringLiteral(RAFTARIUM_SOURCE_DIR "/") + relative; }
-
 bool runScript(const QString& interpreter, const QString& script, const QStringList& arguments, QByteArray& output) {
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGTERM); });
-    process.start(interpreter, QStringList{sourcePath(QStringLiteral("tests/e2e/") + script)} + arguments);
+    process.start(interpreter, QStringList{test::sourcePath(QStringLiteral("tests/e2e/") + script)} + arguments);
     const bool ended = process.waitForFinished(10 * kWithinMs);
     if (!ended) {
         process.terminate();

@@ -20,9 +20,6 @@ QString etcdctl35();  // its etcdctl
 // Empty if openssl is not there or fails.
 QString makeCertificates(const QString& folder);
 
-// A path of the source tree: sourcePath("proto/etcd").
-QString sourcePath(const QString& relative);
-
 // Runs a script of tests/e2e, whose path is relative to that folder. What it prints is kept for the test's log. True:
 // it ended with 0.
 bool runScript(const QString& interpreter, const QString& script, const QStringList& arguments, QByteArray& output);

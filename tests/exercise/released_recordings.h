@@ -8,6 +8,7 @@
 #include "cluster/exercise/exercise_file.h"
 #include "cluster/exercise/seal.h"
 #include "cluster/observe/trace/trace_format.h"
+#include "tests/runner/paths.h"
 
 #include <QFile>
 
@@ -15,7 +16,9 @@
 
 namespace raftarium::exercise::fixtures {
 
-inline std::string pathOf(const std::string& name) { return RAFTARIUM_RECORDINGS "/" + name + ".raftrace"; }
+inline std::string pathOf(const std::string& name) {
+    return test::sourcePath("tests/exercise/recordings/").toStdString() + name + ".raftrace";
+}
 
 inline std::string load(const std::string& path) {
     QFile file(QString::fromStdString(path));

@@ -7,12 +7,15 @@ remove_definitions(-DQT_NO_EMIT)
 qt_add_executable(show_synthetic show_synthetic.cpp)
 set_target_properties(show_synthetic PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic raftarium_warnings)
+raftarium_unoptimized(show_synthetic)
 
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
 target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplication> <QJsonDocument> <QJsonObject> <QQmlEngine> <QQuickItem>
-  <QQuickWindow> <QSignalSpy> <gui/models/session.h>)
+  <QQuickWindow> <gui/models/session.h>)
 
+# It uses the namespace observe, whose names would clash with those of the sources after it.
+set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   fake_cluster.h
   scene.h
@@ -73,17 +76,13 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   text_walk.h
   window_test.h
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
-# It uses the namespace observe, whose names would clash with those of the sources after it.
-set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERTIES TIMEOUT 600)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
-target_compile_definitions(test_gui PRIVATE RAFTARIUM_GUI_SOURCES="${PROJECT_SOURCE_DIR}/gui"
-  RAFTARIUM_TRANSLATIONS="${RAFTARIUM_TRANSLATIONS}" RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
+target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
-target_compile_definitions(test_gui PRIVATE RAFTARIUM_RECORDINGS="${PROJECT_SOURCE_DIR}/tests/exercise/recordings")
 add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
 add_subdirectory(layout)
@@ -95,12 +94,12 @@ set_tests_properties(test_two_screens PROPERTIES LABELS gui)
 
 # Qt Quick Test: the views, driven with clicks and keys; its main is Qt's.
 add_executable(test_quick quick/main.cpp quick/bench.cpp quick/bench.h fake_cluster.h)
+raftarium_unity(test_quick)
 set_target_properties(test_quick PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_moc(test_quick)
 target_link_libraries(test_quick PRIVATE raftarium_gui raftarium_synthetic Qt6::QuickTest raftarium_test_runner raftarium_test_flags raftarium_warnings)
 target_compile_options(test_quick PRIVATE -fPIC)
 target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
-target_compile_definitions(test_quick PRIVATE QUICK_TEST_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}/quick")
 add_dependencies(test_quick raftarium-node raftariumctl)
 add_test(NAME test_quick COMMAND test_quick)
 set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2 COST 300

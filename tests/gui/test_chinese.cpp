@@ -10,6 +10,7 @@
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/observe/synthetic_cluster.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -36,7 +37,7 @@ struct ChineseText {
 
 std::vector<ChineseText> chineseTexts() {
     std::vector<ChineseText> texts;
-    QFile in(QStringLiteral(RAFTARIUM_TRANSLATIONS "/raftarium_zh_CN.ts"));
+    QFile in(test::sourcePath("resources/translations/raftarium_zh_CN.ts"));
     if (!in.open(QIODevice::ReadOnly)) return texts;
     QXmlStreamReader reader(&in);
     while (!reader.atEnd()) {

@@ -11,6 +11,7 @@
 #include "gui/panels/node/process_view.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QDirIterator>
@@ -327,8 +328,7 @@ void TestCopiedCommands::setup() {
 void TestCopiedCommands::madeInOnePlace() {
     static const QRegularExpression kCommand(
         QStringLiteral("\"(ETCDCTL_API=3 )?(raftariumctl [a-z]+ |etcdctl (--|put|del|get|txn))"));
-    QDirIterator files(QStringLiteral(RAFTARIUM_GUI_SOURCES), {"*.qml", "*.cpp", "*.h"}, QDir::Files,
-                       QDirIterator::Subdirectories);
+    QDirIterator files(test::sourcePath("gui"), {"*.qml", "*.cpp", "*.h"}, QDir::Files, QDirIterator::Subdirectories);
     int count = 0;
     while (files.hasNext()) {
         QFile file(files.next());

@@ -18,6 +18,7 @@
 #include "tests/gui/scene.h"
 #include "tests/gui/text_walk.h"
 #include "tests/observe/synthetic_cluster.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFileInfo>
@@ -169,7 +170,7 @@ void TestTranslation::show(double seconds) {
 void TestTranslation::filesHoldAllTexts() {
     const std::vector<Message> extracted = messagesOf(m_pseudo.tsFile);
     QVERIFY(extracted.size() > 200);
-    const QString folder = QStringLiteral(RAFTARIUM_TRANSLATIONS "/raftarium_%1.ts");
+    const QString folder = test::sourcePath("resources/translations/raftarium_%1.ts");
     const std::vector<Message> english = messagesOf(folder.arg(QStringLiteral("en")));
     const QString advice = QStringLiteral("\nTexts changed: run ninja -C build/release update_translations");
     const auto differing = [](const QStringList& a, const QStringList& b) {

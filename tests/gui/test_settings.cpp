@@ -4,6 +4,7 @@
 // What is remembered comes back; what is not a value of a setting counts as not remembered.
 #include "gui/lessons/lesson_progress.h"
 #include "gui/models/settings.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -67,7 +68,7 @@ void TestSettings::comesBack() {
 // The file was written by the classes of commit c8712e6.
 void TestSettings::thoseOfAnEarlierVersionComeBack() {
     const QString file = m_folder.filePath(QStringLiteral("earlier.ini"));
-    QVERIFY(QFile::copy(QStringLiteral(RAFTARIUM_GUI_SOURCES "/../tests/gui/made_by_c8712e6.ini"), file));
+    QVERIFY(QFile::copy(raftarium::test::sourcePath("tests/gui/made_by_c8712e6.ini"), file));
     const Settings settings(std::make_unique<QSettings>(file, QSettings::IniFormat));
     QCOMPARE(settings.look(), Settings::Projector);
     QCOMPARE(settings.scale(), 1.21);

@@ -4,6 +4,7 @@
 #include "tests/gui/text_walk.h"
 
 #include "gui/theme/shape_item.h"
+#include "tests/runner/paths.h"
 
 #include <QAccessible>
 #include <QFile>
@@ -22,6 +23,7 @@ constexpr char16_t kOpen = u'⟦', kClose = u'⟧';
 QString runTool(const QString& program, const QStringList& arguments) {
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
+    process.setWorkingDirectory(test::sourcePath({}));
     process.start(program, arguments);
     if (!process.waitForFinished(120'000)) return program + QStringLiteral(" did not finish");
     return process.exitCode() == 0 ? QString() : QString::fromUtf8(process.readAll());

@@ -3,4 +3,3 @@ raftarium_tests(mvcc LABEL unit SOURCES gateway_json.cpp naive_model.cpp test_in
   test_mvcc_watch.cpp test_request_check.cpp test_store_scanner.cpp test_store_survey.cpp test_stored_changes.cpp
   test_background_holds.cpp test_watch_hub.cpp DEPS raftarium_mvcc)
 set_tests_properties(test_mvcc_conformance PROPERTIES LABELS conformance)
-set_source_files_properties(test_mvcc_conformance.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

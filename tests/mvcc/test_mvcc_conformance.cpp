@@ -5,6 +5,7 @@
 // revisions, hashes and history.
 #include "tests/mvcc/gateway_json.h"
 #include "tests/mvcc/store_fixture.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -30,9 +31,8 @@ private slots:
         QTest::addColumn<QString>("file");
         QTest::addColumn<bool>("restarts");
         for (const char* name : {"etcd_mix_1.jsonl"}) {
-            QTest::newRow(name) << QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/mvcc/data/") + name << false;
-            QTest::addRow("%s, restarting", name)
-                << QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/mvcc/data/") + name << true;
+            QTest::newRow(name) << raftarium::test::sourcePath("tests/mvcc/data/") + name << false;
+            QTest::addRow("%s, restarting", name) << raftarium::test::sourcePath("tests/mvcc/data/") + name << true;
         }
     }
     void etcd() {

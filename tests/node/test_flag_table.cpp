@@ -5,6 +5,7 @@
 #include "cluster/node/config/flag_table.h"
 #include "cluster/node/config/initial_cluster.h"
 #include "cluster/node/config/parse_config.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -72,7 +73,7 @@ private slots:
     void coversAllEtcdFlags_data() {
         QTest::addColumn<QString>("help");
         QTest::addColumn<int>("atLeast");
-        QFile list(QFINDTESTDATA("data/etcd_3.6_flags.txt"));
+        QFile list(test::sourcePath("tests/node/data/etcd_3.6_flags.txt"));
         QVERIFY(list.open(QIODevice::ReadOnly));
         QTest::newRow("3.6") << QString::fromUtf8(list.readAll())
                                     .replace(QRegularExpression("^--", QRegularExpression::MultilineOption), "  --")

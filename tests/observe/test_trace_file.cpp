@@ -5,6 +5,7 @@
 #include "cluster/observe/trace/trace_file.h"
 #include "cluster/telemetry/codec.h"
 #include "tests/observe/random_telemetry.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
@@ -255,7 +256,7 @@ void TestTraceFile::recordsArePacked() {
 // Made by Raftarium 0.1.0, whose nodes gave reasons as English sentences: an election, a put, a watcher, a lease, n2
 // killed while it leads, an election without it, n1 cut off from the others, and n2 back.
 void TestTraceFile::readsARecordingOfVersion1() {
-    const auto read = readTrace(RAFTARIUM_SOURCE_DIR "/tests/observe/testdata/version1.raftrace");
+    const auto read = readTrace(test::sourcePath("tests/observe/testdata/version1.raftrace").toStdString());
     QVERIFY2(read.ok(), read.ok() ? "" : read.error().text.c_str());
     QCOMPARE(read->events.size(), 835U);
     QVERIFY(!read->cut);

@@ -5,6 +5,7 @@
 
 #include "cluster/observe/trace/time_range_copy.h"
 #include "cluster/observe/trace/trace_in_memory.h"
+#include "tests/runner/paths.h"
 
 #include <QDebug>
 #include <QFile>
@@ -38,7 +39,7 @@ bool hasBrowser() { return !QStandardPaths::findExecutable("chromium").isEmpty()
 QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size,
                    const QStringList& options) {
     const QByteArray input = QJsonDocument(QJsonArray::fromStringList(expressions)).toJson();
-    const QStringList arguments{RAFTARIUM_BROWSE, "file://" + page, "--size", size};
+    const QStringList arguments{test::sourcePath("tests/page/browse.py"), "file://" + page, "--size", size};
     return QJsonDocument::fromJson(outputOf("/usr/bin/python3", arguments + options, input)).object();
 }
 
@@ -50,7 +51,9 @@ QByteArrayList nativeAnswers(const QString& recording, std::int64_t beginNs, con
     if (!reader || !observe::copyTimeRange(**reader, {}, {}, observe::createMemoryWriter(bytes, (*reader)->head())) ||
         !saveFile(plain, bytes))
         return {};
-    return outputOf(RAFTARIUM_ANSWER_STATES, {plain, QString::number(beginNs)}, queries).trimmed().split('\n');
+    return outputOf(test::buildPath("tests/answer_states"), {plain, QString::number(beginNs)}, queries)
+        .trimmed()
+        .split('\n');
 }
 
 }  // namespace raftarium::test

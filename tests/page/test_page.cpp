@@ -9,6 +9,7 @@
 #include "cluster/page/page.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/page/page_tools.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -232,7 +233,7 @@ void TestPage::answerNeverPrecedesItsQuestion() {
 
 // The demo page linked from the README must open with the current browser and reader.
 void TestPage::theOpenerPlays() {
-    const QString opener = QStringLiteral(RAFTARIUM_OPENER);
+    const QString opener = test::sourcePath("resources/opener.html");
     const QByteArray page = readAll(opener);
     QVERIFY(!page.isEmpty());
     QVERIFY(page.size() <= 2 << 20);

@@ -1,5 +1,6 @@
 add_library(raftarium_core_simulation STATIC core_simulation.cpp)
 target_link_libraries(raftarium_core_simulation PUBLIC raftarium_raft PRIVATE raftarium_warnings)
+raftarium_link_first(raftarium_core_simulation)
 add_executable(core_simulation core_simulation_main.cpp)
 target_link_libraries(core_simulation PRIVATE raftarium_core_simulation raftarium_warnings)
 set_target_properties(core_simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

@@ -1,10 +1,13 @@
 add_library(raftarium_sim STATIC clients.cpp cluster_checks.cpp faults.cpp history.cpp member.cpp network.cpp options.cpp
   sim_backend.cpp simulation.cpp trace_recorder.cpp)
+raftarium_unity(raftarium_sim)
+raftarium_link_first(raftarium_sim)
+target_precompile_headers(raftarium_sim REUSE_FROM raftarium_messages)
 target_link_libraries(raftarium_sim PUBLIC raftarium_node raftarium_observe PRIVATE raftarium_warnings)
 add_executable(simulate simulate_main.cpp)
 target_link_libraries(simulate PRIVATE raftarium_sim CLI11::CLI11 raftarium_warnings)
 set_target_properties(simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-raftarium_cool(simulate)
+raftarium_unoptimized(simulate)
 add_test(NAME simulate_seeds COMMAND simulate --seeds 300 --seconds 60 --replay-with "./dev sim")
 set_tests_properties(simulate_seeds PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
 # A seed that found a fault: a leader that removed itself fell silent before the one left knew.
@@ -23,6 +26,4 @@ target_link_libraries(mutant_run PRIVATE raftarium_sim raftarium_core_simulation
 set_target_properties(mutant_run PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 set_tests_properties(test_mutants PROPERTIES TIMEOUT 1800)
 set_property(TEST test_mutants APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1800000)
-target_compile_definitions(test_sim PRIVATE MUTANT_RUN="$<TARGET_FILE:mutant_run>"
-  RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_dependencies(test_sim mutant_run)

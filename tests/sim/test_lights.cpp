@@ -5,6 +5,7 @@
 // properties, and a seeded bug (cluster/raft/mutant.h) turns the light red that stands for what it breaks.
 // tests/e2e/cluster_lights does the same on real processes.
 #include "cluster/raft/mutant.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QProcess>
@@ -50,7 +51,7 @@ private:
     // The line that names the light; empty if all stayed as they should.
     static QString seenBy(Mutant mutant, int from, int seeds) {
         QProcess run;
-        run.start(MUTANT_RUN,
+        run.start(raftarium::test::buildPath("tests/mutant_run"),
                   {QString::number(static_cast<int>(mutant)), "lights", QString::number(seeds), QString::number(from)});
         if (!run.waitForFinished(-1) || run.exitStatus() != QProcess::NormalExit) return "it crashed";
         return run.exitCode() == 0 ? QString() : QString::fromUtf8(run.readAllStandardOutput()).trimmed();

@@ -6,6 +6,7 @@
 // quickest check that sees a bug is enough; with RAFTARIUM_MUTANTS=all (./dev sim --mutants) it prints which checks see
 // which bug.
 #include "cluster/raft/mutant.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
@@ -37,7 +38,8 @@ bool isWhole() { return qEnvironmentVariable("RAFTARIUM_MUTANTS") == "all"; }
 QString caughtBy(int mutant, const QString& kind, const QString& argument, int from = 1) {
     QProcess run;
     run.setProcessChannelMode(QProcess::MergedChannels);
-    run.start(MUTANT_RUN, {QString::number(mutant), kind, argument, QString::number(from)});
+    run.start(raftarium::test::buildPath("tests/mutant_run"),
+              {QString::number(mutant), kind, argument, QString::number(from)});
     if (!run.waitForFinished(-1) || run.exitStatus() != QProcess::NormalExit) return "the run itself: it crashed";
     if (run.exitCode() == 0) return {};
     const QString output = QString::fromUtf8(run.readAll());
@@ -46,9 +48,9 @@ QString caughtBy(int mutant, const QString& kind, const QString& argument, int f
 }
 
 QStringList transcriptFolders() {
-    QStringList folders{RAFTARIUM_SOURCE_DIR "/tests/raft/testdata"};
+    QStringList folders{raftarium::test::sourcePath("tests/raft/testdata")};
     const QString named = qEnvironmentVariable("RAFTARIUM_CONFORMANCE_DIR");
-    const QString given = named.isEmpty() ? QStringLiteral(RAFTARIUM_SOURCE_DIR "/../shared/conformance") : named;
+    const QString given = named.isEmpty() ? raftarium::test::sourcePath("../shared/conformance") : named;
     if (QDir(given + "/raft").exists()) folders << given;
     return folders;
 }
@@ -84,7 +86,7 @@ private slots:
 
     void eachIsSeen_data() {
         QTest::addColumn<int>("mutant");
-        QFile header(RAFTARIUM_SOURCE_DIR "/cluster/raft/mutant.h");
+        QFile header(raftarium::test::sourcePath("cluster/raft/mutant.h"));
         QVERIFY(header.open(QIODevice::ReadOnly));
         auto names = QRegularExpression("^    (\\w+) = (\\d+),", QRegularExpression::MultilineOption)
                          .globalMatch(QString::fromUtf8(header.readAll()));

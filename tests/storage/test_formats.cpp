@@ -9,6 +9,7 @@
 #include "cluster/storage/wal/wal.h"
 #include "cluster/storage/wal/wal_format.h"
 #include "cluster/wire/requests.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -26,7 +27,7 @@ constexpr std::uint64_t kCluster = 0xcdf818194e3a8c32;
 QByteArray bytesOf(std::string_view bytes) { return QByteArray(bytes.data(), static_cast<qsizetype>(bytes.size())); }
 
 QString textOfFile(const char* path) {
-    QFile file(QStringLiteral(RAFTARIUM_SOURCE_DIR) + "/" + path);
+    QFile file(test::sourcePath(path));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check which cluster raftariumctl acts on, and what it says when it can't locate any.
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
@@ -68,7 +69,7 @@ private:
         QProcess process;
         process.setProcessEnvironment(m_environment.isEmpty() ? withOnlyLanguage() : m_environment);
         process.setProcessChannelMode(QProcess::MergedChannels);
-        process.start(RAFTARIUM_CTL_PROGRAM, line.split(' '));
+        process.start(raftarium::test::buildPath("bin/raftariumctl"), line.split(' '));
         const bool finished = process.waitForFinished(60'000);
         m_output = QString::fromUtf8(process.readAll());
         return finished ? process.exitCode() : -1;

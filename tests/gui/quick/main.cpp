@@ -5,6 +5,7 @@
 #include "gui/app/window.h"
 #include "tests/gui/quick/bench.h"
 #include "tests/runner/claims.h"
+#include "tests/runner/paths.h"
 
 #include <QGuiApplication>
 #include <QQmlContext>
@@ -35,6 +36,7 @@ int main(int argc, char** argv) {
     raftarium::test::claimPortsForClusters();
     QTEST_SET_MAIN_SOURCE_PATH
     Setup setup;
-    return quick_test_main_with_setup(argc, argv, "quick", QUICK_TEST_SOURCE_DIR, &setup);
+    return quick_test_main_with_setup(argc, argv, "quick", qPrintable(raftarium::test::sourcePath("tests/gui/quick")),
+                                      &setup);
 }
 #include "main.moc"
