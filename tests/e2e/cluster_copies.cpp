@@ -84,9 +84,9 @@ private slots:
         control::Cluster& second = **opened;
         VERIFY_OK(second.apply(control::StartAll{}));
         Messages firstOnes("demo"), secondOnes("second");
-        QVERIFY(e2e::eventually([&] { return valueOf(second, "where") == "before"; }));
+        QVERIFY(e2e::waitUntil([&] { return valueOf(second, "where") == "before"; }));
         QVERIFY(
-            e2e::eventually([&] { return firstOnes.processes().size() == 3 && secondOnes.processes().size() == 3; }));
+            e2e::waitUntil([&] { return firstOnes.processes().size() == 3 && secondOnes.processes().size() == 3; }));
         for (std::size_t i = 0; i < 3; ++i) {
             const control::NodeSpec mine = fixture.cluster->status().spec.nodes[i],
                                     theirs = second.status().spec.nodes[i];
@@ -98,23 +98,23 @@ private slots:
         VERIFY_OK(fixture.cluster->apply(control::Put{"where", "first"}));
         VERIFY_OK(second.apply(control::Put{"where", "second"}));
         VERIFY_OK(second.apply(control::KillNode{leader}));
-        QVERIFY(e2e::eventually([&] { return second.apply(control::Put{"after", "the kill"}).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return second.apply(control::Put{"after", "the kill"}).ok(); }));
         VERIFY_OK(second.apply(control::StartNode{leader}));
-        QVERIFY(e2e::eventually([&] {  // members are changed only while all of them run
+        QVERIFY(e2e::waitUntil([&] {  // members are changed only while all of them run
             const auto nodes = second.status().nodes;
             return std::all_of(nodes.begin(), nodes.end(), [](const control::NodeStatus& node) {
                 return node.process == observe::ProcessState::running;
             });
         }));
         // Refused until they have been connected to each other for some time.
-        QVERIFY(e2e::eventually([&] { return second.apply(control::AddNode{true}).ok(); }));
-        QVERIFY(e2e::eventually([&] { return secondOnes.processes().size() == 5; }));
+        QVERIFY(e2e::waitUntil([&] { return second.apply(control::AddNode{true}).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return secondOnes.processes().size() == 5; }));
         QCOMPARE(valueOf(*fixture.cluster, "where"), std::string("first"));
         QCOMPARE(valueOf(second, "where"), std::string("second"));
         QCOMPARE(valueOf(*fixture.cluster, "after"), std::string());
 
         // Ids are the same in both; a process is known by its start.
-        QVERIFY(e2e::eventually([&] { return firstOnes.received() > 50 && secondOnes.received() > 50; }));
+        QVERIFY(e2e::waitUntil([&] { return firstOnes.received() > 50 && secondOnes.received() > 50; }));
         for (Messages* each : {&firstOnes, &secondOnes}) {
             const auto processes = each->processes(), senders = each->senders();
             QVERIFY(!senders.empty());
@@ -128,7 +128,7 @@ private slots:
         auto third = control::openCluster("third", e2e::ClusterFixture::binary("raftarium-node"));
         VERIFY_OK(third);
         VERIFY_OK((*third)->apply(control::StartAll{}));
-        QVERIFY(e2e::eventually([&] { return valueOf(**third, "after") == "the kill"; }));
+        QVERIFY(e2e::waitUntil([&] { return valueOf(**third, "after") == "the kill"; }));
     }
 };
 

@@ -89,12 +89,12 @@ private slots:
         // The old leader's messages are now held instead of dropped.
         QCOMPARE(ctl({"cluster", "hold", QString::fromStdString(old), "*"}).code, 0);
         VERIFY_OK(m_fixture->cluster->apply(control::Partition{{m_fixture->names()}}));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             return ctl({"cluster", "held"}).out.contains(QString::fromStdString(old + ":"));
         }));
         QCOMPARE(ctl({"cluster", "heal"}).code, 0);
         VERIFY_EMPTY(m_fixture->verify());
-        QVERIFY(e2e::eventually([&] { return m_fixture->cluster->apply(control::TransferLeadership{old}).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->cluster->apply(control::TransferLeadership{old}).ok(); }));
     }
 
     void itActsOnAClusterThatAnotherHasOpen() {
@@ -117,14 +117,14 @@ private slots:
         const Outcome refused = ctl({"cluster", "kill", "n9"});
         QCOMPARE(refused.code, 1);
         QCOMPARE(refused.error, QString("Error: there is no node \"n9\"; the nodes are n1, n2, n3\n"));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 3; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 3; }));
         const std::string left = m_fixture->verify();
         QVERIFY2(left.empty(), left.c_str());
     }
 
     void keysWithTheCommandsOfEtcdctl() {
         VERIFY_DONE(ctl({"cluster", "start", "demo", "--nodes", "3", "--pace", "etcd", "--detach"}));
-        QVERIFY(e2e::eventually([] { return ctl({"put", "x", "0"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"put", "x", "0"}).code == 0; }));
         QCOMPARE(ctl({"put", "x", "1"}).out, QString("OK\n"));
         QCOMPARE(ctl({"get", "x"}).out, QString("x\n1\n"));
         QCOMPARE(ctl({"get", "x", "--rev=2"}).out.section('\n', 0, 0), QString("x"));
@@ -171,9 +171,9 @@ private slots:
         }
         // Removed by another hand than the supervisor's, such as etcdctl's.
         const std::string gone = m_fixture->others({leader}).front();
-        QVERIFY(e2e::eventually(
-            [&] { return m_fixture->clientOf(leader)->memberRemove(m_fixture->nodeOf(gone).id).ok(); }));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 2; }));
+        QVERIFY(
+            e2e::waitUntil([&] { return m_fixture->clientOf(leader)->memberRemove(m_fixture->nodeOf(gone).id).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 2; }));
         QVERIFY2(ctl({"cluster", "status"}).out.contains("stopped: this member ("),
                  qPrintable(ctl({"cluster", "status"}).out));
         for (const auto& value : nodes()) {
@@ -185,7 +185,7 @@ private slots:
 
     void benchCountsWhatTheServerDid() {
         VERIFY_DONE(ctl({"cluster", "start", "one", "--nodes", "1", "--pace", "etcd", "--detach"}));
-        QVERIFY(e2e::eventually([] { return ctl({"put", "x", "0"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"put", "x", "0"}).code == 0; }));
         const auto revision = [] {
             const auto header = QJsonDocument::fromJson(ctl({"get", "x", "-w", "json"}).out.toUtf8())["header"];
             return header.toObject()["revision"].toInt();
@@ -237,15 +237,15 @@ private slots:
         QVERIFY(started.out.contains("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=127.0.0.1:"));
         const QList<int> pids = pidsOf(ctl({"cluster", "status", "-w", "json"}).out);
         QCOMPARE(pids.size(), 1);
-        QVERIFY(e2e::eventually([] { return ctl({"put", "kept", "yes"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"put", "kept", "yes"}).code == 0; }));
         QCOMPARE(ctl({"cluster", "destroy", "one", "--yes"}).code, 1);  // it runs
         VERIFY_DONE(ctl({"cluster", "stop"}));
         for (const int pid : pids) QVERIFY(gone(pid));
-        QVERIFY(e2e::eventually([] { return ctl({"cluster", "start", "one", "--detach"}).code == 0; }));
-        QVERIFY(e2e::eventually([] { return ctl({"get", "kept"}).out == "kept\nyes\n"; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"cluster", "start", "one", "--detach"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"get", "kept"}).out == "kept\nyes\n"; }));
         VERIFY_DONE(ctl({"cluster", "stop"}));
         QCOMPARE(ctl({"cluster", "destroy", "one"}).code, 2);  // not without --yes
-        QVERIFY(e2e::eventually([] { return ctl({"cluster", "destroy", "one", "--yes"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"cluster", "destroy", "one", "--yes"}).code == 0; }));
         QVERIFY(ctl({"cluster", "list"}).out.startsWith("no clusters yet"));
     }
 
@@ -260,7 +260,7 @@ private slots:
             return ctl({"cluster", "import-keys", "k.json"}, folder.path());
         };
         const auto keys = [] { return ctl({"get", "in/", "--prefix", "--keys-only"}).out.count("in/"); };
-        QVERIFY(e2e::eventually([] { return ctl({"put", "ready", "yes"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return ctl({"put", "ready", "yes"}).code == 0; }));
         for (const std::size_t bytes : {1'700'000, 5'000'000}) {  // above etcd's limit, and above gRPC's
             const Outcome rejected = import(bytes);
             QVERIFY2(rejected.error.contains("nothing was imported") && rejected.error.contains("in/z"),
@@ -281,7 +281,7 @@ private slots:
             std::ofstream(folder->filePath("k.json").toStdString())
                 << "{\"who\":\"" << (folder == &here ? "here" : "there") << "\"}";
         VERIFY_DONE(ctl({"cluster", "start", "demo", "--nodes", "3", "--pace", "etcd", "--detach"}, here.path()));
-        QVERIFY(e2e::eventually([&] { return ctl({"cluster", "import-keys", "k.json"}, there.path()).code == 0; }));
+        QVERIFY(e2e::waitUntil([&] { return ctl({"cluster", "import-keys", "k.json"}, there.path()).code == 0; }));
         QCOMPARE(ctl({"get", "who"}).out, QString("who\nthere\n"));
 
         VERIFY_DONE(ctl({"cluster", "kill", "n2"}));
@@ -318,7 +318,7 @@ private slots:
         QCOMPARE(pids.size(), 3);
         supervisor.kill();
         QVERIFY(supervisor.waitForFinished(e2e::kWithinMs));
-        for (const int pid : pids) QVERIFY(e2e::eventually([pid] { return gone(pid); }));
+        for (const int pid : pids) QVERIFY(e2e::waitUntil([pid] { return gone(pid); }));
         QCOMPARE(ctl({"cluster", "status"}).code, 1);
     }
 

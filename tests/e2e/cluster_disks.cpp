@@ -70,7 +70,7 @@ private slots:
         VERIFY_OK(m_fixture->cluster->apply(control::FailDisk{m_follower}));
         QVERIFY(m_fixture->putSome(m_leader, 1));
         std::string text;
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             for (const auto& node : m_fixture->cluster->status().nodes) {
                 if (node.spec.name == m_follower && node.process == observe::ProcessState::stopped) text = node.text;
             }
@@ -87,7 +87,7 @@ private slots:
 private:
     // What the nodes report, until it is so; `each` is called after every event.
     bool seen(const std::function<bool()>& condition, const std::function<void()>& each = {}) {
-        return e2e::eventually([&] {
+        return e2e::waitUntil([&] {
             for (const observe::Event& event : m_order.take(std::chrono::milliseconds(10))) {
                 observe::reduce(m_state, event);
                 if (each) each();

@@ -70,7 +70,7 @@ private slots:
     void leadershipIsHandedOver() {
         const std::string target = m_fixture->others({m_leader}).back();
         VERIFY_OK(m_fixture->cluster->apply(control::TransferLeadership{target}));
-        QVERIFY(e2e::eventually([&] { return m_fixture->leaderAmong(m_fixture->names()) == target; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->leaderAmong(m_fixture->names()) == target; }));
         QVERIFY(m_fixture->putSome(target, 3));
         VERIFY_EMPTY(m_fixture->verify());
     }
@@ -86,7 +86,7 @@ private slots:
     void slowAndLossyLinks() {
         VERIFY_OK(m_fixture->cluster->apply(control::DropOnLink{"*", "*", 0.1}));
         VERIFY_OK(m_fixture->cluster->apply(control::DelayLink{"*", "*", 20, 20}));
-        QVERIFY(e2e::eventually([&] { return m_fixture->put(m_leader); }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->put(m_leader); }));
         QVERIFY(m_fixture->putSome(m_leader, 10));
         VERIFY_OK(m_fixture->cluster->apply(control::HealAll{}));
         VERIFY_EMPTY(m_fixture->verify());

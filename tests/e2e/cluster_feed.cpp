@@ -66,7 +66,7 @@ private slots:
             const control::LiveFeed feed(cluster, std::move(observer), recording);
             recording.reset();
             const auto seen = [&](auto condition) {
-                return e2e::eventually([&] {
+                return e2e::waitUntil([&] {
                     for (Event& event : order.take(std::chrono::milliseconds(10))) events.push_back(std::move(event));
                     return condition();
                 });

@@ -32,16 +32,6 @@
 
 namespace raftarium::e2e {
 
-// Looks again until it is so. The wait between looks is no assumption about time: it only spares the processor.
-inline bool eventually(const std::function<bool()>& condition, int withinMs = kWithinMs) {
-    const QDeadlineTimer deadline(withinMs);
-    while (!condition()) {
-        if (deadline.hasExpired()) return false;
-        QTest::qWait(20);
-    }
-    return true;
-}
-
 class ClusterFixture {
 public:
     ClusterFixture() {
@@ -62,7 +52,7 @@ public:
         if (!opened) return opened.error().text;
         cluster = std::move(*opened);
         if (auto started = cluster->apply(control::StartAll{}); !started) return started.error().text;
-        if (eventually([&] { return running() == static_cast<std::size_t>(options.nodes); })) return {};
+        if (waitUntil([&] { return running() == static_cast<std::size_t>(options.nodes); })) return {};
         std::string text = "not all nodes run:";
         for (const auto& node : cluster->status().nodes) text += " " + node.spec.name + ": " + node.text;
         return text;
@@ -114,7 +104,7 @@ public:
     }
     std::string awaitLeader(const std::vector<std::string>& nodes, std::uint64_t* term = nullptr) {
         std::string leader;
-        eventually([&] { return !(leader = leaderAmong(nodes, term)).empty(); });
+        waitUntil([&] { return !(leader = leaderAmong(nodes, term)).empty(); });
         return leader;
     }
 
@@ -140,7 +130,7 @@ public:
     }
     bool putSome(const std::string& node, int count) {
         for (int i = 0; i < count; ++i) {
-            if (!eventually([&] { return put(node); })) return false;
+            if (!waitUntil([&] { return put(node); })) return false;
         }
         return true;
     }
@@ -151,7 +141,7 @@ public:
     // All nodes have the same history, and every acknowledged write is in it. Empty, or what differs.
     std::string verify() {
         std::string problem;
-        eventually([&] { return (problem = differences()).empty(); });
+        waitUntil([&] { return (problem = differences()).empty(); });
         return problem;
     }
 

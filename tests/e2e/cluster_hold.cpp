@@ -52,14 +52,14 @@ private slots:
 
         // Its entries get there by this message alone; that they are committed, by a later one.
         VERIFY_OK(m_joined->apply(ResolveHeld{nameOf(append), HeldAction::deliver}));
-        QVERIFY(e2e::eventually([&] { return lastIndexOf(m_follower) >= append.index + append.entryCount; }));
+        QVERIFY(e2e::waitUntil([&] { return lastIndexOf(m_follower) >= append.index + append.entryCount; }));
         const auto again = m_joined->apply(ResolveHeld{nameOf(append), HeldAction::deliver});
         QVERIFY(!again);
         QCOMPARE(again.error().code, base::Errc::notFound);
         VERIFY_OK(m_joined->apply(ResolveHeld{{}, HeldAction::deliver}));
 
         VERIFY_OK(m_joined->apply(control::HealLink{m_leader, m_follower, false}));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto held = m_joined->held();
             return held && held->empty();
         }));
@@ -76,7 +76,7 @@ private slots:
         VERIFY_OK(m_joined->apply(ResolveHeld{{}, HeldAction::drop}));
         QCOMPARE(lastIndexOf(m_follower), before);
         QVERIFY(m_fixture->put(m_leader));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             // Each answer of the follower brings new messages; they go, twice, until it has everything.
             const auto done = m_joined->apply(ResolveHeld{{}, HeldAction::duplicate});
             return done.ok() && lastIndexOf(m_follower) >= lastIndexOf(m_leader);
@@ -104,7 +104,7 @@ private slots:
         const QString held = ctl({"cluster", "held"});
         QVERIFY2(held.contains(id + " "), qPrintable(held));
         ctl({"cluster", "deliver", id});
-        QVERIFY(e2e::eventually([&] { return lastIndexOf(m_follower) >= append.index + append.entryCount; }));
+        QVERIFY(e2e::waitUntil([&] { return lastIndexOf(m_follower) >= append.index + append.entryCount; }));
         QVERIFY(ctl({"cluster", "discard", id}, 1).contains("there is no held message " + id));
         ctl({"cluster", "discard", "all"});
         ctl({"cluster", "duplicate", "all"});
@@ -129,7 +129,7 @@ private:
     // The first held append with entries.
     observe::Message awaitHeldAppend() {
         observe::Message found;
-        const bool there = e2e::eventually([&] {
+        const bool there = e2e::waitUntil([&] {
             const auto held = m_joined->held();
             if (!held) return false;
             for (const observe::Message& message : *held) {
@@ -175,7 +175,7 @@ private:
                      }
                  },
              .onBatch = {}});
-        e2e::eventually([&] { return told.load(); });
+        e2e::waitUntil([&] { return told.load(); });
         return last;
     }
 

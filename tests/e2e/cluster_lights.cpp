@@ -157,7 +157,7 @@ private:
             }
             return condition();
         };
-        return e2e::eventually(look, withinMs);
+        return e2e::waitUntil(look, withinMs);
     }
 
     // A member with a bug may end, or not answer.
@@ -188,7 +188,7 @@ private:
                 break;
             case 2:  // a candidate lacks what the others have
                 act(control::CutLink{m_leader, first, true});
-                QVERIFY(e2e::eventually([&] { return m_fixture->put(m_leader); }));
+                QVERIFY(e2e::waitUntil([&] { return m_fixture->put(m_leader); }));
                 act(control::Campaign{first});
                 break;
             case 3:
@@ -203,9 +203,9 @@ private:
                 tryPut(m_leader, "x", "1", 300);
                 break;
             case 6:  // a leader that was replaced is asked
-                QVERIFY(e2e::eventually([&] { return m_fixture->put(m_leader); }));
+                QVERIFY(e2e::waitUntil([&] { return m_fixture->put(m_leader); }));
                 act(control::Partition{{{m_leader}, m_others}});
-                QVERIFY(e2e::eventually([&] { return m_fixture->put(first, 1000); }));
+                QVERIFY(e2e::waitUntil([&] { return m_fixture->put(first, 1000); }));
                 static_cast<void>(m_fixture->clientOf(m_leader, 1000)->range("key-0", {}));
                 break;
             default:
@@ -221,7 +221,7 @@ private:
         act(control::KillNode{m_leader});
         act(control::CutLink{m_others[0], m_others[1], true});
         act(control::StartAll{});
-        QVERIFY(e2e::eventually([&] { return m_fixture->leaderAmong({m_leader, m_others[0]}) == m_leader; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->leaderAmong({m_leader, m_others[0]}) == m_leader; }));
     }
 
     // A member that was cut off has more entries of its own than the others have made since, when a new leader sends it
@@ -231,10 +231,10 @@ private:
         for (int i = 0; i < 8; ++i) tryPut(m_leader, "stale", std::to_string(i), 300);
         const std::string next = m_fixture->awaitLeader(m_others);
         QVERIFY(!next.empty());
-        QVERIFY(e2e::eventually([&] { return m_fixture->put(next); }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->put(next); }));
         const std::string other = next == m_others[0] ? m_others[1] : m_others[0];
         act(control::Campaign{other});
-        QVERIFY(e2e::eventually([&] { return m_fixture->leaderAmong(m_others) == other; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->leaderAmong(m_others) == other; }));
         act(control::HealAll{});
     }
 

@@ -96,7 +96,7 @@ private slots:
         for (const char* name : {"n1", "n2", "n3"}) clients.push_back(fixture.clientOf(name, 10'000));
         // Every member has published itself: until a follower's stream to the leader stands, what it forwards is lost,
         // as in etcd, and such a write at start-up is not what this test is about.
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto list = clients.front()->members();
             return list.ok() && std::all_of(list->second.begin(), list->second.end(),
                                             [](const client::MemberInfo& member) { return !member.name.empty(); });
@@ -107,10 +107,10 @@ private slots:
             const auto added = fixture.cluster->apply(control::AddNode{true});
             QVERIFY2(added.ok(), added ? "" : added.error().text.c_str());
             QCOMPARE(added->node, expected);
-            QVERIFY(e2e::eventually([&] { return fixture.clientOf(expected)->status().ok(); }));
+            QVERIFY(e2e::waitUntil([&] { return fixture.clientOf(expected)->status().ok(); }));
             QVERIFY(fixture.clientOf(expected)->status()->learner);
-            QVERIFY(e2e::eventually([&] { return fixture.cluster->apply(control::PromoteNode{expected}).ok(); }));
-            QVERIFY(e2e::eventually([&] {
+            QVERIFY(e2e::waitUntil([&] { return fixture.cluster->apply(control::PromoteNode{expected}).ok(); }));
+            QVERIFY(e2e::waitUntil([&] {
                 const auto status = fixture.clientOf(expected)->status();
                 return status && !status->learner;
             }));
@@ -122,15 +122,15 @@ private slots:
 
         // The last one to go leads when it goes.
         for (const std::string name : {"n7", "n6", "n4"}) VERIFY_OK(fixture.cluster->apply(control::RemoveNode{name}));
-        QVERIFY(e2e::eventually([&] { return fixture.cluster->apply(control::TransferLeadership{"n5"}).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return fixture.cluster->apply(control::TransferLeadership{"n5"}).ok(); }));
         std::uint64_t termBefore = 0;
-        QVERIFY(e2e::eventually([&] { return fixture.leaderAmong(fixture.names(), &termBefore) == "n5"; }));
+        QVERIFY(e2e::waitUntil([&] { return fixture.leaderAmong(fixture.names(), &termBefore) == "n5"; }));
         const int failedBefore = writer.failed();
         VERIFY_OK(fixture.cluster->apply(control::RemoveNode{"n5"}));
         QCOMPARE(fixture.names(), (std::vector<std::string>{"n1", "n2", "n3"}));
         QVERIFY(!fixture.awaitLeader(fixture.names(), &termAfter).empty());
         const int written = writer.written();
-        QVERIFY(e2e::eventually([&] { return writer.written() > written; }));
+        QVERIFY(e2e::waitUntil([&] { return writer.written() > written; }));
         // It handed over before it went: one election, and no write lost to it.
         if (termAfter == termBefore + 1) QCOMPARE(writer.failed(), failedBefore);
         writer.stop();
@@ -185,9 +185,9 @@ private slots:
                 return status ? status->raftTerm : 0;
             };
             if (!preVote) {
-                QVERIFY(e2e::eventually([&] { return termOf() >= term + 3; }));
+                QVERIFY(e2e::waitUntil([&] { return termOf() >= term + 3; }));
             } else {
-                QVERIFY(e2e::eventually([&] { return preElections.seen() >= 3; }));
+                QVERIFY(e2e::waitUntil([&] { return preElections.seen() >= 3; }));
                 QCOMPARE(termOf(), term);
             }
             // The others may have had an election of their own, on a busy machine.
@@ -219,7 +219,7 @@ private slots:
             const std::string next = fixture.awaitLeader(fixture.others({leader}), &termAfter);
             QVERIFY(!next.empty() && next != leader && termAfter > term);
             if (checkQuorum) {
-                QVERIFY(e2e::eventually([&] { return !leadsItself(); }));
+                QVERIFY(e2e::waitUntil([&] { return !leadsItself(); }));
             } else {
                 // It still does when the other side has a leader and has written; nobody is acknowledged here.
                 QVERIFY(fixture.putSome(next, 20));
@@ -242,9 +242,9 @@ private slots:
         QVERIFY(!leader.empty());
         const std::string first = fixture.others({leader}).front(), second = fixture.others({leader}).back();
         VERIFY_OK(fixture.cluster->apply(control::Campaign{first}));
-        QVERIFY(e2e::eventually([&] { return fixture.leaderAmong(fixture.names()) == first; }));
+        QVERIFY(e2e::waitUntil([&] { return fixture.leaderAmong(fixture.names()) == first; }));
         VERIFY_OK(fixture.cluster->apply(control::TransferLeadership{second}));
-        QVERIFY(e2e::eventually([&] { return fixture.leaderAmong(fixture.names()) == second; }));
+        QVERIFY(e2e::waitUntil([&] { return fixture.leaderAmong(fixture.names()) == second; }));
 
         const auto control = [&](const std::string& name) {
             return client::ControlClient::create("unix:" + fixture.nodeOf(name).adminSocket);

@@ -24,7 +24,7 @@ private slots:
                                        .snapshotCount = 10,
                                        .etcdNodes = 2}));
         // An etcd leads.
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const std::string leader = m_fixture->leaderAmong(m_fixture->names());
             if (leader == "n1") (void)m_fixture->clientOf("n1")->moveLeader(m_fixture->nodeOf("n2").id);
             return !leader.empty() && leader != "n1";
@@ -41,7 +41,7 @@ private slots:
     // It hears nobody and is heard by nobody; the two others do not notice.
     void cutOffAndBack() {
         VERIFY_OK(m_fixture->cluster->apply(control::CutLink{"n1", "*"}));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto status = m_fixture->clientOf("n1", 1000)->status();
             return status && status->leader == 0;
         }));
@@ -58,7 +58,7 @@ private slots:
         const std::string leader = m_fixture->awaitLeader(m_fixture->names());
         VERIFY_OK(m_fixture->cluster->apply(control::HoldLink{leader, "n1"}));
         QVERIFY(m_fixture->putSome("n3", 1));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto held = m_fixture->cluster->held();
             return held && std::any_of(held->begin(), held->end(), [](const auto& one) { return one.entryCount > 0; });
         }));
@@ -83,14 +83,14 @@ private slots:
         VERIFY_OK(m_fixture->cluster->apply(control::KillNode{"n3"}));
         VERIFY_OK(m_fixture->cluster->apply(control::HoldLink{"n3", "*"}));
         VERIFY_OK(m_fixture->cluster->apply(control::StartNode{"n3"}));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto held = m_fixture->cluster->held();
             return held && !held->empty();
         }));
         // It cannot publish itself to the cluster, so it serves no clients.
         QCOMPARE(m_fixture->cluster->status().nodes[2].process, observe::ProcessState::starting);
         VERIFY_OK(m_fixture->cluster->apply(control::HealAll{}));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 3; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 3; }));
         VERIFY_EMPTY(m_fixture->verify());
     }
 
@@ -102,7 +102,7 @@ private slots:
         VERIFY_OK(opened);
         const auto original = std::exchange(m_fixture->cluster, std::move(*opened));
         VERIFY_OK(m_fixture->cluster->apply(control::StartAll{}));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 3; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 3; }));
         QVERIFY(m_fixture->putSome("n3", 2));
         VERIFY_EMPTY(m_fixture->verify());
         for (const std::string& name : m_fixture->names()) {

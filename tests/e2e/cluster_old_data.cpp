@@ -89,13 +89,13 @@ private slots:
         }
 
         VERIFY_OK(fixture.cluster->apply(control::StartAll{}));
-        QVERIFY(e2e::eventually([&] { return fixture.running() == 2; }));
+        QVERIFY(e2e::waitUntil([&] { return fixture.running() == 2; }));
         const control::ClusterStatus status = fixture.cluster->status();
         QVERIFY(status.spec.timing == (control::PaceSpec{200, 1000, 0}) && status.spec.checkQuorum);
         QVERIFY(status.nodes[0].version.starts_with("3."));
         VERIFY_EMPTY(fixture.verify());
         VERIFY_OK(fixture.cluster->apply(control::CutLink{"n1", "n2"}));
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto now = fixture.clientOf("n1")->status();
             return now && now->leader == 0;
         }));

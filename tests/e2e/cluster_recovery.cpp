@@ -16,7 +16,7 @@ private slots:
     void init() {
         m_fixture = std::make_unique<e2e::ClusterFixture>();
         VERIFY_EMPTY(m_fixture->start(3));
-        QVERIFY(e2e::eventually([&] { return apply(control::Put{"x", "saved"}).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return apply(control::Put{"x", "saved"}).ok(); }));
         QVERIFY(has("n1", "saved"));
     }
     void cleanup() { m_fixture.reset(); }
@@ -56,7 +56,7 @@ private slots:
         VERIFY_OK(apply(control::ForceNewCluster{"n1"}));
         QVERIFY(has("n1", "saved"));
         QCOMPARE(m_fixture->names(), std::vector<std::string>{"n1"});
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 1; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 1; }));
         VERIFY_OK(apply(control::AddNode{}));
         QVERIFY(has("n4", "saved"));
         VERIFY_OK(apply(control::RestartNode{"n1"}));
@@ -72,7 +72,7 @@ private:
         for (const char* node : nodes) VERIFY_OK(apply(control::KillNode{node}));
     }
     bool has(const std::string& node, const std::string& value) {
-        return e2e::eventually([&] {
+        return e2e::waitUntil([&] {
             const auto found = m_fixture->clientOf(node)->range("x");
             return found && found->kvs.size() == 1 && found->kvs.front().value == value;
         });

@@ -174,7 +174,7 @@ private:
     }
     const observe::NodeState& node() { return m_state.nodes[m_id]; }
     bool seen(const std::function<bool()>& condition) {
-        return e2e::eventually([&] {
+        return e2e::waitUntil([&] {
             for (observe::Event& event : m_order->take(std::chrono::milliseconds(10))) {
                 observe::reduce(m_state, m_events.emplace_back(std::move(event)));
             }

@@ -28,14 +28,14 @@ private slots:
         QVERIFY2(!written.ok() && written.error().text.find("database space exceeded") != std::string::npos,
                  written.ok() ? "the store was never full" : written.error().text.c_str());
         const auto client = fixture.clientOf("n1");
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             const auto alarms = client->alarms();
             return alarms && !alarms->empty();
         }));
 
         VERIFY_OK(cluster.apply(control::Compact{}));
         // Whoever was asked has removed the old versions then, the others soon after. One value of 200 kB is left.
-        QVERIFY(e2e::eventually([&] {
+        QVERIFY(e2e::waitUntil([&] {
             for (const char* node : {"n1", "n2", "n3"})
                 if (!cluster.apply(control::Defragment{node}).ok()) return false;
             const auto after = client->status();

@@ -135,7 +135,7 @@ private slots:
         const auto added = m_fixture->cluster->apply(control::AddNode{});
         QVERIFY2(added.ok(), added ? "" : added.error().text.c_str());
         QCOMPARE(added->node, std::string("n2"));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 2; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 2; }));
         QVERIFY(m_fixture->nodeOf("n2").clientUrl().starts_with("https://"));
         QVERIFY(m_fixture->putSome("n2", 5));
         VERIFY_OK(m_fixture->cluster->apply(control::StopAll{}));
@@ -161,13 +161,13 @@ private slots:
         QVERIFY2(opened.ok(), opened ? "" : opened.error().text.c_str());
         m_fixture->cluster = std::move(*opened);
         VERIFY_OK(m_fixture->cluster->apply(control::StartAll{}));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 2; }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->running() == 2; }));
         QVERIFY(serialOf(second.certFile) != issued->serial);
         QCOMPARE(serialOf(first.certFile), kept);
         QVERIFY(m_fixture->putSome("n2", 5));
         VERIFY_EMPTY(m_fixture->verify());
         // A member that is removed takes its certificate with it.
-        QVERIFY(e2e::eventually([&] { return m_fixture->cluster->apply(control::RemoveNode{"n2"}).ok(); }));
+        QVERIFY(e2e::waitUntil([&] { return m_fixture->cluster->apply(control::RemoveNode{"n2"}).ok(); }));
         QVERIFY(!QFile::exists(QString::fromStdString(second.certFile)));
         QVERIFY(!QFile::exists(QString::fromStdString(second.keyFile)));
         QVERIFY(m_fixture->putSome("n1", 1));
@@ -194,7 +194,7 @@ private slots:
         QVERIFY2(started.out.contains(QRegularExpression(
                      "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=https://127.0.0.1:\\d+ ETCDCTL_CACERT=/.*/tls/ca.crt\n")),
                  qPrintable(started.out));
-        QVERIFY(e2e::eventually([] { return tlsCtl({"put", "k", "v"}).code == 0; }));
+        QVERIFY(e2e::waitUntil([] { return tlsCtl({"put", "k", "v"}).code == 0; }));
         const QString status = tlsCtl({"cluster", "status"}).out;
         QVERIFY2(status.contains("clients    TLS, no client certificate required\n"), qPrintable(status));
         VERIFY_DONE(tlsCtl({"cluster", "stop"}));
@@ -204,7 +204,7 @@ private slots:
         QVERIFY2(other.error.contains("--client-cert-auth: cluster demo already exists with TLS server"),
                  qPrintable(other.error));
         VERIFY_DONE(tlsCtl({"cluster", "start", "demo", "--detach"}));
-        QVERIFY(e2e::eventually([] { return tlsCtl({"get", "k"}).out == "k\nv\n"; }));
+        QVERIFY(e2e::waitUntil([] { return tlsCtl({"get", "k"}).out == "k\nv\n"; }));
     }
 
 private:

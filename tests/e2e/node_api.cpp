@@ -118,14 +118,17 @@ bool sameStore(const std::vector<QString>& endpoints) {
     return found.size() == 1;
 }
 
-Writer::Writer(const QString& endpoint, std::string prefix, int threads)
+Writer::Writer(const QString& endpoint, std::string prefix, int threads, std::chrono::milliseconds pause)
     : m_channel(openChannel(endpoint)), m_prefix(std::move(prefix)) {
     for (int i = 0; i < threads; ++i) {
-        m_threads.emplace_back([this] {
-            while (!m_stopping) {
+        m_threads.emplace_back([this, pause] {
+            for (; !m_stopping; std::this_thread::sleep_for(pause)) {
                 const std::string key = m_prefix + std::to_string(m_next.fetch_add(1));
                 // Not long: what a change of leaders lost is not answered any more.
-                if (!putKey(m_channel, key, "value of " + key, 3'000)) continue;
+                if (!putKey(m_channel, key, "value of " + key, 3'000)) {
+                    std::this_thread::sleep_for(std::chrono::milliseconds(5));  // a node that is down fails at once
+                    continue;
+                }
                 ++m_count;
                 const std::lock_guard lock(m_mutex);
                 m_acknowledged.insert(key);

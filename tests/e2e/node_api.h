@@ -11,6 +11,7 @@
 #include <QString>
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -40,9 +41,10 @@ std::optional<etcdserverpb::HashKVResponse> hashKv(const QString& endpoint);
 bool sameStore(const std::vector<QString>& endpoints);
 
 // Writes PREFIX0, PREFIX1, ... to one endpoint until stopped, on several threads; remembers what was acknowledged.
+// Each thread pauses for `pause` after a write.
 class Writer {
 public:
-    Writer(const QString& endpoint, std::string prefix, int threads);
+    Writer(const QString& endpoint, std::string prefix, int threads, std::chrono::milliseconds pause = {});
     ~Writer() { stop(); }
     void stop();
     std::set<std::string> acknowledged() const;

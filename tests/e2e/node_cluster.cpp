@@ -82,15 +82,6 @@ void writeFile(const QString& path, const QByteArray& content) {
     QCOMPARE(file.write(content), content.size());
 }
 
-bool waitUntil(const std::function<bool()>& condition, int timeoutMs) {
-    const QDeadlineTimer deadline(timeoutMs);
-    while (!condition()) {
-        if (deadline.hasExpired()) return false;
-        QTest::qWait(10);
-    }
-    return true;
-}
-
 NodeCluster::NodeCluster(Engine engine, std::vector<Ports> ports, QStringList extraFlags)
     : m_engine(engine), m_extraFlags(std::move(extraFlags)), m_directory(QStringLiteral("/tmp/rft-XXXXXX")) {
     for (const Ports& each : ports) m_members.push_back({each, nullptr, {}, false, engine});

@@ -43,9 +43,6 @@ Output runProgram(const QString& name, const QStringList& arguments, int timeout
 QByteArray contentOf(const QString& path);  // empty if it cannot be read
 void writeFile(const QString& path, const QByteArray& content);
 
-// Looks again until it holds; false after the time.
-bool waitUntil(const std::function<bool()>& condition, int timeoutMs = kWithinMs);
-
 class NodeCluster {
 public:
     NodeCluster(Engine engine, std::vector<Ports> ports, QStringList extraFlags = {});

@@ -40,7 +40,16 @@ private slots:
         for (const QChar next : {QChar('o'), etcd[0]}) {
             for (std::size_t i = 0; i < members.size(); ++i) {
                 const int asked = members[(i + 1) % members.size()];
-                Writer writer(cluster->endpoint(asked), "k" + std::to_string(cluster->size()) + "-", 4);
+                // etcd keeps 5,000 entries behind a snapshot. After these writes, new members need a snapshot.
+                if (cluster->size() == 4) {
+                    Writer burst(cluster->endpoint(asked), "k-burst-", 32);
+                    QVERIFY2(waitUntil([&] { return burst.count() > 5'200; }), logsOf(*cluster));
+                    burst.stop();
+                    acknowledged.merge(burst.acknowledged());
+                }
+                // The writes are paced, because most of a replacement is etcd's wait of five seconds.
+                Writer writer(cluster->endpoint(asked), "k" + std::to_string(cluster->size()) + "-", 4,
+                              std::chrono::milliseconds(20));
                 QVERIFY2(waitUntil([&] { return writer.count() > 100; }), logsOf(*cluster));
                 replace(*cluster, members[i], asked, next);
                 if (QTest::currentTestFailed()) return;

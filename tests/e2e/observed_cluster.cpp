@@ -97,7 +97,7 @@ void ObservedCluster::reduceAndCheck(const observe::Event& event) {
 }
 
 bool ObservedCluster::await(const std::function<bool()>& condition) {
-    return eventually([&] {
+    return waitUntil([&] {
         takeEvents();
         return condition();
     });
@@ -208,7 +208,7 @@ std::string ObservedCluster::playRound(Fault fault, base::Rng& rng) {
     problem += apply(control::HealAll{});
     if (fault == Fault::kill || fault == Fault::killAll) problem += apply(control::StartAll{});
     if (!problem.empty()) return problem;
-    if (!eventually([&] { return put(victim, 1000); })) return "the healed cluster accepts no write";
+    if (!waitUntil([&] { return put(victim, 1000); })) return "the healed cluster accepts no write";
     return awaitQuiet();
 }
 

@@ -6,6 +6,7 @@ hyperframe and hpack code single frames and header blocks; nothing here keeps a 
 answers SETTINGS and PING by itself, and gives windows back, unless it is told not to.
 """
 import binascii
+import functools
 import select
 import socket
 import ssl
@@ -41,6 +42,18 @@ def setting(key, value):
     return struct.pack(">HI", key, value)
 
 
+@functools.cache
+def tls_context(ca: str, cert: str | None, key: str | None, alpn: tuple[str, ...]) -> ssl.SSLContext:
+    """Connections share their context, because loading the certificates takes longer than a handshake."""
+    context = ssl.create_default_context(cafile=ca)
+    context.check_hostname = False
+    if cert:
+        context.load_cert_chain(cert, key)
+    if alpn:
+        context.set_alpn_protocols(list(alpn))
+    return context
+
+
 class Address:
     """Where a server listens and how it is reached: host, port, and TLS files or None."""
 
@@ -58,12 +71,7 @@ class Address:
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if not self.tls or plain:
             return sock
-        context = ssl.create_default_context(cafile=self.ca)
-        context.check_hostname = False
-        if self.cert:
-            context.load_cert_chain(self.cert, self.key)
-        if alpn:
-            context.set_alpn_protocols(list(alpn))
+        context = tls_context(self.ca, self.cert, self.key, tuple(alpn or ()))
         return context.wrap_socket(sock, server_hostname="localhost")
 
 

@@ -98,7 +98,7 @@ private:
     const observe::DiskModel& disk() { return *node().storage.disk; }
 
     bool sees(const std::function<bool()>& condition) {
-        return e2e::eventually([&] {
+        return e2e::waitUntil([&] {
             for (const observe::Event& event : m_order.take(std::chrono::milliseconds(10)))
                 observe::reduce(m_state, event);
             return condition();
