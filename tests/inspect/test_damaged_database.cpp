@@ -147,11 +147,15 @@ private Q_SLOTS:
         }
     }
 
+    // After one of these commits, the file ends before its last page, which is free.
     void readsWhatTheLmdbLibraryWrote() {
         const auto backend = storage::openLmdbBackend(path("lmdb"), {.fsync = false}).value();
         std::map<std::string, std::string> expected;
         std::mt19937 random(7);
-        const auto randomKey = [&] { return std::string(random() % 4 * 170, 'p') + std::to_string(random() % 500); };
+        const auto randomKey = [&] {
+            const std::string prefix(random() % 4 * 170, 'p');
+            return prefix + std::to_string(random() % 500);
+        };
         for (int round = 0; round < 12; ++round) {
             for (int i = 0; i < 600; ++i) {
                 const std::string key = randomKey();
@@ -172,6 +176,17 @@ private Q_SLOTS:
             }
             for (const auto& [key, value] : expected) QVERIFY(view->get(mvcc::Bucket::authUsers, key) == value);
             QVERIFY(view->status() && !view->hasDamagedMetaPage());
+
+            const std::string file = readWholeFile(path("lmdb"));
+            writeWholeFile(path("copy"), file);
+            QVERIFY(storage::openLmdbBackend(path("copy"), {.fsync = false}).ok());
+            // A shorter file is rejected, unless it has lost only free pages.
+            writeWholeFile(path("short"), file.substr(0, file.size() - 3 * kPageBytes));
+            const auto shorter = storage::LmdbView::open(path("short"));
+            QVERIFY(shorter || shorter.error().text.find("is truncated") != std::string::npos);
+            for (const auto& [key, value] : expected)
+                QVERIFY(!shorter || (*shorter)->get(mvcc::Bucket::authUsers, key) == value);
+            QCOMPARE(storage::openLmdbBackend(path("short"), {.fsync = false}).ok(), shorter.ok());
         }
     }
 

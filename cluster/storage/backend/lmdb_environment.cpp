@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/mvcc/store_types.h"
 #include "cluster/storage/backend/lmdb_rows.h"
+#include "cluster/storage/backend/lmdb_view.h"
 #include "cluster/storage/files/posix_file_system.h"
 
 #include <algorithm>
@@ -155,6 +156,7 @@ base::Status LmdbEnvironment::checkLength() {
     if (::fstat(m_descriptor, &file) != 0) return error("examine", errno);
     const std::uint64_t needed = (static_cast<std::uint64_t>(info.me_last_pgno) + 1) * stat.ms_psize;
     if (static_cast<std::uint64_t>(file.st_size) >= needed) return {};
+    if (LmdbView::open(m_path)) return {};  // only free pages are missing, and LMDB writes those before it reads them
     return base::Error{base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(file.st_size) +
                                                    " bytes, but needs " + std::to_string(needed)};
 }

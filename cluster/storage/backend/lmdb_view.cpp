@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <set>
 
 namespace raftarium::storage {
 namespace lmdb {
@@ -25,7 +26,7 @@ std::uint32_t read16(const char* bytes) {
 }
 
 struct Meta {
-    std::uint64_t pageBytes = 0, root = 0, lastPage = 0, transaction = 0;
+    std::uint64_t pageBytes = 0, root = 0, lastPage = 0, transaction = 0, freeListRoot = 0;
 };
 
 std::optional<Meta> readMeta(std::string_view file, std::size_t offset) {
@@ -33,7 +34,7 @@ std::optional<Meta> readMeta(std::string_view file, std::size_t offset) {
     if (file.size() < offset + kMetaPageBytes) return std::nullopt;
     const char* page = file.data() + offset;
     const Meta meta{base::readFixed32Le(page + 40), base::readFixed64Le(page + 128), base::readFixed64Le(page + 136),
-                    base::readFixed64Le(page + 144)};
+                    base::readFixed64Le(page + 144), base::readFixed64Le(page + 80)};
     const bool valid = base::readFixed64Le(page + kHeaderBytes) == kMagicAndVersion &&
                        std::has_single_bit(meta.pageBytes) && meta.pageBytes >= kPageBytesMin &&
                        meta.pageBytes <= kPageBytesMax && (offset == 0 || offset == meta.pageBytes);
@@ -103,6 +104,7 @@ struct LmdbView::Scan {
     const Visitor& visit;
     std::uint64_t pagesLeft = 0;  // bounds the work if the pages form a cycle
     bool ofBuckets = false;
+    bool sortedAsBytes = true;  // the keys of the free list are little-endian numbers
     std::optional<std::string_view> lastKey{};
 };
 
@@ -125,10 +127,11 @@ base::Status LmdbView::start() {
     const lmdb::Meta meta = useSecond ? *second : *first;
     m_damagedMetaPage = !first || !second || meta.transaction - (useSecond ? first : second)->transaction > 1;
     m_pageBytes = meta.pageBytes;
-    m_pages = meta.lastPage + 1;
-    if (meta.lastPage >= m_map.size() / m_pageBytes)
+    m_pages = std::min<std::uint64_t>(meta.lastPage + 1, m_map.size() / m_pageBytes);
+    if (meta.lastPage >= m_pages && !missingPagesAreFree(meta.freeListRoot, meta.lastPage))
         return base::Error{base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(m_map.size()) +
-                                                       " bytes, but needs " + std::to_string(m_pages * m_pageBytes)};
+                                                       " bytes, but needs " +
+                                                       std::to_string((meta.lastPage + 1) * m_pageBytes)};
     const Visitor addBucket = [&](std::string_view name, std::string_view tree) {
         if (tree.size() != lmdb::kTreeBytes) return failAt(meta.root, "a bucket header has the wrong size");
         for (std::size_t i = 0; i < m_roots.size(); ++i) {
@@ -140,6 +143,22 @@ base::Status LmdbView::start() {
     Scan buckets{{}, {}, addBucket, m_pages, true};
     if (meta.root != lmdb::kEmptyTree) scanPage(meta.root, 0, buckets);
     return status();
+}
+
+// LMDB does not write a page that one transaction allocates and frees, so a healthy file can end before its last page.
+bool LmdbView::missingPagesAreFree(std::uint64_t freeListRoot, std::uint64_t lastPage) {
+    std::set<std::uint64_t> found;
+    const Visitor addPages = [&](std::string_view, std::string_view list) {
+        if (list.size() < 8 || base::readFixed64Le(list.data()) >= list.size() / 8) return false;
+        for (std::uint64_t i = base::readFixed64Le(list.data()); i > 0; --i) {
+            const std::uint64_t page = base::readFixed64Le(list.data() + 8 * i);
+            if (page >= m_pages && page <= lastPage) found.insert(page);
+        }
+        return true;
+    };
+    Scan freeList{{}, {}, addPages, m_pages};
+    freeList.sortedAsBytes = false;
+    return scanPage(freeListRoot, 0, freeList) && found.size() > lastPage - m_pages;
 }
 
 bool LmdbView::failAt(std::uint64_t page, const char* problem) {
@@ -213,7 +232,7 @@ bool LmdbView::visitNode(std::string_view node, std::uint64_t page, Scan& scan) 
 }
 
 bool LmdbView::visitRow(std::string_view key, std::string_view value, std::uint64_t page, Scan& scan) {
-    if (key.empty() || (scan.lastKey ? key <= *scan.lastKey : key < scan.from))
+    if (key.empty() || (scan.sortedAsBytes && (scan.lastKey ? key <= *scan.lastKey : key < scan.from)))
         return failAt(page, "keys are out of order");
     scan.lastKey = key;
     return (scan.to.empty() || key < scan.to) && scan.visit(key, value);

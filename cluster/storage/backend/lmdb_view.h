@@ -9,6 +9,7 @@
 //   node     = value size 4, flags 2, key size 2, key, value; in a branch, the first 6 bytes are the child page
 //   overflow = number 8, unused 2, flags 2, page count 4, one large value; its node has the page number as the value
 //   tree     = page size 4 (only in the free list), flags 2, depth 2, page counts 24, entries 8, root page 8
+//   free     = (a value in the free list) count 8, a page number of 8 bytes per free page
 //   meta     = (pages 0 and 1, after the header) magic 4, version 4, unused 16, the free list's tree, the tree of
 //              buckets, last page 8, transaction 8; the page with the higher transaction counts
 // clang-format on
@@ -36,6 +37,7 @@ private:
         : CheckedView(std::move(file)), m_path(std::move(path)) {}
 
     base::Status start();
+    bool missingPagesAreFree(std::uint64_t freeListRoot, std::uint64_t lastPage);
     // These return false to end the scan.
     bool scanPage(std::uint64_t number, int depth, Scan& scan);
     bool visitNode(std::string_view node, std::uint64_t page, Scan& scan);
