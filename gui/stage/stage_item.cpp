@@ -16,9 +16,9 @@ StageItem::StageItem(QQuickItem* parent) : ShapeItem(parent), m_labels(this) {
     connect(Theme::instance(), &Theme::changed, this, [this] {
         m_notes.forget();
         m_card.forget();
-        frame();
+        requestFrame();
     });
-    connect(this, &StageItem::roomChanged, this, &StageItem::frame);
+    connect(this, &StageItem::roomChanged, this, &StageItem::requestFrame);
 }
 
 void StageItem::setSession(Session* session) {
@@ -68,8 +68,21 @@ void StageItem::setLooks(const QStringList& looks) {
 }
 
 void StageItem::geometryChange(const QRectF& now, const QRectF& before) {
-    frame();
+    requestFrame();
     ShapeItem::geometryChange(now, before);
+}
+
+// A resize changes the width, height, margins and text size one by one. Searching for a layout is slow, so it waits
+// until all of them are known.
+void StageItem::requestFrame() {
+    if (!hasFrame() || window() == nullptr) return frame();
+    m_frameRequested = true;
+    redraw();
+}
+
+void StageItem::updatePolish() {
+    if (m_frameRequested) frame();
+    ShapeItem::updatePolish();
 }
 
 void StageItem::itemChange(ItemChange change, const ItemChangeData& data) {
@@ -103,6 +116,7 @@ void StageItem::updateScene(const ViewInput& input) {
 }
 
 void StageItem::frame() {
+    m_frameRequested = false;
     if (!m_session || width() <= 0 || height() <= 0 || !isVisible()) {
         // The frame points into the session's state, which moves on. Qt redraws even a hidden item when it is resized.
         m_scene.frame().state = nullptr;

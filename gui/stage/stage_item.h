@@ -101,11 +101,13 @@ signals:
 
 protected:
     void draw(ShapeList& shapes) override;
+    void updatePolish() override;
     void geometryChange(const QRectF& now, const QRectF& before) override;
     void itemChange(ItemChange change, const ItemChangeData& data) override;
 
 private:
     void frame();
+    void requestFrame();
     void updateScene(const ViewInput& input);
     void updateSlowMotion();
     bool hasFrame() const;
@@ -129,7 +131,7 @@ private:
     QStringList m_looks;
     QSizeF m_corner{0, 0};
     qreal m_bottomReserve = 0, m_slowMotion = 0;
-    bool m_polled = false;
+    bool m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;
 };
 
