@@ -34,5 +34,5 @@ add_subdirectory(lesson)
 add_subdirectory(exercise)
 add_subdirectory(course)
 add_subdirectory(tools)
-raftarium_unoptimized(raftarium_control raftarium_course raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson
+raftarium_unoptimized(raftarium_course raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson
   raftarium_manual raftarium_page raftarium_schedule raftarium_yaml raftariumctl)

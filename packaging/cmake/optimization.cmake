@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# A quick build optimizes only the performance-critical code: the node, the observer, the file readers and the drawing.
+# A quick build optimizes only the performance-critical code: the node, the clients, the observer, the file readers and the drawing.
 
 option(RAFTARIUM_QUICK_BUILD "Optimize only the performance-critical code" OFF)
 

@@ -80,6 +80,7 @@ set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERT
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
+set_tests_properties(test_gui_window PROPERTIES COST 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
@@ -102,7 +103,7 @@ target_compile_options(test_quick PRIVATE -fPIC)
 target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
 add_dependencies(test_quick raftarium-node raftariumctl)
 add_test(NAME test_quick COMMAND test_quick)
-set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2 COST 300
+set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2 COST 600
   ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen")
 
 # The QML sources with no finding of qmllint: as the one of Debian 12 and Ubuntu 24.04 has it, others find other things. The last

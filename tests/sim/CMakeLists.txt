@@ -9,7 +9,7 @@ target_link_libraries(simulate PRIVATE raftarium_sim CLI11::CLI11 raftarium_warn
 set_target_properties(simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_unoptimized(simulate)
 add_test(NAME simulate_seeds COMMAND simulate --seeds 300 --seconds 60 --replay-with "./dev sim")
-set_tests_properties(simulate_seeds PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
+set_tests_properties(simulate_seeds PROPERTIES LABELS sim COST 300 TIMEOUT 300 PROCESSORS 2)
 # A seed that found a fault: a leader that removed itself fell silent before the one left knew.
 add_test(NAME simulate_found COMMAND simulate --from 2479 --seeds 1 --replay-with "./dev sim")
 # And one that found the check too strict: an acknowledgement of entries that a later leader replaced before they were written.

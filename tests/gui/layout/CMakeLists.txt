@@ -15,5 +15,5 @@ add_dependencies(show_lesson raftarium-node raftarium-node-mutant)
 
 # The layout at every step of every lesson. Playing a lesson once per language costs less than switching at every step.
 add_test(NAME test_lesson_layout COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run_shards.sh $<TARGET_FILE:show_lesson>)
-set_tests_properties(test_lesson_layout PROPERTIES LABELS gui TIMEOUT 2400 COST 2400 PROCESSORS 2
+set_tests_properties(test_lesson_layout PROPERTIES LABELS gui TIMEOUT 2400 COST 4000 PROCESSORS 2
   ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
