@@ -74,13 +74,13 @@ public:
     const StageLayout& layout() const { return m_scene.layout(); }
 
     // Under the pointer: {kind: "node"|"message"|"cell"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
-    Q_INVOKABLE QVariantMap at(qreal x, qreal y) const;
+    Q_INVOKABLE QVariantMap at(qreal x, qreal y);
     Q_INVOKABLE void hover(qreal x, qreal y);
     Q_INVOKABLE void select(qreal x, qreal y);  // the message or entry there; nothing there: nothing is selected
     Q_INVOKABLE void resolve(const QString& how) { m_card.resolve(how, *m_session); }  // deliver, drop, duplicate
     Q_INVOKABLE void stroke(qreal x, qreal y);  // one more point of the wall being drawn
     Q_INVOKABLE QVariantList endStroke();       // groups of names; empty if it separates nothing
-    Q_INVOKABLE QPointF centreOf(const QString& name) const;
+    Q_INVOKABLE QPointF centreOf(const QString& name);
     // {cutOff: no message from or to it passes, faulty: something is done to one of its links}
     Q_INVOKABLE QVariantMap linksOf(const QString& name) const;
     Q_INVOKABLE bool can(const QString& name, Capability capability) const;

@@ -59,7 +59,8 @@ QVariantMap StageItem::linkAt(QPointF point) const {
             {QStringLiteral("text"), under->words.join(QLatin1Char('\n'))}};
 }
 
-QVariantMap StageItem::at(qreal x, qreal y) const {
+QVariantMap StageItem::at(qreal x, qreal y) {
+    if (m_frameRequested) frame();
     if (!hasFrame()) return {};
     const QPointF point(x, y);
     if (const Hit hit = hitAt(point); !hit.kind.isEmpty()) {
@@ -157,7 +158,8 @@ bool StageItem::canPartition() const {
     return std::any_of(names.begin(), names.end(), [this](const QString& name) { return can(name, LinkFaults); });
 }
 
-QPointF StageItem::centreOf(const QString& name) const {
+QPointF StageItem::centreOf(const QString& name) {
+    if (m_frameRequested) frame();
     for (std::size_t i = 0; i < m_shown.places.size() && i < m_session->roster()->nodes().size(); ++i)
         if (nameAt(i) == name) return m_shown.places[i].centre;
     return m_shown.middle;

@@ -29,6 +29,7 @@ Item {
             stage = createTemporaryObject(stageComponent, root)
             drawing = Find.first(stage, item => item.centreOf !== undefined)
             verify(drawing !== null)
+            Find.finishLayout(root)
         }
 
         function entry(text) {
