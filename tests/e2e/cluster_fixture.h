@@ -9,10 +9,13 @@
 #include "tests/e2e/patience.h"
 
 #include <QDeadlineTimer>
+#include <QDirIterator>
+#include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
+#include <cstdio>
 #include <functional>
 #include <map>
 #include <memory>
@@ -37,6 +40,17 @@ public:
     ClusterFixture() {
         qputenv("XDG_DATA_HOME", m_directory.path().toUtf8());
         qputenv("XDG_RUNTIME_DIR", m_directory.path().toUtf8());
+    }
+
+    ~ClusterFixture() {
+        if (!QTest::currentTestFailed()) return;
+        QDirIterator logs(m_directory.path(), {"*.log"}, QDir::Files, QDirIterator::Subdirectories);
+        while (logs.hasNext()) {
+            QFile log(logs.next());
+            if (log.open(QIODevice::ReadOnly))
+                std::fprintf(stderr, "--- %s\n%s\n", qPrintable(log.fileName()),
+                             log.readAll().right(8'000).constData());
+        }
     }
 
     static std::string binary(const char* name) {

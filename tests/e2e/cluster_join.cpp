@@ -41,6 +41,7 @@ public:
         m_process.start(joinCtlPath(), QStringList{"cluster", "join", "--yes"} + arguments);
     }
     ~Visit() {
+        qInfo("cluster join printed: %s", output().constData());
         if (m_process.state() == QProcess::NotRunning) return;
         m_process.kill();
         m_process.waitForFinished();
@@ -104,6 +105,7 @@ class ClusterJoin : public QObject {
 private slots:
     void initTestCase() { RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "etcd and etcdctl are not installed"); }
     void init() { m_fixture = std::make_unique<ClusterFixture>(); }
+    void cleanup() { m_fixture.reset(); }
 
     void joinsAndLeaves_data() {
         QTest::addColumn<QString>("members");

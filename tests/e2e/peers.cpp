@@ -12,6 +12,7 @@
 #include <QStandardPaths>
 
 #include <csignal>
+#include <cstdio>
 #include <sys/prctl.h>
 
 namespace raftarium::e2e {
@@ -93,7 +94,9 @@ bool runScript(const QString& interpreter, const QString& script, const QStringL
         process.waitForFinished();
     }
     output = process.readAllStandardOutput();
-    return ended && process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0;
+    const bool passed = ended && process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0;
+    if (!passed) std::fputs(output.constData(), stderr);  // Qt Test truncates a long failure message
+    return passed;
 }
 
 }  // namespace raftarium::e2e

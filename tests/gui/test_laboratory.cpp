@@ -24,6 +24,7 @@ private slots:
     }
     void init() { QTest::failOnWarning(QRegularExpression(QStringLiteral("\\.qml"))); }
     void cleanup() {
+        if (QTest::currentTestFailed() && m_app->window()) printState();
         QVERIFY(m_app->close().ok());
         m_app.reset();
         const auto clusters = control::listClusters();
@@ -163,6 +164,17 @@ private:
     template <typename Part>
     Part& part(const char* name) const {
         return *m_app->window()->property(name).value<Part*>();
+    }
+    void printState() const {
+        const auto& lab = part<Laboratory>("laboratory");
+        const auto& session = part<Session>("session");
+        qInfo() << lab.status() << "after step" << lab.played() << "with" << lab.held()
+                << "held messages:" << shown("laboratorySentence") << lab.light();
+        qInfo() << "caption:" << part<LessonPlayer>("lessons").caption() << "session:" << session.phaseText();
+        for (const auto& [id, node] : session.view().nodes)
+            qInfo() << node.name.c_str() << "term" << node.term << "leads" << (node.role == observe::Role::leader)
+                    << "last index" << node.log.lastIndex << "applied" << node.log.appliedIndex
+                    << node.processText.c_str();
     }
     void press(Qt::Key key) const { QTest::keyClick(m_app->window(), key); }
     QString shown(const char* name) const {

@@ -53,3 +53,14 @@ function label(item, text) {
 function beginning(item, text) {
     return first(item, one => one.lineCount !== undefined && String(one.text).startsWith(text))
 }
+
+// If the test function has failed, prints the visible text and the text that has the focus.
+function reportFailure(testCase) {
+    if (!testCase.qtest_results.failed)
+        return
+    first(top(testCase), item => {
+        if (item.text && (item.lineCount !== undefined || item.activeFocus))
+            console.info(item.activeFocus ? "focused:" : "visible:", item.text)
+        return false
+    })
+}

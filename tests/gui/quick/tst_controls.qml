@@ -23,6 +23,7 @@ Item {
 
         property Item controls
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(5)
             controls = createTemporaryObject(controlsComponent, root)

@@ -31,6 +31,7 @@ Item {
             tryVerify(() => window.contentItem.width > 1000)
         }
         function cleanup() {
+            Find.reportFailure(this)
             if (!Theme.dark)
                 Theme.toggle()
         }

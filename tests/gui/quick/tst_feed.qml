@@ -24,6 +24,7 @@ Item {
         property Item feed
         property Item list
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             feed = createTemporaryObject(feedComponent, root)

@@ -27,6 +27,7 @@ Item {
         name: "Inspector"
         when: windowShown
 
+        function cleanup() { Find.reportFailure(this) }
         function init() { bench.model(10) }
         function moreTabs(inspector) { return Find.first(inspector, item => item.clicked !== undefined && /^\d+ more ▾$/.test(item.text)) }
 

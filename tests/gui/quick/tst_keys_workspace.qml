@@ -42,6 +42,7 @@ Item {
         property var workspace: null
         property var revisions: []
 
+        function cleanup() { Find.reportFailure(this) }
         function initTestCase() {
             verify(bench.real(1))
             tryVerify(() => bench.session.api.reachable && bench.session.summary.leaderName.length > 0, patience)

@@ -24,6 +24,7 @@ Item {
         property Item logs
         property Item matrix
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             logs = createTemporaryObject(matrixComponent, root)

@@ -25,6 +25,7 @@ Item {
         readonly property int patience: 60000
         property Item panel
 
+        function cleanup() { Find.reportFailure(this) }
         function initTestCase() {
             verify(bench.nodeProgramIsBuilt(), "raftarium-node is not built")
             verify(bench.real(3))

@@ -23,6 +23,7 @@ Item {
 
         property Item panel
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(5)
             panel = createTemporaryObject(panelComponent, root)

@@ -28,6 +28,7 @@ Item {
 
         property var window
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             window = createTemporaryObject(windowComponent, root)

@@ -29,6 +29,7 @@ Item {
         property Item picture
         property Item plot
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             bench.session.player.pause()

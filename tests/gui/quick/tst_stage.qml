@@ -24,6 +24,7 @@ Item {
         property Item stage
         property Item drawing
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             stage = createTemporaryObject(stageComponent, root)

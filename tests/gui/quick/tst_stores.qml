@@ -32,6 +32,7 @@ Item {
         readonly property int patience: 90000
         readonly property int quotaMib: 4
 
+        function cleanup() { Find.reportFailure(this) }
         function initTestCase() {
             verify(bench.nodeProgramIsBuilt(), "raftarium-node is not built")
             verify(bench.real(1, quotaMib))

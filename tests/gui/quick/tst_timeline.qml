@@ -24,6 +24,7 @@ Item {
         property Item timeline
         property Item tape
 
+        function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             timeline = createTemporaryObject(timelineComponent, root)

@@ -27,6 +27,7 @@ Item {
         property Item wal
         property Item log
 
+        function cleanup() { Find.reportFailure(this) }
         function initTestCase() {
             verify(bench.nodeProgramIsBuilt(), "raftarium-node is not built")
             verify(bench.real())

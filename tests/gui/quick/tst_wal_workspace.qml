@@ -35,6 +35,7 @@ Item {
         readonly property int patience: 60000
         property Item workspace
 
+        function cleanup() { Find.reportFailure(this) }
         function named(name) { return Find.first(workspace, item => item.objectName === name) }
         function shows(text) { tryVerify(() => Find.label(workspace, text) !== null, patience, text) }
         function type(text) {
