@@ -42,7 +42,7 @@ namespace {
 // Words between the marks that are data: node names, the cluster's name, ids, addresses, what clients ask for and
 // write, what an entry of the log holds ("noop", "cluster version 3.4.0"), what a person typed.
 const QRegularExpression kData(QStringLiteral(
-    "^(n\\d+|s\\d+|k?B|[MG]B|[KMG]iB|walk|put|get|lease|grant|s|noop|publish|cluster|version|add|http|x[0-9a-f]{2,8}|["
+    "^([nsw]\\d+|k?B|[MG]B|[KMG]iB|walk|put|get|lease|grant|s|noop|publish|cluster|version|add|http|x[0-9a-f]{2,8}|["
     "0-9a-f]{8,16}|k\\d+|key-"
     "?\\d*|value-?\\d*|"
     "greeting|hello|again|course|room|students|H-104|x|explode|a|q|raftariumctl)$"));
@@ -411,6 +411,7 @@ void TestTranslation::everyPanelOfARealNode() {
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Waiting for a change"))), kWithinMs);
     m_session->actions()->put(QStringLiteral("key-1"), QStringLiteral("value-3"));
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("put"))), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label(QStringLiteral("w1"), inspector), kWithinMs);  // the stream's ID, from telemetry
     verifyTranslated("a watch");
     openTab("leases");
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("No leases"))), kWithinMs);
