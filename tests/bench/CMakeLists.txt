@@ -23,7 +23,3 @@ if(RAFTARIUM_GUI)
   target_compile_options(benchmark_gui PRIVATE -UQT_NO_EMIT)  # the app's headers emit
   set_target_properties(benchmark_gui PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 endif()
-
-# ./dev bench uses the optimized preset. Other builds only check that the benchmarks compile.
-get_directory_property(programs BUILDSYSTEM_TARGETS)
-raftarium_unoptimized(${programs})

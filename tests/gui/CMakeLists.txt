@@ -7,7 +7,6 @@ remove_definitions(-DQT_NO_EMIT)
 qt_add_executable(show_synthetic show_synthetic.cpp)
 set_target_properties(show_synthetic PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic raftarium_warnings)
-raftarium_unoptimized(show_synthetic)
 
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
