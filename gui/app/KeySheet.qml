@@ -24,6 +24,7 @@ T.Popup {
     implicitHeight: contentItem.implicitHeight + topPadding + bottomPadding
     T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card {}
+    onOpened: sheet.forceLayout()  // its rows exist only while it is visible
 
     // As it is printed, what it does, and the sequences themselves: a test compares them with those of the window.
     readonly property var groups: [
@@ -89,7 +90,7 @@ T.Popup {
             scale: Math.min(1, root.room / height, (root.room > 0 ? root.parent.Window.width - 2 * Theme.gap - 2 * root.padding : width) / width)
             transformOrigin: Item.TopLeft
             Repeater {
-                model: root.columns
+                model: root.visible ? root.columns : []
                 Column {
                     id: column
                     required property var modelData

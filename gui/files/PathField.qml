@@ -19,6 +19,11 @@ FocusScope {
         field.text = path
         field.forceActiveFocus()
     }
+    function browse() {
+        dialog.active = true
+        const chooser = dialog.item as PathDialog
+        chooser.ask(field.text)
+    }
 
     implicitWidth: 240 * Theme.u
     implicitHeight: Theme.controlHeight
@@ -36,7 +41,7 @@ FocusScope {
         text: "…"
         isData: true  // a sign
         hint: qsTr("Choose a file")
-        onClicked: dialog.ask(field.text)
+        onClicked: root.browse()
     }
     DropArea {
         anchors.fill: parent
@@ -45,5 +50,10 @@ FocusScope {
                 root.take(decodeURIComponent(String(drop.urls[0]).replace(/^file:\/\//, "")))
         }
     }
-    PathDialog { id: dialog; saves: root.saves; onChosen: path => root.take(path) }
+    Loader {
+        id: dialog
+        objectName: "pathDialogLoader"
+        active: false
+        sourceComponent: PathDialog { saves: root.saves; onChosen: path => root.take(path) }  // qmllint disable unqualified
+    }
 }

@@ -42,13 +42,16 @@ QStringList idsFrom(const std::vector<const lesson::Term*>& terms) {
 
 void Glossary::setLanguage(const QString& code) {
     const std::string wanted = code.isEmpty() ? std::string(base::kEnglish) : code.toStdString();
-    if (std::exchange(m_language, wanted) != wanted) emit changed();
+    if (std::exchange(m_language, wanted) == wanted) return;
+    m_terms.reset();
+    emit changed();
 }
 
 void Glossary::setSearch(const QString& search) {
     const QString wanted = search.trimmed();
     if (wanted == m_search) return;
     m_search = wanted;
+    m_terms.reset();
     emit changed();
 }
 
@@ -76,6 +79,7 @@ QVariantMap Glossary::described(const lesson::Term& term) const {
 }
 
 QVariantList Glossary::terms() const {
+    if (m_terms) return *m_terms;
     std::vector<std::pair<int, const lesson::Term*>> found;
     for (const lesson::Term& term : lesson::allTerms())
         if (const int fit = m_search.isEmpty() ? 1 : fitOf(term, m_search); fit > 0) found.emplace_back(fit, &term);
@@ -86,6 +90,7 @@ QVariantList Glossary::terms() const {
     });
     QVariantList out;
     for (const auto& one : found) out.append(described(*one.second));
+    m_terms = out;
     return out;
 }
 

@@ -12,6 +12,8 @@
 #include <QVariant>
 #include <QtQml/qqmlregistration.h>
 
+#include <optional>
+
 namespace raftarium::gui {
 
 class Glossary : public QObject {
@@ -49,6 +51,7 @@ private:
 
     std::string m_language{base::kEnglish};
     QString m_search;
+    mutable std::optional<QVariantList> m_terms;  // QML reads a list property again for every element
 };
 
 }  // namespace raftarium::gui

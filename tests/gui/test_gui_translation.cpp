@@ -286,6 +286,12 @@ void TestTranslation::everyStateOfTheWindow() {
 
 void TestTranslation::everyMenuAndDialog() {
     show(10.5);
+    const auto loaders = m_window->window()->findChildren<QObject*>(QStringLiteral("pathDialogLoader"));
+    QVERIFY(!loaders.isEmpty());
+    for (QObject* loader : loaders) {
+        loader->setProperty("active", true);
+        QVERIFY(loader->property("item").value<QObject*>());
+    }
     int opened = 0;
     std::vector<QPointer<QObject>> popups;  // what one shows may end while another is open
     for (QObject* each : m_window->window()->findChildren<QObject*>())
