@@ -12,6 +12,7 @@
 #include "cluster/tls/system_authorities.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 
+#include <absl/synchronization/mutex.h>
 #include <grpc/support/log.h>
 #include <grpcpp/client_context.h>
 #include <grpcpp/create_channel.h>
@@ -83,6 +84,8 @@ bool isOnThisMachine(const std::string& target) {
 std::shared_ptr<grpc::Channel> openChannel(const std::string& target,
                                            const std::shared_ptr<grpc::ChannelCredentials>& credentials, Probe probe,
                                            std::int64_t dialTimeoutMs, const Credentials& settings) {
+    // Debian's Abseil is built with its debugging aids, so every lock in gRPC would update a global graph.
+    absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
     const bool inGroup = settings.maxRequestsPerSecond > 0;
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, 100);

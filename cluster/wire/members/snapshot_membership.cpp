@@ -107,7 +107,6 @@ std::string membershipToV2Json(const Membership& membership) {
     // A fresh event history of etcd's own size; its content serves v2 watches only.
     Json queue;
     queue["Events"] = Json::array();
-    for (int i = 0; i < 1000; ++i) queue["Events"].push_back(nullptr);
     for (const char* name : {"Size", "Front", "Back"}) queue[name] = 0;
     queue["Capacity"] = 1000;
     Json history;
@@ -126,6 +125,8 @@ std::string membershipToV2Json(const Membership& membership) {
         stats[name] = 0;
     json["Stats"] = std::move(stats);
     json["CurrentVersion"] = 2;
+    // The array is filled last, because an ordered object copies its values whenever it grows.
+    json["WatcherHub"]["EventHistory"]["Queue"]["Events"] = Json::array_t(1000);
     return toGoJson(json);
 }
 
