@@ -86,6 +86,11 @@ function(raftarium_tests folder)
   endforeach()
 endfunction()
 
+# raftarium_tests_wait(TEST...) applies WAITS to single tests.
+function(raftarium_tests_wait)
+  set_tests_properties(${ARGN} PROPERTIES PROCESSORS 1)
+endfunction()
+
 foreach(area ports base tls raft mvcc auth telemetry wire storage node rpc observe page inspect client evidence control schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui bench layers build)
   add_subdirectory(${area})
 endforeach()

@@ -68,7 +68,7 @@ add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
 set_tests_properties(test_node_mix test_node_mixed_random PROPERTIES TIMEOUT 3600)
 # These start some hundred short processes, or are the load themselves.
-set_tests_properties(test_node_ctl_users test_node_frames test_node_load test_node_users PROPERTIES PROCESSORS 2)
+set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
 set_property(TEST test_node_mix test_node_mixed_random APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
 
 # A sick disk under a node. A sanitizer's runtime wants to be the first library itself.

@@ -79,6 +79,7 @@ set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERT
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
+raftarium_tests_wait(test_cluster_link test_copied_commands test_lesson_flow test_recordings test_user_watch)
 set_tests_properties(test_gui_window PROPERTIES COST 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"

@@ -52,6 +52,7 @@ class OtherClient:
                 while not self.stopping.is_set():
                     call(connection, PUT, put("other", str(self.count)))
                     self.count += 1
+                    self.stopping.wait(0.005)  # leaves the interpreter to the thread that creates the load
         except Exception as error:  # told by stop(), on the thread that can fail
             self.error = error
 

@@ -176,6 +176,7 @@ private:
 
 // Clears the flag that makes an item paint, and lists the items that had it.
 void suspendPainting(QQuickItem& item, std::vector<QPointer<QQuickItem>>& suspended) {
+    if (!item.isVisible()) return;
     if (item.flags().testFlag(QQuickItem::ItemHasContents)) {
         item.setFlag(QQuickItem::ItemHasContents, false);
         suspended.emplace_back(&item);
