@@ -95,6 +95,18 @@ private slots:
                 std::string::npos);
     }
 
+    void everyAnnotationOfASecretIsMarked() {
+        using namespace samples;
+        for (const std::string kind : {"Secret", "ConfigMap"}) {
+            const std::string protobuf =
+                object("v1", kind, bytes(1, mapEntry(12, "openshift.io/token-secret.value", "hunter")));
+            const std::string json =
+                "{\"apiVersion\":\"v1\",\"kind\":\"" + kind + "\",\"metadata\":{\"annotations\":{\"any\":\"hunter\"}}}";
+            for (const std::string& stored : {protobuf, json})
+                QCOMPARE(maskedYaml(decodeValue(stored)).contains("hunter"), kind != "Secret");
+        }
+    }
+
     void secretDataIsMarked() {
         const std::string json = R"({"apiVersion":"v1","kind":"Secret","data":{"key":"dGhyZWU="}})";
         QCOMPARE(maskedYaml(decodeValue(json)), "apiVersion: v1\nkind: Secret\ndata:\n  key: ***\n");

@@ -50,17 +50,12 @@ void markSecret(DecodedField& field) {
 }
 
 void markMetadata(DecodedField& metadata, bool isSecret) {
-    // Metadata that could not be decoded may contain the annotation.
+    // Metadata that could not be decoded may contain annotations.
     if (isSecret && metadata.type != FieldType::map) markSecret(metadata);
     for (DecodedField& field : metadata.children) {
         field.folded = field.name == "managedFields" || field.name == "17";
-        if (!isSecret) continue;
-        if (field.name == "12") markSecret(field);  // all annotations
-        if (field.name != "annotations") continue;
-        // `kubectl apply` copies the whole object, including its data, into this annotation.
-        for (DecodedField& annotation : field.children) {
-            if (annotation.name == "kubectl.kubernetes.io/last-applied-configuration") markSecret(annotation);
-        }
+        // kubectl, kapp and OpenShift all copy a Secret's data into annotations.
+        if (isSecret && (field.name == "annotations" || field.name == "12")) markSecret(field);
     }
 }
 
