@@ -37,6 +37,15 @@ void parseLogin(const QCommandLineParser& parser, client::Credentials& credentia
     credentials.password = password.toStdString();
 }
 
+void takeCertificatesFromEnvironment(const QCommandLineParser& parser, client::Credentials& credentials) {
+    const auto take = [&](const char* option, const char* variable, std::string& file) {
+        if (!parser.isSet(QLatin1String(option))) file = qEnvironmentVariable(variable).toStdString();
+    };
+    take("cacert", "ETCDCTL_CACERT", credentials.caFile);
+    take("cert", "ETCDCTL_CERT", credentials.certFile);
+    take("key", "ETCDCTL_KEY", credentials.keyFile);
+}
+
 base::Status parseConnect(const QCommandLineParser& parser, RemoteOptions& options) {
     for (const char* name : kExcludedByConnect)
         if (parser.optionNames().contains(QLatin1String(name)))
@@ -49,6 +58,7 @@ base::Status parseConnect(const QCommandLineParser& parser, RemoteOptions& optio
     auto urls = parseAddresses(parser.values(QStringLiteral("connect")).join(u','));
     if (!urls) return urls.error();
     options.connect = std::move(*urls);
+    takeCertificatesFromEnvironment(parser, options.credentials);
     if (options.credentials.certFile.empty() != options.credentials.keyFile.empty())
         return optionError({RAFTARIUM_TEXT("Options", "--cert and --key must be used together"), {}});
     return {};

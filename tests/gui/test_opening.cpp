@@ -255,6 +255,13 @@ void TestOpening::connectOptions() {
     QCOMPARE(parse("--connect a --user ada:x:y")->remote.credentials.password, "x:y");
     QCOMPARE(parse("--join a --user a:b --password c")->remote.credentials.user, "a:b");
     qunsetenv("ETCDCTL_PASSWORD");
+    for (const char* name : {"ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY"}) qputenv(name, name);
+    const auto inherited = parse("--connect a"), overridden = parse("--connect a --cacert own");
+    for (const char* name : {"ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY"}) qunsetenv(name);
+    QCOMPARE(inherited->remote.credentials.caFile, "ETCDCTL_CACERT");
+    QCOMPARE(inherited->remote.credentials.certFile, "ETCDCTL_CERT");
+    QCOMPARE(overridden->remote.credentials.keyFile, "ETCDCTL_KEY");
+    QCOMPARE(overridden->remote.credentials.caFile, "own");
     for (const char* line : {"--connect=", "--prefix /app/", "--connect a --join a", "--connect a --lesson 1",
                              "--connect a, b", "--connect a --cert c", "--connect a --password p"})
         QVERIFY2(!parse(line).ok(), line);
