@@ -183,6 +183,10 @@
             <numerusform>◆ 已改 %Ln&#xa0;个</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Changes not counted</source>
+        <translation>未统计此后的变更</translation>
+    </message>
 </context>
 <context>
     <name>AsOfControl</name>
@@ -2133,6 +2137,10 @@
     <message>
         <source>etcd was not found on the PATH: install it (Debian package etcd-server), or give its path with --etcd-program</source>
         <translation>PATH 中没有 etcd：请安装它（Debian 软件包 etcd-server），或用 --etcd-program 指定路径</translation>
+    </message>
+    <message>
+        <source>nothing was imported because the file has no values and would erase the value of &quot;{0}&quot;. Export the keys again without --keys-only</source>
+        <translation>未导入任何内容，因为文件中没有值，导入会清空“{0}”的值。请去掉 --keys-only 后重新导出</translation>
     </message>
 </context>
 <context>
@@ -5083,6 +5091,10 @@
     <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Later changes are unknown, because there are too many keys to check or a read failed.</source>
+        <translation>无法确定此后是否有变更：键太多而未检查，或读取失败。</translation>
     </message>
 </context>
 <context>
@@ -16398,6 +16410,10 @@
         <translation>
             <numerusform>已把 %n&#xa0;个键写入集群 %1。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Nothing was exported, because none of these keys exist at revision %1. To export a deleted key, go to a revision before its deletion.</source>
+        <translation>未导出任何内容，因为这些键在修订版本 %1 均不存在。要导出已删除的键，请先转到删除之前的修订版本。</translation>
     </message>
 </context>
 <context>

@@ -2,8 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl as a person uses it: alone, and beside a program that has the cluster open.
+#include "cluster/control/action/command_text.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "tests/e2e/cluster_fixture.h"
+#include "tests/ports/free_ports.h"
 #include "tests/runner/test_class.h"
 
 #include <QJsonArray>
@@ -270,6 +272,60 @@ private slots:
         const Outcome accepted = import(1'400'000);
         VERIFY_DONE(accepted);
         QCOMPARE(keys(), 251);
+    }
+
+    void aFlagNeverSelectsTheWrongCluster() {
+        const std::string problem = m_fixture->start(1);
+        QVERIFY2(problem.empty(), problem.c_str());
+        const control::ClusterSpec spec = m_fixture->cluster->status().spec;
+        const QString own = QString::fromStdString(control::serversOf(spec).endpoints.at(0));
+        const QString other = QString("127.0.0.1:%1").arg(test::freePort());
+        const auto stored = [&] { return ctl({"--endpoints", own, "get", "a"}).out; };
+        QVERIFY(e2e::waitUntil([&] { return ctl({"--endpoints", own, "put", "a", "1"}).code == 0; }));
+        for (const QString line : {"--endpoints %1 cluster delete-keys a", "cluster delete-keys a --endpoints=%1",
+                                   "cluster --endpoints %1 import-keys k.json", "cluster compact --endpoints %1"}) {
+            for (const QString& endpoints : QStringList{other, own + "," + other, ""}) {
+                const Outcome rejected = ctl(line.arg(endpoints).split(' '));
+                QVERIFY2(rejected.code == 2 && rejected.error.contains("does not support --endpoints"),
+                         qPrintable(line + ": " + rejected.error));
+            }
+        }
+        QCOMPARE(stored(), "a\n1\n");
+        const Outcome status = ctl({"--endpoints", other, "cluster", "status"});
+        QCOMPARE(status.code, 0);
+        QCOMPARE(status.error, "Warning: 'cluster status' ignores --endpoints.\n");
+        QCOMPARE(ctl({"--endpoints", own, "cluster", "delete-keys", "a"}).error, "");
+        QCOMPARE(stored(), "");
+
+        qputenv("ETCDCTL_ENDPOINTS", other.toUtf8());
+        const auto restore = qScopeGuard([] { qunsetenv("ETCDCTL_ENDPOINTS"); });
+        QCOMPARE(ctl({"--cluster", spec.name.c_str(), "put", "a", "2"}).error, "");
+        QCOMPARE(ctl({"--endpoints", other, "cluster", "delete-keys", "a"}).code, 2);
+        QCOMPARE(stored(), "a\n2\n");
+        QCOMPARE(ctl({"cluster", "delete-keys", "a"}).error, "");
+        QCOMPARE(stored(), "");
+    }
+
+    void aKeysOnlyFileErasesNoValue() {
+        const std::string problem = m_fixture->start(1);
+        QVERIFY2(problem.empty(), problem.c_str());
+        const QString name = QString::fromStdString(m_fixture->cluster->status().spec.name);
+        const QTemporaryDir folder;
+        const auto run = [&](const QString& line) {
+            return ctl(("--cluster " + name + " " + line).split(' '), folder.path());
+        };
+        const auto importText = [&](const QString& text) {
+            std::ofstream(folder.filePath("k.json").toStdString()) << text.toStdString();
+            return run("cluster import-keys k.json");
+        };
+        QVERIFY(e2e::waitUntil([&] { return run("put k/full 1").code == 0; }));
+        QCOMPARE(importText("{\"k/empty\":\"\"}").error, "");
+        const Outcome rejected = importText(run("get k/ --prefix --keys-only -w json").out);
+        QVERIFY2(rejected.code == 1 && rejected.error.contains("--keys-only"), qPrintable(rejected.error));
+        QCOMPARE(run("get k/full").out, "k/full\n1\n");
+        QCOMPARE(importText(run("get k/empty -w json").out).error, "");
+        QCOMPARE(importText("{\"k/full\":\"\"}").error, "");
+        QCOMPARE(run("get k/full").out, "k/full\n\n");
     }
 
     // Commands as one types them after each other, from other folders and after a logout.

@@ -4,6 +4,7 @@
 #include "cluster/control/store/import_keys.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/client/etcd_client.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/key_file.h"
@@ -77,6 +78,26 @@ base::Error explainFirstFailure(const ImportBatch& batch, const base::Error& err
          {base::byteTextBegin(largest.key, 60), size(largest), textOf(error)}});
 }
 
+// The output of --keys-only looks the same as keys with empty values, so it is rejected only if it would erase a value.
+base::Status checkErasesNoValue(const std::vector<StoredKey>& keys, const client::ClientOptions& servers) {
+    if (!std::ranges::all_of(keys, &StoredKey::valueOmitted)) return {};
+    const auto reader = client::EtcdClient::create(servers);
+    for (const StoredKey& one : keys) {
+        if (!tellProgress(0, 0))
+            return base::sayError(base::Errc::aborted,
+                                  {RAFTARIUM_TEXT("Control", "stopped before anything was written"), {}});
+        const auto stored = reader->range(one.key);
+        if (!stored) return stored.error();
+        if (stored->kvs.empty() || stored->kvs.front().value.empty()) continue;
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Control",
+                                              "nothing was imported because the file has no values and would erase the "
+                                              "value of \"{0}\". Export the keys again without --keys-only"),
+                               {base::byteTextBegin(one.key, 60)}});
+    }
+    return {};
+}
+
 }  // namespace
 
 base::Text keysSkippedText(std::int64_t keys) {
@@ -109,6 +130,8 @@ base::Result<ActionOutcome> importKeys(const std::string& file, const client::Cl
     auto keys = readKeyFile(file);
     if (!keys) return keys.error();
     keepLast(*keys);
+    if (!skipExisting)
+        if (const auto safe = checkErasesNoValue(*keys, servers); !safe) return safe.error();
     client::KeyWriter writer(servers);
     for (const ImportBatch& batch : planImport(*keys)) {
         const std::size_t done = writer.written() + writer.skipped().size();

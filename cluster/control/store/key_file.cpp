@@ -260,7 +260,8 @@ bool RowReader::take(const Row& row) {
         if (!found) return refuse(row.line, {RAFTARIUM_TEXT("Control", "the row has no string field \"{0}\""), {name}});
     if (ofEtcd && !row.inAnswer) m_fromEtcd.push_back(m_out.size());
     const Field* const lease = row.find("lease");
-    m_out.push_back({std::move(*key), std::move(value).value_or(""), lease != nullptr && lease->text != "0"});
+    const bool omitted = !value;
+    m_out.push_back({std::move(*key), std::move(value).value_or(""), lease != nullptr && lease->text != "0", omitted});
     return true;
 }
 

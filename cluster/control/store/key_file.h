@@ -22,8 +22,12 @@ namespace raftarium::control {
 
 struct StoredKey {
     std::string key, value;
-    bool hadLease = false;  // when it was written into the file
-    friend bool operator==(const StoredKey&, const StoredKey&) = default;
+    bool hadLease = false;      // when it was written into the file
+    bool valueOmitted = false;  // etcdctl omits an empty value, and all values with --keys-only
+    // An omitted value equals an empty one.
+    friend bool operator==(const StoredKey& a, const StoredKey& b) {
+        return a.key == b.key && a.value == b.value && a.hadLease == b.hadLease;
+    }
 };
 
 std::string keyFileLine(std::string_view key, std::string_view value, std::int64_t lease);  // with its newline

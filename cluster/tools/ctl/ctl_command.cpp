@@ -51,6 +51,10 @@ std::string Commands::needsOf(const CLI::App* command) const {
     return it == m_needs.end() ? std::string() : it->second;
 }
 
+bool Commands::isOnCommandLine(const std::string& flag) const {
+    return std::ranges::count(m_app.parse_order(), m_app.get_option_no_throw(flag)) > 0;
+}
+
 base::Status Commands::run() { return m_work ? m_work() : usage("no command given"); }
 
 base::Result<Format> Commands::format() const {
@@ -168,7 +172,9 @@ base::Result<client::Servers> Commands::chooseServers() const {
     client::Servers out;
     out.credentials = given;
     out.credentials.tls = !m_global.insecureTransport;
-    if (!m_global.endpoints.empty()) {
+    const bool clusterOverridesEnvironment =
+        !m_global.cluster.empty() && isOnCommandLine("--cluster") && !isOnCommandLine("--endpoints");
+    if (!m_global.endpoints.empty() && !clusterOverridesEnvironment) {
         std::string all = m_global.endpoints;  // one flag may have several, and there may be several flags
         std::replace(all.begin(), all.end(), '\n', ',');
         out.endpoints = splitList(all);

@@ -42,6 +42,8 @@ public:
     CLI::App& app() { return m_app; }
     Program program() const { return m_program; }
     Global& global() { return m_global; }
+    // Returns false for a global flag that is absent or comes from an environment variable.
+    bool isOnCommandLine(const std::string& flag) const;
 
     // The command's work; its error is printed as "Error: text".
     void onRun(CLI::App* command, std::function<base::Status()> work);

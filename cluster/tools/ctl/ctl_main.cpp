@@ -3,6 +3,7 @@
 
 // raftariumctl: etcdctl's and etcdutl's commands and formats, and commands for local clusters and files. Called by the
 // name of one of those, it is that program alone.
+#include "cluster/tools/ctl/ctl_endpoint_flags.h"
 #include "cluster/tools/ctl/ctl_usage.h"
 
 #include <cstdio>
@@ -15,7 +16,8 @@ int main(int argc, char** argv) {
     tools::Commands commands(app, program);
     tools::addProgram(commands);
     if (const int code = tools::parse(commands, tools::typedWords(argc, argv)); code >= 0) return code;
-    const base::Status done = commands.run();
+    base::Status done = tools::checkEndpointFlags(commands);
+    if (done) done = commands.run();
     if (done) return 0;
     if (!done.error().text.empty()) std::fprintf(stderr, "Error: %s\n", done.error().text.c_str());
     if (client::wantsUser(done.error()))

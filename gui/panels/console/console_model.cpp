@@ -211,7 +211,14 @@ void ConsoleModel::start(const QStringList& words) {
             finish(true, tr("The command could not be started: %1").arg(m_process->errorString()));
     });
     emit runningChanged();
-    m_process->start(etcdctl.isEmpty() ? program() : etcdctl, words);
+    // The `cluster` commands ignore ETCDCTL_ENDPOINTS. The flag keeps them from changing a local cluster's store
+    // instead.
+    QStringList arguments = words;
+    const bool namesCluster =
+        std::ranges::any_of(words, [](const QString& word) { return word.startsWith(QLatin1String("--cluster")); });
+    if (!isSavedCluster(*m_session) && words.value(0) == QLatin1String("cluster") && !namesCluster)
+        arguments.prepend(QLatin1String("--endpoints=") + m_session->api()->endpoints().join(u','));
+    m_process->start(etcdctl.isEmpty() ? program() : etcdctl, arguments);
 }
 
 void ConsoleModel::read(bool errors) {
