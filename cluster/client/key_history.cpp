@@ -120,7 +120,6 @@ base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, st
     std::vector<KeyValue>& found = past.changes;
     RangeOptions at;
     at.serializable = true;  // the past does not change, and the watch below does not ask a quorum either
-    at.keysOnly = !values;
     bool generationIsComplete = true;
     while (found.size() < max) {
         const auto read = client.range(key, at);
@@ -131,6 +130,7 @@ base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, st
         }
         if (read->kvs.empty()) break;
         found.push_back(read->kvs.front());
+        if (!values) std::string().swap(found.back().value);  // a keys-only read has no lease on etcd 3.7
         const KeyValue& kv = found.back();
         if (known && !known->changes.empty() && kv.modRevision == known->changes.front().modRevision) {
             addKnown(past, *known, max);

@@ -51,10 +51,10 @@ KeyPast pastOfRows(EtcdClient& client, const std::string& key, const KeyRows& ro
                     read = &*it;
             RangeOptions at;
             at.revision = change.modRevision;
-            at.serializable = at.keysOnly = true;
+            at.serializable = true;  // not keys-only, which has no lease on etcd 3.7
             const auto found = read ? base::Result<RangeResult>(RangeResult()) : client.range(key, at);
             if (found && !found->kvs.empty()) read = &found->kvs.front();
-            if (read) change = *read;
+            if (read) change = {key, {}, read->createRevision, read->modRevision, read->version, read->lease};
         }
         if (put) change.version = std::max<std::int64_t>(1, change.version);  // 0 would be a deletion
         out.changes.push_back(std::move(change));

@@ -42,8 +42,16 @@ public:
         m_server = builder.BuildAndStart();
     }
     ~FakeEtcd() override { m_server->Shutdown(std::chrono::system_clock::now()); }
-    grpc::Status Range(grpc::ServerContext* context, const pb::RangeRequest*, pb::RangeResponse* out) override {
+    grpc::Status Range(grpc::ServerContext* context, const pb::RangeRequest* in, pb::RangeResponse* out) override {
         ++ranges;
+        if (in->key() == "leased") {
+            mvccpb::KeyValue& kv = *out->add_kvs();
+            kv.set_version(1);
+            if (!in->keys_only()) {  // as etcd 3.7 does
+                kv.set_value("v");
+                kv.set_lease(77);
+            }
+        }
         out->set_count(42);
         return answer(*context);
     }
@@ -181,6 +189,15 @@ struct Watched {
 class TestEtcdClient : public QObject {
     Q_OBJECT
 private slots:
+    void aHistoryWithoutValuesHasLeases() {
+        FakeEtcd server(grpc::Status::OK);
+        const auto reader = client::EtcdClient::create({{addressOf(server.port)}});
+        const auto past = client::readKeyPast(*reader, "leased", 1, false);
+        QVERIFY(past.ok());
+        QCOMPARE(past->changes.at(0).lease, 77);
+        QCOMPARE(past->changes.at(0).value, "");
+    }
+
     void prefixEnds_data();
     void prefixEnds();
     void deadEndpointIsPassedOver();

@@ -349,7 +349,7 @@ void describe(EditKey& a, V& v) {
     v.command("editKey", "edit", "Writes a key only if its mod revision is unchanged (compare-and-swap)");
     v.numberOption("modRevision", "--mod-revision", "Expected mod revision; if omitted, the key must not exist yet",
                    a.modRevision);
-    v.name("lease", "ID of the lease (in hex) to attach the key to, or 'none'", a.lease);
+    v.name("lease", "ID of the lease (in hex) to attach the key to, 'none', or 'keep' for its current lease", a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
 }

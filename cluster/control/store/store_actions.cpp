@@ -79,7 +79,9 @@ StoreActions::Outcome StoreActions::perform(const KeepVersions& action) const {
 
 StoreActions::Outcome StoreActions::perform(const EditKey& action) const {
     std::int64_t lease = 0;
-    if (action.lease != "none") {
+    // etcd rejects ignore_lease for a key that does not exist.
+    const bool keepsLease = action.lease == "keep" && action.modRevision != 0;
+    if (action.lease != "none" && action.lease != "keep") {
         const auto id = leaseOf(action.lease);
         if (!id) return id.error();
         lease = *id;
@@ -87,7 +89,7 @@ StoreActions::Outcome StoreActions::perform(const EditKey& action) const {
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
     client::KeyWriter writer(*servers);
-    auto written = writer.add({action.key, action.value, action.modRevision, false, lease});
+    auto written = writer.add({action.key, action.value, action.modRevision, keepsLease, lease});
     if (written) written = writer.finish();
     if (written.ok()) return outcomeAt(client::Header{.revision = writer.revision()});
     if (written.error().code != base::Errc::aborted) return written.error();

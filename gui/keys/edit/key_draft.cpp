@@ -3,7 +3,6 @@
 
 #include "gui/keys/edit/key_draft.h"
 
-#include "cluster/base/lease_id.h"
 #include "gui/models/text/say.h"
 
 #include <utility>
@@ -49,13 +48,13 @@ void KeyDraft::overwrite(const QByteArray& key, const QByteArray& value) {
         write(key, value);
 }
 
-// The read finds the key's lease, and reports most conflicts without a write. The transaction makes the check atomic.
+// The read reports most conflicts without a write. The transaction makes the check atomic.
 void KeyDraft::writeIfUnchanged(const Version& expected, const QByteArray& value) {
     dismiss();
     const Write write{expected, value, m_leaseChosen ? std::optional(m_lease.trimmed()) : std::nullopt, m_attempt};
     readKey(write, [this, write](const client::KeyValue& current) {
         if (current.modRevision == write.expected.modRevision)
-            commit(write, current.lease);
+            commit(write);
         else
             reportConflict(write, current.modRevision);
     });
@@ -80,9 +79,8 @@ void KeyDraft::readKey(const Write& write, std::function<void(const client::KeyV
         });
 }
 
-void KeyDraft::commit(const Write& write, std::int64_t currentLease) {
-    const QString kept = currentLease == 0 ? QString() : QString::fromStdString(base::leaseIdText(currentLease));
-    const std::string lease = write.lease.value_or(kept).toStdString();
+void KeyDraft::commit(const Write& write) {
+    const std::string lease = write.lease.value_or(QStringLiteral("keep")).toStdString();
     control::EditKey action{lease.empty() ? "none" : lease, write.expected.key.toStdString(), write.value.toStdString(),
                             write.expected.modRevision};
     m_session->actions()->act(std::move(action), [guard = QPointer<KeyDraft>(this), write](const auto& outcome) {

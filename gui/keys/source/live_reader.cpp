@@ -48,9 +48,10 @@ base::Result<StoredHistory> LiveReader::readHistory(const std::string& key, std:
     if (past->whole && boundary > 0 && (past->changes.empty() || past->changes.back().modRevision > boundary)) {
         client::RangeOptions options;
         options.revision = boundary;
-        options.serializable = options.keysOnly = true;
+        options.serializable = true;  // not keys-only, which has no lease on etcd 3.7
         const auto kept = range(key, options);
-        if (kept && !kept->kvs.empty()) past->changes.push_back(kept->kvs.front());
+        past->whole = kept.ok();
+        if (kept && !kept->kvs.empty()) past->changes.emplace_back(kept->kvs.front()).value.clear();
     }
     return StoredHistory{std::move(*past)};
 }
