@@ -6,6 +6,8 @@
 #include "gui/app/application.h"
 #include "gui/keys/history/key_history.h"
 #include "gui/keys/tree/key_tree.h"
+#include "gui/panels/console/console_model.h"
+#include "gui/panels/snapshot/snapshot_saver.h"
 #include "gui/panels/watches/watch_model.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/shown_item.h"
@@ -16,6 +18,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <filesystem>
+
 namespace raftarium::gui {
 
 class TestConnectWindow : public QObject {
@@ -25,7 +29,8 @@ private slots:
     void initTestCase() {
         RAFTARIUM_SKIP_WITHOUT(!fixture::program("etcd").isEmpty(), "etcd is not installed");
         for (const char* name : {"XDG_DATA_HOME", "XDG_CACHE_HOME"}) qputenv(name, m_folder.filePath(name).toUtf8());
-        for (const char* name : {"ETCDCTL_USER", "ETCDCTL_PASSWORD"}) qunsetenv(name);
+        for (const char* name : {"ETCDCTL_USER", "ETCDCTL_PASSWORD", "ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY"})
+            qunsetenv(name);
         QCoreApplication::setOrganizationName("raftarium");
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.filePath("settings"));
         m_etcd.emplace(m_folder.filePath("etcd"));
@@ -74,6 +79,30 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(session()->phase(), Session::Live, kWithinMs);
         cleanup();
         QCOMPARE(raftIndex(), before);
+    }
+
+    void theConsoleChangesNoLocalStore() {
+        QVERIFY(start({"--connect", m_etcd->clientUrl()}));
+        QTRY_VERIFY_WITH_TIMEOUT(session()->view().leader != 0, kWithinMs);
+        ConsoleModel console;
+        console.setSession(session());
+        console.enter("cluster delete-keys /app/config");
+        QTRY_VERIFY_WITH_TIMEOUT(!console.running() && console.rowCount() > 1, kWithinMs);
+        const QString error = console.index(1).data(ConsoleModel::TextRole).toString();
+        QVERIFY2(error.contains("raftariumctl del"), qPrintable(error));
+    }
+
+    void aSnapshotIsPrivate() {
+        QVERIFY(start({"--connect", m_etcd->clientUrl()}));
+        QTRY_VERIFY_WITH_TIMEOUT(session()->view().leader != 0, kWithinMs);
+        const QString path = m_folder.filePath("snapshot.db");
+        SnapshotSaver saver;
+        saver.setProperty("session", QVariant::fromValue(session()));
+        saver.setProperty("member", session()->roster()->nameOf(session()->view().leader));
+        saver.setProperty("file", path);
+        saver.save();
+        QTRY_VERIFY_WITH_TIMEOUT(!saver.busy(), kWithinMs);
+        QCOMPARE(static_cast<int>(std::filesystem::status(path.toStdString()).permissions()), 0600);
     }
 
     void historyIsScannedOnlyFromTheGivenRevision() {

@@ -13,6 +13,9 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
 #include <utility>
 
 namespace raftarium::observe {
@@ -157,11 +160,22 @@ private:
     std::string& m_out;
 };
 
+// A recording holds keys and values, so it gets mode 0600, even if it replaces a file that others can read.
+std::FILE* createPrivateFile(const std::string& path) {
+    const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (descriptor < 0) return nullptr;
+    struct stat status = {};
+    if (::fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode)) ::fchmod(descriptor, 0600);
+    std::FILE* file = ::fdopen(descriptor, "wb");
+    if (!file) ::close(descriptor);
+    return file;
+}
+
 }  // namespace
 
 base::Result<std::unique_ptr<TraceWriter>> TraceWriter::create(const std::string& path, const std::string& cluster,
                                                                std::int64_t startedWallNs, TimeNs startedNs) {
-    std::FILE* file = std::fopen(path.c_str(), "wbe");
+    std::FILE* file = createPrivateFile(path);
     if (!file)
         return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("Recording", "cannot create the recording {0}: {1}"),
                                                     {path, std::strerror(errno)}});

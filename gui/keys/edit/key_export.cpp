@@ -7,6 +7,7 @@
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_spans.h"
+#include "gui/files/private_file.h"
 #include "gui/keys/edit/key_acts.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/typed_path.h"
@@ -122,7 +123,7 @@ void KeyActs::beginExport(const std::vector<control::KeySet>& sets, double revis
                           const QString& cluster) {
     if (m_export || sets.empty()) return;
     auto made = std::make_shared<Export>(file);
-    if (!made->file.open(QIODevice::WriteOnly)) {
+    if (!openPrivateFile(made->file)) {
         say(tr("Cannot write %1: %2").arg(file, made->file.errorString()), {}, true);
         return;
     }
@@ -159,6 +160,11 @@ void KeyActs::finishExport(const base::Status& status) {
     const QString path = job->file.fileName();
     if (!status) {
         say(gui::say(status.error()), {}, true);
+    } else if (job->keys == 0) {
+        say(tr("Nothing was exported, because none of these keys exist at revision %1. To export a deleted key, go to "
+               "a revision before its deletion.")
+                .arg(job->revision),
+            {}, true);
     } else if (!job->file.commit()) {
         say(tr("Cannot write %1: %2").arg(path, job->file.errorString()), {}, true);
     } else if (!job->cluster.isEmpty()) {

@@ -4,6 +4,7 @@
 #include "gui/panels/snapshot/snapshot_saver.h"
 
 #include "cluster/control/action/command_text.h"
+#include "gui/files/private_file.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/size_text.h"
@@ -33,7 +34,7 @@ class HashedFile {
 public:
     explicit HashedFile(const QString& path) : m_file(path) {}
 
-    base::Status open() { return m_file.open(QIODevice::WriteOnly) ? base::Status() : fileError(m_file); }
+    base::Status open() { return openPrivateFile(m_file) ? base::Status() : fileError(m_file); }
     base::Status write(std::string_view piece) {
         const QByteArray bytes(piece.data(), static_cast<qsizetype>(piece.size()));
         m_size += bytes.size();
