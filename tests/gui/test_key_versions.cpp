@@ -3,7 +3,9 @@
 
 // These tests cover what the Keys workspace says about versions: summaries, diffs, and reading them from files.
 #include "cluster/base/clock.h"
+#include "cluster/observe/trace/trace_file.h"
 #include "gui/app/cluster_link.h"
+#include "gui/keys/edit/key_acts.h"
 #include "gui/keys/history/version_list.h"
 #include "gui/keys/source/offline_reader.h"
 #include "gui/keys/tree/key_tree.h"
@@ -15,6 +17,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
+
+#include <filesystem>
 
 using namespace raftarium;
 using namespace raftarium::gui;
@@ -224,7 +228,38 @@ private slots:
         QCOMPARE(tree.item(0)->keys, std::int64_t{99});
 
         const OfflineReader reader(session.offline()->store());
-        QCOMPARE(reader.changedSince({{"big/", true}, {"other/", true}}, 102), std::vector<bool>({true, false}));
+        QCOMPARE(reader.changedSince({{"big/", true}, {"other/", true}}, 102),
+                 std::vector({LaterChange::changed, LaterChange::none}));
+    }
+
+    void anExportIsPrivateAndNeverEmpty() {
+        const QTemporaryDir directory;
+        Session session([] { return base::SystemClock().monotonicNow(); });
+        session.startOffline("files", {writeMember(directory.filePath("m"), "big/")});
+        QTRY_COMPARE_WITH_TIMEOUT(session.offline()->state(), OfflineSource::Loaded, kWithinMs);
+        KeySource source;
+        source.setSession(&session);
+        KeyActs acts;
+        acts.setSource(&source);
+        QString message;
+        connect(session.actions(), &Actions::toast, &acts, [&](const QString& text) { message = text; });
+        const QString path = directory.filePath("keys.json");
+        acts.exportKey("big/7", KeyActs::OneKey, 0, path);
+        QTRY_VERIFY_WITH_TIMEOUT(!acts.exporting(), kWithinMs);
+        QVERIFY2(message.startsWith("Nothing was exported"), qPrintable(message));
+        QVERIFY(!QFile::exists(path));
+
+        namespace fs = std::filesystem;
+        for (int round = 0; round < 2; ++round) {  // the second round replaces public files
+            acts.exportKey("big/7", KeyActs::OneKey, 102, path);
+            QTRY_VERIFY_WITH_TIMEOUT(!acts.exporting(), kWithinMs);
+            const std::string recording = directory.filePath("a.raftrace").toStdString();
+            QVERIFY(observe::TraceWriter::create(recording, "a", 0, 0).ok());
+            for (const std::string& file : {path.toStdString(), recording}) {
+                QCOMPARE(static_cast<int>(fs::status(file).permissions()), 0600);
+                fs::permissions(file, fs::perms::others_read, fs::perm_options::add);
+            }
+        }
     }
 
     void filesAreSearchedForDeletedKeys() {

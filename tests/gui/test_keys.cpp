@@ -399,8 +399,26 @@ private slots:
         const auto page = readKeyPage(store.range(), query);
         QStringList later;
         for (const KeyItem& item : page->items)
-            if (hasChangedSince(store.range(), item, then)) later << QString::fromStdString(item.key);
+            if (changeSince(store.range(), item, then) == LaterChange::changed)
+                later << QString::fromStdString(item.key);
         QCOMPARE(later, QStringList({"a", "b"}));
+    }
+
+    void aFailedReadIsNotUnchanged() {
+        TestStore store;
+        for (const char* key : {"edited/1", "same/1", "shrunk/1", "shrunk/2"}) store.put(key);
+        const std::int64_t then = store.revision();
+        store.put("edited/1");
+        store.remove("shrunk/2");
+        const RangeCall failing = [](const auto&, const auto&) { return base::Error{base::Errc::timeout, "timeout"}; };
+        const RangeCall tooLarge = [&](const std::string& key, const client::RangeOptions& options) {
+            return options.minModRevision == 0 ? store.range()(key, options) : failing(key, options);
+        };
+        QCOMPARE(changeSince(tooLarge, {"edited/", true, 1}, then), LaterChange::unknown);
+        QCOMPARE(changeSince(tooLarge, {"shrunk/", true, 2}, then), LaterChange::changed);
+        QCOMPARE(changeSince(failing, {"same/", true, 1}, then), LaterChange::unknown);
+        QCOMPARE(changeSince(failing, {"same/1"}, then), LaterChange::unknown);
+        QCOMPARE(changeSince(store.range(), {"same/", true, kUncounted}, then), LaterChange::none);
     }
 
     // Two generations, a compaction that kept one version of the first, a lease on the last.

@@ -100,20 +100,26 @@ private:
 
 }  // namespace
 
-bool hasChangedSince(const RangeCall& range, const KeyItem& item, std::int64_t revision) {
+LaterChange changeSince(const RangeCall& range, const KeyItem& item, std::int64_t revision) {
     client::RangeOptions now;
     now.serializable = now.keysOnly = true;
     if (!item.branch) {
         const auto found = range(item.key, now);
-        return found && (found->kvs.empty() || found->kvs.front().modRevision > revision);
+        if (!found) return LaterChange::unknown;
+        return found->kvs.empty() || found->kvs.front().modRevision > revision ? LaterChange::changed
+                                                                               : LaterChange::none;
     }
     now.rangeEnd = client::prefixEnd(item.key);
     now.minModRevision = revision + 1;
     now.limit = 1;
     const auto found = range(item.key, now);
-    if (found && !found->kvs.empty()) return true;
-    const auto left = countKeys(range, item.key, 0);
-    return left && *left != item.keys;  // some were deleted
+    if (found && !found->kvs.empty()) return LaterChange::changed;
+    const auto before =
+        item.keys == kUncounted ? countKeys(range, item.key, revision) : base::Result<std::int64_t>(item.keys);
+    const auto after = countKeys(range, item.key, 0);
+    if (!before || !after) return LaterChange::unknown;
+    if (*before != *after) return LaterChange::changed;
+    return found ? LaterChange::none : LaterChange::unknown;
 }
 
 base::Result<std::int64_t> countKeys(const RangeCall& range, const std::string& prefix, std::int64_t revision) {
@@ -162,6 +168,7 @@ std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<
                 const auto label = objectLabel(kv.value);
                 detail.beginning = label.value_or(kv.value.substr(0, kBeginningMax));
                 detail.valueSize = label ? label->size() : kv.value.size();
+                detail.lease = item.isDeleted() ? 0 : kv.lease;
                 detail.modified = item.isDeleted() ? item.modified : kv.modRevision;
             }
         }

@@ -57,6 +57,9 @@ base::Result<KeyPage> readKeyPage(const RangeCall& range, const KeyPageQuery& qu
 // Returns the first key of the range of all keys with this prefix, and sets its end in `options`.
 std::string beginRange(const std::string& prefix, client::RangeOptions& options);
 
+// LaterChange says whether a key, or a key below a branch, changed after a revision.
+enum class LaterChange : std::uint8_t { none, changed, unknown };
+
 // KeyDetail holds the parts of a row that are read only when it comes into view.
 struct KeyDetail {
     std::string key;
@@ -64,7 +67,8 @@ struct KeyDetail {
     std::string beginning;      // of its value
     std::size_t valueSize = 0;  // in bytes
     std::int64_t modified = 0;  // of the pair that was read; 0: there is none
-    bool changedLater = false;  // the key, or a key below the branch, changed after the revision
+    std::int64_t lease = 0;     // pages are read keys-only, so they have no leases on etcd 3.7
+    LaterChange later = LaterChange::none;
 };
 inline constexpr std::size_t kBeginningMax = 160;  // bytes
 // Returns what a row shows instead of the beginning of a Kubernetes object, which might be a Secret. For any other
@@ -72,8 +76,8 @@ inline constexpr std::size_t kBeginningMax = 160;  // bytes
 std::optional<std::string> objectLabel(std::string_view value);
 std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<KeyItem>& items, std::int64_t revision);
 
-// Returns true if the key, or a key below the branch, has changed since `revision`, at which `item` was read.
-bool hasChangedSince(const RangeCall& range, const KeyItem& item, std::int64_t revision);
+// `item` must have been read at `revision`. A read that fails or exceeds a limit makes the result unknown.
+LaterChange changeSince(const RangeCall& range, const KeyItem& item, std::int64_t revision);
 base::Result<std::int64_t> countKeys(const RangeCall& range, const std::string& prefix, std::int64_t revision);
 // Counts the keys that were put or deleted after `revision`. Returns -1 if there are too many keys to compare.
 std::int64_t countChangedSince(const RangeCall& range, const std::string& prefix, std::int64_t revision);

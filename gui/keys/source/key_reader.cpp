@@ -12,9 +12,9 @@ base::Result<StoredHistory> KeyReader::recentHistory(const std::string& key, std
 
 base::Result<KeyPage> KeyReader::page(const KeyPageQuery& query) const { return readKeyPage(rangeCall(), query); }
 
-std::vector<bool> KeyReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
-    std::vector<bool> changed;
-    for (const KeyItem& item : items) changed.push_back(hasChangedSince(rangeCall(), item, revision));
+std::vector<LaterChange> KeyReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
+    std::vector<LaterChange> changed;
+    for (const KeyItem& item : items) changed.push_back(changeSince(rangeCall(), item, revision));
     return changed;
 }
 

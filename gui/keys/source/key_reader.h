@@ -54,7 +54,7 @@ public:
     // The defaults of the next three use range(). Files have cheaper ways.
     virtual base::Result<KeyPage> page(const KeyPageQuery& query) const;
     // Returns for each item, as read at `revision`, whether the key or a key below the branch has changed since.
-    virtual std::vector<bool> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const;
+    virtual std::vector<LaterChange> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const;
     // Returns a key that was changed at this revision, or an empty string. The default cannot find a deletion.
     virtual std::string keyChangedAt(std::int64_t revision) const;
 

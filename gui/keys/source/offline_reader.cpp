@@ -120,23 +120,26 @@ base::Result<KeyChanges> OfflineReader::changes(std::int64_t from, std::size_t m
 }
 
 // Reads the later changes once, in file order, instead of looking up every key below each branch.
-std::vector<bool> OfflineReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
-    std::vector<bool> changed(items.size());
+std::vector<LaterChange> OfflineReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
+    std::vector<LaterChange> changed(items.size());
     std::vector<std::size_t> branches;  // that have no known change yet
     for (std::size_t i = 0; i < items.size(); ++i) {
         if (items[i].branch)
             branches.push_back(i);
         else
-            changed[i] = hasChangedSince(rangeCall(), items[i], revision);
+            changed[i] = changeSince(rangeCall(), items[i], revision);
     }
     for (std::int64_t from = revision + 1; !branches.empty();) {
         const auto page = m_store->changes(from, kOfflinePageKeys);
-        if (!page) break;
+        if (!page) {
+            for (const std::size_t i : branches) changed[i] = LaterChange::unknown;
+            break;
+        }
         for (const inspect::KeyVersion& version : page->versions)
             for (const std::size_t i : branches)
-                if (version.key.starts_with(items[i].key)) changed[i] = true;
+                if (version.key.starts_with(items[i].key)) changed[i] = LaterChange::changed;
         if (!page->more) break;
-        std::erase_if(branches, [&](std::size_t i) -> bool { return changed[i]; });
+        std::erase_if(branches, [&](std::size_t i) { return changed[i] == LaterChange::changed; });
         from = page->versions.back().modRevision + 1;
     }
     return changed;

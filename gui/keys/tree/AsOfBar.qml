@@ -73,6 +73,7 @@ Item {
             height: parent.height
             readonly property bool past: root.revision > 0
             text: !past ? (root.sliderFits ? qsTr("Drag to rewind") : "")
+                : root.changedLater < 0 ? qsTr("Changes not counted")
                 : root.changedLater > 0 ? qsTr("◆ %Ln changed since then", "", root.changedLater) : ""
             color: past ? Theme.color.warning : Theme.color.dim
             font.pixelSize: Theme.smallSize

@@ -27,6 +27,7 @@ Rectangle {
     required property real modified
     required property string lease
     required property bool later
+    required property bool laterUnknown
     required property int chosen
     required property bool partly
 
@@ -87,7 +88,7 @@ Rectangle {
     TextLabel {
         id: label
         // In the overview, a name also takes the room that its row's count leaves free.
-        readonly property real end: row.overview && !row.later
+        readonly property real end: row.overview && !row.later && !row.laterUnknown
             ? number.x + number.width - number.implicitWidth - Theme.gap
             : row.table.places[0].x + row.table.places[0].width
         x: arrow.x + arrow.width
@@ -177,10 +178,15 @@ Rectangle {
     TextLabel {
         x: row.table.places[row.overview ? 3 : 4].x
         height: parent.height
-        visible: row.later
-        text: "◆"
+        visible: row.later || row.laterUnknown
+        text: row.later ? "◆" : "?"
         isData: true
         color: Theme.color.warning
         font.pixelSize: Theme.smallSize
+        HoverHandler { id: laterHover }
+        Hint {
+            text: qsTr("Later changes are unknown, because there are too many keys to check or a read failed.")
+            shown: laterHover.hovered && row.laterUnknown
+        }
     }
 }

@@ -74,7 +74,9 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
         case LeaseRole:
             return row.item.lease == 0 ? QString() : QString::fromStdString(base::leaseIdText(row.item.lease));
         case LaterRole:
-            return row.later;
+            return row.later == LaterChange::changed;
+        case LaterUnknownRole:
+            return row.later == LaterChange::unknown;
         case ChosenRole:
             return row.kind == More ? 0 : static_cast<int>(m_choice.markOf(row.item.key, row.kind == Branch));
         case PartlyRole:
@@ -85,10 +87,14 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
 }
 
 QHash<int, QByteArray> KeyRows::roleNames() const {
-    return {{KindRole, "kind"},       {NameRole, "name"},       {FullNameRole, "fullName"}, {DepthRole, "depth"},
-            {OpenRole, "open"},       {KeysRole, "keys"},       {ValueRole, "value"},       {TagRole, "tag"},
-            {EscapedRole, "escaped"}, {VersionRole, "version"}, {ModifiedRole, "modified"}, {LeaseRole, "lease"},
-            {LaterRole, "later"},     {ChosenRole, "chosen"},   {PartlyRole, "partly"}};
+    return {{KindRole, "kind"},         {NameRole, "name"},
+            {FullNameRole, "fullName"}, {DepthRole, "depth"},
+            {OpenRole, "open"},         {KeysRole, "keys"},
+            {ValueRole, "value"},       {TagRole, "tag"},
+            {EscapedRole, "escaped"},   {VersionRole, "version"},
+            {ModifiedRole, "modified"}, {LeaseRole, "lease"},
+            {LaterRole, "later"},       {ChosenRole, "chosen"},
+            {PartlyRole, "partly"},     {LaterUnknownRole, "laterUnknown"}};
 }
 
 }  // namespace raftarium::gui

@@ -195,7 +195,8 @@ void KeyRows::take(const KeyDetail& detail) {
     if (target.kind == Key && detail.modified < target.item.modified) return;  // a newer version has arrived
     target.beginning = detail.beginning;
     target.valueSize = detail.valueSize;
-    target.later = detail.changedLater;
+    target.item.lease = detail.lease;
+    target.later = detail.later;
     touched(row);
 }
 
@@ -221,8 +222,11 @@ void KeyRows::setCount(const std::string& branch, std::int64_t keys) {
 }
 
 void KeyRows::forgetLater() {
-    for (const auto& row : m_rows) row->later = row->detailed = false;
-    if (!m_rows.empty()) emit dataChanged(index(0), index(rowCount() - 1), {LaterRole});
+    for (const auto& row : m_rows) {
+        row->later = LaterChange::none;
+        row->detailed = false;
+    }
+    if (!m_rows.empty()) emit dataChanged(index(0), index(rowCount() - 1), {LaterRole, LaterUnknownRole});
 }
 
 std::vector<std::string> KeyRows::openBranches() const {

@@ -44,10 +44,11 @@ class KeyRows : public QAbstractListModel {
         EscapedRole,  // the name has bytes that are no text
         VersionRole,
         ModifiedRole,
-        LeaseRole,   // hex, or empty
-        LaterRole,   // it changed after the revision that is shown
-        ChosenRole,  // KeyChoice::Mark
-        PartlyRole   // of a branch: not all that is in it is ticked alike
+        LeaseRole,         // hex, or empty
+        LaterRole,         // it changed after the revision that is shown
+        LaterUnknownRole,  // it may have changed since then
+        ChosenRole,        // KeyChoice::Mark
+        PartlyRole         // of a branch: not all that is in it is ticked alike
     };
 
     explicit KeyRows(QObject* parent = nullptr);
@@ -101,7 +102,8 @@ private:
         bool open = false;
         std::int64_t countedAt = 0;  // revision of `item.keys`
         bool counted = true;         // if false, `item.keys` is kUncounted or left from an earlier read
-        bool detailed = false, later = false;
+        bool detailed = false;
+        LaterChange later = LaterChange::none;
         std::string beginning;
         std::size_t valueSize = 0;
     };

@@ -18,10 +18,10 @@ std::vector<KeyDetail> readRowDetails(const KeyReader& reader, const std::vector
                                       std::int64_t revision) {
     std::vector<KeyDetail> details = readKeyDetails(reader.rangeCall(), items, revision);
     if (revision == 0) return details;
-    const std::vector<bool> changed = reader.changedSince(items, revision);
+    const std::vector<LaterChange> changed = reader.changedSince(items, revision);
     auto detail = details.begin();  // a key whose read failed has no detail
     for (std::size_t i = 0; i < items.size() && detail != details.end(); ++i)
-        if (detail->key == items[i].key) detail++->changedLater = changed[i] && !items[i].isDeleted();
+        if (detail->key == items[i].key) detail++->later = items[i].isDeleted() ? LaterChange::none : changed[i];
     return details;
 }
 
