@@ -29,7 +29,8 @@ T.ToolTip {
             implicitWidth: Math.min(Math.ceil(unwrapped.implicitWidth), 460 * Theme.u)
             implicitHeight: wrapped.implicitHeight
 
-            // The wrapped text cannot provide the width: resizing it updates its implicit width, which is a binding loop.
+            // The wrapped text cannot provide the width: resizing it updates its implicit width,
+            // which is a binding loop.
             Text {
                 id: unwrapped
                 text: control.text

@@ -309,7 +309,7 @@ struct PutWithLease {  // the key ends with the lease
 // Writes a key that somebody has looked at: only if it was last changed at `modRevision`, 0: if there is none.
 // Errc::aborted if that is not so.
 struct EditKey {
-    std::string lease;  // that it has afterwards: an id in hex, or "none"
+    std::string lease;  // that it has afterwards: an id in hex, "none", or "keep" for its current lease
     std::string key, value;
     std::int64_t modRevision = 0;
     friend bool operator==(const EditKey&, const EditKey&) = default;

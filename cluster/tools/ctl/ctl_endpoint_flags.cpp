@@ -75,8 +75,9 @@ base::Status checkEndpointFlags(Commands& commands) {
     const std::string alternative =
         group == "cluster" && !below.empty() ? remoteAlternativeTo(below.front()->get_name()) : std::string();
     if (!alternative.empty())
-        return usage("'" + command + "' does not support " + flag + ", so nothing was changed. For that server, use " +
-                     alternative + ". For a local cluster, use --cluster NAME instead");
+        return usage("'" + command + "' does not support " + flag +
+                     ", so nothing was changed. For that server, keep --endpoints and use " + alternative +
+                     ". For a local cluster, use --cluster NAME instead");
     std::fprintf(stderr, "Warning: '%s' ignores %s.\n", command.c_str(), flag.c_str());
     return {};
 }
