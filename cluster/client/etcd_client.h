@@ -77,8 +77,7 @@ public:
                                                std::function<void(WatchUpdate)> onUpdate,
                                                std::function<void(base::Error)> onEnd) = 0;
     // All stored revisions of a key back to the last compaction, newest first. A delete is a pair with version 0, which
-    // has only key and modRevision. They are found by reads at older revisions. Earlier generations of the key are
-    // found by a watch from the oldest stored revision, which takes half a second if the key does not exist now.
+    // has only key and modRevision. Fails if the server does not confirm the result (see changes.h).
     virtual base::Result<std::vector<KeyValue>> history(const std::string& key, std::size_t max) = 0;
 };
 

@@ -97,6 +97,7 @@ struct WatchUpdate {
     std::int64_t compactRevision = 0;
     std::string cancelReason;
     std::vector<WatchEvent> events;
+    std::int64_t watchId = 0;
     // All events up to the header's revision have been delivered.
     bool isProgress() const {
         return events.empty() && !created && !canceled && compactRevision == 0 && header.revision != 0;

@@ -29,6 +29,7 @@ using Steady = std::chrono::steady_clock;
 
 WatchUpdate updateOf(const pb::WatchResponse& in) {
     WatchUpdate out{headerOf(in.header()), in.created(), in.canceled(), in.compact_revision(), in.cancel_reason(), {}};
+    out.watchId = in.watch_id();
     out.events.reserve(static_cast<std::size_t>(in.events_size()));
     for (const auto& event : in.events())
         out.events.push_back({event.type() == mvccpb::Event::DELETE, keyValueOf(event.kv()), event.has_prev_kv(),

@@ -1,174 +1,139 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The revisions of a key. Within a generation each version is found by a read at the revision before the next version,
-// so reads at mod_revision - 1 go backwards through it. No read tells where the generation before it ended. A watch
-// from the oldest stored revision does, because it delivers the deletes. A watch from the first revision also tells
-// what was compacted: it is refused with the oldest revision that is left.
+// Within a generation of a key, a read at mod_revision - 1 returns the previous version. No read says where the
+// previous generation ended, so readChanges() finds the deletions.
+#include "cluster/base/api_error.h"
+#include "cluster/client/changes.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/etcd_connection.h"
 #include "cluster/client/key_past.h"
-#include "cluster/telemetry/app_watch.h"
 
 #include <algorithm>
-#include <chrono>
-#include <condition_variable>
-#include <mutex>
 
 namespace raftarium::client {
 
 namespace {
 
-// If the key does not exist, no event marks the end of its history. It has ended if no event comes for so long.
-constexpr std::chrono::milliseconds kSilence{500};
-constexpr std::chrono::seconds kLongest{10};
+class KeyPastReader {
+public:
+    KeyPastReader(EtcdClient& client, const std::string& key, std::size_t max, bool values)
+        : m_client(client), m_key(key), m_max(max), m_values(values) {}
 
-bool isCompacted(const base::Error& error) { return error.code == base::Errc::outOfRange; }
+    base::Result<KeyPast> read(const KeyPast* known, std::int64_t scanFrom) {
+        const std::int64_t knownTo = known ? known->searchedTo : 0;
+        if (auto current = readVersions(0, knownTo); !current) return current.error();
+        m_past.whole = false;
+        m_past.searchedFrom = oldestRevision();
+        if (isFull()) return std::move(m_past);
+        const bool continues = knownTo > 0 && !m_reachedCompaction && (m_reachedKnown || knownTo + 1 >= scanFrom);
+        const base::Status older = continues ? continueFrom(*known) : search(scanFrom);
+        if (!older && m_past.changes.empty()) return older.error();
+        // A failed search is no reason to hide the versions that were found.
+        m_past.confirmed = m_past.confirmed && older.ok();
+        m_past.whole = m_past.whole && m_past.confirmed && !isFull();
+        return std::move(m_past);
+    }
 
-struct Replay {
-    std::vector<KeyValue> versions;  // oldest first; a delete has version 0
-    std::int64_t compactRevision = 0;
-    bool compacted = false;
-    base::Error error;
-    bool failed = false;
+private:
+    bool isFull() const { return m_past.changes.size() >= m_max; }
+    std::int64_t oldestRevision() const {
+        return m_past.changes.empty() ? m_past.searchedTo + 1 : m_past.changes.back().modRevision;
+    }
+
+    // Adds the version at `revision` (0: the latest) and the earlier versions of its generation after `knownTo`.
+    base::Status readVersions(std::int64_t revision, std::int64_t knownTo) {
+        RangeOptions at;  // not keys-only, which has no lease on etcd 3.7
+        at.revision = revision;
+        at.serializable = true;
+        while (!isFull()) {
+            auto found = m_client.range(m_key, at);
+            m_reachedCompaction = !found && isApiError(found.error(), base::ApiError::compacted);
+            if (!found) return m_reachedCompaction ? base::Status() : found.error();
+            if (at.revision == 0) m_past.searchedTo = found->header.revision;
+            if (found->kvs.empty()) break;
+            m_reachedKnown = knownTo > 0 && found->kvs.front().modRevision <= knownTo;
+            if (m_reachedKnown) break;
+            KeyValue& version = m_past.changes.emplace_back(std::move(found->kvs.front()));
+            if (!m_values) std::string().swap(version.value);
+            if (version.modRevision == version.createRevision) break;
+            at.revision = version.modRevision - 1;
+        }
+        return {};
+    }
+
+    // Adds the changes between `from` and the oldest change so far.
+    base::Status scan(std::int64_t from) {
+        auto found = readChanges(m_client, {.key = m_key,
+                                            .from = from,
+                                            .to = oldestRevision() - 1,
+                                            .limit = m_max - m_past.changes.size(),
+                                            .values = m_values,
+                                            .changedLater = !m_past.changes.empty()});
+        if (!found) return found.error();
+        std::move(found->changes.rbegin(), found->changes.rend(), std::back_inserter(m_past.changes));
+        m_past.confirmed = found->confirmed;
+        m_past.compactRevision = found->compactRevision;
+        m_past.searchedFrom = std::min(from, m_past.searchedFrom);
+        return {};
+    }
+
+    // A key that is missing now and was missing before may still have been written and deleted in between.
+    base::Status continueFrom(const KeyPast& known) {
+        if (!m_reachedKnown) {
+            if (auto scanned = scan(known.searchedTo + 1); !scanned) return scanned;
+            if (m_past.compactRevision != 0) return finishOldestGeneration();
+        }
+        m_past.changes.insert(m_past.changes.end(), known.changes.begin(), known.changes.end());
+        if (isFull()) m_past.changes.resize(m_max);
+        m_past.whole = known.whole;
+        m_past.confirmed = m_past.confirmed && known.confirmed;
+        m_past.compactRevision = known.compactRevision;
+        m_past.searchedFrom = known.searchedFrom;
+        m_past.searchedTo = std::max(m_past.searchedTo, known.searchedTo);  // this member may be behind
+        return {};
+    }
+
+    base::Status search(std::int64_t from) {
+        if (!m_reachedCompaction)
+            if (auto scanned = scan(from); !scanned) return scanned;
+        return finishOldestGeneration();
+    }
+
+    // The scan may have started in the middle of a generation. Reads find the rest cheaply, however old it is.
+    base::Status finishOldestGeneration() {
+        if (!m_reachedCompaction && !m_past.changes.empty() && m_past.changes.back().version != 1)
+            if (auto earlier = readVersions(oldestRevision() - 1, 0); !earlier) return earlier;
+        m_past.searchedFrom = std::min(m_past.searchedFrom, oldestRevision());
+        if (m_past.compactRevision == 0) {
+            const auto compacted = readCompactRevision(m_client, m_key);
+            if (!compacted) return compacted.error();
+            m_past.compactRevision = *compacted;
+        }
+        // The first change of a store has revision 2.
+        m_past.whole = m_past.searchedFrom <= std::max<std::int64_t>(m_past.compactRevision, 1) + 1;
+        return {};
+    }
+
+    EtcdClient& m_client;
+    const std::string& m_key;
+    const std::size_t m_max;
+    const bool m_values;
+    KeyPast m_past;
+    bool m_reachedCompaction = false, m_reachedKnown = false;
 };
-
-// The events of `key` from `start` until one at `until` or later. If `until` is 0, until no more come.
-Replay replay(EtcdClient& client, const std::string& key, std::int64_t start, std::int64_t until) {
-    Replay out;
-    bool done = false;
-    std::size_t updates = 0;
-    std::mutex mutex;
-    std::condition_variable changed;
-    WatchOptions options;
-    options.startRevision = start;
-    options.watchId = telemetry::kAppWatchMark;  // each watch has a stream of its own
-    const auto onUpdate = [&](const WatchUpdate& update) {
-        const std::lock_guard lock(mutex);
-        ++updates;
-        for (const WatchEvent& event : update.events) {
-            if (until != 0 && event.kv.modRevision >= until) done = true;
-            if (done) break;
-            out.versions.push_back(event.kv);
-            if (event.deleted) out.versions.back().version = 0;
-        }
-        if (update.canceled && update.compactRevision != 0) {
-            out.compacted = true;
-            out.compactRevision = update.compactRevision;
-        }
-        changed.notify_one();
-    };
-    const auto onEnd = [&](const base::Error& error) {
-        const std::lock_guard lock(mutex);
-        if (!out.compacted) {
-            out.failed = true;
-            out.error = error;
-        }
-        done = true;
-        changed.notify_one();
-    };
-    auto handle = client.watch(key, options, onUpdate, onEnd);
-    std::unique_lock lock(mutex);
-    const auto deadline = std::chrono::steady_clock::now() + kLongest;
-    while (!done) {
-        const std::size_t seen = updates;
-        const auto news = [&] { return done || updates != seen; };
-        // Before the first answer, and if an event is certain to come, only the long deadline counts.
-        const bool patient = until != 0 || updates == 0;
-        const auto wakeAt = patient ? deadline : std::min(deadline, std::chrono::steady_clock::now() + kSilence);
-        if (changed.wait_until(lock, wakeAt, news)) continue;
-        if (patient) {
-            out.failed = true;
-            out.error =
-                base::sayError(base::Errc::timeout,
-                               {RAFTARIUM_TEXT("Client", "the key's history did not arrive within 10 seconds"), {}});
-        }
-        break;
-    }
-    lock.unlock();  // destroying the handle waits for a callback, which may need the lock
-    handle.reset();
-    return out;
-}
-
-// Returns all changes before revision `before` (0: all), from `start` or the oldest stored revision on. In the latter
-// case, `compacted` is set to that revision.
-Replay replayStored(EtcdClient& client, const std::string& key, std::int64_t start, std::int64_t before,
-                    std::int64_t& compacted) {
-    Replay out = replay(client, key, start, before);
-    for (int tries = 0; out.compacted && tries < 3; ++tries) {
-        compacted = out.compactRevision;
-        if (before != 0 && out.compactRevision >= before) return {};
-        out = replay(client, key, out.compactRevision, before);
-    }
-    return out;
-}
-
-// `past` ends with the newest change that was known before: the others of those follow.
-void addKnown(KeyPast& past, const KeyPast& known, std::size_t max) {
-    const std::size_t room = std::min(max - past.changes.size(), known.changes.size() - 1);
-    const auto second = known.changes.begin() + 1;
-    past.changes.insert(past.changes.end(), second, second + static_cast<std::ptrdiff_t>(room));
-    past.whole = known.whole && room + 1 == known.changes.size();
-    past.compactRevision = known.compactRevision;
-}
 
 }  // namespace
 
 base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, std::size_t max, bool values,
                                   const KeyPast* known, std::int64_t scanFrom) {
-    KeyPast past;
-    std::vector<KeyValue>& found = past.changes;
-    RangeOptions at;
-    at.serializable = true;  // the past does not change, and the watch below does not ask a quorum either
-    bool generationIsComplete = true;
-    while (found.size() < max) {
-        const auto read = client.range(key, at);
-        if (!read.ok()) {
-            if (at.revision == 0 || !isCompacted(read.error())) return read.error();
-            generationIsComplete = false;
-            break;
-        }
-        if (read->kvs.empty()) break;
-        found.push_back(read->kvs.front());
-        if (!values) std::string().swap(found.back().value);  // a keys-only read has no lease on etcd 3.7
-        const KeyValue& kv = found.back();
-        if (known && !known->changes.empty() && kv.modRevision == known->changes.front().modRevision) {
-            addKnown(past, *known, max);
-            return past;
-        }
-        if (kv.modRevision == kv.createRevision) break;
-        at.revision = kv.modRevision - 1;
-    }
-    past.whole = found.size() < max;
-    if (!past.whole) return past;
-    // What is before the oldest version that was found.
-    const std::int64_t before = found.empty() ? 0 : found.back().modRevision;
-    if (scanFrom > 1 && before != 0 && before <= scanFrom) {
-        at.revision = before - 1;
-        const auto earlier = client.range(key, at);
-        past.whole = !earlier.ok() && isCompacted(earlier.error());
-        if (!past.whole) return past;
-        scanFrom = 1;  // the server rejects this watch with its compaction revision, and scans nothing
-    }
-    const Replay older = replayStored(client, key, scanFrom, before, past.compactRevision);
-    if (!generationIsComplete) return past;
-    if (older.failed) {  // the generations before this one are not known, which is no reason to hide it
-        past.whole = false;
-        return found.empty() ? base::Result<KeyPast>(older.error) : past;
-    }
-    for (auto it = older.versions.rbegin(); it != older.versions.rend(); ++it) {
-        past.whole = found.size() < max;
-        if (!past.whole) break;
-        found.push_back(*it);
-        if (!values) found.back().value.clear();
-    }
-    if (scanFrom > 1 && past.compactRevision == 0) past.whole = false;
-    return past;
+    return KeyPastReader(client, key, max, values).read(known, scanFrom);
 }
 
 base::Result<std::vector<KeyValue>> readHistory(EtcdClient& client, const std::string& key, std::size_t max) {
     auto past = readKeyPast(client, key, max, true);
     if (!past.ok()) return past.error();
+    if (!past->confirmed) return base::Error{base::Errc::timeout, "the search of the key's history did not finish"};
     return std::move(past->changes);
 }
 

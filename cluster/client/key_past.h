@@ -23,11 +23,14 @@ struct KeyPast {
     // Reads below it are refused; of the key the newest put at or below it is kept. 0: nothing is compacted, or nobody
     // had to ask.
     std::int64_t compactRevision = 0;
-    bool whole = true;  // false: older changes exist, or may exist
+    bool whole = true;      // false if more changes exist, or may exist
+    bool confirmed = true;  // false if a search ended early, so that recent changes may be missing too
+    // The revisions that were searched for deletions. Both are 0 if no search is needed, as for files.
+    std::int64_t searchedFrom = 0, searchedTo = 0;
 };
 
-// Without `values` these are left out, but for their keys, versions and leases. See EtcdClient::history() for how they
-// are found. `known`: what was read before, if nothing was compacted since; then only what is newer is read.
+// Without `values` these are left out, but for their keys, versions and leases.
+// `known`: what was read before, if nothing was compacted since; then only what is newer is read.
 //
 // A server reads its history of all keys to find the earlier generations of one key. `scanFrom` limits that to the
 // revisions from there on, and `whole` is false if older ones are still stored.

@@ -45,6 +45,7 @@ QtObject {
         source: root.source
         active: root.active
         asOf: root.asOf
+        allowedFrom: root.tree.searchedFrom
         comparesWithPrevious: root.detailed
         onKeyChanged: root.tree.reveal(key)
     }

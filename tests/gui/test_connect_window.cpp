@@ -111,7 +111,7 @@ private slots:
             return std::pair(past.changes.size(), past.whole);
         };
         QVERIFY(read(1) == std::pair(std::size_t{4}, true));
-        QVERIFY(read(3) == std::pair(std::size_t{3}, false));
+        QVERIFY(read(3) == std::pair(std::size_t{4}, true));  // reads complete the generation that the scan found
         QVERIFY(read(7) == std::pair(std::size_t{2}, false));
         QVERIFY(m_client->compact(4, false).ok());
         QVERIFY(read(7) == std::pair(std::size_t{2}, true));

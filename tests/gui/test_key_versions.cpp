@@ -90,7 +90,7 @@ class TestKeyVersions : public QObject {
             const client::KeyPast past = reader.history("a", max, nullptr).value().past;
             results << describe(past.changes) + (past.whole ? "whole" : "truncated");
         }
-        for (const std::int64_t from : {1, 7}) results << describe(reader.changes(from, 2).value().changes);
+        for (const std::int64_t to : {0, 6}) results << describe(reader.changesUpTo(to).value().changes);
         results << reader.value("a", 3, 4).value().bytes.c_str() << QString::number(reader.compactRevision());
         return results;
     }

@@ -357,13 +357,13 @@ private slots:
         add("a", 4, true);
         add("a", 5, false);
         add("b", 6, true);
-        const KeyChanges changes = store.changes(3);
-        QCOMPARE(changes.newest, std::int64_t{6});
-        QCOMPARE(changes.next, std::int64_t{0});
+        const KeyChanges changes = store.changesUpTo(5);
+        QCOMPARE(store.changesUpTo(0).to, std::int64_t{6});
+        QVERIFY(!changes.hasOlder);
         QStringList all;
         for (const client::KeyValue& kv : changes.changes)
             all << QString::fromStdString(kv.key) + (kv.version == 0 ? "-" : "+") + QString::number(kv.modRevision);
-        QCOMPARE(all, QStringList({"b+3", "a-4", "a+5", "b-6"}));
+        QCOMPARE(all, QStringList({"a+2", "b+3", "a-4", "a+5"}));
     }
 
     void aRecordingHasTheBeginningOfAValue() {

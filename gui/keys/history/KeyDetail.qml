@@ -73,6 +73,7 @@ Item {
         TextLabel {
             text: root.history.loading ? qsTr("Loading history…")
                 : !root.history.written ? ""
+                : !root.history.confirmed ? qsTr("The history is incomplete: versions may be missing")
                 : root.history.exists ? (root.history.asOf > 0
                     ? qsTr("At revision %4: version %1 · created %2 · modified %3").arg(root.history.version)
                         .arg(String(root.history.created)).arg(String(root.history.modified))
@@ -173,9 +174,9 @@ Item {
     }
     Column {
         anchors { verticalCenter: parent.verticalCenter; left: parent.left; right: parent.right }
-        visible: !root.history.written && !root.history.loading && root.history.error.length === 0
+        visible: noVersions.applies
         spacing: Theme.gapLarge
-        EmptyState { title: qsTr("Never written"); text: qsTr("No version of this key is stored.") }
+        NoVersions { id: noVersions; width: parent.width; history: root.history }
         WriteButton {
             anchors.horizontalCenter: parent.horizontalCenter
             session: root.session

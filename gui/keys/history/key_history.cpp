@@ -4,6 +4,7 @@
 #include "gui/keys/history/key_history.h"
 
 #include "cluster/base/lease_id.h"
+#include "cluster/client/changes.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/say.h"
 
@@ -17,6 +18,12 @@ namespace {
 
 constexpr std::size_t kKeyTextBytes = 60, kKeyHeadingBytes = 240;
 constexpr int kPastSoonMs = 300;  // the store may change a thousand times a second
+
+bool isSameHistory(const client::KeyPast& a, const client::KeyPast& b) {
+    const auto revision = &client::KeyValue::modRevision;
+    return a.whole == b.whole && a.confirmed == b.confirmed && a.searchedFrom == b.searchedFrom &&
+           a.compactRevision >= b.compactRevision && std::ranges::equal(a.changes, b.changes, {}, revision, revision);
+}
 
 }  // namespace
 
@@ -73,7 +80,8 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_follows = true;
     m_a = m_b = m_wanted = 0;
     m_max = m_source && m_source->remote() ? kRemoteChangesMax : kChangesMax;
-    m_thorough = m_accessDenied = false;
+    m_scanFrom = static_cast<std::int64_t>(m_allowedFrom);
+    m_searching = m_accessDenied = false;
     m_retry.reset();
     m_selectsWhenLoaded = false;
     m_shift = 0;
@@ -104,9 +112,16 @@ QString KeyHistory::nameText() const {
 }
 
 void KeyHistory::loadOlder() {
-    if (!truncated() || m_reload) return;
-    if (m_past.changes.size() >= m_max) m_max *= 4;
-    m_reload = m_thorough = true;
+    constexpr std::int64_t kSearchGrowth = 10;
+    if (!truncated() || m_searching) return;
+    if (m_past.changes.size() >= m_max) {
+        m_max *= 4;
+    } else {
+        const std::int64_t searched = std::max(client::kSearchWindowRevisions, m_storeRevision - m_past.searchedFrom);
+        m_scanFrom = std::max<std::int64_t>(1, m_storeRevision - kSearchGrowth * searched);
+    }
+    m_reload = m_searching = true;
+    emit stateChanged();
     refresh();
 }
 
@@ -143,7 +158,7 @@ QString KeyHistory::lease() const {
 }
 
 KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known,
-                                   std::size_t max, bool thorough) {
+                                   std::size_t max, std::int64_t scanFrom) {
     Answer answer;
     client::RangeOptions now;
     now.serializable = now.keysOnly = true;
@@ -153,15 +168,15 @@ KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& k
         return answer;
     }
     answer.revision = found->header.revision;
-    const bool knownGone = known && (known->changes.empty() || known->changes.front().version == 0);
-    answer.same = found->kvs.empty()
-                      ? knownGone
-                      : known && !knownGone && known->changes.front().modRevision == found->kvs.front().modRevision;
+    // A key that is still missing may have been written and deleted in the meantime.
+    answer.same = known && (found->kvs.empty() ? known->searchedTo >= answer.revision
+                                               : !known->changes.empty() && known->changes.front().modRevision ==
+                                                                                found->kvs.front().modRevision);
     if (answer.same) return answer;
-    // A key that was deleted before the user selected it has nothing but older changes to show.
-    auto history = thorough || (!known && found->kvs.empty()) ? reader.history(key, max, known)
-                                                              : reader.recentHistory(key, max, known, answer.revision);
+    if (scanFrom == 0) scanFrom = std::max<std::int64_t>(1, answer.revision - client::kSearchWindowRevisions + 1);
+    auto history = reader.recentHistory(key, max, known, scanFrom);
     if (history) {
+        answer.same = known && isSameHistory(*known, history->past);
         answer.keepVersions = history->keepVersions;
         answer.past = std::move(history->past);
     } else {
@@ -182,13 +197,14 @@ void KeyHistory::refresh() {
     const auto known = m_known && !compacted && !reload ? std::make_shared<client::KeyPast>(m_past) : nullptr;
     m_asking = m_source->run<Answer>(
         this,
-        [key = m_key.toStdString(), known, max = m_max, thorough = m_thorough](const KeyReader& reader) {
-            return ask(reader, key, known.get(), max, thorough);
+        [key = m_key.toStdString(), known, max = m_max, scanFrom = m_scanFrom](const KeyReader& reader) {
+            return ask(reader, key, known.get(), max, scanFrom);
         },
-        [this, round = m_keyRound](Answer answer) {
+        [this, round = m_keyRound, reload](Answer answer) {
             m_asking = false;
             const bool again = std::exchange(m_again, false);
             if (round != m_keyRound) return refresh();
+            if (reload) m_searching = false;
             m_accessDenied = !answer.past && isAccessError(answer.past.error());
             if (again && answer.past) m_soon.start();
             if (!answer.past) {
@@ -197,6 +213,7 @@ void KeyHistory::refresh() {
                 emit stateChanged();
             } else if (answer.same) {
                 m_storeRevision = std::max(m_storeRevision, answer.revision);
+                if (m_past.searchedTo != 0) m_past.searchedTo = std::max(m_past.searchedTo, answer.revision);
                 if (!std::exchange(m_error, QString()).isEmpty()) emit stateChanged();
                 layOut();
             } else {

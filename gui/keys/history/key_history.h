@@ -48,6 +48,12 @@ class KeyHistory : public QObject {
     Q_PROPERTY(int keepVersions READ keepVersions NOTIFY stateChanged)  // so many are kept; 0: all; -1: not known
     // Only the newest changes are loaded, so counts of versions are lower bounds.
     Q_PROPERTY(bool truncated READ truncated NOTIFY stateChanged)
+    Q_PROPERTY(bool known READ known NOTIFY stateChanged)          // the history has been read
+    Q_PROPERTY(bool searching READ searching NOTIFY stateChanged)  // loadOlder() is running
+    Q_PROPERTY(bool confirmed READ confirmed NOTIFY stateChanged)  // see client::KeyPast
+    Q_PROPERTY(double searchedFrom READ searchedFrom NOTIFY stateChanged)
+    // The user has already agreed to search back to this revision, for the list of deleted keys. 0 if not.
+    Q_PROPERTY(double allowedFrom MEMBER m_allowedFrom NOTIFY allowedFromChanged)
 
     // A and B: revisions; 0: none.
     Q_PROPERTY(double a READ a NOTIFY pairChanged)
@@ -101,6 +107,10 @@ public:
 
     int keepVersions() const { return m_keepVersions; }
     bool truncated() const { return !m_past.whole; }
+    bool known() const { return m_known; }
+    bool searching() const { return m_searching; }
+    bool confirmed() const { return m_past.confirmed; }
+    double searchedFrom() const { return static_cast<double>(m_past.searchedFrom); }
 
     double a() const;
     bool comparesWithPrevious() const { return m_comparesWithPrevious; }
@@ -150,6 +160,7 @@ signals:
     void activeChanged();
     void keyChanged();
     void asOfChanged();
+    void allowedFromChanged();
     void stateChanged();
     void pastChanged();
     void pairChanged();
@@ -163,7 +174,7 @@ private:
         std::int64_t revision = 0, keepVersions = -1;
     };
     static Answer ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known, std::size_t max,
-                      bool thorough);
+                      std::int64_t scanFrom);
     const client::KeyValue* shown() const;  // at `asOf`; null: it was not there
     const client::KeyValue* putAt(std::int64_t revision) const;
     std::int64_t neighborOf(std::int64_t revision, int direction) const;  // the next put; 0 if there is none
@@ -188,7 +199,9 @@ private:
     RowModel<AxisBandRow> m_bands;
     std::size_t m_max = kChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
-    bool m_thorough = false;  // the user asked for older changes, however long the search takes
+    std::int64_t m_scanFrom = 0;  // the oldest revision that the user asked to search; 0 for the default window
+    double m_allowedFrom = 0;
+    bool m_searching = false;
     bool m_accessDenied = false;
     bool m_reload = false;                    // the next read must not build on `m_past`
     quint64 m_keyRound = 0, m_findRound = 0;  // responses from earlier rounds are dropped

@@ -17,7 +17,7 @@ constexpr std::int64_t kKeysReadFirst = 64, kKeysReadMost = 8192;  // pairs a ca
 constexpr std::int64_t kComparedMax = 200'000;
 
 KeyItem keyItemOf(const client::KeyValue& kv) {
-    return {kv.key, false, 1, kv.version, kv.createRevision, kv.modRevision, kv.lease};
+    return {kv.key, false, 1, kv.version, kv.createRevision, kv.modRevision};
 }
 
 // LevelReader reads one page of a level. A range response counts all keys up to the end of the level, so the size of a

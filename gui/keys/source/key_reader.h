@@ -37,18 +37,19 @@ public:
     // Returns the newest `max` changes of a key. `known` is the result of an earlier call, or null.
     virtual base::Result<StoredHistory> history(const std::string& key, std::size_t max,
                                                 const client::KeyPast* known) const = 0;
-    // Like history(), but may leave out older changes that are expensive to find.
+    // Like history(), but may leave out the generations that ended before `scanFrom`, if they are expensive to find.
     virtual base::Result<StoredHistory> recentHistory(const std::string& key, std::size_t max,
-                                                      const client::KeyPast* known, std::int64_t storeRevision) const;
+                                                      const client::KeyPast* known, std::int64_t scanFrom) const;
     // Returns the value that was put at `revision`, which may be the one version that `compactRevision` kept.
     virtual base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                             std::int64_t compactRevision) const = 0;
-    virtual base::Result<KeyChanges> changes(std::int64_t from, std::size_t max) const = 0;
+    // Returns a window that ends at `revision` (0: the latest). The reader chooses its size.
+    virtual base::Result<KeyChanges> changesUpTo(std::int64_t revision) const = 0;
     virtual std::int64_t compactRevision() const = 0;  // 0 if there is none, or if it cannot be read
     // Returns the granted TTL, or nullopt if the lease is gone or the store does not know it.
     virtual std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const = 0;
 
-    // Searches and changes() cover only the keys with this prefix.
+    // Searches and changesUpTo() cover only the keys with this prefix.
     virtual std::string keyPrefix() const { return {}; }
 
     // The defaults of the next three use range(). Files have cheaper ways.

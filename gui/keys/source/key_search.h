@@ -38,22 +38,12 @@ struct KeyMatches {
 };
 base::Result<KeyMatches> searchKeys(const RangeCall& range, const KeySearch& search);
 
-// KeyChanges lists the changes to all keys in revision order, without values.
+// KeyChanges lists the changes to all keys in a window of revisions, oldest first and without values.
 struct KeyChanges {
     std::vector<client::KeyValue> changes;  // version 0: a delete
-    std::int64_t next = 0;                  // the revision to continue from; 0 at the end
-    std::int64_t first = 0, newest = 0;     // the store's oldest available and newest revisions
-    // The end of the changes was assumed because no more arrived. A watch from this revision gets any that were late.
-    std::int64_t unconfirmedFrom = 0;
+    std::int64_t from = 0, to = 0;          // both inclusive
+    bool hasOlder = false;                  // the store may have changes before `from`
+    bool confirmed = true;                  // see client::Changes
 };
-using ChangesCall = std::function<base::Result<KeyChanges>(std::int64_t from, std::size_t max)>;
-
-// Reads changes with a watch from this revision, or from the oldest available revision. Returns after a few seconds at
-// most, possibly with fewer changes than requested.
-base::Result<KeyChanges> readChanges(client::EtcdClient& client, const std::string& prefix, std::int64_t from,
-                                     std::size_t max);
-
-// Returns the revision of the last compaction, or 0. The user must be allowed to read `prefix`.
-std::int64_t readCompactRevision(client::EtcdClient& client, const std::string& prefix);
 
 }  // namespace raftarium::gui

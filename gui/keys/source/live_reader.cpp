@@ -3,6 +3,7 @@
 
 #include "gui/keys/source/live_reader.h"
 
+#include "cluster/client/changes.h"
 #include "cluster/client/store_reader.h"
 #include "gui/keys/source/lagging_read.h"
 
@@ -26,16 +27,11 @@ base::Result<client::RangeResult> LiveReader::range(const std::string& key, cons
 
 base::Result<StoredHistory> LiveReader::history(const std::string& key, std::size_t max,
                                                 const client::KeyPast* known) const {
-    return readHistory(key, max, known, 1);
+    return recentHistory(key, max, known, 1);
 }
 
 base::Result<StoredHistory> LiveReader::recentHistory(const std::string& key, std::size_t max,
-                                                      const client::KeyPast* known, std::int64_t storeRevision) const {
-    return readHistory(key, max, known, std::max<std::int64_t>(1, storeRevision - kScannedRevisionsMax));
-}
-
-base::Result<StoredHistory> LiveReader::readHistory(const std::string& key, std::size_t max,
-                                                    const client::KeyPast* known, std::int64_t scanFrom) const {
+                                                      const client::KeyPast* known, std::int64_t scanFrom) const {
     if (!m_adminSocket.empty()) {
         const auto reader = client::StoreReader::create("unix:" + m_adminSocket);
         if (const auto rows = reader->keyRows(key, static_cast<std::uint32_t>(max)))
@@ -43,16 +39,6 @@ base::Result<StoredHistory> LiveReader::readHistory(const std::string& key, std:
     }
     auto past = client::readKeyPast(m_client, key, max, false, known, scanFrom);
     if (!past) return past.error();
-    // A watch starts at the compaction boundary, so it misses the older version that the compaction kept.
-    const std::int64_t boundary = past->compactRevision;
-    if (past->whole && boundary > 0 && (past->changes.empty() || past->changes.back().modRevision > boundary)) {
-        client::RangeOptions options;
-        options.revision = boundary;
-        options.serializable = true;  // not keys-only, which has no lease on etcd 3.7
-        const auto kept = range(key, options);
-        past->whole = kept.ok();
-        if (kept && !kept->kvs.empty()) past->changes.emplace_back(kept->kvs.front()).value.clear();
-    }
     return StoredHistory{std::move(*past)};
 }
 
@@ -69,11 +55,29 @@ base::Result<StoredValue> LiveReader::value(const std::string& key, std::int64_t
     return stored;
 }
 
-base::Result<KeyChanges> LiveReader::changes(std::int64_t from, std::size_t max) const {
-    return readChanges(m_client, m_keyPrefix, from, max);
+base::Result<KeyChanges> LiveReader::changesUpTo(std::int64_t revision) const {
+    client::RangeOptions options;
+    options.countOnly = options.serializable = true;
+    if (revision == 0) {
+        const auto now = range(m_keyPrefix + '\0', options);  // a single key costs the server nothing
+        if (!now) return now.error();
+        revision = now->header.revision;
+    }
+    const std::string begin = beginRange(m_keyPrefix, options);
+    const std::int64_t from = std::max<std::int64_t>(1, revision - client::kSearchWindowRevisions + 1);
+    auto found = client::readChanges(m_client, {begin, options.rangeEnd, from, revision});
+    if (!found) return found.error();
+    return KeyChanges{{std::move_iterator(found->changes.begin()), std::move_iterator(found->changes.end())},
+                      from,
+                      revision,
+                      from > 2 && found->compactRevision == 0,
+                      found->confirmed};
 }
 
-std::int64_t LiveReader::compactRevision() const { return readCompactRevision(m_client, m_keyPrefix); }
+std::int64_t LiveReader::compactRevision() const {
+    const auto revision = client::readCompactRevision(m_client, m_keyPrefix + '\0');
+    return revision ? *revision : 0;
+}
 
 std::optional<std::int64_t> LiveReader::leaseTtlSeconds(std::int64_t lease) const {
     const auto info = m_client.leaseTimeToLive(lease, false);

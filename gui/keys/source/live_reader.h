@@ -12,8 +12,6 @@ namespace raftarium::gui {
 
 class LiveReader : public KeyReader {
 public:
-    // To find a key's earlier generations, etcd reads every revision of every key from its disk.
-    static constexpr std::int64_t kScannedRevisionsMax = 5000;
     // To filter a range by revision, etcd reads every value in it, regardless of the limit.
     static constexpr std::int64_t kFilteredKeysMax = 5000;
 
@@ -26,18 +24,15 @@ public:
     base::Result<StoredHistory> history(const std::string& key, std::size_t max,
                                         const client::KeyPast* known) const override;
     base::Result<StoredHistory> recentHistory(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                              std::int64_t storeRevision) const override;
+                                              std::int64_t scanFrom) const override;
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                     std::int64_t compactRevision) const override;
-    base::Result<KeyChanges> changes(std::int64_t from, std::size_t max) const override;
+    base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;
     std::int64_t compactRevision() const override;
     std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override;
     std::string keyPrefix() const override { return m_keyPrefix; }
 
 private:
-    base::Result<StoredHistory> readHistory(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                            std::int64_t scanFrom) const;
-
     client::EtcdClient& m_client;
     std::string m_adminSocket, m_keyPrefix;
 };

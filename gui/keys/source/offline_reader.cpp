@@ -108,14 +108,20 @@ base::Result<StoredValue> OfflineReader::value(const std::string& key, std::int6
     return StoredValue{std::move(version.value), size, version.origin, version.entryIndex};
 }
 
-base::Result<KeyChanges> OfflineReader::changes(std::int64_t from, std::size_t max) const {
-    auto page = m_store->changes(from, max);
-    if (!page) return page.error();
+base::Result<KeyChanges> OfflineReader::changesUpTo(std::int64_t revision) const {
+    constexpr std::int64_t kWindowRevisions = 50'000;
     KeyChanges result;
-    result.first = std::max(from, compactRevision());
-    result.newest = page->revision;
-    if (page->more) result.next = page->versions.back().modRevision + 1;
-    for (inspect::KeyVersion& version : page->versions) result.changes.push_back(keyValueOf(std::move(version)));
+    result.to = revision != 0 ? revision : m_store->info().revision;
+    const std::int64_t oldest = std::max<std::int64_t>(1, compactRevision());
+    result.from = std::max(oldest, result.to - kWindowRevisions + 1);
+    result.hasOlder = result.from > oldest;
+    for (std::int64_t from = result.from; from <= result.to;) {
+        auto page = m_store->changes(from, kOfflinePageKeys);
+        if (!page) return page.error();
+        from = (page->more ? page->versions.back().modRevision : result.to) + 1;
+        for (inspect::KeyVersion& version : page->versions)
+            if (version.modRevision <= result.to) result.changes.push_back(keyValueOf(std::move(version)));
+    }
     return result;
 }
 

@@ -22,7 +22,7 @@ public:
                                         const client::KeyPast* known) const override;
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                     std::int64_t compactRevision) const override;
-    base::Result<KeyChanges> changes(std::int64_t from, std::size_t max) const override;
+    base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;
     std::int64_t compactRevision() const override;
     std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override;
     base::Result<KeyPage> page(const KeyPageQuery& query) const override;  // leaves large branches uncounted

@@ -32,7 +32,9 @@ public:
         if (found->kvs.empty()) return StoredValue{};
         return StoredValue{std::move(found->kvs.front().value), m_store->valueSize(key, revision)};
     }
-    base::Result<KeyChanges> changes(std::int64_t from, std::size_t) const override { return m_store->changes(from); }
+    base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override {
+        return m_store->changesUpTo(revision);
+    }
     std::int64_t compactRevision() const override { return m_store->past({}, 0).compactRevision; }
     std::optional<std::int64_t> leaseTtlSeconds(std::int64_t) const override { return std::nullopt; }
 

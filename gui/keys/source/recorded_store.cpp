@@ -67,13 +67,13 @@ client::KeyPast RecordedStore::past(const std::string& key, std::size_t max) con
 }
 
 // All at once: they are in memory.
-KeyChanges RecordedStore::changes(std::int64_t from) const {
+KeyChanges RecordedStore::changesUpTo(std::int64_t revision) const {
     KeyChanges out;
-    out.first = std::max<std::int64_t>(1, m_compacted);
-    out.newest = m_revision;
+    out.from = 1;
+    out.to = revision != 0 ? revision : m_revision;
     for (const auto& [key, changes] : m_changes)
         for (const client::KeyValue& kv : changes) {
-            if (kv.modRevision < from) continue;
+            if (kv.modRevision > out.to) continue;
             client::KeyValue& kept = out.changes.emplace_back();
             kept.key = key;
             kept.modRevision = kv.modRevision;

@@ -27,7 +27,7 @@ public:
 
     base::Result<client::RangeResult> range(const std::string& key, const client::RangeOptions& options) const;
     client::KeyPast past(const std::string& key, std::size_t max) const;
-    KeyChanges changes(std::int64_t from) const;  // see KeyReader
+    KeyChanges changesUpTo(std::int64_t revision) const;  // 0: the latest
     // In bytes, of the value that was put at this revision; the recording has its beginning only. 0: it was not put
     // then.
     std::size_t valueSize(const std::string& key, std::int64_t revision) const;

@@ -214,17 +214,19 @@ FocusScope {
             && !root.tree.loading && !root.tree.searching && root.tree.error.length === 0
         title: !root.ready
             ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
+            : root.tree.incomplete ? qsTr("Nothing found so far")
             : root.tree.typed.length > 0
             ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"),
                qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
-            : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
+            : root.tree.where === KeyTree.Deleted ? qsTr("No deleted keys are stored")
             : prefixBar.prefix.length > 0 ? qsTr("No key starts with “%1”").arg(prefixBar.prefix)
             : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
         text: !root.ready && root.remote ? qsTr("Raftarium keeps trying. Check your network connection or tunnel.")
             : !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
             : root.session.phase === Session.Replay
                 ? qsTr("A recording contains only the keys that changed while it was being recorded.")
-            : root.tree.typed.length > 0 || root.overview || root.remote ? ""
+            : root.tree.incomplete ? qsTr("The search is incomplete.")
+            : root.tree.searches || root.tree.typed.length > 0 || root.overview || root.remote ? ""
             : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
     }
 }

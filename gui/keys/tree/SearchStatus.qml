@@ -12,11 +12,10 @@ RowLayout {
 
     required property KeyTree tree
     readonly property string searched: String(tree.searched)
-    readonly property string total: String(tree.toSearch)
     readonly property bool stopped: tree.searched < tree.toSearch
-    readonly property string deletedStatus: tree.searching
-        ? qsTr("Searched up to revision %1 of %2").arg(searched).arg(total)
-        : stopped ? qsTr("Stopped at revision %1 of %2").arg(searched).arg(total)
+    readonly property string deletedStatus: !tree.confirmed
+        ? qsTr("The search is incomplete: the server did not confirm its end")
+        : stopped ? qsTr("Searched back to revision %1").arg(String(tree.searchedFrom))
         : tree.foundKeys > tree.listedRows
         ? qsTr("Showing the first %1 of %2 deleted keys").arg(tree.listedRows).arg(String(tree.foundKeys))
         : qsTr("Keys deleted since the last compaction")
@@ -44,5 +43,13 @@ RowLayout {
         small: true
         text: qsTr("Cancel")
         onClicked: root.tree.cancelSearch()
+    }
+    PushButton {
+        objectName: "searchOlderDeletions"
+        visible: !root.tree.searching && (root.tree.hasOlder || !root.tree.confirmed)
+        small: true
+        text: root.tree.hasOlder ? qsTr("Search older") : qsTr("Search again")
+        hint: root.tree.source.remote ? qsTr("etcd delays writes while it scans its history.") : ""
+        onClicked: root.tree.hasOlder ? root.tree.searchOlder() : root.tree.reload()
     }
 }

@@ -131,6 +131,7 @@ void KeyRows::adopt(KeyRows& other) {
         if (now.item.modified == old.item.modified) {
             now.beginning = std::move(old.beginning);
             now.valueSize = old.valueSize;
+            now.item.lease = old.item.lease;
             now.later = old.later;
         }
         if (!now.counted) now.item.keys = old.item.keys;  // so that the count does not flicker

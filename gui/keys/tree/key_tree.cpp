@@ -53,6 +53,7 @@ void KeyTree::clear() {
     m_searchDelay.stop();
     begin(prefix());
     clearChosen();
+    m_deleted = DeletedKeys();
     m_error.clear();
     m_shownRevision = m_compactRevision = m_searched = m_toSearch = 0;
     m_denied = m_searching = m_mainBranchOpened = false;
@@ -111,7 +112,8 @@ void KeyTree::refresh() {
     if (!m_active || !m_source) return;
     m_searchDelay.stop();
     ++m_round;
-    m_searching = m_partInFlight = false;
+    m_searching = m_partInFlight = m_stopped = false;
+    m_deleted = DeletedKeys();
     m_levelsAsked.clear();
     m_meanwhile.clear();
     m_feed.stop();

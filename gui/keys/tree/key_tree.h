@@ -9,6 +9,7 @@
 #include "gui/keys/source/key_search.h"
 #include "gui/keys/source/key_source.h"
 #include "gui/keys/source/retry_timer.h"
+#include "gui/keys/tree/deleted_keys.h"
 #include "gui/keys/tree/key_rows.h"
 
 #include <QDeadlineTimer>
@@ -48,6 +49,12 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(double searched READ searched NOTIFY stateChanged)          // so many keys, or revisions, of
     Q_PROPERTY(double toSearch READ toSearch NOTIFY stateChanged)          // so many
     Q_PROPERTY(double changedLater READ changedLater NOTIFY stateChanged)  // keys, since `revision`; -1: not known
+    // The search stopped early or was not confirmed, so there may be more matches.
+    Q_PROPERTY(bool incomplete READ incomplete NOTIFY stateChanged)
+    // These three describe a search for deleted keys.
+    Q_PROPERTY(double searchedFrom READ searchedFrom NOTIFY stateChanged)
+    Q_PROPERTY(bool hasOlder READ hasOlder NOTIFY stateChanged)
+    Q_PROPERTY(bool confirmed READ confirmed NOTIFY stateChanged)
     // Starts with the branches open that hold nearly all keys, such as /registry/.
     Q_PROPERTY(bool opensMainBranch MEMBER m_opensMainBranch NOTIFY activeChanged)
     Q_PROPERTY(bool showsValues MEMBER m_showsValues NOTIFY activeChanged)  // if false, rows need no values
@@ -84,6 +91,10 @@ public:
     double foundKeys() const;  // may be more than are listed
     double searched() const { return static_cast<double>(m_searched); }
     double toSearch() const { return static_cast<double>(m_toSearch); }
+    bool incomplete() const { return searches() && (m_stopped || m_searched < m_toSearch || !confirmed()); }
+    double searchedFrom() const { return m_where == Deleted ? static_cast<double>(m_deleted.searchedFrom()) : 0; }
+    bool hasOlder() const { return m_where == Deleted && m_deleted.hasOlder(); }
+    bool confirmed() const { return m_where != Deleted || m_deleted.confirmed(); }
     double changedLater() const { return static_cast<double>(m_changedLater); }
     double chosenKeys() const { return static_cast<double>(choice().keys()); }
 
@@ -93,6 +104,7 @@ public:
     // Opens the branches that a key is in; revealed() says when its row is there.
     Q_INVOKABLE void reveal(const QByteArray& key);
     Q_INVOKABLE void cancelSearch();
+    Q_INVOKABLE void searchOlder();  // continues the search for deleted keys
     Q_INVOKABLE void choose(int row) { toggleChosen(row); }
     Q_INVOKABLE void chooseNone() { clearChosen(); }
     Q_INVOKABLE QByteArray keyAt(int row) const;
@@ -131,7 +143,6 @@ private:
     void showFound(const KeyPage& page);
     void takeChanges(base::Result<KeyChanges> found, quint64 round);
     void takeMatches(base::Result<KeyMatches> found, quint64 round);
-    void noteChange(const std::string& key, std::int64_t revision, bool deleted);
     void showDeleted(std::int64_t revision);
     void applyToDeleted(const std::vector<client::WatchEvent>& events);
     void follow();
@@ -145,9 +156,9 @@ private:
     bool m_showsValues = true;
     bool m_active = false, m_opensMainBranch = false, m_mainBranchOpened = false;
     Where m_where = Beginning;
-    KeySearch m_search;                            // how far it came
-    std::int64_t m_changesFrom = 1;                // likewise
-    std::map<std::string, KeyItem> m_deletedKeys;  // that were found, and not written again
+    KeySearch m_search;  // how far it came
+    DeletedKeys m_deleted;
+    std::int64_t m_searchLimit = 0;  // a search for deletions pauses once it has read this many revisions
     QString m_typed, m_error;
     std::string m_bytes;  // what is looked for: what was typed
     // Where no key has that: what is shown as it was typed. A key that is no text can be copied from the screen.
@@ -155,7 +166,8 @@ private:
     std::int64_t m_revision = 0, m_shownRevision = 0, m_compactRevision = 0, m_seen = 0, m_changedLater = -1;
     std::int64_t m_searched = 0, m_toSearch = 0;
     bool m_denied = false, m_reading = false, m_again = false, m_searching = false, m_detailing = false;
-    bool m_partInFlight = false;  // of a search through keys or values
+    bool m_partInFlight = false;  // of a search
+    bool m_stopped = false;       // the search was canceled before its first result
     bool m_counting = false;
     quint64 m_storeRound = 0;                     // the first round in the current store
     quint64 m_round = 0;                          // of the query; answers to older ones are dropped

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of KeyTree that searches in batches, until it has enough results or the user cancels.
+#include "cluster/client/changes.h"
 #include "gui/keys/tree/key_tree.h"
 
 #include <utility>
@@ -9,7 +10,7 @@
 namespace raftarium::gui {
 
 namespace {
-constexpr std::size_t kChangesAtOnce = 50'000;
+constexpr std::int64_t kOlderRevisionsPerRequest = 50'000;
 }  // namespace
 
 void KeyTree::beginSearch() {
@@ -20,8 +21,8 @@ void KeyTree::beginSearch() {
     m_search.prefix = m_source->keyPrefix();
     m_search.values = m_where == Values;
     m_search.revision = m_revision;
-    m_deletedKeys.clear();
-    m_changesFrom = 1;
+    m_deleted = DeletedKeys(m_bytes);
+    m_searchLimit = m_source->live() ? client::kSearchWindowRevisions : INT64_MAX;
     m_feed.stop();
     m_meanwhile.clear();
     searchOn();
@@ -29,8 +30,11 @@ void KeyTree::beginSearch() {
 
 void KeyTree::searchOn() {
     if (m_where == Deleted)
-        m_searching = m_source->run<base::Result<KeyChanges>>(
-            this, [from = m_changesFrom](const KeyReader& reader) { return reader.changes(from, kChangesAtOnce); },
+        m_searching = m_partInFlight = m_source->run<base::Result<KeyChanges>>(
+            this,
+            [to = m_searched > 0 ? m_deleted.searchedFrom() - 1 : m_revision](const KeyReader& reader) {
+                return reader.changesUpTo(to);
+            },
             [this, round = m_round](base::Result<KeyChanges> found) { takeChanges(std::move(found), round); });
     else
         m_searching = m_partInFlight = m_source->run<base::Result<KeyMatches>>(
@@ -47,7 +51,7 @@ void KeyTree::showFound(const KeyPage& page) {
     adopt(fresh);
     m_shownRevision = m_seen = page.revision;
     m_error.clear();
-    m_denied = false;
+    m_denied = m_stopped = false;
     m_compactRevision = 0;
 }
 
@@ -89,18 +93,10 @@ void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
     readDetails();
 }
 
-// A key that was deleted and written again is not deleted.
-void KeyTree::noteChange(const std::string& key, std::int64_t revision, bool deleted) {
-    if (!deleted)
-        m_deletedKeys.erase(key);
-    else if (key.find(m_bytes) != std::string::npos)
-        m_deletedKeys[key] = {.key = key, .modified = revision};
-}
-
 void KeyTree::showDeleted(std::int64_t revision) {
     KeyPage page;
     page.revision = revision;
-    for (const auto& [key, item] : m_deletedKeys) {
+    for (const auto& [key, item] : m_deleted.keys()) {
         if (page.items.size() == static_cast<std::size_t>(kFoundMax)) break;
         page.items.push_back(item);
     }
@@ -109,45 +105,52 @@ void KeyTree::showDeleted(std::int64_t revision) {
 
 void KeyTree::applyToDeleted(const std::vector<client::WatchEvent>& events) {
     if (events.empty()) return;
-    for (const client::WatchEvent& event : events) noteChange(event.kv.key, event.kv.modRevision, event.deleted);
+    for (const client::WatchEvent& event : events)
+        m_deleted.addNewer(event.kv.key, event.kv.modRevision, event.deleted);
     showDeleted(std::max(m_shownRevision, events.back().kv.modRevision));
     emit stateChanged();
     readDetails();
 }
 
 double KeyTree::foundKeys() const {
-    if (m_where == Deleted) return static_cast<double>(m_deletedKeys.size());
+    if (m_where == Deleted) return static_cast<double>(m_deleted.keys().size());
     return rowCount() - (unreadFrom({}).empty() ? 0 : 1);
 }
 
 void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
     if (round != m_round) return;
+    m_partInFlight = false;
     if (!found) {
         m_searching = false;
         fail(found.error(), 0);
         return;
     }
-    for (const client::KeyValue& kv : found->changes) {
-        if (m_revision != 0 && kv.modRevision > m_revision) {
-            found->next = 0;
-            break;
-        }
-        noteChange(kv.key, kv.modRevision, kv.version == 0);
+    const bool isFirst = m_searched == 0;
+    m_deleted.addOlder(*found);
+    showDeleted(isFirst ? found->to : m_shownRevision);
+    if (isFirst) {
+        m_toSearch = found->to;
+        follow();
     }
-    showDeleted(found->newest);
-    if (found->unconfirmedFrom != 0) m_seen = found->unconfirmedFrom - 1;
-    if (found->next == 0) follow();
-    m_changesFrom = found->next;
-    m_toSearch = found->newest;
-    m_searched = found->next != 0 ? found->next - 1 : found->newest;
-    m_searching = m_searching && found->next != 0;
+    m_searched = found->hasOlder ? m_toSearch - found->from + 1 : m_toSearch;
+    m_searching = m_searching && found->hasOlder && m_searched < m_searchLimit;
     if (m_searching) searchOn();
     emit stateChanged();
     readDetails();
 }
 
+void KeyTree::searchOlder() {
+    if (m_searching || !hasOlder() || !m_source) return;
+    if (m_searched == 0) return reload();
+    if (m_source->live()) m_searchLimit = m_searched + kOlderRevisionsPerRequest;
+    m_searching = true;
+    if (!m_partInFlight) searchOn();
+    emit stateChanged();
+}
+
 void KeyTree::cancelSearch() {
     if (!m_searching) return;
+    m_stopped = m_searched == 0;
     m_searchDelay.stop();
     m_searching = false;
     emit stateChanged();

@@ -79,7 +79,7 @@ ColumnLayout {
             anchors.right: newest.left
             anchors.verticalCenter: parent.verticalCenter
             horizontalAlignment: Text.AlignHCenter
-            text: root.browser.asOf > 0 ? qsTr("◆ changed since") : ""
+            text: root.browser.asOf > 0 ? qsTr("◆ changed  ? unknown") : ""
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize - 1
         }

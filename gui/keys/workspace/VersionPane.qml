@@ -67,6 +67,7 @@ FocusScope {
             TextLabel {
                 Layout.fillWidth: true
                 text: !root.history.written ? ""
+                    : !root.history.confirmed ? qsTr("incomplete: versions may be missing")
                     : root.history.truncated ? qsTr("the latest %Ln versions", "", versions.versions)
                     : versions.generations === 1 ? qsTr("%Ln versions", "", versions.versions)
                     : qsTr("%Ln versions in %1 generations", "", versions.versions).arg(versions.generations)
@@ -145,7 +146,7 @@ FocusScope {
                     anchors.fill: parent
                     visible: !entry.isChange
                     row: entry.row
-                    onOlderRequested: root.history.loadOlder()
+                    history: root.history
                 }
             }
 
@@ -165,13 +166,10 @@ FocusScope {
                 server: root.history.error
                 onAgain: root.history.refresh()
             }
-            EmptyState {
-                x: Theme.gapLarge
+            NoVersions {
                 y: 2 * Theme.gapLarge
-                width: list.width - 2 * x
-                visible: !root.history.written && !root.history.loading && root.history.error.length === 0
-                title: qsTr("Never written")
-                text: qsTr("No version of this key is stored.")
+                width: list.width
+                history: root.history
             }
         }
     }

@@ -11,10 +11,9 @@ Item {
     id: root
 
     required property versionRow row
+    required property KeyHistory history
     readonly property string created: String(row.created)
     readonly property string deleted: String(row.deleted)
-    signal olderRequested()
-
     implicitHeight: Math.round(Theme.smallSize * 1.5 + 1.5 * Theme.gap)
 
     component Rule: Rectangle {
@@ -65,11 +64,9 @@ Item {
         }
         Rule {}
     }
-    PushButton {
+    OlderVersionsButton {
         anchors.centerIn: parent
         visible: root.row.kind === VersionList.Older
-        small: true
-        text: qsTr("Load older versions")
-        onClicked: root.olderRequested()
+        history: root.history
     }
 }
