@@ -40,6 +40,11 @@ public:
     // Some responses have no cluster ID, which is 0 here.
     bool isOtherCluster(std::uint64_t id) const { return id != 0 && m_clusterId != 0 && id != m_clusterId; }
 
+    // etcd's gRPC proxy serves serializable reads from a cache that misses other clients' writes, so the group avoids
+    // them.
+    void markBehindProxy() { m_behindProxy = true; }
+    bool isBehindProxy() const { return m_behindProxy; }
+
     // Waits until the next request may be sent, or until `stop` is set. Requests are evenly spaced.
     void awaitTurn(const std::atomic<bool>* stop = nullptr);
     int requestsPerSecond() const { return m_requestsPerSecond; }
@@ -54,6 +59,7 @@ private:
 
     const int m_requestsPerSecond;
     std::atomic<std::uint64_t> m_clusterId = 0;
+    std::atomic<bool> m_behindProxy = false;
     mutable std::mutex m_mutex;
     std::set<std::string> m_addresses;
     std::chrono::steady_clock::time_point m_nextTurn;

@@ -34,7 +34,9 @@ public:
 
     base::Result<RangeResult> range(const std::string& key, const RangeOptions& options) override {
         const auto read = [this](const std::string& from, const RangeOptions& page) -> base::Result<RangeResult> {
-            const auto answer = call<pb::KV>(Retry::reads, &pb::KV::Stub::Range, rangeRequestOf(from, page));
+            pb::RangeRequest request = rangeRequestOf(from, page);
+            if (m_endpoints->group() && m_endpoints->group()->isBehindProxy()) request.set_serializable(false);
+            const auto answer = call<pb::KV>(Retry::reads, &pb::KV::Stub::Range, request);
             if (!answer.ok()) return answer.error();
             return rangeResultOf(*answer);
         };

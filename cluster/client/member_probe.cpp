@@ -61,6 +61,9 @@ public:
         if (m_group->isOtherCluster(response.header().cluster_id())) return otherClusterError(m_endpoint.target);
         std::vector<MemberInfo> members;
         for (const pb::Member& member : response.members()) members.push_back(memberOf(member));
+        // A gRPC proxy lists only proxies, and without IDs.
+        if (std::erase_if(members, [](const MemberInfo& member) { return member.id == 0; }) > 0)
+            m_group->markBehindProxy();
         return std::pair{headerOf(response.header()), std::move(members)};
     }
 

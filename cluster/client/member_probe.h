@@ -38,7 +38,7 @@ public:
     virtual base::Result<MemberSample> poll() = 0;
 
     // The following calls fail unless the last identify() or poll() has succeeded on the current connection.
-    // Returns this member's own list, so it needs no leader.
+    // Returns this member's own list, so it needs no leader. The list of a gRPC proxy is empty.
     virtual base::Result<std::pair<Header, std::vector<MemberInfo>>> members() = 0;
     // Logs in if necessary, and fails unless the user may read all keys with Credentials::keyPrefix.
     virtual base::Status checkKeyAccess() = 0;

@@ -4,6 +4,7 @@
 #include "gui/app/caption.h"
 
 #include "gui/app/leadership.h"
+#include "gui/models/quorum.h"
 
 #include <algorithm>
 
@@ -34,6 +35,8 @@ QString standingOf(const Session& session) {
     const observe::ClusterState& view = session.view();
     const Voters voters = votersOf(view);
     const Leadership who = leadershipOf(view);
+    if (lacksMemberList(view))
+        return Caption::tr("There may be more members: the list is not available through this proxy or to this user.");
     if (voters.all == 0) return {};
     if (!who.known)
         return voters.unreachable > 0 ? Caption::tr("The leader is unknown because no member is reachable from here.")

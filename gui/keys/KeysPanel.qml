@@ -142,6 +142,10 @@ Item {
         id: foot
         anchors { left: parent.left; right: parent.right; top: list.bottom; topMargin: Theme.gapSmall }
         spacing: Theme.gapSmall
+        StaleNotice {
+            width: parent.width
+            browser: browser
+        }
         AsOfBar {
             width: parent.width
             visible: browser.newest > 0

@@ -68,6 +68,8 @@ void Summary::addEvidence(Shown& shown, const observe::ClusterState& view) {
     shown.hasRevision = view.has(observe::Facet::appliedIndex);
     shown.hasTimers = view.has(observe::Facet::timer);
     shown.hasMessages = view.has(observe::Facet::messages);
+    shown.quorum = quorumStateOf(view);
+    shown.membersUnknown = lacksMemberList(view);
     QStringList versions;
     for (const auto& [id, node] : view.nodes)
         if (!node.left && !node.evidence.isAllReported() && !node.version.empty())

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
+#include "gui/models/quorum.h"
 
 #include <QObject>
 #include <QString>
@@ -32,6 +33,10 @@ class Summary : public QObject {
     Q_PROPERTY(bool hasRevision READ hasRevision NOTIFY changed)
     Q_PROPERTY(bool hasTimers READ hasTimers NOTIFY changed)
     Q_PROPERTY(bool hasMessages READ hasMessages NOTIFY changed)
+    // Both are false if no node reports its role.
+    Q_PROPERTY(bool hasQuorum READ hasQuorum NOTIFY changed)
+    Q_PROPERTY(bool lacksQuorum READ lacksQuorum NOTIFY changed)
+    Q_PROPERTY(bool membersUnknown READ membersUnknown NOTIFY changed)
     Q_PROPERTY(QString etcdVersion READ etcdVersion NOTIFY changed)
 
 public:
@@ -58,6 +63,9 @@ public:
     bool hasRevision() const { return m_shown.hasRevision; }
     bool hasTimers() const { return m_shown.hasTimers; }
     bool hasMessages() const { return m_shown.hasMessages; }
+    bool hasQuorum() const { return m_shown.quorum == QuorumState::present; }
+    bool lacksQuorum() const { return m_shown.quorum == QuorumState::absent; }
+    bool membersUnknown() const { return m_shown.membersUnknown; }
     // The versions of the nodes that run etcd, such as "3.4.23, 3.5.16". Empty if there are none.
     QString etcdVersion() const { return m_shown.etcdVersion; }
 
@@ -74,6 +82,8 @@ private:
         bool preVote = true, checkQuorum = true;
         int cuts = 0;
         bool hasTerm = false, hasCommitIndex = false, hasRevision = false, hasTimers = false, hasMessages = false;
+        QuorumState quorum = QuorumState::unknown;
+        bool membersUnknown = false;
         QString etcdVersion;
         friend bool operator==(const Shown&, const Shown&) = default;
     };

@@ -86,27 +86,30 @@ ConnectResult explainAllFailed(const std::vector<FirstContact>& contacts, const 
     return best;
 }
 
-// Moves the contact that has listed the members to the front.
+// Moves the contact that has listed the members to the front. The list is empty behind a gRPC proxy, and for users
+// other than root on etcd 3.5.28 and 3.6.9.
 base::Result<std::vector<client::MemberInfo>> listFirstMembers(std::vector<FirstContact>& contacts) {
     base::Error error;
+    std::vector<client::MemberInfo> members;
+    bool responded = false;
+    // Every contact gets the request, because any of them may be a proxy.
     for (FirstContact& contact : contacts) {
         if (!contact.sample) break;
         auto list = contact.probe->members();
-        if (list && !list->second.empty()) {
-            std::swap(contact, contacts.front());
-            return std::move(list->second);
-        }
         if (!list) error = list.error();
         if (isApiError(error, base::ApiError::authFailed)) break;
+        responded = responded || list.ok() || isApiError(error, base::ApiError::permissionDenied);
+        if (!list || list->second.empty() || !members.empty()) continue;
+        members = std::move(list->second);
+        std::swap(contact, contacts.front());
     }
+    if (responded) return members;
     if (isApiError(error, base::ApiError::notSupportedForLearner))
         return base::sayError(
             base::Errc::unavailable,
             {RAFTARIUM_TEXT("Connect", "{0} is a learner, which cannot list the members: use a voter's URL"),
              {contacts.front().url}});
-    if (!error.text.empty()) return error;
-    return base::sayError(base::Errc::unavailable,
-                          {RAFTARIUM_TEXT("Connect", "{0} did not list any members"), {contacts.front().url}});
+    return error;
 }
 
 ClusterSpec connectedSpec(const FirstContact& contact, client::Credentials credentials) {

@@ -72,12 +72,22 @@ bool MemberTable::isUpToDate(std::uint64_t member) const {
     return !found->sample.status || appliedIndexOf(found->sample) >= m_listIndex;
 }
 
+void MemberTable::addUnlisted(std::uint64_t id) {
+    const bool hasList = !m_members.empty() && m_members.front().listed;
+    if (hasList || id == 0 || findRemoteMember(m_members, id) != nullptr) return;
+    RemoteMember& member = m_members.emplace_back();
+    member.info.id = id;
+    member.listed = false;
+}
+
 void MemberTable::recordResponse(const std::string& url, const client::MemberSample& sample, Time sentAt, Time now) {
     const auto it = m_routes.find(url);
     if (it == m_routes.end()) return;
     const std::uint64_t id = sample.header.memberId;
     const bool shared = it->second.shared || (it->second.member != 0 && it->second.member != id);
     it->second = {true, true, shared, false, id, {}};
+    addUnlisted(id);
+    if (sample.status) addUnlisted(sample.status->leader);
     RemoteMember* member = findRemoteMember(m_members, id);
     // Requests at two URLs can overlap. Then it is unknown which response is newer, so the second one is dropped.
     if (member != nullptr && sentAt >= m_lastSeen[id]) {
@@ -111,6 +121,7 @@ void MemberTable::recordMembers(std::uint64_t from, const std::vector<client::Me
         const RemoteMember* known = findRemoteMember(m_members, info.id);
         listed.push_back(known != nullptr ? *known : RemoteMember{});
         listed.back().info = info;
+        listed.back().listed = true;
     }
     m_members = std::move(listed);
     std::erase_if(m_lastSeen, [this](const auto& seen) { return findRemoteMember(m_members, seen.first) == nullptr; });
@@ -162,6 +173,7 @@ base::Text MemberTable::problemOf(const RemoteMember& member) const {
         if (!route->second.responding) return route->second.problem;
         return {RAFTARIUM_TEXT("Connect", "a different member responds at {0}"), {url}};
     }
+    if (!member.listed) return {RAFTARIUM_TEXT("Connect", "its URL is unknown, because there is no member list"), {}};
     if (member.info.clientUrls.empty()) return {RAFTARIUM_TEXT("Control", "has not started yet"), {}};
     return {RAFTARIUM_TEXT("Connect", "its URL {0} cannot be used from here"), {member.info.clientUrls.front()}};
 }

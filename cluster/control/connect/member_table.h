@@ -27,6 +27,7 @@ struct RemoteMember {
     base::Text problem = {};  // why it is unreachable
     client::MemberSample sample = {};  // its latest response
     std::uint64_t samples = 0;         // counts its responses
+    bool listed = true;  // false if there is no member list, so that only a response has named this member
 };
 
 // Returns the URL with the scheme that a client with these credentials would use.
@@ -36,7 +37,8 @@ class MemberTable {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    // `givenUrls` are the canonical URLs that the user named. They are always polled.
+    // `givenUrls` are the canonical URLs that the user named. They are always polled. If `members` is empty, the table
+    // has the members that respond, and their leader.
     MemberTable(std::vector<std::string> givenUrls, const std::vector<client::MemberInfo>& members);
 
     const std::vector<RemoteMember>& members() const { return m_members; }
@@ -68,6 +70,7 @@ private:
     std::vector<std::string> advertisedUrlsToPoll(const client::MemberInfo& member) const;
     std::optional<std::string> bestUrlOf(const RemoteMember& member) const;
     base::Text problemOf(const RemoteMember& member) const;
+    void addUnlisted(std::uint64_t id);
     void update(Time now);
     void updateMember(RemoteMember& member, Time now) const;
 

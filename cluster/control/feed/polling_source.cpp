@@ -20,6 +20,7 @@ namespace {
 observe::Configuration polledConfiguration(const std::vector<RemoteMember>& members) {
     observe::Configuration configuration;
     for (const RemoteMember& member : members) {
+        if (!member.listed) return {};  // the configuration is unknown
         const client::MemberInfo& info = member.info;
         configuration.members.push_back({info.id, info.name, info.peerUrls, info.clientUrls, info.learner});
     }

@@ -23,6 +23,7 @@ Rectangle {
     readonly property bool live: session.phase === Session.Live
     readonly property bool past: live && session.player.past
     readonly property bool unreachable: live && nodes.count === 0 && nodes.unreachable > 0
+    readonly property bool stale: live && workspace === "keys" && !session.summary.hasQuorum
     readonly property bool aboveStage: workspace === "cluster" && !offline
     readonly property real inset: 12 * Theme.u
     // The parts are listed in order of importance.
@@ -61,8 +62,9 @@ Rectangle {
             visible: root.parts.includes(phase)
             leftPadding: icon.width + Theme.gap
             text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past")
-                : root.unreachable ? qsTr("Unreachable") : qsTr("Live")
-            color: root.past || root.unreachable ? Theme.color.warning
+                : root.unreachable ? qsTr("Unreachable") : !root.stale ? qsTr("Live")
+                : root.session.summary.lacksQuorum ? qsTr("No quorum") : qsTr("Quorum unknown")
+            color: root.past || root.unreachable || root.stale ? Theme.color.warning
                 : root.live ? Theme.color.accent : Theme.color.text
             font.weight: Font.Medium
 
@@ -96,8 +98,9 @@ Rectangle {
             height: parent.height
             visible: root.parts.includes(running)
             leftPadding: Theme.gap
-            text: (root.remote || nodes.unreachable > 0 ? qsTr("%1 of %2 reachable") : qsTr("%1 of %2 up"))
-                .arg(nodes.count).arg(root.session.roster.names.length)
+            text: root.session.summary.membersUnknown ? qsTr("members unknown")
+                : (root.remote || nodes.unreachable > 0 ? qsTr("%1 of %2 reachable") : qsTr("%1 of %2 up"))
+                    .arg(nodes.count).arg(root.session.roster.names.length)
             quiet: true
             font.pixelSize: Theme.smallSize
         }

@@ -93,6 +93,12 @@ FocusScope {
                 onClicked: root.putRequested()
             }
         }
+        StaleNotice {
+            Layout.fillWidth: true
+            Layout.leftMargin: root.inset
+            Layout.rightMargin: root.inset
+            browser: root.browser
+        }
         SearchStatus {
             Layout.leftMargin: root.inset
             Layout.rightMargin: root.inset
