@@ -76,13 +76,14 @@ public:
     }
 
     void keepTokenAlive() override {
-        const std::string token = m_session.token();
+        const std::string token = m_session.validToken();
         if (token.empty() || !isVerified()) return;
         // An expired token is not renewed here, because a login is only worth its log entry for a real request.
-        (void)anonymous()([&](grpc::ClientContext& context) {
+        const grpc::Status status = anonymous()([&](grpc::ClientContext& context) {
             Session::add(context, token);
             return countKeys(context, {});
         });
+        if (m_session.mayRepeat(status.error_message())) m_session.discard(token);
     }
 
     void cancel() override {

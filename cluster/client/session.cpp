@@ -51,6 +51,16 @@ std::string Session::token() const {
     return m_token->value;
 }
 
+void Session::discard(const std::string& rejected) {
+    const std::lock_guard lock(m_token->mutex);
+    if (m_token->value == rejected) m_token->requested = false;
+}
+
+std::string Session::validToken() const {
+    const std::lock_guard lock(m_token->mutex);
+    return m_token->requested ? m_token->value : std::string();
+}
+
 bool Session::mayRepeat(std::string_view text) const {
     // The users were changed while the call was under way; that can happen to a caller known by a certificate, too.
     const ApiError refusal = base::apiErrorNamed(text);
@@ -71,9 +81,8 @@ grpc::Status Session::begin(const std::shared_ptr<grpc::Channel>& channel, std::
 
 grpc::Status Session::renew(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
                             const std::string& used) {
-    if (!given()) return grpc::Status::OK;
-    const std::lock_guard one(m_token->renewing);
-    return token() != used ? grpc::Status::OK : authenticate(channel, timeoutMs);
+    discard(used);
+    return begin(channel, timeoutMs);
 }
 
 grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs) {

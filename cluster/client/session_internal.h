@@ -48,6 +48,9 @@ public:
     // Asks this server for a token, unless one was asked for before. The error is that of Authenticate.
     grpc::Status begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs);
     std::string token() const;  // empty where users are not checked
+    // A rejected token is not sent again, because etcd logs a warning each time. The next begin() logs in.
+    void discard(const std::string& rejected);
+    std::string validToken() const;  // like token(), but empty after discard()
     static void add(grpc::ClientContext& context, const std::string& token);
     // The server refuses the call with "etcdserver: no leader" if it knows none, instead of waiting for one.
     static void requireLeader(grpc::ClientContext& context);
@@ -67,7 +70,7 @@ public:
             if (grpc::Status known = begin(channel, timeoutMs); !known.ok()) return known;
         for (bool again = true;; again = false) {
             awaitTurn(stop);
-            const std::string used = token();
+            const std::string used = anybodyMayAsk ? validToken() : token();
             grpc::ClientContext context;
             add(context, used);
             limit(context, timeoutMs);
