@@ -4,6 +4,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/url.h"
 #include "cluster/client/channels_internal.h"
+#include "cluster/client/grpc_tls_internal.h"
 #include "cluster/client/identify_internal.h"
 #include "cluster/client/keep_alive.h"
 #include "cluster/client/pem_files_internal.h"
@@ -249,7 +250,10 @@ base::Result<Endpoint> Dialer::dial(const std::string& address, Probe probe, std
     const auto url = base::Url::parseEndpoint(address);
     if (!url.ok()) return url.error();
     const bool tls = wantsTls(address, *url, m_secureByDefault);
-    if (tls) quietHandshakes();
+    if (tls) {
+        quietHandshakes();
+        widenGrpcTlsOffer();
+    }
     const std::string target = url->address();
     return Endpoint{
         target, tls ? m_credentials : nullptr,
