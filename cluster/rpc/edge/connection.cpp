@@ -5,6 +5,7 @@
 
 #include "cluster/rpc/edge/http1_session.h"
 #include "cluster/rpc/edge/http2_session.h"
+#include "cluster/rpc/edge/tls_error.h"
 
 #include <climits>
 #include <openssl/err.h>
@@ -150,6 +151,7 @@ bool Connection::readTls() {
         const int count = SSL_read(m_ssl.get(), buffer.data(), static_cast<int>(buffer.size()));
         if (count <= 0) {
             const int why = SSL_get_error(m_ssl.get(), count);
+            if (why == SSL_ERROR_SSL && m_remoteError.empty()) m_remoteError = remoteTlsError();
             return why == SSL_ERROR_WANT_READ || why == SSL_ERROR_WANT_WRITE;
         }
         taken += static_cast<std::size_t>(count);
@@ -259,7 +261,12 @@ Connection::Wrote Connection::writeSome() {
     const int count = SSL_write(m_ssl.get(), from, static_cast<int>(std::min<std::size_t>(rest, kTlsRecordBytes)));
     if (count <= 0) {
         const int why = SSL_get_error(m_ssl.get(), count);
-        return why == SSL_ERROR_WANT_WRITE || why == SSL_ERROR_WANT_READ ? Wrote::blocked : Wrote::failed;
+        if (why == SSL_ERROR_WANT_WRITE || why == SSL_ERROR_WANT_READ) return Wrote::blocked;
+        ERR_clear_error();
+        // The peer may have sent an alert before it closed the connection.
+        if (char next = 0; m_remoteError.empty() && SSL_peek(m_ssl.get(), &next, 1) <= 0)
+            m_remoteError = remoteTlsError();
+        return Wrote::failed;
     }
     m_written += static_cast<std::size_t>(count);
     return Wrote::all;

@@ -44,6 +44,7 @@ public:
     void changed() override;
     EdgeThread& edge() override { return m_context.edge; }
     const std::shared_ptr<const PeerInfo>& peer() const override { return m_peer; }
+    std::string remoteError() const override { return m_remoteError; }
 
 private:
     enum class Wrote : std::uint8_t { all, blocked, failed };
@@ -81,6 +82,7 @@ private:
     bool m_attending = false;
     bool m_draining = false;
     bool m_inputOver = false;
+    std::string m_remoteError;
     bool m_lingering = false;  // all is said; waits for the client to close
     bool m_ended = false;
 };

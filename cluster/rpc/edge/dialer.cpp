@@ -4,6 +4,7 @@
 #include "cluster/rpc/edge/dialer.h"
 
 #include "cluster/rpc/edge/address_race.h"
+#include "cluster/rpc/edge/tls_error.h"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
@@ -22,10 +23,7 @@ std::string whyTlsFailed(SSL* ssl) {
     const long verified = SSL_get_verify_result(ssl);
     if (verified != X509_V_OK)
         return std::string("the peer's certificate was rejected: ") + X509_verify_cert_error_string(verified);
-    const unsigned long code = ERR_get_error();
-    ERR_clear_error();
-    const char* reason = code == 0 ? nullptr : ERR_reason_error_string(code);
-    return std::string("TLS handshake: ") + (reason != nullptr ? reason : "the peer closed the connection");
+    return "TLS handshake: " + takeTlsError();
 }
 
 }  // namespace

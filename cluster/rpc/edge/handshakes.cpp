@@ -5,6 +5,7 @@
 
 #include "cluster/rpc/edge/certified_address.h"
 #include "cluster/rpc/edge/socket_address.h"
+#include "cluster/rpc/edge/tls_error.h"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
@@ -19,14 +20,6 @@ namespace raftarium::rpc {
 namespace {
 
 constexpr unsigned char kTlsHandshakeRecord = 22;  // RFC 8446, 5.1
-
-std::string opensslError() {
-    const unsigned long code = ERR_get_error();
-    ERR_clear_error();
-    if (code == 0) return "the client closed the connection";
-    const char* reason = ERR_reason_error_string(code);
-    return reason != nullptr ? reason : "error " + std::to_string(code);
-}
 
 }  // namespace
 
@@ -75,7 +68,7 @@ private:
         const int why = SSL_get_error(m_client.ssl.get(), result);
         if (why == SSL_ERROR_WANT_READ) return await(EPOLLIN);
         if (why == SSL_ERROR_WANT_WRITE) return await(EPOLLOUT);
-        fail(opensslError());
+        fail(takeTlsError());
     }
     void checked() {
         if (const base::Status allowed = m_terms.context.checkPeer(m_client.ssl.get()); !allowed)
@@ -108,7 +101,8 @@ private:
         done(std::move(client));
     }
     void fail(const std::string& why) {
-        m_owner.m_log("rejected connection from " + m_client.address + ": TLS handshake: " + why);
+        m_owner.m_log.add(m_client.address, why);
+        m_owner.scheduleSummary();
         end();
     }
     void end() {
@@ -144,6 +138,8 @@ void Handshakes::start() {
 void Handshakes::stop() {
     if (!std::exchange(m_started, false)) return;
     m_thread.runAndWait([this] {
+        m_summaryTimer.stop();
+        m_log.summarize();
         m_open.clear();
         m_addresses.reset();
         m_names.reset();
@@ -167,6 +163,15 @@ void Handshakes::ended(Handshake& handshake) {
     if (found == m_open.end()) return;
     m_thread.post([gone = std::shared_ptr<Handshake>(std::move(found->second))] {});
     m_open.erase(found);
+}
+
+void Handshakes::scheduleSummary() {
+    constexpr base::Nanoseconds kSummaryInterval = 10 * base::kSecond;
+    if (m_log.empty() || m_summaryTimer.pending()) return;
+    m_summaryTimer.start(kSummaryInterval, [this] {
+        m_log.summarize();
+        scheduleSummary();
+    });
 }
 
 }  // namespace raftarium::rpc

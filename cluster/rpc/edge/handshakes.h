@@ -8,6 +8,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/rpc/edge/edge_thread.h"
 #include "cluster/rpc/edge/name_lookups.h"
+#include "cluster/rpc/edge/rejection_log.h"
 #include "cluster/tls/server_context.h"
 
 #include <functional>
@@ -46,11 +47,13 @@ public:
 
 private:
     class Handshake;
+    void scheduleSummary();
     void ended(Handshake& handshake);
 
     const base::Nanoseconds m_timeout;
-    Log m_log;
+    RejectionLog m_log;
     EdgeThread m_thread{"handshakes"};
+    EdgeTimer m_summaryTimer{m_thread};
     std::optional<NameLookups> m_addresses, m_names;  // while it runs
     std::unordered_map<Handshake*, std::unique_ptr<Handshake>> m_open;
     bool m_started = false;

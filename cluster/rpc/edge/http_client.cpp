@@ -21,7 +21,7 @@ class HttpClient::Session final : public Protocol, Http1ResponseReader::Sink {
 public:
     Session(ProtocolHost& host, HttpClient& client) : m_host(host), m_client(&client), m_reader(*this) {}
     ~Session() override {
-        if (m_client != nullptr) m_client->sessionEnded();
+        if (m_client != nullptr) m_client->sessionEnded(m_host.remoteError());
     }
     void changed() { m_host.changed(); }
     void forgetClient() {
@@ -132,9 +132,10 @@ void HttpClient::answered(HttpAnswer answer) {
     if (call.done) call.done(std::move(answer));
 }
 
-void HttpClient::sessionEnded() {
+void HttpClient::sessionEnded(const std::string& remoteError) {
     m_session = nullptr;
-    failAll(std::exchange(m_sent, {}), "the connection closed before a response arrived");
+    failAll(std::exchange(m_sent, {}),
+            remoteError.empty() ? "the connection closed before a response arrived" : remoteError);
     if (!m_waiting.empty() && m_session == nullptr) connect();
 }
 

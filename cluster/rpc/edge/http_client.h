@@ -48,7 +48,7 @@ private:
     void connect();
     void produce(std::string& out, std::size_t atMost);
     void answered(HttpAnswer answer);
-    void sessionEnded();
+    void sessionEnded(const std::string& remoteError);
     void failAll(std::deque<Call> calls, const std::string& why);
     void look();
 

@@ -23,6 +23,9 @@ public:
     virtual void changed() = 0;
     virtual EdgeThread& edge() = 0;
     virtual const std::shared_ptr<const PeerInfo>& peer() const = 0;
+    // The peer's TLS alert, if any. With TLS 1.3, a server rejects a certificate after the client's handshake has
+    // ended.
+    virtual std::string remoteError() const { return {}; }
 };
 
 class Protocol {

@@ -32,7 +32,9 @@ StreamReader::StreamReader(ProtocolHost& host, Owner& owner, StreamKind kind, st
 }
 
 StreamReader::~StreamReader() {
-    if (m_owner != nullptr) m_owner->readerEnded(*this, m_refusal, m_why);
+    if (m_owner == nullptr) return;
+    const std::string alert = m_host.remoteError();
+    m_owner->readerEnded(*this, m_refusal, alert.empty() ? m_why : alert);
 }
 
 void StreamReader::receive(std::string_view bytes) {
