@@ -249,7 +249,7 @@ base::Result<Dialer> Dialer::create(const Credentials& credentials) {
 base::Result<Endpoint> Dialer::dial(const std::string& address, Probe probe, std::int64_t dialTimeoutMs) const {
     const auto url = base::Url::parseEndpoint(address);
     if (!url.ok()) return url.error();
-    const bool tls = wantsTls(address, *url, m_secureByDefault);
+    const bool tls = wantsTls(address, *url, m_secureByDefault && !(url->isUnix() && m_credentials->plainUnixSockets));
     if (tls) {
         quietHandshakes();
         widenGrpcTlsOffer();

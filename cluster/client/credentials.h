@@ -26,6 +26,8 @@ struct Credentials {
     int maxRequestsPerSecond = 0;
     // The user may read only the keys with this prefix. Empty means all keys.
     std::string keyPrefix = {};
+    // unix:// endpoints never use TLS. Our learner's socket has none, even if the other members do.
+    bool plainUnixSockets = false;
     // Endpoints without a scheme are reached by TLS then. "http://" never is, "https://" always.
     bool given() const { return tls || !caFile.empty() || !certFile.empty() || !keyFile.empty(); }
     friend bool operator==(const Credentials&, const Credentials&) = default;

@@ -11,9 +11,11 @@
 
 #include <algorithm>
 #include <atomic>
+#include <fcntl.h>
 #include <fstream>
 #include <mutex>
 #include <thread>
+#include <unistd.h>
 
 namespace raftarium::lesson {
 namespace {
@@ -89,6 +91,7 @@ base::Result<Response> saveSnapshot(client::EtcdClient& client, const std::strin
     if (name.find('/') != std::string::npos)  // from a placeholder
         return base::Error{base::Errc::invalidArgument, "the file name \"" + name + "\" must not contain a slash"};
     const std::string path = name.empty() ? std::string() : directory + "/" + name;
+    ::close(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));  // a stream cannot set the mode
     std::ofstream file(path, std::ios::binary);
     std::size_t bytes = 0;
     const auto saved = client.snapshot(

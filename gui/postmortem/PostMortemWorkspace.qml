@@ -39,12 +39,12 @@ FocusScope {
         objectName: "postMortem"
         session: root.session
         active: root.visible
-        onClusterCreated: name => {
+        onClusterCreated: (name, etcdctlCommand) => {
             const revision = analysis.plan.revision  // opening the cluster closes the report
             root.clusterRequested(name)
-            if (revision.length > 0)
-                root.session.actions.say(qsTr("Created %1 from a copy, at revision %2.").arg(name).arg(revision), "",
-                                         false)
+            const text = revision.length > 0 ? qsTr("Created %1 from a copy, at revision %2.").arg(name).arg(revision)
+                                             : qsTr("Created %1 from a copy.").arg(name)
+            root.session.actions.say(text, etcdctlCommand, false)
         }
     }
     ExaminationStatus {

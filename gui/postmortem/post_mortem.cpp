@@ -3,6 +3,7 @@
 
 #include "gui/postmortem/post_mortem.h"
 
+#include "cluster/control/action/command_text.h"
 #include "cluster/control/snapshot_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/inspect/postmortem/postmortem.h"
@@ -12,14 +13,15 @@ namespace raftarium::gui {
 namespace {
 
 // The cluster is restored from a snapshot, so it has new member IDs and cannot contact the original peers.
-base::Result<std::string> createRecoveredCluster(const inspect::PostMortemReport& report,
-                                                 const inspect::RecoveryOption& option,
-                                                 const inspect::ProgressCallback& progress) {
+// Client certificates keep the other users of this machine away from the data.
+base::Result<control::ClusterSpec> createRecoveredCluster(const inspect::PostMortemReport& report,
+                                                          const inspect::RecoveryOption& option,
+                                                          const inspect::ProgressCallback& progress) {
     const auto spec = control::createClusterFromWriter(
-        {.name = control::unusedClusterName("recovered"), .nodes = 3},
+        {.name = control::unusedClusterName("recovered"), .nodes = 3, .tls = control::ClientTls::mutual},
         [&](const std::string& path) { return inspect::writeRecoverySnapshot(report, option, path, progress); });
     if (!spec) return spec.error();
-    if (progress({})) return spec->name;
+    if (progress({})) return *spec;
     // The restore itself cannot be interrupted, so a late cancellation undoes it.
     (void)control::destroyCluster(spec->name);
     return inspect::loadCanceled();
@@ -210,7 +212,10 @@ void PostMortem::createCluster() {
          option = static_cast<std::size_t>(m_selectedOption)](const inspect::ProgressCallback& progress) {
             return createRecoveredCluster(*report, report->options[option], progress);
         },
-        [this](const std::string& name) { emit clusterCreated(QString::fromStdString(name)); });
+        [this](const control::ClusterSpec& spec) {
+            const std::string command = control::etcdctlCall(control::serversOf(spec)) + " get '' --prefix --keys-only";
+            emit clusterCreated(QString::fromStdString(spec.name), QString::fromStdString(command));
+        });
 }
 
 }  // namespace raftarium::gui

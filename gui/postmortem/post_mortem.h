@@ -84,7 +84,7 @@ signals:
     void memberSelected();
     void optionSelected();
     void entrySelected();
-    void clusterCreated(const QString& name);
+    void clusterCreated(const QString& name, const QString& etcdctlCommand);
 
 protected:
     bool eventFilter(QObject* object, QEvent* event) override;

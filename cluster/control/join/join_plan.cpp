@@ -164,11 +164,13 @@ std::string JoinPlan::leaderName() const {
 }
 
 base::Text JoinPlan::whatItMeans() const {
-    return {RAFTARIUM_TEXT("Join",
-                           "This adds a learner called {1} to the cluster at {0}. The learner receives every entry "
-                           "from the leader, but cannot vote and does not count toward the quorum. When you close the "
-                           "cluster in Raftarium, the learner is removed."),
-            {request.url, learner}};
+    return {
+        RAFTARIUM_TEXT(
+            "Join",
+            "This adds a learner called {1} to the cluster at {0}. All of the cluster’s data, including secrets, is "
+            "copied to this machine, where only your user account can read it. The learner cannot vote and does not "
+            "count toward the quorum. When you close the cluster in Raftarium, the learner and the copy are removed."),
+        {request.url, learner}};
 }
 
 base::Result<JoinPlan> planJoin(const JoinRequest& request) {

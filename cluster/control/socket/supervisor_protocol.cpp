@@ -263,6 +263,8 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
                                   {RAFTARIUM_TEXT("Control", "the supervisor's response is inconsistent"), {}});
         for (std::size_t i = 0; i < nodes.size(); ++i) {
             status.spec.nodes[i].adminSocket = nodes[i].at("adminSocket").get<std::string>();
+            if (status.spec.joined && !status.spec.nodes[i].isForeign())
+                status.spec.nodes[i].clientUrls = {nodes[i].at("clientUrl").get<std::string>()};
             status.nodes.push_back({status.spec.nodes[i], stateOf(nodes[i].at("state").get<std::string>()),
                                     nodes[i].at("pid").get<int>(), nodes[i].at("text").get<std::string>(),
                                     nodes[i].at("logFile").get<std::string>()});

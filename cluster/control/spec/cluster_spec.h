@@ -41,6 +41,7 @@ struct NodeSpec {
     std::uint16_t knownPeerPort = 0;
     // Where a member is whose place is not this machine's loopback address: all URLs of one that others run (no client
     // URL: it has never started), and the peer URL of ours that stands in their cluster, with the one where it listens.
+    // Our learner's client URL is a private socket (see privateClientUrl()), and is not saved.
     std::vector<std::string> peerUrls, clientUrls;
     std::string listenPeerUrl;
     std::string program;  // the path of its etcd program; empty means etcd on the PATH

@@ -7,8 +7,10 @@
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/data_home.h"
 
+#include <absl/strings/ascii.h>
 #include <openssl/sha.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
@@ -81,13 +83,19 @@ std::string shortHash(const std::string& text) {
     return base::hexId(head);
 }
 
-base::Result<std::string> directoryForSockets(const std::string& clusterDirectory, std::string_view longestName) {
+bool isPlainUrlCharacter(char character) {
+    return absl::ascii_isalnum(static_cast<unsigned char>(character)) || std::strchr("/._-", character) != nullptr;
+}
+
+base::Result<std::string> directoryForSockets(const std::string& clusterDirectory, std::string_view longestName,
+                                              bool forUrl = false) {
     const std::string runtime = runtimeDirectory();
     std::vector<std::string> parents{"/tmp/raftarium-" + std::to_string(::geteuid())};
     if (!runtime.empty()) parents.push_back(runtime + "/raftarium");
     base::Status problem;
     const auto usable = [&](const std::string& directory, const base::Status& parent) {
         if (directory.size() + longestName.size() > kSocketPathMax) return false;
+        if (forUrl && !std::ranges::all_of(directory, isPlainUrlCharacter)) return false;
         base::Status made = parent ? makePrivateDirectory(directory) : parent;
         if (made) made = trySocketIn(directory);
         if (!made) problem = made;
@@ -162,6 +170,13 @@ base::Result<std::string> socketDirectory(const std::string& clusterDirectory) {
 
 base::Result<std::string> notesDirectory(const std::string& clusterDirectory) {
     return directoryForSockets(clusterDirectory, "/0123456789abcdef.notes");
+}
+
+base::Result<std::string> privateClientUrl(const std::string& clusterDirectory) {
+    const std::string name = "/client.sock";
+    const auto directory = directoryForSockets(clusterDirectory, name, true);
+    if (!directory) return directory.error();
+    return "unix://" + *directory + name;
 }
 
 base::Status makeDirectory(const std::string& path) {

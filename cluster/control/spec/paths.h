@@ -37,6 +37,8 @@ base::Result<std::string> socketDirectory(const std::string& clusterDirectory);
 // Returns the directory for the sockets over which proxies notify each other. It is chosen in the same way, but their
 // names are longer.
 base::Result<std::string> notesDirectory(const std::string& clusterDirectory);
+// Returns a unix:// URL that only this user can reach, for a node that holds another cluster's data.
+base::Result<std::string> privateClientUrl(const std::string& clusterDirectory);
 
 base::Status makeDirectory(const std::string& path);  // with parents, 0700
 base::Text textOf(const base::Error& error);          // as data where it is said so, else as it stands

@@ -214,7 +214,8 @@ bool isPlainName(const std::string& name, std::size_t longest) {
 }
 
 std::string NodeSpec::clientUrl() const {
-    if (isForeign()) return clientUrls.empty() ? std::string() : clientUrls.front();
+    if (!clientUrls.empty()) return clientUrls.front();
+    if (isForeign() || !peerUrls.empty()) return {};  // our learner has a URL only while it is supervised
     return loopbackUrl(tls, clientPort);
 }
 std::string NodeSpec::peerUrl() const {
@@ -231,6 +232,7 @@ client::Credentials ClusterSpec::credentials() const {
     out.user = std::move(login.user);
     out.password = std::move(login.password);
     out.readOnly = joined && !writesAllowed;
+    out.plainUnixSockets = joined && joined->hasLearner;
     if (joined) return out;
     if (tls == ClientTls::off) return out;
     out.caFile = caFiles(directory).certFile;

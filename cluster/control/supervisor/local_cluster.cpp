@@ -64,7 +64,9 @@ base::Status LocalCluster::beginSupervision(ClusterLock lock) {
     const ClusterSpec spec = m_table.spec();
     auto sockets = socketDirectory(spec.directory);
     if (!sockets) return sockets.error();
-    m_table.setSockets(*sockets);
+    const auto learnerUrl = spec.joined ? privateClientUrl(spec.directory) : std::string();
+    if (!learnerUrl) return learnerUrl.error();
+    m_table.setSockets(*sockets, *learnerUrl);
     const auto answerTo = [this](const std::string& request, const std::string& folder) {
         return answer(*this, request,
                       {folder, [this](const Action& action, const std::string& by) { return applyBy(action, by); },

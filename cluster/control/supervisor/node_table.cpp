@@ -129,10 +129,12 @@ void NodeTable::takeSpec(ClusterSpec spec) {
     }
 }
 
-void NodeTable::setSockets(const std::string& directory) {
+void NodeTable::setSockets(const std::string& directory, const std::string& learnerUrl) {
     const MutexLock lock(m_mutex);
     const auto set = [&](NodeSpec& node) {
-        if (!node.isForeign()) node.adminSocket = directory + "/" + node.name;
+        if (node.isForeign()) return;
+        node.adminSocket = directory + "/" + node.name;
+        if (!learnerUrl.empty()) node.clientUrls = {learnerUrl};
     };
     for (NodeSpec& node : m_spec.nodes) set(node);
     for (NodeEntry& node : m_nodes) set(node.spec);

@@ -70,7 +70,7 @@ public:
     // are marked as removed, and new nodes are appended.
     base::Status changeSpec(const std::function<void(ClusterSpec&)>& change);
     // The socket directory depends on the supervisor, so it is not saved.
-    void setSockets(const std::string& directory);
+    void setSockets(const std::string& directory, const std::string& learnerUrl = {});
 
     // --- The lifecycle of a local process, in order
     base::Result<NodeEntry> begin(std::size_t index);  // marks the node as starting, or explains why it cannot start

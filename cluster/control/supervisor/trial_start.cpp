@@ -100,15 +100,17 @@ base::Status launchCopy(const TrialRequest& request, const std::string& name, La
         return ioError("cannot generate a random number", errno);
     const auto sockets = socketDirectory(request.folder);
     if (!sockets) return sockets.error();
+    const auto clientUrl = privateClientUrl(request.folder);
+    if (!clientUrl) return clientUrl.error();
     if (auto made = makeClustersDirectory(); !made) return made;  // reservations are kept there
-    const auto reserved = reservePorts(3, random);
+    const auto reserved = reservePorts(2, random);
     if (!reserved) return reserved.error();
     auto program = findNodeProgram({});
     if (!program) return program.error();
     copy.output = request.folder + "/output";
     copy.node.name = name;
     copy.node.dataDir = name;
-    copy.node.clientPort = reserved->ports[0];
+    copy.node.clientUrls = {*clientUrl};
     copy.node.peerPort = reserved->ports[1];
     copy.node.adminSocket = *sockets + "/" + name;
     copy.cluster.name = copy.cluster.token = name;
@@ -119,7 +121,7 @@ base::Status launchCopy(const TrialRequest& request, const std::string& name, La
     command.arguments = engineOf(EngineKind::raftarium).arguments(copy.cluster, copy.node);
     // Whatever members the data knows, in whatever cluster: nobody listens there. The token alone keeps ours apart, but
     // a real etcd would take the copy for the member.
-    command.arguments.push_back("--peer-addresses=*=http://127.0.0.1:" + std::to_string(reserved->ports[2]));
+    command.arguments.push_back("--peer-addresses=*=http://127.0.0.1:" + std::to_string(reserved->ports[0]));
     command.environment = nodeEnvironment();
     command.outputFile = copy.output;
     command.directory = request.folder;

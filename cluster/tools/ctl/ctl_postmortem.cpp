@@ -7,6 +7,8 @@
 #include "cluster/inspect/postmortem/report_format.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
+#include <cstdio>
+
 namespace raftarium::tools {
 namespace {
 
@@ -43,6 +45,11 @@ base::Status startRecoveredCopy(const inspect::PostMortemReport& report, const P
         print("cluster " + spec->name + " has a copy of the data up to index " + std::to_string(option.upToIndex) +
               " (option " + std::string(inspect::recoveryKindName(option.kind)) + ", which loses " +
               option.loses.english() + ")\n");
+    if (spec->tls != control::ClientTls::mutual)
+        std::fputs(
+            "Warning: every user of this machine can reach the copy's ports and read its data. To prevent that, use "
+            "--client-cert-auth.\n",
+            stderr);
     return printed ? startInBackground(spec->name, arguments.nodeProgram) : printed;
 }
 
@@ -63,6 +70,11 @@ void addPostMortemCommand(Commands& commands) {
         ->add_option("--option", arguments->option,
                      "Recovery option whose data is copied (default: the one that loses the least)")
         ->check(CLI::IsMember({"quorum", "force-new-cluster", "replay", "database"}))
+        ->needs(start);
+    command
+        ->add_flag_callback(
+            "--client-cert-auth", [arguments] { arguments->create.tls = control::ClientTls::mutual; },
+            "Require a generated client certificate that only you can read")
         ->needs(start);
     command->add_option("--nodes", arguments->create.nodes, "Number of nodes in the new cluster, from 1 to 9")
         ->capture_default_str()
