@@ -312,4 +312,17 @@ bool belongTogether(const CertificateFiles& files) {
     return fits;
 }
 
+base::Result<ServerCertificateProblem> checkServerCertificate(const std::string& certFile, const std::string& host) {
+    const auto pem = readFile(certFile);
+    if (!pem) return pem.error();
+    const auto certificates = readCertificates(*pem);
+    if (!certificates) return certificates.error();
+    X509* certificate = certificates->front().get();
+    // All bits are set if the certificate does not restrict its usage.
+    if ((X509_get_extended_key_usage(certificate) & (XKU_SSL_SERVER | XKU_ANYEKU)) == 0)
+        return ServerCertificateProblem::notForServers;
+    return host.empty() || isFor(alternativeNamesOf(certificate), host) ? ServerCertificateProblem::none
+                                                                        : ServerCertificateProblem::otherHost;
+}
+
 }  // namespace raftarium::tls

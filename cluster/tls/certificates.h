@@ -89,6 +89,9 @@ struct CertificateInfo {
 };
 base::Result<CertificateInfo> describeCertificate(const std::string& pem);
 
+// Says why clients would reject this certificate for a server at `host`. An empty host is not checked.
+enum class ServerCertificateProblem : std::uint8_t { none, notForServers, otherHost };
+base::Result<ServerCertificateProblem> checkServerCertificate(const std::string& certFile, const std::string& host);
 // The key is that of the certificate; false also where one of the files cannot be read.
 bool belongTogether(const CertificateFiles& files);
 

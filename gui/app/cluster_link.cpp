@@ -6,6 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/join/join.h"
+#include "cluster/control/join/learner_checks.h"
 #include "cluster/control/snapshot_cluster.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
@@ -253,6 +254,21 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     });
     if (startsNodes && request.firstWrites && request.snapshot.empty() && !status.spec.joined)
         writeFirstKeys(m_cluster->status());
+    if (m_visiting) leaveIfLearnerIsStuck();
+}
+
+void ClusterLink::leaveIfLearnerIsStuck() {
+    const base::Status caughtUp = control::awaitCatchUp(*m_cluster, [this](std::chrono::milliseconds time) {
+        std::unique_lock lock(m_mutex);
+        return !m_wake.wait_for(lock, time, [this] { return m_ending; });
+    });
+    if (caughtUp) return;
+    onGuiThread(m_session, [this, closed = m_closed, text = gui::say(caughtUp.error())] {
+        if (closed != m_closed) return;
+        close();
+        m_session->fail(text);
+        emit failed(text);
+    });
 }
 
 }  // namespace raftarium::gui

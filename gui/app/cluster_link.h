@@ -65,6 +65,7 @@ private:
     base::Result<std::shared_ptr<control::Recording>> record(const OpenRequest& request);  // null: none is wanted
     void writeFirstKeys(
         const control::ClusterStatus& status);  // writes the first keys, until that is done or the link closes
+    void leaveIfLearnerIsStuck();
     void say(const std::string& name, const QString& text);
     // What the app did without the supervisor: a mark in time and a line of the feed, also of the recording.
     void tell(const QString& line);

@@ -9,6 +9,7 @@
 #include "cluster/client/tls_check.h"
 #include "cluster/client/users_client.h"
 #include "cluster/control/join/join.h"
+#include "cluster/control/join/learner_checks.h"
 #include "cluster/control/join/way_check.h"
 #include "cluster/control/spec/paths.h"
 
@@ -119,7 +120,7 @@ base::Status choosePeerFiles(JoinRequest& request, const std::string& peerUrl) {
     files.certFile = request.peerFiles.certFile;
     files.keyFile = request.peerFiles.keyFile;
     std::string why = client::tlsProblem(peerUrl, files);
-    if (why.empty()) return {};
+    if (why.empty()) return checkLearnerCertificate(files.certFile, {});
     for (const char* option : {"--cacert", "--cert", "--key"})  // those of clients: here it is about members
         if (const std::size_t at = why.find(option); at != std::string::npos) why.insert(at + 2, "peer-");
     return base::sayError(

@@ -8,6 +8,7 @@
 #include "cluster/control/join/foreign_members.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner.h"
+#include "cluster/control/join/learner_checks.h"
 #include "cluster/control/join/peer_address.h"
 #include "cluster/control/join/way_check.h"
 #include "cluster/control/spec/data_home.h"
@@ -94,6 +95,9 @@ base::Result<ClusterSpec> join(const JoinPlan& plan, std::chrono::seconds foundW
     const auto address = choosePeerAddress(plan.request.peerUrl, peerUrls, plan.peerTls, reserved->ports[1]);
     if (!address) return address.error();
     if (auto back = checkWayBack(address->url, plan.members); !back) return back.error();
+    if (plan.peerTls)
+        if (auto valid = checkLearnerCertificate(plan.request.peerFiles.certFile, address->url); !valid)
+            return valid.error();
     const auto doorstep = Doorstep::listen(*address);
     if (!doorstep) return doorstep.error();
 

@@ -5,6 +5,7 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/fd.h"
+#include "cluster/control/join/learner_checks.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -79,7 +80,7 @@ base::Status printUp(const ClusterStatus& status, const std::string& wanted) {
 }
 
 // Until Ctrl-C, SIGTERM, or somebody stops the cluster. The signals are blocked already.
-void supervise(Cluster& cluster) {
+base::Status supervise(Cluster& cluster) {
     const control::Fd ended(::eventfd(0, EFD_CLOEXEC));
     const int endedFd = ended.get();
     cluster.onEnded([endedFd] {
@@ -101,12 +102,17 @@ void supervise(Cluster& cluster) {
     for (const int number : {SIGINT, SIGTERM, SIGHUP}) ::sigaddset(&signals, number);
     const control::Fd caught(::signalfd(-1, &signals, SFD_CLOEXEC));
     pollfd polled[] = {{ended.get(), POLLIN, 0}, {caught.get(), POLLIN, 0}};
-    while (::poll(polled, 2, -1) < 0) {
+    const auto sleep = [&](std::chrono::milliseconds time) {
+        return ::poll(polled, 2, static_cast<int>(time.count())) <= 0;
+    };
+    base::Status healthy = cluster.status().spec.joined ? control::awaitCatchUp(cluster, sleep) : base::Status();
+    while (healthy && ::poll(polled, 2, -1) < 0) {
     }
     if (polled[1].revents != 0) std::fprintf(stderr, "stopping all nodes\n");
     if (auto stopped = cluster.apply(control::StopAll{}); !stopped)
         std::fprintf(stderr, "Error: %s\n", stopped.error().text.c_str());
     cluster.onEnded({});
+    return healthy;
 }
 
 base::Status startNodes(Cluster& cluster, const StartArguments& arguments) {
@@ -129,8 +135,7 @@ base::Status startHere(const StartArguments& arguments) {
                            "the learner failed to start:\n" + (*cluster)->logTail(status.nodes.front().spec.name, 800)};
     if (!up) std::fprintf(stderr, "Error: %s\n", up.error().text.c_str());
     (void)print(std::string("supervising the cluster; press Ctrl-C to stop all nodes\n"));  // also if nobody reads it
-    supervise(**cluster);
-    return {};
+    return supervise(**cluster);
 }
 
 // Another process of this program supervises in a session of its own.
