@@ -20,7 +20,7 @@ namespace raftarium::control {
 namespace {
 
 constexpr std::chrono::seconds kEtcdVersionTimeout{10};
-constexpr base::MinorVersion kOldestEtcd{3, 4}, kNewestEtcd{3, 5};
+constexpr base::MinorVersion kOldestEtcd{3, 4}, kNewestEtcd{3, 7};
 constexpr std::int64_t kEtcdElectionTicksMin = 5;
 constexpr std::int64_t kEtcdHeartbeatMinMs = 10;  // the limit of checkPace()
 
@@ -109,12 +109,26 @@ base::Result<std::string> etcdVersion(const std::string& program) {
             base::Errc::invalidArgument,
             {RAFTARIUM_TEXT("Control", "{0} is not the etcd server: choose the program that is usually named etcd"),
              {*path}});
-    if (*minor < kOldestEtcd || *minor > kNewestEtcd)
+    if (*minor < kOldestEtcd)
         return base::sayError(
             base::Errc::unimplemented,
-            {RAFTARIUM_TEXT("Control", "{0} is etcd {1}, which Raftarium cannot run: use etcd 3.4 or 3.5"),
+            {RAFTARIUM_TEXT("Control", "{0} is etcd {1}, which Raftarium cannot run: use etcd 3.4 or newer"),
              {*path, version}});
     return version;
+}
+
+std::optional<base::Text> untestedEtcdWarning(const std::string& version) {
+    if (base::parseMinorVersion(version) <= kNewestEtcd) return std::nullopt;
+    return base::Text{
+        RAFTARIUM_TEXT("Control", "etcd {0} is newer than the tested releases, so the inferred state may be wrong"),
+        {version}};
+}
+
+void adaptEtcdFlags(const std::string& version, std::vector<std::string>& flags) {
+    constexpr std::string_view kOldPrefix = "--experimental-";
+    if (base::parseMinorVersion(version) < base::MinorVersion{3, 6}) return;
+    for (std::string& flag : flags)
+        if (flag.starts_with(kOldPrefix)) flag.replace(0, kOldPrefix.size(), "--");
 }
 
 PaceSpec etcdPace(const PaceSpec& pace) {

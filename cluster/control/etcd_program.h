@@ -5,9 +5,12 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/base/text.h"
 #include "cluster/control/spec/pace.h"
 
+#include <optional>
 #include <string>
+#include <vector>
 
 namespace raftarium::control {
 
@@ -20,8 +23,14 @@ inline constexpr const char* kEtcdPeerHost = "127.0.0.2";
 base::Result<std::string> findEtcdProgram(const std::string& given);
 
 // Runs the program (see findEtcdProgram) with --version, for at most ten seconds, and returns a version such as
-// "3.5.16". Fails if the program is not etcd 3.4 or 3.5.
+// "3.5.16". Fails if the program is not etcd 3.4 or newer.
 base::Result<std::string> etcdVersion(const std::string& program);
+
+// Returns a warning if this release is newer than those that Raftarium was tested with.
+std::optional<base::Text> untestedEtcdWarning(const std::string& version);
+
+// Renames the --experimental-* flags, which etcd 3.6 deprecated and 3.7 removed.
+void adaptEtcdFlags(const std::string& version, std::vector<std::string>& flags);
 
 // Returns the closest pace that etcd can run at. etcd counts its election timeout in heartbeats, and needs at least
 // five of them.

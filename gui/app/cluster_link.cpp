@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner_checks.h"
 #include "cluster/control/snapshot_cluster.h"
@@ -246,6 +247,9 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     if (startsNodes)
         if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok())
             startError = gui::say(started.error());
+    for (const control::NodeStatus& node : m_cluster->status().nodes)
+        if (const auto warning = control::untestedEtcdWarning(node.version); warning && startError.isEmpty())
+            startError = gui::say(*warning);
     onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError] {
         if (closed != m_closed) return;
         m_session->startLive(name, m_cluster);

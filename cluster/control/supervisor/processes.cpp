@@ -115,6 +115,7 @@ base::Status Processes::launchProxied(std::size_t index, const NodeSpec& node, C
     if (!proxy) return notStarted(index, proxy.error());
     const auto process = std::make_shared<ProxiedProcess>(
         m_host, [&table = m_table, index](base::Text why) { table.notStarted(index, std::move(why)); });
+    adaptEtcdFlags(proxy->etcdVersion, etcd.arguments);
     m_table.setProxied(index, process, std::move(proxy->etcdVersion));
     if (auto launched = process->launchEtcd(std::move(etcd)); !launched) return notStarted(index, launched.error());
     return process->launchProxy(std::move(proxy->command), proxy->logBegin);

@@ -3,6 +3,7 @@
 
 #include "cluster/evidence/core/inference.h"
 
+#include "cluster/base/version.h"
 #include "cluster/wire/requests.h"
 
 #include <algorithm>
@@ -48,7 +49,7 @@ void Inference::commit(raft::Index index, const Origin& origin) {
 }
 
 void Inference::onAppliedEntry(raft::Index index, const Origin& origin) {
-    m_sync.confirmEntries(index, origin);
+    if (!m_isAtLeast36 || m_role.isLeader()) m_sync.confirmEntries(index, origin);
     commit(index, origin);
 }
 
@@ -83,9 +84,11 @@ void Inference::onStatus(const StatusSample& sample) {
     const Origin origin{Source::polled};
     m_clusterId = status.header.clusterId;
     m_version = status.version;
+    m_isAtLeast36 = base::parseMinorVersion(m_version) >= base::MinorVersion{3, 6};
     applyPolledLeader(status);
     // Status counts an entry as committed before the entry is written, so the known log may still have a conflicting
-    // entry at that index. A leader's log has no conflicts, and an applied entry is already in the WAL.
+    // entry at that index. A leader's log has no conflicts, and neither has a log that has reached the applied entry's
+    // term.
     if (!m_log.known() || m_log.entries().lastTerm() >= status.raftTerm)
         onAppliedEntry(status.raftAppliedIndex, origin);
     if (!m_log.known() || (m_role.isLeader() && status.leader == m_role.self())) commit(status.raftIndex, origin);
@@ -93,9 +96,20 @@ void Inference::onStatus(const StatusSample& sample) {
     m_output.flush();
     m_output.setMuted(!std::exchange(m_hasStatus, true));
     m_store.onStatus(sample);
+    compactWithoutRecord();
     m_output.setMuted(false);
     if (status.leader != raft::kNone && !std::exchange(m_ready, true))
         m_output.add(telemetry::Lifecycle{telemetry::LifecyclePhase::ready}, origin);
+}
+
+// From 3.6 on, etcd compacts its log about every 100 applied entries, and writes nothing about it. The exact index is
+// not visible, so this reports only the entries that must be gone.
+void Inference::compactWithoutRecord() {
+    constexpr raft::Index kInterval = 100;  // etcd's memorySnapshotCount
+    if (!m_isAtLeast36 || !m_log.known() || (m_role.isLeader() && m_progress.isSendingSnapshot())) return;
+    const raft::Index applied = m_log.appliedIndex() / kInterval * kInterval;
+    if (applied > kCatchUpEntries + kInterval)
+        m_log.compact(applied - kCatchUpEntries - kInterval + 1, {Source::polled});
 }
 
 void Inference::applyPolledLeader(const client::StatusResult& status) {

@@ -5,7 +5,7 @@
 // threads, clocks or I/O. Its inputs lag behind each other, so it relies only on the order in which etcd works:
 //   - A follower or candidate writes and fsyncs its WAL before it sends a message.
 //   - A leader sends entries before it writes them, but finishes the fsync before it sends their commit index.
-//   - A node fsyncs an entry before it applies the entry.
+//   - A node fsyncs an entry before it applies the entry. From etcd 3.6 on, this holds only for the leader.
 //   - A commit index reaches the WAL late, together with the next entry or vote.
 #pragma once
 
@@ -49,12 +49,15 @@ public:
     telemetry::FullState state() const;
 
 private:
+    static constexpr raft::Index kCatchUpEntries = 5000;  // etcd's DefaultSnapshotCatchUpEntries
+
     telemetry::Evidence knownFacets() const;
     void lead(raft::Term term, raft::Index commitIndex, telemetry::Source source);
     void commit(raft::Index index, const Origin& origin);
     void onAppliedEntry(raft::Index index, const Origin& origin);
     void noteEntries(EntrySpan added, const Origin& origin);
     void forgetFrom(raft::Index index);
+    void compactWithoutRecord();
     void applyPolledLeader(const client::StatusResult& status);
 
     // inference_wal.cpp
@@ -85,6 +88,7 @@ private:
 
     std::uint64_t m_clusterId = 0;
     std::string m_version;
+    bool m_isAtLeast36 = false;
     bool m_walLoaded = false, m_hasSent = false, m_hasStatus = false, m_ready = false;
     telemetry::Evidence m_announcedFacets;
 };

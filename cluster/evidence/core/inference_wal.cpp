@@ -77,7 +77,6 @@ void Inference::addWrittenEntries(EntrySpan entries) {
 }
 
 void Inference::onSnapshotRecord(WalSnapshot snapshot) {
-    constexpr raft::Index kCatchUpEntries = 5000;  // etcd's DefaultSnapshotCatchUpEntries
     const storage::WalSnapshotMark mark = snapshot.mark;
     const raft::Term term = m_log.entries().termAt(mark.index);
     const bool isOwn = term == mark.term || (term == 0 && mark.index <= m_log.entries().lastIndex());

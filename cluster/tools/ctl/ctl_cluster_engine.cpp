@@ -21,11 +21,17 @@ namespace {
 
 bool nodeRunsEtcd(const control::NodeSpec& node) { return control::capabilitiesOf(node.engine).proxied; }
 
-// etcd refuses to start on the data of a newer minor version.
-base::Status checkNoDowngrade(const control::ClusterSpec& cluster, const std::string& version) {
+// etcd refuses to start on the data of a newer minor version, and upgrades by only one minor version at a time.
+base::Status checkUpgrade(const control::ClusterSpec& cluster, const std::string& version) {
     const auto node = std::ranges::find_if(cluster.nodes, nodeRunsEtcd);
     const auto before = control::etcdVersion(node->program);
-    if (!before || *base::parseMinorVersion(*before) <= *base::parseMinorVersion(version)) return {};
+    if (!before) return {};
+    const base::MinorVersion from = *base::parseMinorVersion(*before), to = *base::parseMinorVersion(version);
+    if (to.major == from.major && to.minor > from.minor + 1)
+        return usage("--etcd-program: cluster " + cluster.name + " uses etcd " + *before +
+                     ", and etcd cannot skip a minor version; start it with etcd " + std::to_string(from.major) + "." +
+                     std::to_string(from.minor + 1) + " first");
+    if (from <= to) return {};
     return usage("--etcd-program: cluster " + cluster.name + " uses etcd " + *before + ", and etcd " + version +
                  " cannot read its data; choose another cluster name");
 }
@@ -39,7 +45,7 @@ base::Status changeEtcdProgram(const control::ClusterSpec& known, const std::str
         return nodeRunsEtcd(node) && node.program != *program;
     };
     if (std::ranges::none_of(known.nodes, usesAnother)) return {};
-    if (auto checked = checkNoDowngrade(known, *version); !checked) return checked;
+    if (auto checked = checkUpgrade(known, *version); !checked) return checked;
     const auto lock = control::ClusterLock::acquire(known.directory);
     if (!lock && lock.error().code != base::Errc::unavailable) return lock.error();
     if (!lock)
@@ -66,7 +72,7 @@ std::string engineTextOf(const control::NodeStatus& node) {
 void addEngineOptions(CLI::App* command, CreateArguments& arguments) {
     command
         ->add_option("--engine", arguments.engine,
-                     "Program that the nodes run: raftarium (the default), or an installed etcd 3.4 or 3.5")
+                     "Program that the nodes run: raftarium (the default), or an installed etcd 3.4 or newer")
         ->check(CLI::IsMember({"raftarium", "etcd"}));
     command
         ->add_option("--etcd-program", arguments.create.etcdProgram,

@@ -4,6 +4,7 @@
 // raftariumctl cluster start: supervises in the foreground, or leaves a supervisor behind.
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/join/learner_checks.h"
 #include "cluster/control/socket/supervisor_protocol.h"
@@ -64,6 +65,12 @@ ClusterStatus awaitUp(Cluster& cluster) {
 
 // `wanted`: the node that was to run; empty: all.
 base::Status printUp(const ClusterStatus& status, const std::string& wanted) {
+    for (const auto& node : status.nodes) {
+        const auto warning = control::untestedEtcdWarning(node.version);
+        if (!warning) continue;
+        std::fprintf(stderr, "Warning: %s\n", warning->english().c_str());
+        break;
+    }
     std::string out, failed;
     for (const auto& node : status.nodes) {
         out += node.spec.name + "  " + control::processStateName(node.process) + "  " + node.spec.clientUrl() +
