@@ -76,7 +76,7 @@ StatusResult statusResultOf(const pb::StatusResponse& in) {
     return {headerOf(in.header()), in.version(),          in.dbsize(),
             in.dbsizeinuse(),      in.leader(),           in.raftindex(),
             in.raftterm(),         in.raftappliedindex(), {in.errors().begin(), in.errors().end()},
-            in.islearner()};
+            in.islearner(),        in.dbsizequota()};
 }
 
 }  // namespace raftarium::client

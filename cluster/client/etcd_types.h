@@ -69,6 +69,7 @@ struct StatusResult {
     std::uint64_t leader = 0, raftIndex = 0, raftTerm = 0, raftAppliedIndex = 0;
     std::vector<std::string> errors;
     bool learner = false;
+    std::int64_t dbSizeQuota = 0;  // 0 before etcd 3.6, and negative if the quota is disabled
 };
 struct AlarmInfo {
     std::uint64_t member = 0;

@@ -153,16 +153,16 @@ private slots:
             }
         }
         QCOMPARE(printAction(Put{"k", "v"}, {"", {{"https://127.0.0.1:2379"}, {"/d/ca.crt", "/d/c.crt", "/d/c.key"}}}),
-                 std::string("ETCDCTL_API=3 etcdctl --endpoints https://127.0.0.1:2379 --cacert /d/ca.crt "
+                 std::string("etcdctl --endpoints https://127.0.0.1:2379 --cacert /d/ca.crt "
                              "--cert /d/c.crt --key /d/c.key put k v"));
         // etcdctl asks for the password.
         QCOMPARE(printAction(Put{"k", "v"}, {"", {{"127.0.0.1:2379"}, {"", "", "", "ada", "love"}}}),
-                 std::string("ETCDCTL_API=3 etcdctl --endpoints 127.0.0.1:2379 --user ada put k v"));
+                 std::string("etcdctl --endpoints 127.0.0.1:2379 --user ada put k v"));
         // What is done through the supervisor needs none.
         QCOMPARE(printAction(KillNode{"n2"}, {"demo", {{"https://127.0.0.1:2379"}, {"/d/ca.crt", "", ""}}}),
                  std::string("raftariumctl cluster kill n2 --cluster demo"));
         QCOMPARE(etcdctlSetup({{"https://127.0.0.1:2379"}, {"/d/a ca.crt", "", ""}}),
-                 std::string("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 "
+                 std::string("export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 "
                              "ETCDCTL_CACERT='/d/a ca.crt'"));
     }
 

@@ -236,7 +236,7 @@ private slots:
         QCOMPARE(ctl({"cluster", "create", "one"}).code, 1);
         const Outcome started = ctl({"cluster", "start", "one", "--detach"});
         VERIFY_DONE(started);
-        QVERIFY(started.out.contains("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=127.0.0.1:"));
+        QVERIFY(started.out.contains("export ETCDCTL_ENDPOINTS=127.0.0.1:"));
         const QList<int> pids = pidsOf(ctl({"cluster", "status", "-w", "json"}).out);
         QCOMPARE(pids.size(), 1);
         QVERIFY(e2e::waitUntil([] { return ctl({"put", "kept", "yes"}).code == 0; }));

@@ -97,7 +97,7 @@ private slots:
             QCOMPARE(got.out, QStringLiteral("by-raftariumctl\n2\n"));
             const auto servers = control::serversOf(m_fixture->cluster->status().spec);
             VERIFY_DONE(sh(QString::fromStdString(control::etcdctlSetup(servers)) + "\netcdctl put by-setup 3"));
-            QVERIFY(sh("ETCDCTL_API=3 etcdctl --dial-timeout 1s --command-timeout 1s --endpoints " +
+            QVERIFY(sh("etcdctl --dial-timeout 1s --command-timeout 1s --endpoints " +
                        QString::fromStdString(servers.endpoints.front()).remove("https://") + " get x")
                         .code != 0);
         }
@@ -192,7 +192,7 @@ private slots:
             tlsCtl({"cluster", "start", "demo", "--nodes", "1", "--pace", "etcd", "--tls", "--detach"});
         VERIFY_DONE(started);
         QVERIFY2(started.out.contains(QRegularExpression(
-                     "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=https://127.0.0.1:\\d+ ETCDCTL_CACERT=/.*/tls/ca.crt\n")),
+                     "export ETCDCTL_ENDPOINTS=https://127.0.0.1:\\d+ ETCDCTL_CACERT=/.*/tls/ca.crt\n")),
                  qPrintable(started.out));
         QVERIFY(e2e::waitUntil([] { return tlsCtl({"put", "k", "v"}).code == 0; }));
         const QString status = tlsCtl({"cluster", "status"}).out;

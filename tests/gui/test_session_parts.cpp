@@ -382,7 +382,7 @@ void TestSessionParts::tlsReachesWhoeverAsks() {
     QCOMPARE(session.api()->endpoints(), QStringList{member.address});
     QVERIFY(session.api()->credentials() == member.credentials);
     const QString line = session.actions()->deleteCommand("k", 0);
-    QCOMPARE(line, QStringLiteral("ETCDCTL_API=3 etcdctl --endpoints https://127.0.0.1:1 --cacert /d/ca.crt "
+    QCOMPARE(line, QStringLiteral("etcdctl --endpoints https://127.0.0.1:1 --cacert /d/ca.crt "
                                   "--cert /d/client.crt --key /d/client.key del k"));
     ProcessView view;
     view.setSession(&session);

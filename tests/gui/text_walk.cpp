@@ -162,7 +162,7 @@ QString untranslatedPart(const QString& text, const QRegularExpression& data) {
     static const QRegularExpression kWord(QStringLiteral("[A-Za-z][A-Za-z0-9_-]*"));
     // A command line or a server's own answer, to the end of what is marked: its words are no texts.
     static const QRegularExpression kCommand(
-        QStringLiteral("(ETCDCTL_API=3 etcdctl|raftariumctl cluster|etcdserver:) [^%1%2]*")
+        QStringLiteral("(etcdctl --endpoints|raftariumctl cluster|etcdserver:) [^%1%2]*")
             .arg(QChar(kOpen), QChar(kClose)));
     int depth = 0;
     QString outside, inside;

@@ -79,7 +79,7 @@ client::Servers serversOf(const ClusterSpec& spec) {
 }
 
 std::string etcdctlCall(const client::Servers& servers) {
-    std::string out = "ETCDCTL_API=3 etcdctl";
+    std::string out = "etcdctl";
     if (!servers.endpoints.empty()) out += " --endpoints " + shellWord(absl::StrJoin(servers.endpoints, ","));
     for (const auto& [name, value] : etcdctlFlags(servers.credentials))
         if (!value.empty()) out += " --" + std::string(name) + " " + shellWord(value);
@@ -119,7 +119,7 @@ std::string etcdctlDelete(const client::Servers& servers, std::string_view key, 
 }
 
 std::string etcdctlSetup(const client::Servers& servers) {
-    std::string out = "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=" + shellWord(absl::StrJoin(servers.endpoints, ","));
+    std::string out = "export ETCDCTL_ENDPOINTS=" + shellWord(absl::StrJoin(servers.endpoints, ","));
     for (const auto& [name, value] : etcdctlFlags(servers.credentials))
         if (!value.empty()) out += " ETCDCTL_" + absl::AsciiStrToUpper(name) + "=" + shellWord(value);
     return out;

@@ -36,7 +36,7 @@ std::string loadCommand(std::string_view cluster, int rate);
 std::string etcdctlEndpoint(const NodeSpec& node);
 // All members of a cluster, and what their clients need.
 client::Servers serversOf(const ClusterSpec& spec);
-// The beginning of every call: ETCDCTL_API=3 etcdctl --endpoints ... --cacert ...
+// The beginning of every call: etcdctl --endpoints ... --cacert ...
 // The first endpoint is asked first.
 std::string etcdctlCall(const client::Servers& servers);
 // With a NUL in key or value it is `etcdctl txn`, which reads them from its input.

@@ -4,6 +4,7 @@
 #include "cluster/tools/ctl/ctl_format.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/version.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_format_protobuf.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -84,6 +85,9 @@ Json statusObject(const EndpointStatus& entry) {
     if (!status.errors.empty()) object["errors"] = status.errors;
     addUnlessZero(object, "dbSizeInUse", status.dbSizeInUse);
     addUnlessZero(object, "isLearner", status.learner);
+    // For older servers, the output stays that of their own etcdctl.
+    if (base::parseMinorVersion(status.version) > base::kEtcdLevel)
+        addUnlessZero(object, "dbSizeQuota", status.dbSizeQuota);
     return {{"Endpoint", entry.endpoint}, {"Status", object}};
 }
 

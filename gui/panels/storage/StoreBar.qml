@@ -89,7 +89,8 @@ Column {
         width: parent.width
         visible: !root.view.whole
         text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only for running nodes.").arg(root.view.member)
-                               : qsTr("These sizes come from Status, which has no quota or usage by prefix.")
+            : root.view.quota > 0 ? qsTr("These sizes come from Status, which has no usage by prefix.")
+            : qsTr("These sizes come from Status, which has no usage by prefix, and no quota before etcd 3.6.")
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

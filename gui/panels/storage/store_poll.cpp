@@ -92,6 +92,7 @@ struct StorePoller::Clients {
                 out.alarms = alarmsAmong(status->errors);
                 out.figures.size = static_cast<std::uint64_t>(status->dbSize);
                 out.figures.sizeInUse = static_cast<std::uint64_t>(status->dbSizeInUse);
+                out.figures.quota = static_cast<std::uint64_t>(std::max<std::int64_t>(status->dbSizeQuota, 0));
                 out.figures.revision = status->header.revision;
             } else {
                 out.denied = isAccessError(status.error());
