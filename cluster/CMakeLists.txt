@@ -10,6 +10,7 @@ target_precompile_headers(raftarium_services PRIVATE ${RAFTARIUM_COMMON_HEADERS}
 
 # In the order of the layers: each links only to those above it.
 add_subdirectory(base)
+add_subdirectory(archive)
 add_subdirectory(yaml)
 add_subdirectory(tls)
 add_subdirectory(raft)
@@ -34,7 +35,7 @@ add_subdirectory(lesson)
 add_subdirectory(exercise)
 add_subdirectory(course)
 add_subdirectory(tools)
-raftarium_unoptimized(raftarium_course raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson
+raftarium_unoptimized(raftarium_archive raftarium_course raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson
   raftarium_manual raftarium_page raftarium_schedule raftarium_yaml raftariumctl)
 
 # std::holds_alternative of libstdc++ 12 finds a type's index with a loop. For a variant as large as a telemetry event, Clang would

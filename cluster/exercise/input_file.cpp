@@ -3,7 +3,6 @@
 
 #include "cluster/exercise/input_file.h"
 
-#include "cluster/base/byte_text.h"
 #include "cluster/observe/trace/trace_format.h"
 
 #include <cerrno>
@@ -11,7 +10,6 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
-#include <iconv.h>
 
 namespace raftarium::exercise {
 namespace {
@@ -29,19 +27,6 @@ public:
 private:
     std::string_view m_rest;
 };
-
-std::optional<std::string> convertToUtf8(std::string bytes, const char* encoding) {
-    const iconv_t converter = ::iconv_open("UTF-8", encoding);
-    if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
-    std::string out(bytes.size() * 2, '\0');
-    char *from = bytes.data(), *to = out.data();
-    std::size_t left = bytes.size(), room = out.size();
-    const bool converted = ::iconv(converter, &from, &left, &to, &room) != static_cast<std::size_t>(-1);
-    ::iconv_close(converter);
-    if (!converted) return std::nullopt;
-    out.resize(out.size() - room);
-    return out;
-}
 
 }  // namespace
 
@@ -70,12 +55,6 @@ base::Result<FileFormat> formatOfFile(const std::string& path) {
     char bytes[kFormatBytes];
     if (!in || in.read(bytes, sizeof bytes).bad()) return base::Error{base::Errc::ioError, std::strerror(errno)};
     return formatOf({bytes, static_cast<std::size_t>(in.gcount())});
-}
-
-std::string decodeFileName(const std::string& bytes) {
-    for (const char* encoding : {"UTF-8", "GB18030"})
-        if (auto name = convertToUtf8(bytes, encoding)) return std::move(*name);
-    return base::byteText(bytes);
 }
 
 }  // namespace raftarium::exercise

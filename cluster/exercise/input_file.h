@@ -29,8 +29,4 @@ FileFormat formatOf(std::string_view leadingBytes);
 // Only regular files are opened. Anything else fails, with the reason as the error text.
 base::Result<FileFormat> formatOfFile(const std::string& path);
 
-// Converts a file name to UTF-8. A name that is not valid UTF-8 is read as GBK, which Chinese Windows uses in zip
-// archives. If that fails too, the bytes are escaped.
-std::string decodeFileName(const std::string& bytes);
-
 }  // namespace raftarium::exercise

@@ -3,7 +3,7 @@
 
 #include "cluster/exercise/submission_tree.h"
 
-#include "cluster/exercise/zip_reader.h"
+#include "cluster/archive/zip_reader.h"
 
 #include <absl/strings/match.h>
 #include <absl/strings/str_cat.h>
@@ -98,7 +98,7 @@ private:
             if (m_options.isCanceled()) break;
             const std::string own = it->path().filename();
             if (isSystemFile(own)) continue;
-            const std::string child = fs::path(name) / decodeFileName(own);
+            const std::string child = fs::path(name) / archive::decodeFileName(own);
             // A link could form a loop, or lead into the rest of the teacher's disk.
             if (std::error_code ignored; it->is_symlink(ignored) && it->is_directory(ignored))
                 node.children.push_back(rejected(
@@ -132,7 +132,7 @@ private:
     }
 
     SubmissionNode scanZip(const InputFile& file, const std::string& name) {
-        ZipReader zip(file);
+        archive::ZipReader zip(file.name, file.content);
         ZipFolder root;
         bool isDocument = false, hasOnlyOtherFiles = true;
         while (const auto entry = zip.next()) {
@@ -160,7 +160,7 @@ private:
         return root.takeNode(name);
     }
 
-    SubmissionNode scanEntry(ZipReader& zip, const ZipEntry& entry, const std::string& name) {
+    SubmissionNode scanEntry(archive::ZipReader& zip, const archive::ZipEntry& entry, const std::string& name) {
         if (entry.encrypted)
             return rejected(name, {"The zip archive is encrypted. Extract it and grade its contents.",
                                    "zip 压缩包已加密。请先解压再评分。"});
@@ -204,7 +204,7 @@ void sortByName(SubmissionNode& node) {
 }  // namespace
 
 SubmissionNode scanSubmissions(const std::string& path, const GradeOptions& options, const RecordingVisitor& visit) {
-    SubmissionNode root = SubmissionScanner(options, visit).scanPath(path, decodeFileName(path));
+    SubmissionNode root = SubmissionScanner(options, visit).scanPath(path, archive::decodeFileName(path));
     sortByName(root);
     return root;
 }

@@ -6,12 +6,12 @@
 #include "cluster/exercise/submissions.h"
 #include "tests/exercise/released_recordings.h"
 #include "tests/runner/test_class.h"
+#include "tests/runner/zip_writer.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <filesystem>
-#include <minizip/zip.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
@@ -41,6 +41,22 @@ private slots:
                     "in/e/task.raftrace: This file is not", "in/f/task.rar: Only zip",
                     "in/g: This folder or archive contains no"});
         QCOMPARE(grades()[1].attachments, std::vector<std::string>{"in/b/report.pdf"});
+    }
+
+    void smallZip64EntriesAreGraded() {
+        add("in/a.zip", test::writeZip({{"task", m_good}}, {.zip64 = true}));
+        expectRows({"in/a.zip/task: All goals"});
+    }
+
+    void namesAreDecodedOncePerArchive() {
+        const std::string ambiguous = "\xD6\xA3\xCE\xB0";  // GBK for 郑伟, and also valid UTF-8
+        add("in/a.zip", test::writeZip({{ambiguous, m_good}, {"\xD5\xC5\xC8\xFD", m_good}}, {.fromUnix = true}));
+        add("in/b.zip", zip({{ambiguous, m_good}}));
+        add("in/c.zip", test::writeZip({{"Иван", m_good}}, {.utf8Flag = true}));
+        add("in/d.zip", test::writeZip({{"Иван", m_good}}, {.fromUnix = true}));
+        add("in/e.zip", zip({{"José", m_good}}));
+        expectRows({"in/a.zip/张三:", "in/a.zip/郑伟:", "in/b.zip/郑伟:", "in/c.zip/Иван:", "in/d.zip/Иван:",
+                    "in/e.zip/José:"});
     }
 
     void linksAndPipesDoNotStopTheWalk() {
@@ -145,14 +161,7 @@ private:
         QVERIFY(fixtures::save(path, bytes));
     }
     static std::string zip(const std::vector<std::pair<std::string, std::string>>& entries) {
-        const zipFile file = zipOpen64("scratch.zip", APPEND_STATUS_CREATE);
-        for (const auto& [name, bytes] : entries) {
-            zipOpenNewFileInZip(file, name.c_str(), nullptr, nullptr, 0, nullptr, 0, nullptr, Z_DEFLATED, 1);
-            zipWriteInFileInZip(file, bytes.data(), static_cast<unsigned>(bytes.size()));
-            zipCloseFileInZip(file);
-        }
-        zipClose(file, nullptr);
-        return fixtures::load("scratch.zip");
+        return test::writeZip(entries);
     }
     // Flips bits in the local header and the central directory of an archive with one entry.
     static std::string patched(std::string archive, std::size_t localOffset, std::size_t centralOffset, char bits) {

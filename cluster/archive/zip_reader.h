@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// ZipReader reads the entries of a zip archive in order, using minizip. It never writes to the disk.
+// ZipReader reads the entries of a zip archive in order, using libzip. It never writes to the disk.
 #pragma once
 
-#include "cluster/exercise/input_file.h"
+#include "cluster/archive/file_name.h"
+#include "cluster/archive/gzip_reader.h"
 
 #include <cstdint>
-#include <istream>
-#include <memory>
 #include <optional>
 #include <string>
 
-namespace raftarium::exercise {
+struct zip;
+
+namespace raftarium::archive {
 
 struct ZipEntry {
     std::string path;        // in UTF-8, with forward slashes; a folder's path ends with one
@@ -23,7 +24,8 @@ struct ZipEntry {
 
 class ZipReader {
 public:
-    explicit ZipReader(const InputFile& file);
+    // Reads `content`, which must outlive the reader, or else the file at `path`.
+    explicit ZipReader(const std::string& path, std::optional<std::string_view> content = std::nullopt);
     ~ZipReader();
     ZipReader(const ZipReader&) = delete;
     ZipReader& operator=(const ZipReader&) = delete;
@@ -34,11 +36,14 @@ public:
     // Returns the first `count` bytes of the current entry, or nothing if the entry is damaged. The checksum is
     // verified if `count` is the entry's size.
     std::optional<std::string> read(std::size_t count);
+    // Streams the current entry. Fails with Errc::corruption if the entry is damaged.
+    base::Status readAll(const ChunkSink& sink);
 
 private:
-    std::unique_ptr<std::istream> m_stream;
-    void* m_zip = nullptr;  // minizip's unzFile
-    bool m_started = false, m_damaged = false;
+    zip* m_zip = nullptr;
+    std::uint64_t m_count = 0, m_next = 0, m_size = 0;  // m_size belongs to the current entry
+    NameEncoding m_encoding = NameEncoding::utf8;
+    bool m_damaged = false;
 };
 
-}  // namespace raftarium::exercise
+}  // namespace raftarium::archive
