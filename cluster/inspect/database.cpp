@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/database.h"
 
+#include "cluster/inspect/offline/backup_file.h"
 #include "cluster/inspect/offline/database_file.h"
 #include "cluster/inspect/offline/member_files.h"
 #include "cluster/inspect/offline/unknown_format.h"
@@ -79,12 +80,6 @@ private:
     std::unique_ptr<storage::LmdbView> m_view;  // otherwise
 };
 
-base::Result<std::unique_ptr<Database>> openBbolt(const std::string& path) {
-    auto reader = storage::BboltReader::open(storage::posixFileSystem(), path);
-    if (!reader) return reader.error();
-    return std::unique_ptr<Database>(std::make_unique<BboltDatabase>(path, std::move(*reader)));
-}
-
 base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
     // Only the LMDB library can follow a running member's writes, but it crashes on a damaged file.
     if (isFileLocked(path + "-lock")) {
@@ -92,11 +87,16 @@ base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
         if (!rows) return rows.error();
         return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*rows)));
     }
-    auto view = storage::LmdbView::open(path);
+    // The readers keep an unpacked file open after `backup` is gone.
+    const auto backup = BackupFile::open(path);
+    if (!backup) return backup.error();
+    auto view = storage::LmdbView::open(backup->readablePath());
     if (view) return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*view)));
-    if (view.error().code != base::Errc::invalidArgument) return view.error();
-    if (auto unknown = explainUnknownFormat(path)) return *unknown;
-    return openBbolt(path);
+    if (view.error().code != base::Errc::invalidArgument) return backup->withOwnPath(view.error());
+    if (auto unknown = explainUnknownFormat(backup->readablePath())) return *unknown;
+    auto reader = storage::BboltReader::open(storage::posixFileSystem(), backup->readablePath());
+    if (!reader) return backup->withOwnPath(reader.error());
+    return std::unique_ptr<Database>(std::make_unique<BboltDatabase>(path, std::move(*reader)));
 }
 
 }  // namespace

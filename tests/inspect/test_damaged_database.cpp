@@ -140,8 +140,10 @@ private Q_SLOTS:
     }
 
     void explainsFilesOfOtherTypes() {
-        for (const auto& [content, hint] :
-             {std::pair("", "is empty"), {"\x1f\x8b\x08", "gunzip"}, {"text", "not a database"}}) {
+        for (const auto& [content, hint] : {std::pair("", "is empty"),
+                                            {"\x1f\x8b\x08", "truncated"},
+                                            {"BZh9", "bunzip2"},
+                                            {"text", "not a database"}}) {
             writeWholeFile(path("file"), content);
             QVERIFY(OfflineStore::load(path("file")).error().text.find(hint) != std::string::npos);
         }

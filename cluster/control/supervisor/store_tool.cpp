@@ -44,22 +44,19 @@ base::Status runStoreTool(const std::string& nodeProgram, const NodeSpec& node, 
 
 base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& spec, const std::string& snapshot,
                            const std::string& suffix) {
-    // A snapshot ends with its SHA-256; a database copied from a data directory does not.
-    constexpr std::uintmax_t kPageBytes = 512;
     std::error_code error;
-    const bool hasHash = std::filesystem::file_size(snapshot, error) % kPageBytes != 0;
     const std::string members = absl::StrJoin(
         spec.nodes, ",", [](std::string* out, const NodeSpec& node) { *out += node.name + "=" + node.knownPeerUrl(); });
     for (const NodeSpec& node : spec.nodes) {
         std::vector<std::string> arguments{"snapshot",
                                            "restore",
                                            std::filesystem::absolute(snapshot, error),
+                                           "--allow-missing-hash",
                                            "--name=" + node.name,
                                            "--data-dir=" + node.dataDir + suffix,
                                            "--initial-cluster=" + members,
                                            "--initial-cluster-token=" + spec.token,
                                            "--initial-advertise-peer-urls=" + node.knownPeerUrl()};
-        if (!hasHash) arguments.emplace_back("--skip-hash-check");
         if (capabilitiesOf(node.engine).proxied) arguments.emplace_back("--for-etcd");
         if (auto restored = runStoreTool(nodeProgram, node, std::move(arguments)); !restored)
             return base::sayError(restored.error().code,

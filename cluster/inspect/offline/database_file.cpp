@@ -4,6 +4,7 @@
 #include "cluster/inspect/offline/database_file.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/inspect/offline/backup_file.h"
 #include "cluster/inspect/offline/unknown_format.h"
 #include "cluster/mvcc/index/row_key.h"
 #include "cluster/mvcc/txn/operations.h"
@@ -61,19 +62,22 @@ DatabaseFile::DatabaseFile() = default;
 DatabaseFile::~DatabaseFile() = default;
 
 base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse) {
-    const auto source = storage::posixFileSystem().open(path, base::OpenMode::read);
+    auto backup = BackupFile::open(path);
+    if (!backup) return backup.error();
+    const auto source = storage::posixFileSystem().open(backup->readablePath(), base::OpenMode::read);
     if (!source) return source.error();
     const auto size = (*source)->size();
     if (!size) return size.error();
     std::unique_ptr<DatabaseFile> file(new DatabaseFile());
     file->m_path = path;
     file->m_fileBytes = *size;
+    file->m_copy = backup->takeUnpacked();
     if (inUse) {
         auto copy = copyBetweenCommits(**source, path);
         if (!copy) return copy.error();
         file->m_copy = std::move(*copy);
     }
-    if (auto opened = file->openView(inUse ? file->m_copy->path() : path); !opened)
+    if (auto opened = file->openView(file->m_copy ? file->m_copy->path() : path); !opened)
         return file->withOwnPath(opened.error());
     return file;
 }

@@ -47,8 +47,15 @@ void collectDataDirectories(const std::filesystem::path& path, int levels, std::
         found.push_back(files ? files->dataDirectory : path.string());
         return;
     }
+    // k3s and RKE2 keep the member deep in their tree, often next to an outdated etcd-old-*.
+    for (const char* inner :
+         {"server", "k3s/server", "rke2/server", "var/lib/rancher/k3s/server", "var/lib/rancher/rke2/server", ""}) {
+        const std::filesystem::path member = path / inner / "db/etcd";
+        if (levels >= 0 && std::filesystem::is_directory(member, error))
+            return collectDataDirectories(member, -1, found);
+    }
     const auto names = storage::posixFileSystem().list(path);
-    if (levels == 0 || !names) return;
+    if (levels <= 0 || !names) return;
     for (const std::string& name : *names) collectDataDirectories(path / name, levels - 1, found);
 }
 

@@ -24,8 +24,8 @@ bool isFileLocked(const std::string& path);
 // `path` is a data directory, its `member`, `member/wal` or `member/snap` folder, or a database file.
 base::Result<MemberFiles> findMemberFiles(const std::string& path);
 
-// Returns `path` if it is a data directory, and otherwise the data directories up to two levels below it. The paths
-// are absolute and sorted.
+// Returns `path` if it is a data directory, and otherwise the data directories up to two levels below it, also inside
+// copied k3s and RKE2 trees. The paths are absolute and sorted.
 std::vector<std::string> findDataDirectories(const std::string& path);
 
 }  // namespace raftarium::inspect

@@ -14,4 +14,8 @@ namespace raftarium::inspect {
 // Call it for a file that is not an LMDB file. Returns nullopt if the file looks like a bbolt file, damaged or not.
 std::optional<base::Error> explainUnknownFormat(const std::string& path);
 
+// Returns true if a file that starts with these bytes has bbolt's or LMDB's magic number.
+inline constexpr std::size_t kDatabaseHeadBytes = 8192;
+bool looksLikeDatabase(std::string_view head);
+
 }  // namespace raftarium::inspect

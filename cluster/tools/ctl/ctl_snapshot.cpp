@@ -3,6 +3,7 @@
 
 // raftariumctl snapshot save, status, restore.
 #include "cluster/base/coding.h"
+#include "cluster/inspect/offline/backup_file.h"
 #include "cluster/node/start/restore.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
@@ -10,6 +11,7 @@
 #include "cluster/tools/ctl/ctl_text.h"
 
 #include <cstdio>
+#include <filesystem>
 
 namespace raftarium::tools {
 namespace {
@@ -78,21 +80,30 @@ base::Status status(const Commands& commands, const std::string& path) {
     const auto formatter = commands.formatter();
     if (!formatter) return formatter.error();
     base::FileSystem& fs = storage::posixFileSystem();
-    const auto found = storage::readSnapshotStatus(fs, path);
-    if (!found) return found.error();
+    const auto backup = inspect::BackupFile::open(path);
+    if (!backup) return backup.error();
+    const auto found = storage::readSnapshotStatus(fs, backup->readablePath());
+    if (!found) return backup->withOwnPath(found.error());
     // A database out of a data directory has no hash, and that is fine here.
-    const auto hash = storage::checkSnapshotHash(fs, path);
-    if (!hash && hash.error().code != base::Errc::notFound) return hash;
+    const auto hash = storage::checkSnapshotHash(fs, backup->readablePath());
+    if (!hash && hash.error().code != base::Errc::notFound) return backup->withOwnPath(hash.error());
     return print(formatter->snapshotStatus(*found));
 }
 
-base::Status restore(const node::RestoreOptions& options) {
+base::Status restore(node::RestoreOptions options, const std::string& path, bool hashIsOptional) {
+    const auto backup = inspect::BackupFile::open(path);
+    if (!backup) return backup.error();
+    options.snapshotPath = backup->readablePath();
+    // A snapshot ends with its SHA-256; a database copied from a data directory does not.
+    constexpr std::uintmax_t kPageBytes = 512;
+    if (std::error_code error;
+        hashIsOptional && std::filesystem::file_size(options.snapshotPath, error) % kPageBytes == 0)
+        options.skipHashCheck = true;
     const auto restored = node::restoreMember(storage::posixFileSystem(), options);
-    if (!restored) return restored.error();
+    if (!restored) return backup->withOwnPath(restored.error());
     std::fprintf(stderr, "Restored %llu keys from %s into %s: member %s of cluster %s\n",
-                 static_cast<unsigned long long>(restored->pairs), options.snapshotPath.c_str(),
-                 restored->dataDir.c_str(), base::hexId(restored->nodeId).c_str(),
-                 base::hexId(restored->clusterId).c_str());
+                 static_cast<unsigned long long>(restored->pairs), path.c_str(), restored->dataDir.c_str(),
+                 base::hexId(restored->nodeId).c_str(), base::hexId(restored->clusterId).c_str());
     return {};
 }
 
@@ -141,13 +152,16 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
     options->forEtcd = commands.program() != Program::raftariumctl;
     if (!options->forEtcd)
         command->add_flag("--for-etcd", options->forEtcd, "Write a data directory that etcd can also start from");
-    commands.onRun(command, [options, names, markCompacted]() -> base::Status {
+    auto hashIsOptional = std::make_shared<bool>(false);
+    if (commands.program() == Program::raftariumctl)
+        command->add_flag("--allow-missing-hash", *hashIsOptional,
+                          "Check the snapshot's hash only if the file has one");
+    commands.onRun(command, [options, names, markCompacted, hashIsOptional]() -> base::Status {
         const auto file = onlyFile(*names, "snapshot restore requires exactly one argument");
         if (!file) return file.error();
         if ((options->bumpRevision > 0) != *markCompacted)
             return usage("--mark-compacted required if --revision-bump > 0");
-        options->snapshotPath = *file;
-        return restore(*options);
+        return restore(*options, *file, *hashIsOptional);
     });
 }
 
