@@ -85,10 +85,11 @@ void WalTreeBuilder::hide(ByteSpan span) {
 
 void WalTreeBuilder::addDecoded(int parent, const DecodedValue& value) {
     const ByteSpan span = node(parent).payload();
-    // JSON fields have no byte ranges, and a Secret may be decoded only by field number, so all of it is hidden then.
+    // JSON and CBOR fields have no byte ranges, and a Secret may be decoded only by field number, so all of it is
+    // hidden then.
     const bool secrets = hasSecretField(value.fields), opaque = !secrets && value.kind == "Secret";
     m_tree.hasSecrets = m_tree.hasSecrets || secrets || opaque;
-    if (!m_revealSecrets && (opaque || (secrets && value.format == ValueFormat::json))) hide(span);
+    if (!m_revealSecrets && (opaque || (secrets && value.format != ValueFormat::kubernetes))) hide(span);
     m_tree.nodes[static_cast<std::size_t>(parent)].folded = value.fields.size() > kFieldsOpenMax;
     addDecodedFields(parent, value.fields, span, opaque);
 }

@@ -14,7 +14,7 @@
 
 namespace raftarium::inspect {
 
-enum class ValueFormat : std::uint8_t { text, json, kubernetes, protobuf, encrypted, binary };
+enum class ValueFormat : std::uint8_t { text, json, kubernetes, protobuf, encrypted, binary, cbor };
 
 struct DecodedField {
     enum class Type : std::uint8_t { string, literal, map, list };  // a literal is a number, a boolean or null
@@ -23,7 +23,7 @@ struct DecodedField {
     Type type = Type::string;
     std::string value;  // of a string or literal: valid UTF-8 without quotes
     std::vector<DecodedField> children;
-    // The field's bytes within the stored value, including its tag and length. The size is 0 for JSON.
+    // The field's bytes within the stored value, including its tag and length. The size is 0 for JSON and CBOR.
     std::size_t offset = 0, size = 0;
     bool folded = false;  // viewers start with this field folded, as they do for managedFields
     bool secret = false;  // viewers hide this value until the user reveals it

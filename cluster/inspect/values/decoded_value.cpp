@@ -4,6 +4,7 @@
 #include "cluster/inspect/values/decoded_value.h"
 
 #include "cluster/base/json_limits.h"
+#include "cluster/inspect/values/cbor_fields.h"
 #include "cluster/inspect/values/json_fields.h"
 #include "cluster/inspect/values/kubernetes_value.h"
 #include "cluster/inspect/values/numbered_fields.h"
@@ -32,10 +33,24 @@ DecodedValue jsonValue(DecodedField root, bool withFields) {
     return value;
 }
 
+DecodedValue cborValue(DecodeContext& context, bool withFields) {
+    DecodedValue value;
+    if (auto root = parseCborFields(context)) {
+        value = jsonValue(std::move(*root), withFields);
+    } else {
+        value.note = {RAFTARIUM_TEXT("Values", "This CBOR value is truncated, corrupt or in an unsupported form."), {}};
+        // Viewers hide a damaged Secret too. "D" and "F" are the heads of byte strings of these lengths.
+        if (context.stored.find("DkindFSecret") != std::string_view::npos) value.kind = "Secret";
+    }
+    value.format = ValueFormat::cbor;
+    return value;
+}
+
 DecodedValue decodeByFormat(DecodeContext& context, bool withFields) {
     const std::string_view bytes = context.stored;
     if (bytes.starts_with(kKubernetesMagic))
         return decodeKubernetes(context, KubernetesSchemas::embedded(), withFields);
+    if (bytes.starts_with(kCborMagic)) return cborValue(context, withFields);
     DecodedValue value;
     if (bytes.starts_with("k8s:enc:")) {
         value.format = ValueFormat::encrypted;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// decodeValue() turns a stored value into a tree of fields: a Kubernetes object by its schema, JSON by its keys, and
-// any other protobuf message by field number. It accepts any bytes and is thread-safe.
+// decodeValue() turns a stored value into a tree of fields: a Kubernetes object by its schema, JSON and CBOR by their
+// keys, and any other protobuf message by field number. It accepts any bytes and is thread-safe.
 #pragma once
 
 #include "cluster/inspect/values/decoded_field.h"

@@ -78,4 +78,8 @@ const GoStruct* KubernetesSchemas::findStruct(const google::protobuf::Descriptor
     return found == m_structs.end() ? nullptr : &found->second;
 }
 
+const google::protobuf::Descriptor* KubernetesSchemas::findObjectMeta() const {
+    return m_pool->FindMessageTypeByName("k8s.io.apimachinery.pkg.apis.meta.v1.ObjectMeta");
+}
+
 }  // namespace raftarium::inspect::values

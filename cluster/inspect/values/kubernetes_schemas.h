@@ -41,6 +41,7 @@ public:
     bool empty() const { return m_packages.empty(); }
     // These return null if there is no such type.
     const google::protobuf::Descriptor* findKind(std::string_view apiVersion, std::string_view kind) const;
+    const google::protobuf::Descriptor* findObjectMeta() const;
     const GoStruct* findStruct(const google::protobuf::Descriptor& message) const;
 
 private:

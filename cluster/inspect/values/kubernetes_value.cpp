@@ -40,8 +40,21 @@ KubernetesEnvelope readEnvelope(const DecodeContext& context) {
 base::Text missingSchemaNote(const DecodedValue& value, const KubernetesSchemas& schemas) {
     if (schemas.empty())
         return {RAFTARIUM_TEXT("Values", "This build has no Kubernetes schemas, so fields are shown by number."), {}};
-    return {RAFTARIUM_TEXT("Values", "This build has no schema for {0} {1}, so fields are shown by number."),
+    return {RAFTARIUM_TEXT("Values",
+                           "This build has no schema for {0} {1}, so fields other than metadata are shown by number."),
             {value.apiVersion, value.kind}};
+}
+
+// Every stored kind has its ObjectMeta in field 1.
+Fields fieldsOfUnknownKind(std::string_view object, const KubernetesSchemas& schemas, DecodeContext& context) {
+    Fields fields = numberedFields(object, context, 0);
+    const auto* type = schemas.findObjectMeta();
+    base::FieldReader first(object);
+    if (!type || fields.empty() || !first.next() || first.number() != 1 || fields.front().type != FieldType::map)
+        return fields;
+    fields.front().name = "metadata";
+    fields.front().children = kubernetesFields(first.bytes(), *type, schemas, context);
+    return fields;
 }
 
 void markSecret(DecodedField& field) {
@@ -75,11 +88,11 @@ DecodedValue decodeKubernetes(DecodeContext& context, const KubernetesSchemas& s
     if (!type) value.note = missingSchemaNote(value, schemas);
     if (!withFields) return value;
 
-    value.fields =
-        type ? kubernetesFields(envelope.object, *type, schemas, context) : numberedFields(envelope.object, context, 0);
+    value.fields = type ? kubernetesFields(envelope.object, *type, schemas, context)
+                        : fieldsOfUnknownKind(envelope.object, schemas, context);
     value.fields.insert(value.fields.begin(), {std::move(envelope.apiVersion), std::move(envelope.kind)});
     removeDuplicateNames(value.fields);
-    if (context.hasUnknownFields)
+    if (type && context.hasUnknownFields)
         value.note = {RAFTARIUM_TEXT("Values", "Fields that are not in this build's schema are shown by number."), {}};
     markKubernetesFields(value);
     return value;

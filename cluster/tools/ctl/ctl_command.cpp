@@ -8,12 +8,14 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/tools/ctl/ctl_password.h"
+#include "cluster/tools/ctl/ctl_terminal.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <tuple>
+#include <unistd.h>
 #include <utility>
 
 namespace raftarium::tools {
@@ -36,7 +38,10 @@ base::Result<std::int64_t> milliseconds(const char* flag, const std::string& typ
 
 base::Status print(const base::Result<std::string>& text) {
     if (!text) return text.error();
-    if (std::fwrite(text->data(), 1, text->size(), stdout) != text->size() || std::fflush(stdout) != 0) {
+    static const bool isTerminal = ::isatty(STDOUT_FILENO) != 0;
+    const std::string escaped = isTerminal ? escapeForTerminal(*text) : std::string();
+    const std::string& bytes = isTerminal ? escaped : *text;
+    if (std::fwrite(bytes.data(), 1, bytes.size(), stdout) != bytes.size() || std::fflush(stdout) != 0) {
         return base::Error{base::Errc::ioError, "cannot write to standard output"};
     }
     return {};

@@ -49,7 +49,7 @@ std::string printedValue(const KeyVersion& version, const Arguments& arguments) 
 // Returns the members that --decode adds to a version's JSON object, each with a leading comma. They are joined as
 // text, because parsing the decoded value again would round long numbers.
 std::string decodedJsonMembers(const std::string& value) {
-    constexpr const char* kFormats[] = {"text", "json", "kubernetes", "protobuf", "encrypted", "binary"};
+    constexpr const char* kFormats[] = {"text", "json", "kubernetes", "protobuf", "encrypted", "binary", "cbor"};
     const inspect::DecodedValue decoded = inspect::decodeValue(value);
     std::string out = ",\"format\":" + parts::Json(kFormats[static_cast<std::size_t>(decoded.format)]).dump();
     if (decoded.note) out += ",\"note\":" + parts::Json(decoded.note->english()).dump();
