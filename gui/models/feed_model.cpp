@@ -7,6 +7,8 @@
 #include "gui/models/text/say.h"
 #include "gui/models/text/time_text.h"
 
+#include <QDateTime>
+
 #include <algorithm>
 #include <iterator>
 
@@ -57,7 +59,8 @@ QVariant FeedModel::data(const QModelIndex& index, int role) const {
         case TimeRole:
             return QVariant::fromValue<qint64>(row.line.atNs);
         case TimeTextRole:
-            return timeText(row.line.atNs - m_origin, 1);
+            if (!m_dayOffset) return timeText(row.line.atNs - m_origin, 1);
+            return QDateTime::fromMSecsSinceEpoch((row.line.atNs + *m_dayOffset) / 1'000'000).toString(u"HH:mm:ss");
         case NodeRole:
             return QVariant::fromValue<qulonglong>(row.line.node);
         case SeverityRole:

@@ -14,6 +14,7 @@
 #include <array>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string_view>
 
 namespace raftarium::gui {
@@ -50,6 +51,8 @@ public:
 
     int count() const { return static_cast<int>(m_rows.size()); }
     void setOrigin(observe::TimeNs origin) { m_origin = origin; }
+    // With an offset to the wall clock, rows show the time of day, which can be matched with a server's log.
+    void setDayOffset(std::optional<observe::TimeNs> offset) { m_dayOffset = offset; }
     struct Line {
         observe::FeedLine line;
         bool meaningful = true;  // worth a caption
@@ -113,6 +116,7 @@ private:
     std::int64_t m_appended = 0;                 // rows that ever were; they are numbered so
     std::map<std::string_view, Flood> m_floods;  // by template, which is static
     observe::TimeNs m_origin = 0;
+    std::optional<observe::TimeNs> m_dayOffset;
     int m_currentRow = -1;
     QString m_caption;
 };

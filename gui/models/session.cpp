@@ -112,6 +112,7 @@ void Session::reset() {
     m_links.setHistory(m_history.get());
     m_player.open(Player::Source::nothing, m_history.get(), 0);
     m_player.setDayOffset(std::nullopt);
+    m_feed.setDayOffset(std::nullopt);
 }
 
 void Session::enter(Phase phase, const QString& clusterName, const QString& text) {
@@ -134,10 +135,12 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     const auto foreign = [](const control::NodeStatus& node) { return node.spec.isForeign(); };
     const std::vector<control::NodeStatus> members =
         m_cluster ? m_cluster->status().nodes : std::vector<control::NodeStatus>();
-    m_load.setCluster(std::any_of(members.begin(), members.end(), foreign) ? QString() : clusterName);
+    const bool remote = std::any_of(members.begin(), members.end(), foreign);
+    m_load.setCluster(remote ? QString() : clusterName);
     m_chaos.setCluster(clusterName, m_cluster);
     m_beginNs = m_clock();
     m_player.setDayOffset(base::SystemClock().wallNow() - m_beginNs);
+    m_feed.setDayOffset(remote ? m_player.dayOffset() : std::nullopt);
     m_feed.setOrigin(m_beginNs);
     m_player.open(Player::Source::live, m_history.get(), m_beginNs);
     if (m_cluster) setEndpoints(Roster::endpointsOf(m_cluster->status()));

@@ -42,17 +42,25 @@ bool isSavedCluster(const Session& session) {
     return members.empty() || std::ranges::any_of(members, [](const auto& one) { return one.can().localProcess; });
 }
 
+// Returns true if `command` is followed by `subcommand`, wherever the flags are.
+bool runsSubcommand(const QStringList& words, const char* command, const char* subcommand) {
+    const qsizetype at = words.indexOf(QLatin1String(command));
+    return at >= 0 && words.indexOf(QLatin1String(subcommand), at) > at;
+}
+
 // Settings for other clusters are not for this one. raftariumctl finds its servers by the cluster's name.
-QProcessEnvironment environmentFor(Session& session, bool isEtcdctl) {
+QProcessEnvironment environmentFor(Session& session, bool isEtcdctl, bool oneEndpoint) {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString& name : environment.keys())
         if (name.startsWith(QLatin1String("ETCDCTL_"))) environment.remove(name);
-    const bool saved = isSavedCluster(session);
+    const bool saved = isSavedCluster(session) && !oneEndpoint;
     environment.remove(QStringLiteral("RAFTARIUM_CLUSTER"));
     if (saved) environment.insert(QStringLiteral("RAFTARIUM_CLUSTER"), session.clusterName());
     if (session.api()->readOnly()) environment.insert(QLatin1String(client::kReadOnlyVariable), QStringLiteral("1"));
     if (isEtcdctl || !saved) {
-        const auto words = control::shellWords(control::etcdctlSetup(serversOf(session)));  // "export NAME=value ..."
+        client::Servers servers = serversOf(session);
+        if (oneEndpoint) servers.endpoints.resize(1);
+        const auto words = control::shellWords(control::etcdctlSetup(servers));  // "export NAME=value ..."
         for (std::size_t i = 1; words && i < words->size(); ++i) {
             const QString variable = QString::fromStdString((*words)[i]);
             environment.insert(variable.section(QLatin1Char('='), 0, 0), variable.section(QLatin1Char('='), 1));
@@ -194,7 +202,8 @@ void ConsoleModel::start(const QStringList& words) {
             if (m_session && m_session->api()->readOnly()) cancel();
         });
     }
-    m_process->setProcessEnvironment(environmentFor(*m_session, !etcdctl.isEmpty()));
+    const bool oneEndpoint = runsSubcommand(words, "snapshot", "save") && m_session->api()->reachable();
+    m_process->setProcessEnvironment(environmentFor(*m_session, !etcdctl.isEmpty(), oneEndpoint));
     connect(m_process.get(), &QProcess::readyReadStandardOutput, this, [this] { read(false); });
     connect(m_process.get(), &QProcess::readyReadStandardError, this, [this] { read(true); });
     connect(m_process.get(), &QProcess::finished, this, [this](int code, QProcess::ExitStatus how) {
@@ -214,9 +223,10 @@ void ConsoleModel::start(const QStringList& words) {
     // The `cluster` commands ignore ETCDCTL_ENDPOINTS. The flag keeps them from changing a local cluster's store
     // instead.
     QStringList arguments = words;
-    const bool namesCluster =
-        std::ranges::any_of(words, [](const QString& word) { return word.startsWith(QLatin1String("--cluster")); });
-    if (!isSavedCluster(*m_session) && words.value(0) == QLatin1String("cluster") && !namesCluster)
+    const bool namesCluster = std::ranges::any_of(words, [](const QString& word) {
+        return word.startsWith(QLatin1String("--cluster")) || word.startsWith(QLatin1String("--endpoints"));
+    });
+    if (!isSavedCluster(*m_session) && words.contains(QLatin1String("cluster")) && !namesCluster && etcdctl.isEmpty())
         arguments.prepend(QLatin1String("--endpoints=") + m_session->api()->endpoints().join(u','));
     m_process->start(etcdctl.isEmpty() ? program() : etcdctl, arguments);
 }
@@ -281,7 +291,7 @@ QVariantList ConsoleModel::completions(const QString& line) const {
 
 void ConsoleModel::copyCommand(const QString& line) const {
     if (!m_session) return;
-    if (!etcdctlFor(line.section(QLatin1Char(' '), 0, 0)).isEmpty()) {
+    if (!isSavedCluster(*m_session) || !etcdctlFor(line.section(QLatin1Char(' '), 0, 0)).isEmpty()) {
         m_session->actions()->copy(QString::fromStdString(control::etcdctlCall(serversOf(*m_session))) +
                                    QLatin1Char(' ') + line);
         return;
