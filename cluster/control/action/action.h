@@ -354,6 +354,7 @@ struct ActionOutcome {
     // write them again.
     std::int64_t sentOnce = 0;
     std::int64_t keysSkipped = 0;  // ImportKeys: the number of keys that already existed and were not written
+    bool withoutValues = false;    // ImportKeys: the file had only keys
     friend bool operator==(const ActionOutcome&, const ActionOutcome&) = default;
 };
 

@@ -203,15 +203,16 @@ json outcomeToJson(const ActionOutcome& outcome) {
             {"keys", outcome.keys},
             {"leasesLost", outcome.leasesLost},
             {"sentOnce", outcome.sentOnce},
-            {"keysSkipped", outcome.keysSkipped}};
+            {"keysSkipped", outcome.keysSkipped},
+            {"withoutValues", outcome.withoutValues}};
 }
 
 base::Result<ActionOutcome> outcomeFromJson(const json& object) {
     try {
-        return ActionOutcome{object.at("node").get<std::string>(),        object.at("revision").get<std::int64_t>(),
-                             object.at("keyDeleted").get<bool>(),         object.value("keys", std::int64_t{0}),
-                             object.value("leasesLost", std::int64_t{0}), object.value("sentOnce", std::int64_t{0}),
-                             object.value("keysSkipped", std::int64_t{0})};
+        return ActionOutcome{object.at("node").get<std::string>(),         object.at("revision").get<std::int64_t>(),
+                             object.at("keyDeleted").get<bool>(),          object.value("keys", std::int64_t{0}),
+                             object.value("leasesLost", std::int64_t{0}),  object.value("sentOnce", std::int64_t{0}),
+                             object.value("keysSkipped", std::int64_t{0}), object.value("withoutValues", false)};
     } catch (const json::exception& error) {
         return base::sayError(
             Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});

@@ -100,16 +100,23 @@ base::Status checkErasesNoValue(const std::vector<StoredKey>& keys, const client
 
 }  // namespace
 
-base::Text keysSkippedText(std::int64_t keys) {
-    return {RAFTARIUM_TEXT("Control", "Keys skipped because they already exist: {0}."), {keys}};
-}
-
-base::Text leasesLostText(std::int64_t keys) {
-    return {
-        RAFTARIUM_TEXT(
-            "Control",
-            "{0} of the keys in the file had a lease. These keys were imported without a lease and will not expire."),
-        {keys}};
+std::vector<base::Text> importNotes(const ActionOutcome& outcome) {
+    std::vector<base::Text> notes;
+    if (outcome.keysSkipped > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Control", "Keys skipped because they already exist: {0}."), {outcome.keysSkipped}});
+    if (outcome.leasesLost > 0)
+        notes.push_back({RAFTARIUM_TEXT("Control",
+                                        "{0} of the keys in the file had a lease. These keys were imported without a "
+                                        "lease and will not expire."),
+                         {outcome.leasesLost}});
+    if (outcome.withoutValues)
+        notes.push_back(
+            {RAFTARIUM_TEXT(
+                 "Control",
+                 "Warning: all imported values are empty. The file may have been exported with --keys-only."),
+             {}});
+    return notes;
 }
 
 base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const base::Error& error) {
@@ -146,6 +153,7 @@ base::Result<ActionOutcome> importKeys(const std::string& file, const client::Cl
         return one.hadLease && !writer.skipped().contains(one.key);
     });
     outcome.keysSkipped = static_cast<std::int64_t>(writer.skipped().size());
+    outcome.withoutValues = writer.written() > 0 && std::ranges::all_of(*keys, &StoredKey::valueOmitted);
     outcome.revision = writer.revision();
     outcome.keys = static_cast<std::int64_t>(writer.written());
     return outcome;

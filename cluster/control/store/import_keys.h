@@ -18,10 +18,8 @@ namespace raftarium::control {
 
 base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers,
                                        bool skipExisting = false);
-// Describes ActionOutcome::keysSkipped.
-base::Text keysSkippedText(std::int64_t keys);
-// What people are to know of ActionOutcome::leasesLost.
-base::Text leasesLostText(std::int64_t keys);
+// Returns what the user must know about an import besides the number of keys.
+std::vector<base::Text> importNotes(const ActionOutcome& outcome);
 
 // The error after a transaction of several failed: what was written before it stays.
 base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const base::Error& error);

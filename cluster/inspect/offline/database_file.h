@@ -51,6 +51,7 @@ public:
     bool hasDamagedMetaPage() const;  // if so, the last commit may be missing
 
     const std::string& path() const { return m_path; }
+    std::string readablePath() const { return m_copy ? m_copy->path() : m_path; }  // of the unpacked file
     DatabaseFormat format() const { return m_format; }
     std::uint64_t consistentIndex() { return counter("consistent_index"); }
     std::uint64_t consistentTerm() { return counter("term"); }  // 0 for etcd 3.4

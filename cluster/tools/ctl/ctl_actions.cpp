@@ -187,10 +187,11 @@ base::Status run(Commands& commands, Action action) {
         return print("cluster " + checkpoint->name +
                      " now has a copy of all the data; start it with 'raftariumctl cluster start " + checkpoint->name +
                      "'\n");
-    if (outcome->keys > 0 || outcome->keysSkipped > 0 || std::holds_alternative<control::PutBackKeys>(action))
-        return print(std::to_string(outcome->keys) + " keys changed\n" +
-                     (outcome->keysSkipped > 0 ? control::keysSkippedText(outcome->keysSkipped).english() + "\n" : "") +
-                     (outcome->leasesLost > 0 ? control::leasesLostText(outcome->leasesLost).english() + "\n" : ""));
+    if (outcome->keys > 0 || outcome->keysSkipped > 0 || std::holds_alternative<control::PutBackKeys>(action)) {
+        std::string text = std::to_string(outcome->keys) + " keys changed\n";
+        for (const base::Text& note : control::importNotes(*outcome)) text += note.english() + "\n";
+        return print(text);
+    }
     if (outcome->sentOnce > 0)
         return print(std::to_string(outcome->sentOnce) +
                      (outcome->sentOnce == 1 ? " message contains a client write and was"

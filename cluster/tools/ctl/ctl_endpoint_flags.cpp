@@ -21,6 +21,7 @@ std::string remoteAlternativeTo(const std::string& command) {
     const std::map<std::string, std::string> alternatives{
         {"attach", "'raftariumctl put --lease'"},
         {"compact", "'raftariumctl compaction'"},
+        {"damage", "'raftariumctl put'"},
         {"defragment", "'raftariumctl defrag'"},
         {"delete-keys", "'raftariumctl del'"},
         {"disarm", "'raftariumctl alarm disarm'"},

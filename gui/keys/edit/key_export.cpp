@@ -193,9 +193,7 @@ void KeyActs::importInto(const QString& cluster, const std::shared_ptr<PassingFi
                if (!outcome) return guard->say(gui::say(outcome.error()), {}, true);
                QString written =
                    tr("%n keys were written to cluster %1.", nullptr, static_cast<int>(outcome->keys)).arg(cluster);
-               if (outcome->keysSkipped > 0)
-                   written += u'\n' + gui::say(control::keysSkippedText(outcome->keysSkipped));
-               if (outcome->leasesLost > 0) written += u'\n' + gui::say(control::leasesLostText(outcome->leasesLost));
+               for (const base::Text& note : control::importNotes(*outcome)) written += u'\n' + gui::say(note);
                guard->say(written, {}, false);
            });
 }

@@ -19,6 +19,7 @@ namespace raftarium::gui {
 QString ValueLines::note() const {
     if (m_shown.identity.note) return say(*m_shown.identity.note);
     if (m_shown.identity.format == inspect::ValueFormat::kubernetes) return tr("Decoded from Kubernetes protobuf");
+    if (m_shown.identity.format == inspect::ValueFormat::cbor) return tr("Decoded from CBOR");
     return m_shown.identity.format == inspect::ValueFormat::protobuf ? tr("Protobuf, decoded by field number")
                                                                      : QString();
 }

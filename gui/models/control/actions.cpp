@@ -182,8 +182,7 @@ QString Actions::keysText(const control::Action& action, const control::ActionOu
         QStringList lines;
         if (count > 0 || outcome.keysSkipped == 0)
             lines << tr("%n keys were written. The last write was at revision %1.", nullptr, count).arg(revision);
-        if (outcome.keysSkipped > 0) lines << gui::say(control::keysSkippedText(outcome.keysSkipped));
-        if (outcome.leasesLost > 0) lines << gui::say(control::leasesLostText(outcome.leasesLost));
+        for (const base::Text& note : control::importNotes(outcome)) lines << gui::say(note);
         return lines.join(u'\n');
     }
     if (valueSize(action) > kValueTyped) return tr("The value was written at revision %1.").arg(revision);
