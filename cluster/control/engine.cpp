@@ -91,6 +91,8 @@ std::vector<std::string> ownArguments(const ClusterSpec& spec, const NodeSpec& n
              flag("check-quorum", spec.checkQuorum), flag("wal-segment-bytes", std::string(kWalSegmentBytes)),
              flag("admin-socket", node.adminSocket), flag("exit-with-parent", true)})
         out.push_back(std::move(more));
+    // The peer port must not offer a way around a private client socket.
+    if (!node.clientUrls.empty()) out.push_back(flag("client-api-on-peer-port", false));
     // The cluster of others may have turned this check off: its certificates need not fit.
     if (spec.joined) out.push_back(flag("experimental-peer-skip-client-san-verification", true));
     if (spec.snapshotCount != 0) out.push_back(flag("snapshot-catchup-entries", std::to_string(spec.snapshotCount)));

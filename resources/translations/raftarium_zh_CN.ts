@@ -199,8 +199,8 @@
         <translation>最新</translation>
     </message>
     <message>
-        <source>◆ changed since</source>
-        <translation>◆ 此后有变化</translation>
+        <source>◆ changed  ? unknown</source>
+        <translation>◆ 已变更  ? 未知</translation>
     </message>
 </context>
 <context>
@@ -1089,10 +1089,6 @@
         <translation>{0} 结束了监听流</translation>
     </message>
     <message>
-        <source>the key&apos;s history did not arrive within 10 seconds</source>
-        <translation>键的历史在 10 秒内没有到达</translation>
-    </message>
-    <message>
         <source>a key was changed by another client</source>
         <translation>其间有一个键变更过</translation>
     </message>
@@ -1109,10 +1105,6 @@
         <translation>提出请求的用户无权这样做：“安全”标签页列出了每个角色的权限</translation>
     </message>
     <message>
-        <source>timed out after {0} seconds waiting for the key changes</source>
-        <translation>键的变更没有在 {0} 秒内到达</translation>
-    </message>
-    <message>
         <source>the request was not sent because the connection to {0} is read-only: allow writes in the app&apos;s menu first</source>
         <translation>到 {0} 的连接是只读的，因此请求没有发送：请先在应用的菜单中允许写入</translation>
     </message>
@@ -1127,6 +1119,10 @@
     <message>
         <source>{0} did not report a cluster ID and a member ID</source>
         <translation>{0} 没有报告集群 ID 和成员 ID</translation>
+    </message>
+    <message>
+        <source>timed out waiting for the revision of the last compaction</source>
+        <translation>等待上次压缩的修订版本超时</translation>
     </message>
 </context>
 <context>
@@ -1241,10 +1237,6 @@
         <translation>{0} 是 learner，无法列出成员：请使用投票成员的 URL</translation>
     </message>
     <message>
-        <source>{0} did not list any members</source>
-        <translation>{0} 没有列出任何成员</translation>
-    </message>
-    <message>
         <source>the server at {0} does not provide etcd&apos;s v3 API: use a member&apos;s client URL, usually with port 2379</source>
         <translation>{0} 上的服务器不提供 etcd v3 API：请使用成员的客户端 URL，端口通常是 2379</translation>
     </message>
@@ -1291,6 +1283,10 @@
     <message>
         <source>this user may not request its status, so its role and indexes are unknown</source>
         <translation>当前用户无权查询它的状态，因此其角色和索引未知</translation>
+    </message>
+    <message>
+        <source>its URL is unknown, because there is no member list</source>
+        <translation>没有成员列表，因此不知道它的 URL</translation>
     </message>
 </context>
 <context>
@@ -2051,10 +2047,6 @@
         <translation>{0} 不是 etcd 服务端：请选择通常名为 etcd 的程序</translation>
     </message>
     <message>
-        <source>{0} is etcd {1}, which Raftarium cannot run: use etcd 3.4 or 3.5</source>
-        <translation>{0} 是 etcd {1}，Raftarium 不支持该版本：请使用 etcd 3.4 或 3.5</translation>
-    </message>
-    <message>
         <source>cannot run etcd on {0} nodes because the cluster has {1}: choose 1 to {1}</source>
         <translation>集群只有 {1} 个节点，无法在 {0} 个节点上运行 etcd：请选择 1 到 {1}</translation>
     </message>
@@ -2141,6 +2133,18 @@
     <message>
         <source>nothing was imported because the file has no values and would erase the value of &quot;{0}&quot;. Export the keys again without --keys-only</source>
         <translation>未导入任何内容，因为文件中没有值，导入会清空“{0}”的值。请去掉 --keys-only 后重新导出</translation>
+    </message>
+    <message>
+        <source>{0} is etcd {1}, which Raftarium cannot run: use etcd 3.4 or newer</source>
+        <translation>{0} 是 etcd {1}，Raftarium 无法运行它：请使用 etcd 3.4 或更新的版本</translation>
+    </message>
+    <message>
+        <source>etcd {0} is newer than the tested releases, so the inferred state may be wrong</source>
+        <translation>etcd {0} 比测试过的版本更新，推断出的状态可能有误</translation>
+    </message>
+    <message>
+        <source>Warning: all imported values are empty. The file may have been exported with --keys-only.</source>
+        <translation>警告：导入的值全部为空。该文件可能是用 --keys-only 导出的。</translation>
     </message>
 </context>
 <context>
@@ -4583,10 +4587,6 @@
         <translation>这个集群的成员之间通过 TLS 通信（{0}），新成员也必须如此：请用 --peer-cert 和 --peer-key 给出它的证书，用 --peer-cacert 给出它们的 CA</translation>
     </message>
     <message>
-        <source>This adds a learner called {1} to the cluster at {0}. The learner receives every entry from the leader, but cannot vote and does not count toward the quorum. When you close the cluster in Raftarium, the learner is removed.</source>
-        <translation>这会向 {0} 的集群添加一个名为 {1} 的学习者（learner）。学习者会收到领导者的每个条目，但没有投票权，也不计入多数派。在 Raftarium 中关闭该集群时，学习者会被移除。</translation>
-    </message>
-    <message>
         <source>{0} is a local socket: use an http:// or https:// URL</source>
         <translation>{0} 是本机的套接字：请给出 http:// 或 https:// 的 URL</translation>
     </message>
@@ -4633,6 +4633,22 @@
     <message>
         <source>cannot join, because all members must have been up for a few seconds ({0}). Start the members that are down and try again, or connect as a client instead (raftarium --connect)</source>
         <translation>无法加入：所有成员都必须已正常运行数秒（{0}）。请启动宕机的成员后重试，或改为以客户端身份连接（raftarium --connect）</translation>
+    </message>
+    <message>
+        <source>This adds a learner called {1} to the cluster at {0}. All of the cluster’s data, including secrets, is copied to this machine, where only your user account can read it. The learner cannot vote and does not count toward the quorum. When you close the cluster in Raftarium, the learner and the copy are removed.</source>
+        <translation>这会向 {0} 的集群添加一个名为 {1} 的学习者（learner）。集群的全部数据（包括机密数据）都会复制到本机，只有你的用户账户可以读取。学习者不能投票，也不计入多数派。在 Raftarium 中关闭该集群时，学习者和数据副本都会被移除。</translation>
+    </message>
+    <message>
+        <source>{0} is only a client certificate, so the leader could not connect to the learner: use --peer-cert and --peer-key with a certificate that also allows serverAuth, or use --connect instead</source>
+        <translation>{0} 只是客户端证书，领导者将无法连接学习者：请用 --peer-cert 和 --peer-key 指定同时允许 serverAuth 的证书，或改用 --connect</translation>
+    </message>
+    <message>
+        <source>the certificate {0} is not valid for {1}, so the leader could not connect to the learner: use another --peer-cert, or a --peer-url that the certificate names</source>
+        <translation>证书 {0} 对 {1} 无效，领导者将无法连接学习者：请换一个 --peer-cert，或用 --peer-url 指定证书中列出的地址</translation>
+    </message>
+    <message>
+        <source>the learner cannot catch up: it is stuck at index {0} of {1}. Check that the leader can reach {2} and accepts the learner’s certificate</source>
+        <translation>学习者无法追上进度：停在索引 {0}，目标是 {1}。请确认领导者能访问 {2}，并且接受学习者的证书</translation>
     </message>
 </context>
 <context>
@@ -4873,14 +4889,6 @@
         <translation>恢复 %1</translation>
     </message>
     <message>
-        <source>Never written</source>
-        <translation>从未写入</translation>
-    </message>
-    <message>
-        <source>No version of this key is stored.</source>
-        <translation>没有存储这个键的任何版本。</translation>
-    </message>
-    <message>
         <source>Put</source>
         <translation>写入</translation>
     </message>
@@ -4919,6 +4927,10 @@
     <message>
         <source>Revision %1 has been compacted</source>
         <translation>修订版本&#xa0;%1 已被压缩</translation>
+    </message>
+    <message>
+        <source>The history is incomplete: versions may be missing</source>
+        <translation>历史不完整：可能缺少版本</translation>
     </message>
 </context>
 <context>
@@ -5013,10 +5025,6 @@
         <translation>没有键以“%1”开头</translation>
     </message>
     <message>
-        <source>No keys have been deleted</source>
-        <translation>没有删除过键</translation>
-    </message>
-    <message>
         <source>No keys have changed yet</source>
         <translation>还没有键变更过</translation>
     </message>
@@ -5047,6 +5055,18 @@
     <message>
         <source>Raftarium keeps trying. Check your network connection or tunnel.</source>
         <translation>Raftarium 会继续重试。请检查网络连接或隧道。</translation>
+    </message>
+    <message>
+        <source>Nothing found so far</source>
+        <translation>暂未找到</translation>
+    </message>
+    <message>
+        <source>No deleted keys are stored</source>
+        <translation>存储中没有已删除的键</translation>
+    </message>
+    <message>
+        <source>The search is incomplete.</source>
+        <translation>搜索尚不完整。</translation>
     </message>
 </context>
 <context>
@@ -7824,6 +7844,37 @@
     </message>
 </context>
 <context>
+    <name>NoVersions</name>
+    <message>
+        <source>No versions found so far</source>
+        <translation>暂未找到任何版本</translation>
+    </message>
+    <message>
+        <source>No stored versions</source>
+        <translation>没有保存的版本</translation>
+    </message>
+    <message>
+        <source>The search is incomplete, because the server did not confirm its end.</source>
+        <translation>搜索不完整，因为服务器未确认已发送全部历史。</translation>
+    </message>
+    <message>
+        <source>The key has not changed since revision %1. Older revisions were not searched.</source>
+        <translation>这个键自修订版本 %1 起没有变化。更早的修订版本尚未搜索。</translation>
+    </message>
+    <message>
+        <source>The recording has no change of this key.</source>
+        <translation>录像中没有这个键的变更。</translation>
+    </message>
+    <message>
+        <source>Any versions before the compaction at revision %1 are gone.</source>
+        <translation>存储已压缩到修订版本 %1，此前的版本（如果有）已被清除。</translation>
+    </message>
+    <message>
+        <source>No version of this key is stored.</source>
+        <translation>存储中没有这个键的任何版本。</translation>
+    </message>
+</context>
+<context>
     <name>NodeFacts</name>
     <message>
         <source>probe</source>
@@ -8601,6 +8652,26 @@
         <source>{0} changed while it was being read; open it again</source>
         <translation>{0} 在读取期间发生了变化；请重新打开</translation>
     </message>
+    <message>
+        <source>{0} is encrypted or uses an unsupported compression method; unpack it first</source>
+        <translation>{0} 已加密或使用了不支持的压缩方式；请先解压</translation>
+    </message>
+    <message>
+        <source>{0} contains several databases; unpack it first</source>
+        <translation>{0} 包含多个数据库；请先解压</translation>
+    </message>
+    <message>
+        <source>the compressed file {0} is truncated or damaged; copy it again</source>
+        <translation>压缩文件 {0} 不完整或已损坏；请重新复制</translation>
+    </message>
+    <message>
+        <source>{0} is not a compressed snapshot; if it is an archive of directories, unpack it with tar or unzip first</source>
+        <translation>{0} 不是压缩的快照；如果它是目录的归档，请先用 tar 或 unzip 解开</translation>
+    </message>
+    <message>
+        <source>the compressed file {0} holds more than {1} GiB; unpack it first</source>
+        <translation>压缩文件 {0} 的内容超过 {1} GiB；请先解压</translation>
+    </message>
 </context>
 <context>
     <name>OfflineBanner</name>
@@ -8662,6 +8733,21 @@
     <message>
         <source>Open…</source>
         <translation>打开…</translation>
+    </message>
+</context>
+<context>
+    <name>OlderVersionsButton</name>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Load older versions</source>
+        <translation>加载更早的版本</translation>
+    </message>
+    <message>
+        <source>etcd delays writes while it scans its history.</source>
+        <translation>etcd 扫描历史期间，写入会变慢。</translation>
     </message>
 </context>
 <context>
@@ -9753,6 +9839,10 @@
     <message>
         <source>Created %1 from a copy, at revision %2.</source>
         <translation>已从副本创建 %1，修订版本为 %2。</translation>
+    </message>
+    <message>
+        <source>Created %1 from a copy.</source>
+        <translation>已从副本创建 %1。</translation>
     </message>
 </context>
 <context>
@@ -11463,14 +11553,6 @@
 <context>
     <name>SearchStatus</name>
     <message>
-        <source>Searched up to revision %1 of %2</source>
-        <translation>已查看到修订版本 %1，共到 %2</translation>
-    </message>
-    <message>
-        <source>Stopped at revision %1 of %2</source>
-        <translation>停在修订版本 %1，共到 %2</translation>
-    </message>
-    <message>
         <source>Showing the first %1 of %2 deleted keys</source>
         <translation>共 %2 个已删除的键，显示前 %1 个</translation>
     </message>
@@ -11497,6 +11579,26 @@
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>The search is incomplete: the server did not confirm its end</source>
+        <translation>搜索不完整：服务器未确认已发送全部历史</translation>
+    </message>
+    <message>
+        <source>Searched back to revision %1</source>
+        <translation>已回溯到修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Search older</source>
+        <translation>搜索更早的</translation>
+    </message>
+    <message>
+        <source>Search again</source>
+        <translation>重新搜索</translation>
+    </message>
+    <message>
+        <source>etcd delays writes while it scans its history.</source>
+        <translation>etcd 扫描历史期间，写入会变慢。</translation>
     </message>
 </context>
 <context>
@@ -12236,6 +12338,13 @@
     </message>
 </context>
 <context>
+    <name>StaleNotice</name>
+    <message>
+        <source>No leader has a quorum, so the keys may be stale.</source>
+        <translation>没有得到多数派支持的领导者，这些键可能已过时。</translation>
+    </message>
+</context>
+<context>
     <name>StateScreen</name>
     <message>
         <source>Opening %1</source>
@@ -12319,6 +12428,18 @@
     <message>
         <source>Unreachable</source>
         <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>没有多数派</translation>
+    </message>
+    <message>
+        <source>Quorum unknown</source>
+        <translation>多数派状态未知</translation>
+    </message>
+    <message>
+        <source>members unknown</source>
+        <translation>成员未知</translation>
     </message>
 </context>
 <context>
@@ -12476,8 +12597,12 @@
         <translation>%1 没有响应。只有在它运行时才能读取存储用量。</translation>
     </message>
     <message>
-        <source>These sizes come from Status, which has no quota or usage by prefix.</source>
-        <translation>这些大小来自 Status，其中没有配额和按前缀的用量。</translation>
+        <source>These sizes come from Status, which has no usage by prefix.</source>
+        <translation>这些大小来自 Status，其中没有各前缀的用量。</translation>
+    </message>
+    <message>
+        <source>These sizes come from Status, which has no usage by prefix, and no quota before etcd 3.6.</source>
+        <translation>这些大小来自 Status，其中没有各前缀的用量；etcd 3.6 之前也没有配额。</translation>
     </message>
 </context>
 <context>
@@ -13878,16 +14003,20 @@
         <translation>此构建不含 Kubernetes schema，因此按编号显示字段。</translation>
     </message>
     <message>
-        <source>This build has no schema for {0} {1}, so fields are shown by number.</source>
-        <translation>此构建不含 {0} {1} 的 schema，因此按编号显示字段。</translation>
-    </message>
-    <message>
         <source>This Kubernetes object is truncated or corrupt.</source>
         <translation>此 Kubernetes 对象已被截断或损坏。</translation>
     </message>
     <message>
         <source>Fields that are not in this build&apos;s schema are shown by number.</source>
         <translation>此构建的 schema 中没有的字段按编号显示。</translation>
+    </message>
+    <message>
+        <source>This CBOR value is truncated, corrupt or in an unsupported form.</source>
+        <translation>这个 CBOR 值不完整、已损坏或使用了不支持的形式。</translation>
+    </message>
+    <message>
+        <source>This build has no schema for {0} {1}, so fields other than metadata are shown by number.</source>
+        <translation>此版本没有 {0} {1} 的结构定义，因此 metadata 以外的字段按编号显示。</translation>
     </message>
 </context>
 <context>
@@ -13997,12 +14126,8 @@
         <translation>无法读取这个键的历史。</translation>
     </message>
     <message>
-        <source>Never written</source>
-        <translation>从未写入</translation>
-    </message>
-    <message>
-        <source>No version of this key is stored.</source>
-        <translation>没有存储这个键的任何版本。</translation>
+        <source>incomplete: versions may be missing</source>
+        <translation>不完整：可能缺少版本</translation>
     </message>
 </context>
 <context>
@@ -14030,10 +14155,6 @@
     <message>
         <source>Compacted at %1</source>
         <translation>已压缩至 %1</translation>
-    </message>
-    <message>
-        <source>Load older versions</source>
-        <translation>加载更早的版本</translation>
     </message>
 </context>
 <context>
@@ -15698,6 +15819,10 @@
     <message>
         <source>%1 is the leader in term %2. Voters reachable from here: %3 of %4.</source>
         <translation>%1 是任期 %2 的领导者。%4 个投票成员中有 %3 个可从本机连接。</translation>
+    </message>
+    <message>
+        <source>There may be more members: the list is not available through this proxy or to this user.</source>
+        <translation>可能还有其他成员：通过此代理或以此用户身份无法获取成员列表。</translation>
     </message>
 </context>
 <context>
@@ -17697,6 +17822,10 @@
     <message>
         <source>Protobuf, decoded by field number</source>
         <translation>Protobuf，按字段编号解码</translation>
+    </message>
+    <message>
+        <source>Decoded from CBOR</source>
+        <translation>已从 CBOR 解码</translation>
     </message>
 </context>
 <context>

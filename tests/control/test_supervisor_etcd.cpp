@@ -3,6 +3,7 @@
 
 // These tests check how the etcd program is chosen, and how an etcd node and its proxy start and stop. The programs are
 // scripts that only print a version, and the processes are fakes.
+#include "cluster/base/url.h"
 #include "cluster/control/chaos/cluster_chaos.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/spec_file.h"
@@ -65,14 +66,29 @@ private slots:
             {text, "is not an executable file"},
             {script("etcdctl", "etcdctl version: 3.5.16"), "is not the etcd server"},
             {script("ours", "etcd Version: 3.5.28\nRaftarium version: 1.0.0"), "is not the etcd server"},
-            {script("older", "etcd Version: 3.3.27"), "is etcd 3.3.27, which Raftarium cannot run"},
-            {script("newer", "etcd Version: 3.6.0"), "is etcd 3.6.0, which Raftarium cannot run"}};
+            {script("older", "etcd Version: 3.3.27"), "is etcd 3.3.27, which Raftarium cannot run"}};
         for (const auto& [program, says] : cases) {
             const auto made = createCluster({.name = "demo", .engine = EngineKind::etcd, .etcdProgram = program});
             QVERIFY2(!made.ok(), program.c_str());
             QVERIFY2(made.error().text.find(says) != std::string::npos, made.error().text.c_str());
         }
         QVERIFY(!std::filesystem::exists(clustersDirectory()));
+    }
+
+    void newerReleasesRunWithTheirOwnFlags() {
+        for (const std::string version : {"3.5.16", "3.6.14", "3.7.1", "3.8.0-alpha.0"}) {
+            QCOMPARE(etcdVersion(script("newer", ("etcd Version: " + version).c_str())).value(), version);
+            QCOMPARE(untestedEtcdWarning(version).has_value(), version.starts_with("3.8"));
+            std::vector<std::string> flags{"--experimental-corrupt-check-time=1s"};
+            adaptEtcdFlags(version, flags);
+            QCOMPARE(flags[0] == "--corrupt-check-time=1s", !version.starts_with("3.5"));
+        }
+    }
+
+    void socketsAvoidAFolderThatNoUrlCanName() {
+        QVERIFY(QDir(m_programs.path()).mkdir("my data"));
+        const auto url = base::Url::parse(privateClientUrl(m_programs.filePath("my data").toStdString()).value());
+        QVERIFY(url.ok() && std::filesystem::remove(std::filesystem::path(url->host).parent_path()));
     }
 
     void mixedClusterKeepsProgramAndRealPace() {

@@ -1,4 +1,5 @@
 # Real processes, driven as a user would.
+find_package(ZLIB REQUIRED)
 raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_connect.cpp
   cluster_copies.cpp
@@ -16,10 +17,12 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_storage_events.cpp
   cluster_store.cpp
   cluster_tls.cpp
+  ctl_backups.cpp
   ctl_beside_etcdctl.cpp
   ctl_decode.cpp
   ctl_postmortem.cpp
   declared_gaps.cpp
+  history_behind_relay.cpp
   inference_beside_reports.cpp
   inference_on_etcd.cpp
   mixed_cluster.cpp
@@ -60,7 +63,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   observed_cluster.cpp
   peers.cpp
   random_requests.cpp
-  DEPS raftarium_control raftarium_inspect raftarium_storage raftarium_proto_services raftarium_test_ports)
+  DEPS raftarium_control raftarium_inspect raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
@@ -79,3 +82,10 @@ if(NOT RAFTARIUM_SANITIZE)
   add_dependencies(test_e2e disk_faults)
   set_property(TEST test_node_disk_faults APPEND PROPERTY ENVIRONMENT "RAFTARIUM_DISK_FAULTS=$<TARGET_FILE:disk_faults>")
 endif()
+
+raftarium_test_on_new_etcd(test_cluster_connect test_e2e ClusterConnect)
+raftarium_test_on_new_etcd(test_cluster_join test_e2e ClusterJoin)
+raftarium_test_on_new_etcd(test_ctl_beside_etcdctl test_e2e TestCtlBesideEtcdctl theCourse)
+raftarium_test_on_new_etcd(test_ctl_postmortem test_e2e TestCtlPostMortem)
+raftarium_test_on_new_etcd(test_history_behind_relay test_e2e TestHistoryBehindRelay)
+raftarium_test_on_new_etcd(test_inference_on_etcd test_e2e TestInferenceOnEtcd)

@@ -4,6 +4,7 @@
 // These tests connect to real etcd clusters as a plain client, and check what is seen and what is sent.
 #include "cluster/base/api_error.h"
 #include "cluster/client/http_get.h"
+#include "cluster/client/member_probe.h"
 #include "cluster/client/users_client.h"
 #include "cluster/control/connect/connect.h"
 #include "cluster/control/join/join.h"
@@ -12,6 +13,7 @@
 #include "tests/e2e/connect_fixture.h"
 #include "tests/e2e/mixed_cluster.h"
 #include "tests/e2e/node_api.h"
+#include "tests/e2e/peers.h"
 #include "tests/ports/free_ports.h"
 #include "tests/ports/slow_relay.h"
 #include "tests/runner/test_class.h"
@@ -259,6 +261,87 @@ private slots:
             return node.process == observe::ProcessState::running && node.processText.ends_with("are unknown");
         }));
         QVERIFY(!observer.state().has(observe::Facet::role) && !observer.state().has(observe::Facet::store));
+    }
+
+    void withoutAMemberListTheConfigurationIsUnknown() {
+        RootOnlyMember member;
+        member.deniesMemberList = true;
+        auto connected = control::connectCluster({{urlAt(member.port)}, {}});
+        QVERIFY2(connected.cluster, connected.error.text.c_str());
+        QCOMPARE(connected.cluster->status().spec.nodes.at(0).clientUrl(), urlAt(member.port));
+        RemoteObserver observer(std::move(connected.cluster));
+        QVERIFY(observer.awaitNodes(1, [](const Node& node) { return node.known; }));
+        QVERIFY(observer.state().configuration.voters.empty());
+    }
+
+    void readsThroughAGrpcProxyAreCurrent() {
+        const auto etcd = start("e");
+        QVERIFY(etcd);
+        const std::string url = urlAt(test::freePort());
+        QProcess proxy;
+        const auto stop = qScopeGuard([&] {
+            proxy.kill();
+            proxy.waitForFinished();
+        });
+        const QString address = QString::fromStdString(url).section('/', -1);
+        proxy.start("etcd", {"grpc-proxy", "start", "--endpoints", etcd->endpoint(0), "--listen-addr", address,
+                             "--advertise-client-url", address});
+        VERIFY_OK(client::EtcdClient::create(optionsFor(url))->status());
+        const auto connected = control::connectCluster({{url}, {}});
+        QVERIFY2(connected.cluster, connected.error.text.c_str());
+        const control::ClusterSpec spec = connected.cluster->status().spec;
+        const auto reader = client::EtcdClient::create(optionsFor(spec.nodes.at(0).clientUrl(), spec.credentials()));
+        const auto writer = client::EtcdClient::create(optionsFor(urlOf(*etcd, 0)));
+        for (const char* value : {"1", "2"}) {
+            VERIFY_OK(writer->put("k", value));
+            QCOMPARE(reader->range("k", {.rangeEnd = {}, .serializable = true})->kvs.at(0).value, value);
+        }
+        VERIFY_OK(writer->remove("k"));
+        VERIFY_OK(writer->put("other", "1"));
+        QCOMPARE(reader->history("k", 10)->size(), std::size_t{3});
+    }
+
+    void anExpiredJwtIsSentOnlyOnce() {
+        RAFTARIUM_SKIP_WITHOUT(enginesAreThere("f"), "etcd 3.5 is not installed");
+        const QTemporaryDir folder;
+        writeFile(folder.filePath("key"), "a shared secret");
+        const auto etcd = start("f", {"--auth-token=jwt,sign-method=HS256,ttl=3s,priv-key=" + folder.filePath("key")});
+        QVERIFY(etcd);
+        const std::string url = urlOf(*etcd, 0);
+        enableAuth(url);
+        client::Credentials root = login("root");
+        root.maxRequestsPerSecond = 1000;
+        const auto probe = client::MemberProbe::create(url, root, client::ClientGroup::create({{url}, root}));
+        VERIFY_OK((*probe)->identify());
+        VERIFY_OK((*probe)->checkKeyAccess());
+        const auto rejections = [&] {
+            (*probe)->keepTokenAlive();
+            return etcd->log(0).count("failed to parse a JWT token");
+        };
+        QVERIFY(waitUntil([&] { return rejections() > 0; }));
+        const auto first = rejections();
+        for (int i = 0; i < 5; ++i) QCOMPARE(rejections(), first);
+        VERIFY_OK((*probe)->checkKeyAccess());
+    }
+
+    void reachesTls12WithP384AndChaCha20() {
+        RAFTARIUM_SKIP_WITHOUT(enginesAreThere("f"), "etcd 3.5 is not installed");
+        const QTemporaryDir folder;
+        const QString cert = folder.filePath("cert"), key = folder.filePath("key");
+        const QString request =
+            "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-384 -nodes -subj /CN=m -addext "
+            "subjectAltName=IP:127.0.0.1";
+        QCOMPARE(runProgram("openssl", request.split(' ') << "-out" << cert << "-keyout" << key).exitCode, 0);
+        const QString url = QString("https://127.0.0.1:%1").arg(test::freePort());
+        const auto etcd = startMixed(
+            "f", {"--listen-client-urls=" + url, "--advertise-client-urls=" + url, "--cert-file=" + cert,
+                  "--key-file=" + key,
+                  // Go's HTTP/2 server insists on an AES-128 suite. This one cannot be used with the certificate.
+                  "--cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+                  "--tls-max-version=TLS1.2"});
+        client::Credentials credentials;
+        credentials.caFile = cert.toStdString();
+        VERIFY_OK(client::EtcdClient::create(optionsFor(url.toStdString(), credentials))->status());
     }
 
     void allClientsShareTheRateLimit() {

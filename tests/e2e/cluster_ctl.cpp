@@ -323,7 +323,8 @@ private slots:
         const Outcome rejected = importText(run("get k/ --prefix --keys-only -w json").out);
         QVERIFY2(rejected.code == 1 && rejected.error.contains("--keys-only"), qPrintable(rejected.error));
         QCOMPARE(run("get k/full").out, "k/full\n1\n");
-        QCOMPARE(importText(run("get k/empty -w json").out).error, "");
+        const Outcome warned = importText(run("get k/empty -w json").out);
+        QVERIFY2(warned.code == 0 && warned.out.contains("all imported values are empty"), qPrintable(warned.error));
         QCOMPARE(importText("{\"k/full\":\"\"}").error, "");
         QCOMPARE(run("get k/full").out, "k/full\n\n");
     }

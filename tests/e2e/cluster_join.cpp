@@ -4,7 +4,9 @@
 // raftariumctl cluster join: a learner of ours in a running cluster of real etcd, until it is told to leave, also after
 // it or its supervisor was killed; and what stands in the way of joining.
 #include "cluster/control/join/join.h"
+#include "cluster/control/join/learner_checks.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/node_command.h"
@@ -23,6 +25,7 @@
 #include <grpcpp/grpcpp.h>
 
 #include <csignal>
+#include <filesystem>
 #include <sys/prctl.h>
 
 using namespace raftarium;
@@ -126,6 +129,12 @@ private slots:
         QVERIFY(putEventually(openChannel(cluster->endpoint(0)), "after", "1"));
         QVERIFY2(waitUntil([&] { return follows(*cluster); }), visit.output());
 
+        const control::NodeSpec learner = control::joinCluster(kName).value()->status().nodes.front().spec;
+        const auto canRead = [](const std::string& url) {
+            return client::EtcdClient::create({{url}})->range("before", {.rangeEnd = {}, .serializable = true}).ok();
+        };
+        QVERIFY(canRead(learner.clientUrl()) && !canRead(learner.peerUrl()));
+
         // Only our own member obeys.
         const auto says = [&](const QStringList& action) {
             return QString::fromUtf8(
@@ -219,14 +228,46 @@ private slots:
         const QString said = refusal(QStringList{url} + client);
         QVERIFY2(said.contains("use peer TLS") && said.contains("--peer-cacert"), qPrintable(said));
 
+        const auto authority = tls::CertificateAuthority::load(control::peerCaFiles(spec.directory));
+        const tls::CertificateFiles unfit{spec.directory + "/unfit.crt", spec.directory + "/unfit.key"};
+        const QStringList withUnfit =
+            QStringList{url, "--peer-cert", text(unfit.certFile), "--peer-key", text(unfit.keyFile)} + client +
+            peers.first(2);
+        VERIFY_OK(authority->issue({"learner", {"127.0.0.1"}, false, true})->write(unfit));
+        QVERIFY(refusal(withUnfit).contains("is only a client certificate"));
+        QVERIFY(!control::checkLearnerCertificate(peer.certFile, "https://127.0.0.9:2380").ok());
+        QVERIFY(nothingIsLeft());
+
         Visit visit(QStringList{url} + client + peers);
         QVERIFY2(waitUntil([&] { return learnerOf(kName)["role"] == "learner"; }), visit.output());
         VERIFY_OK(m_fixture->cluster->apply(control::Put{"by", "tls"}));
         const std::int64_t revision = m_fixture->clientOf("n1")->status()->header.revision;
         QVERIFY2(waitUntil([&] { return learnerOf(kName)["revision"].toInteger() == revision; }), visit.output());
+        // Only this user can reach the copy of the data.
+        const control::NodeSpec learner = control::joinCluster(kName).value()->status().nodes.front().spec;
+        QVERIFY(learner.clientUrl().starts_with("unix:///") && control::portIsFree(learner.clientPort));
+        const auto folder = std::filesystem::path(learner.clientUrl().substr(7)).parent_path();
+        QVERIFY(std::filesystem::status(folder).permissions() == std::filesystem::perms::owner_all);
         visit.signal(SIGTERM);
         QVERIFY2(visit.wait() == 0, visit.output());
         QCOMPARE(m_fixture->clientOf("n1")->members()->second.size(), std::size_t{3});
+    }
+
+    // The learner listens at the wrong port, so the leader cannot send the snapshot that it needs.
+    void aLearnerThatCannotCatchUpIsRemoved() {
+        const auto cluster = startMixed("o", {"--snapshot-count=5", "--snapshot-catchup-entries=1"});
+        QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
+        for (int i = 0; i < 30; ++i) QVERIFY(putEventually(openChannel(cluster->endpoint(0)), "k", "v"));
+        control::JoinRequest request;
+        request.url = cluster->endpoint(0).toStdString();
+        control::ClusterSpec spec = control::join(control::planJoin(request).value()).value();
+        spec.nodes.front().listenPeerUrl = "http://127.0.0.1:" + std::to_string(findPorts(1).front().peer);
+        VERIFY_OK(control::writeSpec(spec));
+        Visit visit({cluster->endpoint(0)});
+        QVERIFY(visit.wait() > 0);
+        QVERIFY2(visit.output().contains("cannot catch up"), visit.output());
+        QCOMPARE(countOfMembers(*cluster), 1);
+        QVERIFY(nothingIsLeft());
     }
 
     void aNewerVersion() {

@@ -124,6 +124,7 @@ public:
     }
     grpc::Status MemberList(grpc::ServerContext*, const etcdserverpb::MemberListRequest*,
                             etcdserverpb::MemberListResponse* response) override {
+        if (deniesMemberList) return {grpc::StatusCode::PERMISSION_DENIED, "etcdserver: permission denied"};
         *response->mutable_header() = m_header;
         response->add_members()->set_id(m_header.member_id());
         return grpc::Status::OK;
@@ -142,6 +143,7 @@ public:
     }
 
     int port = 0;
+    std::atomic<bool> deniesMemberList = false;  // as etcd 3.5.28 and 3.6.9 do
 
 private:
     etcdserverpb::ResponseHeader m_header;

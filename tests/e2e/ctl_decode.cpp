@@ -37,6 +37,11 @@ private Q_SLOTS:
                  "revision 4, version 3\na:\n- b  c\nrevision 3, version 2\n\"1\": 7\nrevision 2, version 1\nplain\n");
         QVERIFY2(history.err.contains("k at revision 3: This value looks like protobuf"), history.err);
 
+        // script(1) provides a terminal.
+        const QString onTerminal = QString("\"$RAFTARIUM_BIN/raftariumctl\" db history '%1' k").arg(cluster.dataDir(0));
+        QVERIFY(runProgram("script", {"-qc", onTerminal, "/dev/null"}).out.contains("\n\\x08\\x07\r\n"));
+        QVERIFY(read("history", {}).out.contains("\n\x08\x07\n"));
+
         QVERIFY(!read("history", {"-w", "json"}).out.contains("format"));
         const QJsonValue versions = QJsonDocument::fromJson(read("history", {"--decode", "-w", "json"}).out)["kvs"];
         QCOMPARE(versions[0]["decoded"]["a"][0].toString(), "b  c");

@@ -35,7 +35,6 @@ QProcessEnvironment cleanEnvironment() {
     for (const QString& key : environment.keys()) {
         if (key.startsWith(QLatin1String("ETCD")) || key.endsWith(QLatin1String("_proxy"))) environment.remove(key);
     }
-    environment.insert(QStringLiteral("ETCDCTL_API"), QStringLiteral("3"));
     // Its own limits (2 s to connect, 5 s for a command) are short for a busy machine.
     environment.insert(QStringLiteral("ETCDCTL_DIAL_TIMEOUT"), QStringLiteral("30s"));
     environment.insert(QStringLiteral("ETCDCTL_COMMAND_TIMEOUT"), QStringLiteral("30s"));

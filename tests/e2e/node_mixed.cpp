@@ -179,6 +179,25 @@ private slots:
         QVERIFY2(putEventually(openChannel(cluster->endpoint(joined)), "alone", "1"), logsOf(*cluster));
     }
 
+    void aRejectedCertificateIsLoggedAsEtcdDoes() {
+        const QTemporaryDir first, second;
+        RAFTARIUM_SKIP_WITHOUT(!makeCertificates(first.path()).isEmpty() && !makeCertificates(second.path()).isEmpty(),
+                               "openssl is not there");
+        NodeCluster cluster(Engine::raftarium, findPorts(2));
+        for (const int member : {0, 1}) {
+            const QString own = (member == 0 ? first : second).path();
+            cluster.usePeerTls({"--peer-cert-file=" + own + "/server.pem", "--peer-key-file=" + own + "/server.key",
+                                "--peer-trusted-ca-file=" + first.path() + "/ca.pem", "--peer-client-cert-auth"});
+            cluster.start(member);
+        }
+        for (const QString line : {"is unreachable", "rejected connection"}) {
+            const QRegularExpression pattern(line + ".*remote error: tls: bad certificate");
+            QVERIFY2(waitUntil([&] { return QString(cluster.log(1)).contains(pattern); }), cluster.log(1));
+        }
+        cluster.terminate(1);
+        QVERIFY2(cluster.log(1).count("from 127.0.0.1:") == 1 && cluster.log(1).contains(" more): "), cluster.log(1));
+    }
+
     void byTls_data() {
         static const char* const kRows[] = {"ooe", "off", nullptr};
         mixes(kRows);

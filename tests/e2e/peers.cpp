@@ -19,6 +19,8 @@ namespace raftarium::e2e {
 namespace {
 
 QString version35(const QString& name) {
+    if (qEnvironmentVariableIsSet("RAFTARIUM_ETCD_OVERRIDE"))  // see tests/runner/with_etcd.sh
+        return qEnvironmentVariable("RAFTARIUM_ETCD_OVERRIDE") + QLatin1Char('/') + name;
     for (const QString& folder :
          {qEnvironmentVariable("RAFTARIUM_ETCD35"),
           qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/../../etcd-3.5/usr/bin"), QString()}) {

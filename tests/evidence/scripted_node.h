@@ -81,7 +81,7 @@ public:
     // Polls the same Status several times.
     void poll(int times, raft::NodeId leader, raft::Term term, raft::Index applied, std::int64_t revision = 1,
               bool settled = true, std::vector<std::string> errors = {}) {
-        const StatusSample sample{{{0, 1, term, revision}, "3.5.16", 0, 0, leader, applied, term, applied, errors},
+        const StatusSample sample{{{0, 1, term, revision}, version, 0, 0, leader, applied, term, applied, errors},
                                   settled};
         for (int i = 0; i < times; ++i) {
             core.onStatus(sample);
@@ -125,6 +125,7 @@ public:
     const observe::NodeState& state() const { return m_cluster.nodes.at(1); }
     bool isSafe() const { return !m_checker.violation(); }
 
+    std::string version = "3.5.16";
     std::vector<telemetry::Event> events;
     Inference core{1, {100'000'000, 1, 10, true, true}, [this](telemetry::Event event) { take(std::move(event)); }};
 

@@ -18,6 +18,22 @@ class TestInferredLog : public QObject {
     }
 
 private slots:
+    void etcd36AppliesBeforeFsyncAndCompactsWithoutARecord() {
+        for (const bool isNew : {false, true}) {
+            ScriptedNode node;
+            node.version = isNew ? "3.6.14" : "3.5.16";
+            std::vector<raft::Entry> entries;
+            for (raft::Index index = 4; index <= 5350; ++index) entries.push_back(entryOf(index, 2));
+            node.write(entries, {2, 0, 3});
+            node.poll(2, 2, 2, 5360);  // ahead of the WAL
+            const telemetry::FullState state = node.core.state();
+            QCOMPARE(state.appliedIndex, 5350U);
+            QCOMPARE(state.durableIndex, isNew ? 3U : 5350U);
+            QCOMPARE(state.firstIndex, isNew ? 201U : 1U);
+            QVERIFY(node.isSafe());
+        }
+    }
+
     void aWrittenEntryIsDurableOnlyOnceItIsAcknowledged() {
         ScriptedNode node;
         const auto append = node.receive(MessageType::app, 2, 2, {3, 1, 4, false, {entryOf(4, 2), entryOf(5, 2)}});

@@ -41,6 +41,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_key_versions.cpp
   test_keyboard.cpp
   test_keys.cpp
+  test_quorum_state.cpp
   test_laboratory.cpp
   test_lesson_flow.cpp
   test_lesson_player.cpp

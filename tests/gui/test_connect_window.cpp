@@ -19,6 +19,7 @@
 #include <QTest>
 
 #include <filesystem>
+#include <thread>
 
 namespace raftarium::gui {
 
@@ -90,6 +91,56 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!console.running() && console.rowCount() > 1, kWithinMs);
         const QString error = console.index(1).data(ConsoleModel::TextRole).toString();
         QVERIFY2(error.contains("raftariumctl del"), qPrintable(error));
+    }
+
+    void theConsoleSavesASnapshotFromOneMember() {
+        QVERIFY(start({"--connect", m_etcd->clientUrl()}));
+        QTRY_VERIFY_WITH_TIMEOUT(session()->view().leader != 0 && session()->feed()->count() > 0, kWithinMs);
+        QVERIFY(QTime::fromString(session()->feed()->index(0).data(FeedModel::TimeTextRole).toString(), "HH:mm:ss")
+                    .isValid());
+        session()->api()->setEndpoints({m_etcd->clientUrl(), m_etcd->clientUrl() + "/"},
+                                       session()->api()->credentials());
+        ConsoleModel console;
+        console.setSession(session());
+        console.enter("snapshot save " + m_folder.filePath("console.db"));
+        QTRY_VERIFY_WITH_TIMEOUT(!console.running(), kWithinMs);
+        QVERIFY(QFile::exists(m_folder.filePath("console.db")));
+    }
+
+    void oldDeletionsAreSearchedOnlyOnRequest() {
+        fixture::EtcdProcess etcd(m_folder.filePath("large"));
+        QVERIFY(etcd.start());
+        const auto writer = client::EtcdClient::create({{etcd.clientUrl().toStdString()}, kWithinMs, kWithinMs});
+        const auto putAndDelete = [&](const char* key) {
+            return writer->put(key, "v").ok() && writer->remove(key).ok();
+        };
+        QVERIFY(putAndDelete("old") && putAndDelete("filler"));
+        std::vector<std::jthread> fillers(100);
+        for (std::jthread& filler : fillers)
+            filler = std::jthread([&] {
+                for (int i = 0; i < 51; ++i) (void)writer->put("filler", "v");
+            });
+        fillers.clear();
+        QVERIFY(putAndDelete("recent"));
+        QVERIFY(start({"--connect", etcd.clientUrl(), "--workspace", "keys"}));
+        QTRY_VERIFY_WITH_TIMEOUT(tree() && tree()->totalKeys() == 1, kWithinMs);
+
+        history()->choose("old");
+        QTRY_VERIFY_WITH_TIMEOUT(history()->known(), kWithinMs);
+        QVERIFY(!history()->written() && history()->truncated());
+        history()->loadOlder();
+        QTRY_VERIFY_WITH_TIMEOUT(history()->versionsStored() == 1 && !history()->truncated(), kWithinMs);
+
+        tree()->setWhere(KeyTree::Deleted);
+        QTRY_VERIFY_WITH_TIMEOUT(!tree()->searching(), kWithinMs);
+        QVERIFY(tree()->incomplete() && tree()->foundKeys() == 1 && tree()->keyAt(0) == "recent");
+        tree()->searchOlder();
+        QTRY_VERIFY_WITH_TIMEOUT(!tree()->searching(), kWithinMs);
+        QVERIFY(!tree()->incomplete() && tree()->foundKeys() == 2);
+
+        QVERIFY(putAndDelete("old"));  // between two refreshes of the selected key
+        QTRY_COMPARE_WITH_TIMEOUT(history()->versionsStored(), 2, kWithinMs);
+        cleanup();
     }
 
     void aSnapshotIsPrivate() {

@@ -218,7 +218,9 @@ private Q_SLOTS:
         QVERIFY((*cluster)->apply(control::SetPace{control::paceOf(control::PacePreset::etcd)}));
         QVERIFY((*cluster)->apply(control::StartAll{}));
         const control::NodeSpec node = (*cluster)->status().spec.nodes.front();
-        const auto etcd = client::EtcdClient::create({{node.clientUrl()}});
+        const auto etcd = client::EtcdClient::create(
+            {.endpoints = {node.clientUrl()}, .credentials = (*cluster)->status().spec.credentials()});
+        QVERIFY((*cluster)->status().spec.tls == control::ClientTls::mutual);
         base::Result<client::RangeResult> read = base::Error();
         QTRY_VERIFY_WITH_TIMEOUT((read = etcd->range("k33", {.rangeEnd = {}, .serializable = true})).ok(), 30'000);
         QCOMPARE(read->header.revision, 30);

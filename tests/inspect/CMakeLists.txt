@@ -4,3 +4,5 @@ raftarium_tests(inspect LABEL unit SOURCES test_database_dump.cpp test_etcd_wal.
   test_offline_store.cpp test_postmortem.cpp
   test_wal_summary.cpp
   test_wal_search.cpp DEPS raftarium_inspect raftarium_test_ports nlohmann_json::nlohmann_json)
+raftarium_test_on_new_etcd(test_database_dump test_inspect TestDatabaseDump)
+raftarium_test_on_new_etcd(test_etcd_wal test_inspect TestEtcdWal)

@@ -39,6 +39,35 @@ class TestKubernetesValue : public QObject {
     }
 
 private slots:
+    void anUnknownKindHasNamedMetadata() {
+        RAFTARIUM_SKIP_WITHOUT(hasSchemas(), "needs the Kubernetes schemas (golang-k8s-api-dev)");
+        using samples::bytes;
+        QCOMPARE(
+            jsonOf("route.openshift.io/v1", "Route", bytes(1, bytes(1, "web") + bytes(3, "shop")) + bytes(2, "host")),
+            R"({"2":"host","metadata":{"name":"web","namespace":"shop"}})");
+    }
+
+    void cborIsDecoded() {
+        // All strings are byte strings, and tag 22 marks base64. The list has examples from RFC 8949, appendix A.
+        const std::string stored =
+            "\xD9\xD9\xF7\xA4"
+            "DkindFSecretJapiVersionBv1Ddata\xA1"
+            "Ak\xD6"
+            "BhiAx" +
+            QByteArray::fromHex("861903e83863f93e00f5f662c3bc").toStdString();
+        const DecodedValue value = decodeValue(stored);
+        QVERIFY(value.format == ValueFormat::cbor && !value.note);
+        QCOMPARE(nlohmann::json::parse(valueAsJson(value)).dump(),
+                 R"({"apiVersion":"v1","data":{"k":"aGk="},"kind":"Secret","x":[1000,-100,1.5,true,null,"ü"]})");
+        QVERIFY(maskedYaml(value).contains("k: ***"));
+        for (std::size_t size = 16; size < stored.size(); ++size) {
+            const DecodedValue cut = decodeValue(stored.substr(0, size));
+            QVERIFY(cut.fields.empty() && cut.note && cut.kind == "Secret");
+        }
+        for (const char repeated : {'\x81', '\x9B', '\xC1'})
+            QVERIFY(decodeValue(stored.substr(0, 3) + std::string(100'000, repeated)).note);
+    }
+
     void podMatchesTheApiServer() {
         RAFTARIUM_SKIP_WITHOUT(hasSchemas(), "needs the Kubernetes schemas (golang-k8s-api-dev)");
         const std::string stored = samples::pod();

@@ -76,6 +76,7 @@ SlowRelay::~SlowRelay() {
 void SlowRelay::run() {
     std::list<std::array<Way, 2>> connections;
     while (!m_stop) {
+        if (std::chrono::steady_clock::now() >= m_pauseFrom.load()) std::this_thread::sleep_until(m_pauseUntil.load());
         std::vector<pollfd> polled{{m_listener, POLLIN, 0}};
         std::vector<Way*> ways;
         auto next = Clock::now() + std::chrono::milliseconds(kLookEveryMs);

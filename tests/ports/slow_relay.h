@@ -19,6 +19,11 @@ public:
     SlowRelay& operator=(const SlowRelay&) = delete;
 
     int port() const { return m_port; }
+    // Stops forwarding for `length`, starting `wait` from now.
+    void pauseAfter(std::chrono::milliseconds wait, std::chrono::milliseconds length) {
+        m_pauseFrom = std::chrono::steady_clock::now() + wait;
+        m_pauseUntil = m_pauseFrom.load() + length;
+    }
 
 private:
     void run();
@@ -27,6 +32,7 @@ private:
     const std::chrono::milliseconds m_delay;
     int m_listener = -1, m_port = 0;
     std::atomic<bool> m_stop = false;
+    std::atomic<std::chrono::steady_clock::time_point> m_pauseFrom, m_pauseUntil;
     std::thread m_thread;
 };
 

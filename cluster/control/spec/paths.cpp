@@ -7,7 +7,6 @@
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/data_home.h"
 
-#include <absl/strings/ascii.h>
 #include <openssl/sha.h>
 
 #include <algorithm>
@@ -84,18 +83,17 @@ std::string shortHash(const std::string& text) {
 }
 
 bool isPlainUrlCharacter(char character) {
-    return absl::ascii_isalnum(static_cast<unsigned char>(character)) || std::strchr("/._-", character) != nullptr;
+    return static_cast<unsigned char>(character) > ' ' && std::strchr("?#%,\x7F", character) == nullptr;
 }
 
-base::Result<std::string> directoryForSockets(const std::string& clusterDirectory, std::string_view longestName,
-                                              bool forUrl = false) {
+base::Result<std::string> directoryForSockets(const std::string& clusterDirectory, std::string_view longestName) {
     const std::string runtime = runtimeDirectory();
     std::vector<std::string> parents{"/tmp/raftarium-" + std::to_string(::geteuid())};
     if (!runtime.empty()) parents.push_back(runtime + "/raftarium");
     base::Status problem;
     const auto usable = [&](const std::string& directory, const base::Status& parent) {
         if (directory.size() + longestName.size() > kSocketPathMax) return false;
-        if (forUrl && !std::ranges::all_of(directory, isPlainUrlCharacter)) return false;
+        if (!std::ranges::all_of(directory, isPlainUrlCharacter)) return false;
         base::Status made = parent ? makePrivateDirectory(directory) : parent;
         if (made) made = trySocketIn(directory);
         if (!made) problem = made;
@@ -173,10 +171,9 @@ base::Result<std::string> notesDirectory(const std::string& clusterDirectory) {
 }
 
 base::Result<std::string> privateClientUrl(const std::string& clusterDirectory) {
-    const std::string name = "/client.sock";
-    const auto directory = directoryForSockets(clusterDirectory, name, true);
+    const auto directory = socketDirectory(clusterDirectory);
     if (!directory) return directory.error();
-    return "unix://" + *directory + name;
+    return "unix://" + *directory + "/api.sock";
 }
 
 base::Status makeDirectory(const std::string& path) {

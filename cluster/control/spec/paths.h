@@ -30,9 +30,10 @@ std::string lockFile(const std::string& clusterDirectory);
 std::string logFile(const std::string& clusterDirectory, const std::string& node);
 std::string proxyLogFile(const std::string& clusterDirectory, const std::string& node);
 
-// Where the sockets are: run/ in the cluster's directory. Made if missing. Where that path is too long, or its file
-// system has no sockets, they are in /tmp/raftarium-UID/HASH; and if that is not ours alone (a symbolic link, another
-// owner: others could take the nodes over) in $XDG_RUNTIME_DIR/raftarium/HASH, which is deleted at the last logout.
+// Where the sockets are: run/ in the cluster's directory. Made if missing. Where that path is too long or cannot be
+// part of a URL, or its file system has no sockets, they are in /tmp/raftarium-UID/HASH; and if that is not ours alone
+// (a symbolic link, another owner: others could take the nodes over) in $XDG_RUNTIME_DIR/raftarium/HASH, which is
+// deleted at the last logout.
 base::Result<std::string> socketDirectory(const std::string& clusterDirectory);
 // Returns the directory for the sockets over which proxies notify each other. It is chosen in the same way, but their
 // names are longer.

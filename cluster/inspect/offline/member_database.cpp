@@ -48,7 +48,7 @@ base::Result<std::optional<base::Text>> checksumWarning(const DatabaseFile& data
     using Warning = std::optional<base::Text>;
     if (database.format() != DatabaseFormat::bbolt) return Warning();
     const base::Status verified = storage::verifySnapshotChecksum(
-        storage::posixFileSystem(), database.path(), [&](std::uint64_t done, std::uint64_t total) {
+        storage::posixFileSystem(), database.readablePath(), [&](std::uint64_t done, std::uint64_t total) {
             return !progress || progress({LoadPhase::readingDatabase, done, total}) ? base::Status() : loadCanceled();
         });
     if (verified || verified.error().code == base::Errc::notFound) return Warning();

@@ -33,6 +33,7 @@ struct Config {
     // URLs ("*": all others), and what the members of this copy tell each other (rpc/peers/peer_access.h).
     std::map<std::string, std::string> peerAddresses;
     std::string instanceToken;
+    bool peerClientApi = true;  // the peer port also serves the client API, as etcd's does
     std::int64_t heartbeatMs = 100;
     std::int64_t electionMs = 1000;
     bool initialElectionTickAdvance = true;

@@ -70,6 +70,8 @@ std::vector<Flag> raftariumFlags() {
          [](C& c, S& v) { return setNumber(c.walSegmentBytes, v, 4096, std::int64_t{1} << 40); }},
         {"check-quorum", group, "make a leader step down when it cannot reach a majority (default: true)", true,
          [](C& c, S& v) { return setBoolean(c.checkQuorum, v); }},
+        {"client-api-on-peer-port", group, "serve the client API on the peer port too, as etcd does (default: true)",
+         true, [](C& c, S& v) { return setBoolean(c.peerClientApi, v); }},
         {"peer-addresses", group,
          "actual member addresses in a cloned cluster, as comma-separated KNOWN-URL=REAL-URL pairs; * matches all "
          "other URLs (default: the advertised URLs)",

@@ -75,6 +75,7 @@ base::Status PeerPort::start(const ClientPort::Calls& clients) {
         port.plain = !address->isTls();
         if (address->isTls()) port.tls = tls->server;
         port.certifiedAddresses = config.peersAreWhereCertified;
+        port.grpc = config.peerClientApi;
         port.routes = &m_httpRoutes;
         port.policy = &m_policy;
         if (auto opened = m_server->open(port, {config.socketReusePort, config.socketReuseAddress}); !opened)
