@@ -124,6 +124,15 @@ std::optional<base::Text> untestedEtcdWarning(const std::string& version) {
         {version}};
 }
 
+base::Status checkMixesWithRaftarium(const std::string& version) {
+    if (base::parseMinorVersion(version) < base::MinorVersion{3, 7}) return {};
+    return base::sayError(base::Errc::unimplemented,
+                          {RAFTARIUM_TEXT("Control",
+                                          "etcd {0} cannot run in a mixed cluster, because Raftarium nodes act as etcd "
+                                          "3.5: run etcd on all nodes, or use etcd 3.4 to 3.6"),
+                           {version}});
+}
+
 void adaptEtcdFlags(const std::string& version, std::vector<std::string>& flags) {
     constexpr std::string_view kOldPrefix = "--experimental-";
     if (base::parseMinorVersion(version) < base::MinorVersion{3, 6}) return;

@@ -29,6 +29,9 @@ base::Result<std::string> etcdVersion(const std::string& program);
 // Returns a warning if this release is newer than those that Raftarium was tested with.
 std::optional<base::Text> untestedEtcdWarning(const std::string& version);
 
+// Fails if this release cannot found a cluster with Raftarium nodes, which act as etcd 3.5.
+base::Status checkMixesWithRaftarium(const std::string& version);
+
 // Renames the --experimental-* flags, which etcd 3.6 deprecated and 3.7 removed.
 void adaptEtcdFlags(const std::string& version, std::vector<std::string>& flags);
 

@@ -2146,6 +2146,10 @@
         <source>Warning: all imported values are empty. The file may have been exported with --keys-only.</source>
         <translation>警告：导入的值全部为空。该文件可能是用 --keys-only 导出的。</translation>
     </message>
+    <message>
+        <source>etcd {0} cannot run in a mixed cluster, because Raftarium nodes act as etcd 3.5: run etcd on all nodes, or use etcd 3.4 to 3.6</source>
+        <translation>etcd {0} 不能用于混合集群，因为 Raftarium 节点相当于 etcd 3.5：请让所有节点都运行 etcd，或使用 etcd 3.4 到 3.6</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>

@@ -79,6 +79,7 @@ private slots:
         for (const std::string version : {"3.5.16", "3.6.14", "3.7.1", "3.8.0-alpha.0"}) {
             QCOMPARE(etcdVersion(script("newer", ("etcd Version: " + version).c_str())).value(), version);
             QCOMPARE(untestedEtcdWarning(version).has_value(), version.starts_with("3.8"));
+            QCOMPARE(checkMixesWithRaftarium(version).ok(), version < "3.7");
             std::vector<std::string> flags{"--experimental-corrupt-check-time=1s"};
             adaptEtcdFlags(version, flags);
             QCOMPARE(flags[0] == "--corrupt-check-time=1s", !version.starts_with("3.5"));

@@ -5,6 +5,7 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "tests/e2e/cluster_fixture.h"
+#include "tests/e2e/peers.h"
 #include "tests/ports/free_ports.h"
 #include "tests/runner/test_class.h"
 
@@ -304,6 +305,28 @@ private slots:
         QCOMPARE(stored(), "a\n2\n");
         QCOMPARE(ctl({"cluster", "delete-keys", "a"}).error, "");
         QCOMPARE(stored(), "");
+    }
+
+    void anUpgradeThatEtcdCannotRunIsRejected() {
+        RAFTARIUM_SKIP_WITHOUT(!e2e::etcd35().isEmpty(), "needs etcd 3.5");
+        const auto start = [](const QString& program) {
+            return ctl({"cluster", "start", "old", "--nodes=1", "--pace=etcd", "--detach", "--etcd-program", program});
+        };
+        const auto stop = [] { return ctl({"cluster", "stop", "--cluster", "old"}); };
+        const QTemporaryDir folder;
+        const auto script = [&](const QString& name, const QString& line) {
+            std::ofstream(folder.filePath(name).toStdString()) << "#!/bin/sh\n" << line.toStdString();
+            QFile::setPermissions(folder.filePath(name), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+            return folder.filePath(name);
+        };
+        VERIFY_DONE(start(script("current", "exec '" + e2e::etcd35() + "' \"$@\"")));
+        const bool written = e2e::waitUntil([] { return ctl({"put", "k", "v"}).code == 0; });
+        VERIFY_DONE(stop());
+        QVERIFY(written);
+        const QString newest = script("newest", "echo etcd Version: 3.7.1");
+        QVERIFY(start(newest).error.contains("start it with etcd 3.6 first"));
+        script("current", "echo etcd Version: 3.6.14");
+        QVERIFY(start(newest).error.contains("would crash"));
     }
 
     void aKeysOnlyFileErasesNoValue() {

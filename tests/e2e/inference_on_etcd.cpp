@@ -4,6 +4,7 @@
 // These tests compare the state that the proxies infer of real etcd members with the members' Status and WAL.
 // RAFTARIUM_ROUNDS sets the number of fault rounds on etcd 3.5, and RAFTARIUM_SEED their seed.
 #include "cluster/client/users_client.h"
+#include "cluster/control/etcd_program.h"
 #include "tests/e2e/observed_cluster.h"
 #include "tests/e2e/peers.h"
 
@@ -50,7 +51,8 @@ private slots:
         QTest::addColumn<int>("rounds");
         const int few = e2e::isLongRun() ? 2 * e2e::ObservedCluster::kFaultCount : 1;
         QTest::newRow("3.5") << e2e::etcd35() << 0 << setting("RAFTARIUM_ROUNDS", 3);
-        QTest::newRow("mixed") << e2e::etcd35() << 2 << few;
+        if (control::checkMixesWithRaftarium(control::etcdVersion(e2e::etcd35().toStdString()).value()))
+            QTest::newRow("mixed") << e2e::etcd35() << 2 << few;
         // This is etcd 3.4 on Debian 12.
         QTest::newRow("path") << QStandardPaths::findExecutable(QStringLiteral("etcd")) << 0 << few;
     }
@@ -62,6 +64,8 @@ private slots:
         VERIFY_EMPTY(start({.name = {},
                             .nodes = 3,
                             .snapshotCount = 40,
+                            .corruptCheckMs = 3'600'000,  // its flag was renamed
+
                             .etcdNodes = etcdNodes,
                             .etcdProgram = program.toStdString()}));
         base::Rng rng(setting("RAFTARIUM_SEED", 45));

@@ -107,7 +107,10 @@ base::Result<std::string> checkEtcdOptions(const CreateOptions& options) {
         return base::sayError(
             base::Errc::unimplemented,
             {RAFTARIUM_TEXT("Control", "Raft rules cannot be disabled in etcd: use Raftarium nodes instead"), {}});
-    if (const auto version = etcdVersion(options.etcdProgram); !version) return version;
+    auto version = etcdVersion(options.etcdProgram);
+    if (!version) return version;
+    if (options.etcdNodes != 0 && options.etcdNodes < options.nodes)
+        if (auto mixes = checkMixesWithRaftarium(*version); !mixes) return mixes.error();
     return findEtcdProgram(options.etcdProgram);
 }
 

@@ -165,7 +165,10 @@ std::string lastLine(const std::string& path, std::uint64_t begin) {
     const std::uintmax_t size = std::filesystem::file_size(path, error);
     if (error || size <= begin) return {};
     const std::string tail = readTail(path, std::min<std::uintmax_t>(size - begin, 8192));
-    const std::size_t end = tail.find_last_not_of(kBlank);
+    // A Go panic ends with a stack trace, and its first line has the reason.
+    const std::size_t panic = tail.find("\npanic: ");
+    const std::size_t end =
+        tail.find_last_not_of(kBlank, panic == std::string::npos ? panic : tail.find('\n', panic + 1));
     if (end == std::string::npos) return {};
     const std::size_t before = tail.rfind('\n', end);
     const std::size_t first = before == std::string::npos ? 0 : before + 1;

@@ -3,12 +3,12 @@
 
 #include "cluster/tools/ctl/ctl_cluster_engine.h"
 
-#include "cluster/base/version.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
+#include "cluster/tools/ctl/ctl_etcd_upgrade.h"
 
 #include <absl/strings/str_join.h>
 
@@ -21,21 +21,6 @@ namespace {
 
 bool nodeRunsEtcd(const control::NodeSpec& node) { return control::capabilitiesOf(node.engine).proxied; }
 
-// etcd refuses to start on the data of a newer minor version, and upgrades by only one minor version at a time.
-base::Status checkUpgrade(const control::ClusterSpec& cluster, const std::string& version) {
-    const auto node = std::ranges::find_if(cluster.nodes, nodeRunsEtcd);
-    const auto before = control::etcdVersion(node->program);
-    if (!before) return {};
-    const base::MinorVersion from = *base::parseMinorVersion(*before), to = *base::parseMinorVersion(version);
-    if (to.major == from.major && to.minor > from.minor + 1)
-        return usage("--etcd-program: cluster " + cluster.name + " uses etcd " + *before +
-                     ", and etcd cannot skip a minor version; start it with etcd " + std::to_string(from.major) + "." +
-                     std::to_string(from.minor + 1) + " first");
-    if (from <= to) return {};
-    return usage("--etcd-program: cluster " + cluster.name + " uses etcd " + *before + ", and etcd " + version +
-                 " cannot read its data; choose another cluster name");
-}
-
 base::Status changeEtcdProgram(const control::ClusterSpec& known, const std::string& given) {
     const auto version = control::etcdVersion(given);
     if (!version) return version.error();
@@ -45,7 +30,7 @@ base::Status changeEtcdProgram(const control::ClusterSpec& known, const std::str
         return nodeRunsEtcd(node) && node.program != *program;
     };
     if (std::ranges::none_of(known.nodes, usesAnother)) return {};
-    if (auto checked = checkUpgrade(known, *version); !checked) return checked;
+    if (auto checked = checkEtcdUpgrade(known, *version); !checked) return checked;
     const auto lock = control::ClusterLock::acquire(known.directory);
     if (!lock && lock.error().code != base::Errc::unavailable) return lock.error();
     if (!lock)
