@@ -270,7 +270,7 @@ private slots:
         QVERIFY2(connected.cluster, connected.error.text.c_str());
         QCOMPARE(connected.cluster->status().spec.nodes.at(0).clientUrl(), urlAt(member.port));
         RemoteObserver observer(std::move(connected.cluster));
-        QVERIFY(observer.awaitNodes(1, [](const Node& node) { return node.known; }));
+        QVERIFY(observer.awaitNodes(1, [](const Node& node) { return node.evidence.isEmpty(); }));
         QVERIFY(observer.state().configuration.voters.empty());
     }
 

@@ -3,6 +3,7 @@
 
 #include "tests/e2e/observed_cluster.h"
 
+#include "cluster/client/users_client.h"
 #include "cluster/inspect/wal_walk.h"
 #include "cluster/storage/files/posix_file_system.h"
 
@@ -117,11 +118,17 @@ std::string ObservedCluster::compare(const control::NodeStatus& node, bool healt
     expect("term", seen.term, wal->state.term);
     expect("vote", seen.votedFor, wal->state.vote);
     expect("last index", seen.log.lastIndex, wal->lastIndex);
-    expect("durable index", seen.log.durableIndex, wal->lastIndex);
     for (const observe::LogEntry& entry : seen.log.entries)
         expect("an entry's term", entry.term, wal->terms[entry.index]);
 
     const auto status = clientOf(name, 1000)->status();
+    if (!status && client::wantsUser(status.error()) && seen.configuration.voters.size() == 1) {
+        for (const auto facet :
+             {observe::Facet::durableIndex, observe::Facet::commitIndex, observe::Facet::appliedIndex})
+            expect("claiming an index without evidence", seen.has(facet), false);
+        return problem;
+    }
+    expect("durable index", seen.log.durableIndex, wal->lastIndex);
     if (!status) return problem + name + ": " + status.error().text;
     expect("leader", seen.leader, status->leader);
     expect("being the leader", seen.role == observe::Role::leader, status->leader == node.spec.id);

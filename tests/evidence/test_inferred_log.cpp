@@ -18,6 +18,14 @@ class TestInferredLog : public QObject {
     }
 
 private slots:
+    void withoutStatusTheOnlyVotersIndexesAreUnknown() {
+        for (const raft::Index voters : {1U, 3U}) {
+            ScriptedNode node(voters);
+            node.core.onStatusRefused();
+            QCOMPARE(node.core.state().evidence.has(telemetry::Facet::durableIndex), voters > 1);
+        }
+    }
+
     void etcd36AppliesBeforeFsyncAndCompactsWithoutARecord() {
         for (const bool isNew : {false, true}) {
             ScriptedNode node;

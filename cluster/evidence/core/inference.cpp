@@ -83,6 +83,7 @@ void Inference::onStatus(const StatusSample& sample) {
     const client::StatusResult& status = sample.status;
     const Origin origin{Source::polled};
     m_clusterId = status.header.clusterId;
+    m_statusRefused = false;
     m_version = status.version;
     m_isAtLeast36 = base::parseMinorVersion(m_version) >= base::MinorVersion{3, 6};
     applyPolledLeader(status);
@@ -145,6 +146,9 @@ telemetry::Evidence Inference::knownFacets() const {
         facets.set(Facet::vote, Source::wire).set(Facet::log, Source::disk).set(Facet::durableIndex, Source::disk);
     if (m_hasStatus) facets.set(Facet::appliedIndex, Source::polled);
     if (m_store.knowsChanges()) facets.set(Facet::store, Source::watched);
+    // From 3.6 on, Status needs a login. The only voter then shows its progress in no other way.
+    if (m_statusRefused && m_members.isSoleVoter())
+        for (const Facet facet : {Facet::commitIndex, Facet::durableIndex}) facets.remove(facet);
     return facets;
 }
 

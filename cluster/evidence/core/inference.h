@@ -34,7 +34,10 @@ public:
     void onReceived(const raft::Message& message, const telemetry::MessageKey& key);
 
     void onStatus(const StatusSample& sample);
-    void onStatusRefused() { m_hasStatus = false; }
+    void onStatusRefused() {
+        m_hasStatus = false;
+        m_statusRefused = true;
+    }
     void onWatchStarted(const WatchStart& start) { m_store.onWatchStarted(start); }
     void onChanges(const std::vector<client::WatchEvent>& events) { m_store.onChanges(events); }
     void onWatchStopped(const WatchStop& stop) { m_store.onWatchStopped(stop); }
@@ -88,7 +91,7 @@ private:
 
     std::uint64_t m_clusterId = 0;
     std::string m_version;
-    bool m_isAtLeast36 = false;
+    bool m_isAtLeast36 = false, m_statusRefused = false;
     bool m_walLoaded = false, m_hasSent = false, m_hasStatus = false, m_ready = false;
     telemetry::Evidence m_announcedFacets;
 };
