@@ -21,6 +21,9 @@ public:
         : m_client(client), m_key(key), m_max(max), m_values(values) {}
 
     base::Result<KeyPast> read(const KeyPast* known, std::int64_t scanFrom) {
+        if (known && known->confirmed && !known->whole && known->changes.size() < m_max &&
+            known->searchedFrom > scanFrom)
+            known = nullptr;  // the caller now wants more than it has
         const std::int64_t knownTo = known ? known->searchedTo : 0;
         if (auto current = readVersions(0, knownTo); !current) return current.error();
         m_past.whole = false;
@@ -31,6 +34,7 @@ public:
         if (!older && m_past.changes.empty()) return older.error();
         // A failed search is no reason to hide the versions that were found.
         m_past.confirmed = m_past.confirmed && older.ok();
+        if (isFull()) m_past.searchedFrom = oldestRevision();  // older changes were dropped
         m_past.whole = m_past.whole && m_past.confirmed && !isFull();
         return std::move(m_past);
     }

@@ -37,7 +37,9 @@ QuorumState quorumStateOf(const observe::ClusterState& state) {
 }
 
 bool lacksMemberList(const observe::ClusterState& state) {
-    const auto isPolled = [](const auto& entry) { return !entry.second.evidence.has(observe::Facet::messages); };
+    const auto isPolled = [](const auto& entry) {
+        return entry.second.known && !entry.second.has(observe::Facet::messages);
+    };
     return state.configuration.voters.empty() && std::ranges::any_of(state.nodes, isPolled);
 }
 

@@ -180,7 +180,7 @@ private slots:
         QVERIFY2(spec.ok(), spec ? "" : spec.error().text.c_str());
         QCOMPARE(encodeSpec(*decodeSpec(encodeSpec(*spec), "/somewhere/at-x")), encodeSpec(*spec));
         const NodeSpec &ours = spec->nodes[0], &theirs = spec->nodes[1];
-        QCOMPARE(ours.clientUrl(), std::string("http://127.0.0.1:20001"));
+        QCOMPARE(ours.clientUrl(), std::string());  // only the supervisor gives it a private socket
         QCOMPARE(ours.peerUrl(), std::string("https://0.0.0.0:20002"));
         QCOMPARE(ours.knownPeerUrl(), std::string("https://10.0.0.9:20002"));
         QCOMPARE(theirs.clientUrl(), std::string("https://10.0.0.1:2379"));

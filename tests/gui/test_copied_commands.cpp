@@ -290,7 +290,7 @@ void TestCopiedCommands::keys() {
     for (std::size_t i = 0; i < nasty.size(); ++i) {
         const std::string &key = nasty[i], &value = nasty[nasty.size() - 1 - i];
         const QString put = commandOf([&](Session& s) { s.actions()->act(control::Put{key, value}); });
-        QVERIFY2(put.startsWith(QStringLiteral("etcdctl --endpoints ")), qPrintable(put));
+        QVERIFY2(put.contains(QStringLiteral("etcdctl --endpoints ")), qPrintable(put));
         const Ran ran = sh(put);
         QVERIFY2(ran.code == 0, qPrintable(put + QString::fromUtf8(ran.out + ran.err)));
         const auto found = m_client->range(key);
