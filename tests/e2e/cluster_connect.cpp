@@ -270,6 +270,10 @@ private slots:
         QVERIFY2(connected.cluster, connected.error.text.c_str());
         QCOMPARE(connected.cluster->status().spec.nodes.at(0).clientUrl(), urlAt(member.port));
         RemoteObserver observer(std::move(connected.cluster));
+        const auto isFullState = [](const observe::Event& event) {
+            return std::holds_alternative<observe::Shared<observe::FullState>>(event.kind);
+        };
+        QVERIFY(waitUntil([&] { return std::ranges::any_of(observer.events(), isFullState); }));
         QVERIFY(observer.awaitNodes(1, [](const Node& node) { return node.evidence.isEmpty(); }));
         QVERIFY(observer.state().configuration.voters.empty());
     }

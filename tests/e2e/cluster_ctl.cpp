@@ -347,6 +347,7 @@ private slots:
         QVERIFY2(rejected.code == 1 && rejected.error.contains("--keys-only"), qPrintable(rejected.error));
         QCOMPARE(run("get k/full").out, "k/full\n1\n");
         const Outcome warned = importText(run("get k/empty -w json").out);
+        QCOMPARE(warned.error, "");
         QVERIFY2(warned.code == 0 && warned.out.contains("all imported values are empty"), qPrintable(warned.error));
         QCOMPARE(importText("{\"k/full\":\"\"}").error, "");
         QCOMPARE(run("get k/full").out, "k/full\n\n");

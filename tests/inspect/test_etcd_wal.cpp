@@ -86,7 +86,8 @@ private slots:
         const auto later = inspect::readWalRecords(fs, wal, live->next, 1'000'000);
         QVERIFY(later.ok() && !later->records.empty());
         // From 3.6 on, the previous commit index reaches the file only with this write.
-        const std::size_t first = later->records.front().text.english().starts_with("term ") ? 1 : 0;
+        const bool isNewer = qEnvironmentVariableIsSet("RAFTARIUM_ETCD_OVERRIDE");
+        const std::size_t first = isNewer && later->records.front().text.english().starts_with("term ") ? 1 : 0;
         QCOMPARE(QString::fromStdString(later->records.at(first).text.english()), QString("put late = 1"));
         QVERIFY(!storage::Wal::open(fs, wal, {}, {}, *std::make_unique<storage::WalContent>()).ok());  // etcd owns it
         etcd.stop();

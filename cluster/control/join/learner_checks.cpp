@@ -11,6 +11,7 @@ namespace raftarium::control {
 namespace {
 
 constexpr std::chrono::milliseconds kCatchUpPollInterval{500};
+constexpr std::chrono::seconds kCatchUpStallLimit{20};
 constexpr std::int64_t kCatchUpStatusTimeoutMs = 2000;
 // Loading a snapshot shows no progress, so a larger one gets more time.
 constexpr std::uint64_t kSlowLoadBytesPerSecond = 10 << 20;
@@ -48,8 +49,7 @@ base::Status checkLearnerCertificate(const std::string& certFile, const std::str
          {certFile, url->host}});
 }
 
-base::Status awaitCatchUp(Cluster& cluster, const std::function<bool(std::chrono::milliseconds)>& sleep,
-                          std::chrono::milliseconds patience) {
+base::Status awaitCatchUp(Cluster& cluster, const std::function<bool(std::chrono::milliseconds)>& sleep) {
     std::uint64_t target = 0, applied = 0, bytes = 0;
     std::chrono::milliseconds stalled{0};
     while (sleep(kCatchUpPollInterval)) {
@@ -66,7 +66,7 @@ base::Status awaitCatchUp(Cluster& cluster, const std::function<bool(std::chrono
             nowApplied > applied || nowBytes > bytes ? std::chrono::milliseconds(0) : stalled + kCatchUpPollInterval;
         applied = nowApplied;
         bytes = std::max(bytes, nowBytes);
-        if (stalled >= patience + std::chrono::seconds(bytes / kSlowLoadBytesPerSecond))
+        if (stalled >= kCatchUpStallLimit + std::chrono::seconds(bytes / kSlowLoadBytesPerSecond))
             return base::sayError(
                 base::Errc::timeout,
                 {RAFTARIUM_TEXT("Join",

@@ -17,9 +17,8 @@ namespace raftarium::control {
 base::Status checkLearnerCertificate(const std::string& certFile, const std::string& peerUrl);
 
 // Blocks until the learner of a joined cluster has applied what the cluster had at the start. Fails if the learner is
-// running but makes no progress for `patience`; the caller must then leave the cluster. `sleep` waits for the given
+// running but makes no progress for 20 s; the caller must then leave the cluster. `sleep` waits for the given
 // time, and returns false to end the check.
-base::Status awaitCatchUp(Cluster& cluster, const std::function<bool(std::chrono::milliseconds)>& sleep,
-                          std::chrono::milliseconds patience = std::chrono::seconds(20));
+base::Status awaitCatchUp(Cluster& cluster, const std::function<bool(std::chrono::milliseconds)>& sleep);
 
 }  // namespace raftarium::control

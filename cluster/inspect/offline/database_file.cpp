@@ -77,8 +77,7 @@ base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string
         if (!copy) return copy.error();
         file->m_copy = std::move(*copy);
     }
-    if (auto opened = file->openView(file->m_copy ? file->m_copy->path() : path); !opened)
-        return file->withOwnPath(opened.error());
+    if (auto opened = file->openView(file->readablePath()); !opened) return file->withOwnPath(opened.error());
     return file;
 }
 
