@@ -133,20 +133,25 @@ private:
         m_order = std::make_unique<control::EventOrder>();
         qputenv("RAFTARIUM_MUTANT", QByteArray::number(mutant));
         m_fixture = std::make_unique<e2e::ClusterFixture>();
-        m_fixture->program = program;
         // Without these two an election needs no patience, and a leader that was cut off does not notice.
-        VERIFY_EMPTY(m_fixture->start(
+        VERIFY_OK(control::createCluster(
             {.name = "demo", .nodes = 3, .pace = control::PacePreset::etcd, .preVote = false, .checkQuorum = false}));
+        m_fixture->cluster = control::openCluster("demo", program).value();
         auto joined = control::joinCluster("demo");
         QVERIFY(joined.ok());
         m_joined = std::move(*joined);
         control::LiveFeed::Observer observer;
         observer.onEvents = [this](std::vector<observe::Event> batch) { m_order->push(std::move(batch)); };
         m_feed = std::make_unique<control::LiveFeed>(m_joined, std::move(observer));
-        m_leader = m_fixture->awaitLeader(m_fixture->names());
-        QVERIFY(!m_leader.empty());
-        m_others = m_fixture->others({m_leader});
-        QVERIFY(sees([this] { return m_seen >= 3; }));
+        // A bug can strike in the first election, so the nodes are kept apart until the checker sees all of them.
+        VERIFY_OK(m_fixture->cluster->apply(control::Partition{{{"n1"}, {"n2"}, {"n3"}}}));
+        int started = 0;
+        for (const std::string& name : m_fixture->names()) {
+            VERIFY_OK(m_fixture->cluster->apply(control::StartNode{name}));
+            ++started;
+            QVERIFY(sees([&] { return m_seen >= started && std::cmp_equal(m_fixture->running(), started); }));
+        }
+        VERIFY_OK(m_fixture->cluster->apply(control::HealAll{}));
     }
 
     bool sees(const std::function<bool()>& condition, int withinMs = e2e::kWithinMs) {
@@ -171,8 +176,11 @@ private:
     }
 
     void play(int scene) {
-        m_leader = m_fixture->awaitLeader(m_fixture->names());
-        QVERIFY(!m_leader.empty());
+        QVERIFY(sees([this] {
+            m_leader = m_fixture->leaderAmong(m_fixture->names());
+            return !m_leader.empty() || m_checker.violation();
+        }));
+        if (m_leader.empty()) return;  // the bug struck in an ordinary election, and the nodes may never agree
         m_others = m_fixture->others({m_leader});
         const std::string &first = m_others[0], &second = m_others[1];
         switch (scene) {
