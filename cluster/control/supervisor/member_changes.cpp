@@ -68,8 +68,10 @@ MemberChanges::Members MemberChanges::make(const std::string& without,
             refused = changed.error();
             if (!isApiError(refused, ApiError::notSupportedForLearner)) break;
         }
-        if (!allRun || !isApiError(refused, ApiError::unhealthy) || std::chrono::steady_clock::now() > deadline)
-            return refused;
+        // A running member counts as started only after it has published its name through the log.
+        const bool temporary =
+            isApiError(refused, ApiError::unhealthy) || isApiError(refused, ApiError::memberNotEnoughStarted);
+        if (!allRun || !temporary || std::chrono::steady_clock::now() > deadline) return refused;
         m_table.awaitChange(seen, kAskAgainAfter);
         if (m_table.ending()) return refused;
     }
