@@ -95,6 +95,8 @@ std::vector<std::string> ownArguments(const ClusterSpec& spec, const NodeSpec& n
     if (!node.clientUrls.empty()) out.push_back(flag("client-api-on-peer-port", false));
     // The cluster of others may have turned this check off: its certificates need not fit.
     if (spec.joined) out.push_back(flag("experimental-peer-skip-client-san-verification", true));
+    // A member that exceeds its own quota raises NOSPACE, which would stop all writes to the remote cluster.
+    if (spec.joined) out.push_back(flag("quota-backend-bytes", std::string("-1")));
     if (spec.snapshotCount != 0) out.push_back(flag("snapshot-catchup-entries", std::to_string(spec.snapshotCount)));
     if (spec.lacksRule()) out.push_back(flag("missing-rule", spec.missingRule));
     if (spec.instance.empty()) return out;

@@ -5,6 +5,7 @@
 // scripts that only print a version, and the processes are fakes.
 #include "cluster/base/url.h"
 #include "cluster/control/chaos/cluster_chaos.h"
+#include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/settings.h"
@@ -84,6 +85,18 @@ private slots:
             adaptEtcdFlags(version, flags);
             QCOMPARE(flags[0] == "--corrupt-check-time=1s", !version.starts_with("3.5"));
         }
+    }
+
+    void theLearnerInARemoteClusterHasNoQuota() {
+        ClusterSpec spec;
+        spec.nodes.emplace_back();
+        const auto lacksQuota = [&] {
+            const auto flags = engineOf(EngineKind::raftarium).arguments(spec, spec.nodes[0]);
+            return std::ranges::count(flags, "--quota-backend-bytes=-1") == 1;
+        };
+        QVERIFY(!lacksQuota());
+        spec.joined = JoinedCluster();
+        QVERIFY(lacksQuota());
     }
 
     void socketsAvoidAFolderThatNoUrlCanName() {
