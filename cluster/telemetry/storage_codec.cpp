@@ -4,6 +4,7 @@
 #include "cluster/telemetry/storage_codec.h"
 
 #include "cluster/telemetry/codec_enums.h"
+#include "cluster/telemetry/secret_key.h"
 
 namespace raftarium::telemetry {
 namespace {
@@ -82,7 +83,7 @@ void encode(const KeyChanged& change, v1::KeyChanged& out) {
     out.set_sub(change.sub);
     out.set_deleted(change.deleted);
     out.set_key(preview(change.key.view(), kKeyPreviewBytes));
-    out.set_value(preview(change.value.view(), kValuePreviewBytes));
+    if (!isSecretKey(change.key.view())) out.set_value(preview(change.value.view(), kValuePreviewBytes));
     out.set_value_size(change.valueSize);
     out.set_version(change.version);
     out.set_create_revision(change.createRevision);
@@ -114,7 +115,7 @@ void encode(const KeyRead& read, v1::KeyRead& out) {
     out.set_outcome(toProto(read.outcome));
     out.set_main(read.main);
     out.set_sub(read.sub);
-    out.set_value(preview(read.value.view(), kValuePreviewBytes));
+    if (!isSecretKey(read.key.view())) out.set_value(preview(read.value.view(), kValuePreviewBytes));
     out.set_value_size(read.valueSize);
     out.set_count(read.count);
 }

@@ -6,6 +6,7 @@
 #include "cluster/base/json_limits.h"
 #include "cluster/base/protobuf_fields.h"
 #include "cluster/telemetry/operation_text.h"
+#include "cluster/telemetry/secret_key.h"
 
 #include <nlohmann/json.hpp>
 
@@ -82,7 +83,8 @@ BasicOperation readPutOperation(std::string_view put) {
     }
     out.key = keyPreview(key);
     if (out.ignoreValue) return out;
-    out.value = valuePreview(value);
+    out.redacted = telemetry::isSecretKey(key);
+    if (!out.redacted) out.value = valuePreview(value);
     out.valueSize = static_cast<std::uint32_t>(value.size());
     return out;
 }
@@ -97,7 +99,8 @@ telemetry::Compare readCompareOperation(std::string_view compare) {
     // The operands are fields 4 to 8, in the order of the targets.
     const std::uint32_t operand = 4 + static_cast<std::uint32_t>(out.target);
     const std::string_view value = out.target == telemetry::CompareTarget::value ? bytesField(compare, operand) : "";
-    out.value = valuePreview(value);
+    out.redacted = !value.empty() && telemetry::isSecretKey(out.key);
+    if (!out.redacted) out.value = valuePreview(value);
     out.valueSize = static_cast<std::uint32_t>(value.size());
     out.number = signedField(compare, operand);
     return out;

@@ -58,8 +58,8 @@ std::vector<qreal> diskItemWidths(const TapeItems& items, qreal unit, qreal spar
     for (const TapeItem& item : items)
         if (item.place == Place::disk) widths.push_back(itemWidth(item, unit));
     for (const auto& [entries, maxGrowth] : {std::pair(true, 1.0), std::pair(false, 0.2)}) {
-        const auto grows = [&, entries = entries](std::size_t i) {
-            return items[i].kind != TapeItem::Kind::run && (items[i].kind == TapeItem::Kind::entry) == entries;
+        const auto grows = [&, forEntries = entries](std::size_t i) {
+            return items[i].kind != TapeItem::Kind::run && (items[i].kind == TapeItem::Kind::entry) == forEntries;
         };
         qreal total = 0;
         for (std::size_t i = 0; i < widths.size(); ++i) total += grows(i) ? widths[i] : 0;

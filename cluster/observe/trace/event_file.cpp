@@ -13,9 +13,12 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
+#include <fcntl.h>
 #include <map>
 #include <string_view>
+#include <unistd.h>
 #include <utility>
 #include <zstd.h>
 
@@ -89,17 +92,15 @@ base::Result<std::string> unpacked(const std::string& bytes) {
 }  // namespace
 
 base::Result<std::shared_ptr<EventFile>> EventFile::create(const std::string& folder) {
-    static std::uint64_t number = 0;
-    std::FILE* file = nullptr;
-    std::string path;
-    // The file has a name for an instant only; another program may be in the same one.
-    for (int tries = 0; !file && tries < 100; ++tries) {
-        path = folder + "/raftarium-events-" + std::to_string(++number);
-        file = std::fopen(path.c_str(), "w+bxe");
-        if (!file && errno != EEXIST) break;
-    }
-    if (!file) return failed("make");
+    std::string path = folder + "/raftarium-events-XXXXXX";
+    const int descriptor = ::mkostemp(path.data(), O_CLOEXEC);  // with mode 0600
+    if (descriptor < 0) return failed("make");
     std::remove(path.c_str());
+    std::FILE* file = ::fdopen(descriptor, "w+b");
+    if (!file) {
+        ::close(descriptor);
+        return failed("make");
+    }
     std::setvbuf(file, nullptr, _IONBF, 0);  // whole blocks are written and read
     return std::shared_ptr<EventFile>(new EventFile(file));
 }

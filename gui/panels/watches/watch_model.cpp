@@ -4,6 +4,7 @@
 #include "gui/panels/watches/watch_model.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/telemetry/secret_key.h"
 #include "gui/models/app_watch_id.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/say.h"
@@ -16,7 +17,11 @@ namespace raftarium::gui {
 
 namespace {
 const std::string kNoEnd(1, '\0');  // as a range's end: all keys from its beginning on
+
+QString watchedValueText(const client::KeyValue& kv) {
+    return telemetry::isSecretKey(kv.key) && kv.version != 0 ? QStringLiteral("***") : textOfBytes(kv.value);
 }
+}  // namespace
 
 QString rangeText(const std::string& key, const std::string& rangeEnd) {
     const bool fromFirst = key.empty() || key == kNoEnd;
@@ -46,11 +51,11 @@ QVariant WatchModel::data(const QModelIndex& index, int role) const {
         case KeyRole:
             return textOfBytes(event.kv.key);
         case ValueRole:
-            return textOfBytes(event.kv.value);
+            return watchedValueText(event.kv);
         case DeletedRole:
             return event.deleted;
         case PreviousRole:
-            return event.hasPrev ? textOfBytes(event.prevKv.value) : QString();
+            return event.hasPrev ? watchedValueText(event.prevKv) : QString();
         case VersionRole:
             return static_cast<qint64>(event.kv.version);
         case TookRole:
