@@ -60,7 +60,9 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
             return base::sayError(
                 base::Errc::invalidArgument,
                 {RAFTARIUM_TEXT("Options", "unknown option “{0}”; see --help"), {argument.toStdString()}});
-        const bool recording = kind == PathKind::Recording || kind == PathKind::Other;
+        // The name of a damaged or unsupported file decides which reader explains the problem.
+        static const QRegularExpression kBackupName(QStringLiteral(R"([./](db|gz|tgz|zip|zst|xz|bz2|tar)$)"));
+        const bool recording = kind == PathKind::Recording || (kind == PathKind::Other && !path.contains(kBackupName));
         if (recording && options.replay.isEmpty()) {
             options.replay = path;
         } else {

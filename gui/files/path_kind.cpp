@@ -4,6 +4,7 @@
 #include "gui/files/path_kind.h"
 
 #include "cluster/inspect/local_files.h"
+#include "cluster/inspect/offline/backup_file.h"
 #include "cluster/inspect/wal_files.h"
 #include "cluster/observe/trace/trace_format.h"
 
@@ -14,11 +15,6 @@
 namespace raftarium::gui {
 
 namespace {
-
-// An etcd database starts with a 16-byte page header followed by this number (bbolt's meta.magic).
-constexpr int kBoltMagicAt = 16;
-const QByteArray kBoltMagic = QByteArray::fromHex("edda0ced");
-const QByteArray kLmdbMagic = QByteArray::fromHex("dec0efbe");  // at the same offset in a Raftarium database
 
 const QString kSpecFile = QStringLiteral("cluster.json");
 
@@ -33,10 +29,10 @@ PathInfo seenFile(const QFileInfo& file) {
         return {PathKind::Log, file.absolutePath()};
     QFile opened(path);
     if (!file.isFile() || !opened.open(QIODevice::ReadOnly)) return {PathKind::Other, path};  // a pipe would not end
-    const QByteArray head = opened.read(kBoltMagicAt + kBoltMagic.size());
+    const QByteArray head = opened.read(std::ssize(observe::kTraceMagic));
     if (head.startsWith(QByteArray(observe::kTraceMagic.data(), qsizetype(observe::kTraceMagic.size()))))
         return {PathKind::Recording, path};
-    if (head.mid(kBoltMagicAt) == kBoltMagic || head.mid(kBoltMagicAt) == kLmdbMagic) return {PathKind::Snapshot, path};
+    if (inspect::BackupFile::isRecognized(path.toStdString())) return {PathKind::Snapshot, path};
     return {PathKind::Other, path};
 }
 

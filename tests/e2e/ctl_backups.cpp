@@ -86,6 +86,24 @@ private slots:
         QVERIFY(ctl({"db", "get", wrongHash, "a"}).err.contains("Warning"));
     }
 
+    void backupsAreRecognizedByTheirContent() {
+        const auto recognized = [](const QString& path) {
+            return inspect::BackupFile::isRecognized(path.toStdString());
+        };
+        const QString copy = save("recognized", contentOf(snapshot()));
+        QVERIFY(recognized(copy) && runProgram("gzip", {copy}).exitCode == 0 && recognized(copy + ".gz"));
+        QVERIFY(recognized(save("zipped", zip({{"notes", "x"}, {"s", contentOf(snapshot()).toStdString()}}))));
+        QVERIFY(!recognized(save("other.zip", zip({{"notes", "x"}}))) && !recognized(m_archive));
+    }
+
+    void aHostNamedDbHidesNoOtherHost() {
+        for (const QString host : {"db", "web"}) {
+            QVERIFY(QDir(m_folder.path()).mkpath("hosts/" + host + "/etcd/member/snap"));
+            save("hosts/" + host + "/etcd/member/snap/db", "any");
+        }
+        QCOMPARE(inspect::findDataDirectories(m_folder.filePath("hosts").toStdString()).size(), 2U);
+    }
+
     void membersAreFoundInK3sTrees() {
         for (const QString member :
              {"n1/server/db/etcd", "n1/server/db/etcd-old-1", "n2/var/lib/rancher/rke2/server/db/etcd"}) {

@@ -25,6 +25,15 @@ const char* unpackerFor(std::string_view head) {
     return head.size() > kTarMagicOffset && head.substr(kTarMagicOffset).starts_with("ustar") ? "tar" : nullptr;
 }
 
+constexpr std::string_view kGzipMagic = "\x1f\x8b", kZipMagic = "PK\3\4";
+
+std::string readFileHead(const std::string& path) {
+    std::string head(kDatabaseHeadBytes, '\0');
+    if (std::error_code error; std::filesystem::is_regular_file(path, error))
+        std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
+    return head;
+}
+
 class BackupUnpacker {
 public:
     BackupUnpacker(const std::string& path, std::uint64_t maxBytes, const TemporaryFile& target)
@@ -101,15 +110,13 @@ private:
 base::Result<BackupFile> BackupFile::open(const std::string& path, std::uint64_t maxBytes) {
     BackupFile file;
     file.m_path = path;
-    std::string magic(512, '\0');
-    if (std::error_code error; std::filesystem::is_regular_file(path, error))
-        std::ifstream(path, std::ios::binary).read(magic.data(), std::ssize(magic));
+    const std::string magic = readFileHead(path);
     if (const char* program = unpackerFor(magic))
         return base::sayError(base::Errc::corruption,
                               {RAFTARIUM_TEXT("Offline", "{0} is compressed or archived; unpack it with {1} first"),
                                {path, std::string(program)}});
-    const bool isGzip = magic.starts_with("\x1f\x8b");
-    if (!isGzip && !magic.starts_with("PK\3\4")) return file;
+    const bool isGzip = magic.starts_with(kGzipMagic);
+    if (!isGzip && !magic.starts_with(kZipMagic)) return file;
     auto target = TemporaryFile::create();
     if (!target) return target.error();
     BackupUnpacker unpacker(path, maxBytes, **target);
@@ -121,6 +128,23 @@ base::Result<BackupFile> BackupFile::open(const std::string& path, std::uint64_t
 base::Error BackupFile::withOwnPath(base::Error error) const {
     if (m_unpacked) absl::StrReplaceAll({{m_unpacked->path(), m_path}}, &error.text);
     return error;
+}
+
+bool BackupFile::isRecognized(const std::string& path) {
+    constexpr int kMaxZipEntries = 8;
+    std::string head = readFileHead(path);
+    if (head.starts_with(kGzipMagic)) {
+        (void)archive::readGzip(path, [&](std::string_view chunk) -> base::Status {
+            head = chunk;
+            return base::Error{base::Errc::aborted, "the first chunk is enough"};
+        });
+    } else if (head.starts_with(kZipMagic)) {
+        archive::ZipReader zip(path);
+        for (int i = 0; i < kMaxZipEntries && !looksLikeDatabase(head); ++i)
+            if (const auto entry = zip.next())
+                head = zip.read(std::min<std::uint64_t>(entry->size, kDatabaseHeadBytes)).value_or("");
+    }
+    return looksLikeDatabase(head);
 }
 
 }  // namespace raftarium::inspect

@@ -19,6 +19,9 @@ public:
     // missing one, is left to its reader.
     static base::Result<BackupFile> open(const std::string& path, std::uint64_t maxBytes = kMaxUnpackedBytes);
 
+    // Returns true if the file starts like a database, or is a gzip or zip file whose content does. It reads little.
+    static bool isRecognized(const std::string& path);
+
     std::string readablePath() const { return m_unpacked ? m_unpacked->path() : m_path; }
     // Replaces readablePath() in the error's text with the path that the user knows.
     base::Error withOwnPath(base::Error error) const;

@@ -51,7 +51,9 @@ void collectDataDirectories(const std::filesystem::path& path, int levels, std::
     for (const char* inner :
          {"server", "k3s/server", "rke2/server", "var/lib/rancher/k3s/server", "var/lib/rancher/rke2/server", ""}) {
         const std::filesystem::path member = path / inner / "db/etcd";
-        if (levels >= 0 && std::filesystem::is_directory(member, error))
+        // A folder named "db" may also be one of several members' folders, which the loop below finds.
+        const bool isServerFolder = *inner != '\0' || levels < 2 || path.filename() == "server";
+        if (levels >= 0 && isServerFolder && std::filesystem::is_directory(member, error))
             return collectDataDirectories(member, -1, found);
     }
     const auto names = storage::posixFileSystem().list(path);

@@ -101,7 +101,7 @@ base::Status restore(node::RestoreOptions options, const std::string& path, bool
         options.skipHashCheck = true;
     const auto restored = node::restoreMember(storage::posixFileSystem(), options);
     if (!restored) return backup->withOwnPath(restored.error());
-    std::fprintf(stderr, "Restored %llu keys from %s into %s: member %s of cluster %s\n",
+    std::fprintf(stderr, "Restored %llu database rows from %s into %s: member %s of cluster %s\n",
                  static_cast<unsigned long long>(restored->pairs), path.c_str(), restored->dataDir.c_str(),
                  base::hexId(restored->nodeId).c_str(), base::hexId(restored->clusterId).c_str());
     return {};
