@@ -38,7 +38,9 @@ QuorumState quorumStateOf(const observe::ClusterState& state) {
 
 bool lacksMemberList(const observe::ClusterState& state) {
     const auto isPolled = [](const auto& entry) {
-        return entry.second.known && !entry.second.has(observe::Facet::messages);
+        // A member that denies Status to this user reveals only its revision.
+        const observe::NodeState& node = entry.second;
+        return (node.known || node.revision > 0) && !node.has(observe::Facet::messages);
     };
     return state.configuration.voters.empty() && std::ranges::any_of(state.nodes, isPolled);
 }

@@ -27,6 +27,14 @@ class TestQuorumState : public QObject {
     }
 
 private slots:
+    void aMemberThatDeniesStatusIsNotTheWholeCluster() {
+        observe::ClusterState state;
+        state.nodes[1].evidence = observe::Evidence::none();
+        QVERIFY(!lacksMemberList(state));  // a local node that is starting
+        state.nodes[1].revision = 1;
+        QVERIFY(lacksMemberList(state));
+    }
+
     void aQuorumNeedsALeaderAndAMajority() {
         for (const char* nodes : {"111", "11x", "122", "?1?"}) QVERIFY2(stateOf(nodes) == QuorumState::present, nodes);
         for (const char* nodes : {"1xx", "x11", "100", "0??"}) QVERIFY2(stateOf(nodes) == QuorumState::absent, nodes);

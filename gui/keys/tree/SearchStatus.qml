@@ -45,7 +45,6 @@ RowLayout {
         onClicked: root.tree.cancelSearch()
     }
     PushButton {
-        objectName: "searchOlderDeletions"
         visible: !root.tree.searching && (root.tree.hasOlder || !root.tree.confirmed)
         small: true
         text: root.tree.hasOlder ? qsTr("Search older") : qsTr("Search again")

@@ -10,7 +10,6 @@ import Raftarium.Theme
 TextLabel {
     required property KeyBrowser browser
 
-    objectName: "staleNotice"
     visible: browser.session.phase === Session.Live && browser.asOf === 0 && browser.tree.shownRevision > 1
         && browser.session.summary.lacksQuorum
     text: qsTr("No leader has a quorum, so the keys may be stale.")

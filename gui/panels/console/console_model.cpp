@@ -291,9 +291,11 @@ QVariantList ConsoleModel::completions(const QString& line) const {
 
 void ConsoleModel::copyCommand(const QString& line) const {
     if (!m_session) return;
-    if (!isSavedCluster(*m_session) || !etcdctlFor(line.section(QLatin1Char(' '), 0, 0)).isEmpty()) {
-        m_session->actions()->copy(QString::fromStdString(control::etcdctlCall(serversOf(*m_session))) +
-                                   QLatin1Char(' ') + line);
+    const bool onlyEtcdctl = !etcdctlFor(line.section(QLatin1Char(' '), 0, 0)).isEmpty();
+    if (!isSavedCluster(*m_session) || onlyEtcdctl) {
+        QString call = QString::fromStdString(control::etcdctlCall(serversOf(*m_session)));
+        if (!onlyEtcdctl) call.replace(0, qstrlen("etcdctl"), QStringLiteral("raftariumctl"));  // it has the same flags
+        m_session->actions()->copy(call + QLatin1Char(' ') + line);
         return;
     }
     const std::string cluster = control::shellWord(m_session->clusterName().toStdString());

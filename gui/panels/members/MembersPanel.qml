@@ -19,8 +19,10 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         visible: members.rows.count === 0
-        title: qsTr("No members yet")
-        text: qsTr("Members appear here as soon as a node reports its status.")
+        title: root.session.summary.membersUnknown ? qsTr("The members are unknown") : qsTr("No members yet")
+        text: root.session.summary.membersUnknown
+            ? qsTr("To list the members, connect directly instead of through a proxy, or sign in as root.")
+            : qsTr("Members appear here as soon as a node reports its status.")
     }
     PanelScroll {
         anchors.fill: parent

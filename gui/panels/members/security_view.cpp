@@ -28,15 +28,21 @@ QString dayOf(std::int64_t seconds) { return QDateTime::fromSecsSinceEpoch(secon
 // A cluster that is only connected to has no directory, so its report covers the files that the user connected with.
 base::Result<control::TlsReport> readTlsReport(const std::string& name, const std::vector<Roster::Endpoint>& members) {
     const auto isLocal = [](const Roster::Endpoint& member) { return member.can().localProcess; };
-    if (members.empty() || std::ranges::any_of(members, isLocal)) return control::tlsReport(name);
     const auto usesTls = [](const Roster::Endpoint& member) {
         return member.address.startsWith(u"https://") ||
-               (member.credentials.given() && !member.address.isEmpty() && !member.address.startsWith(u"http://"));
+               (member.credentials.given() && !member.address.isEmpty() && !member.address.startsWith(u"http://") &&
+                !member.address.startsWith(u"unix:"));
     };
+    const auto remoteTls = std::ranges::any_of(members, usesTls) ? control::ClientTls::server : control::ClientTls::off;
+    if (members.empty() || std::ranges::any_of(members, isLocal)) {
+        auto report = control::tlsReport(name);
+        if (report && !std::ranges::all_of(members, isLocal)) report->tls = remoteTls;  // not our learner's setting
+        return report;
+    }
     control::ClusterSpec spec;
     spec.joined = control::JoinedCluster();
     spec.joined->credentials = members.front().credentials;
-    if (std::ranges::any_of(members, usesTls)) spec.tls = control::ClientTls::server;
+    spec.tls = remoteTls;
     return control::tlsReport(spec);
 }
 
