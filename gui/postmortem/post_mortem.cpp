@@ -18,7 +18,10 @@ base::Result<control::ClusterSpec> createRecoveredCluster(const inspect::PostMor
                                                           const inspect::RecoveryOption& option,
                                                           const inspect::ProgressCallback& progress) {
     const auto spec = control::createClusterFromWriter(
-        {.name = control::unusedClusterName("recovered"), .nodes = 3, .tls = control::ClientTls::mutual},
+        {.name = control::unusedClusterName("recovered"),
+         .nodes = 3,
+         .pace = control::PacePreset::etcd,
+         .tls = control::ClientTls::mutual},
         [&](const std::string& path) { return inspect::writeRecoverySnapshot(report, option, path, progress); });
     if (!spec) return spec.error();
     if (progress({})) return *spec;

@@ -37,9 +37,16 @@ UsersReport readUsers(const client::ClientOptions& options) {
     const auto client = client::UsersClient::create(options);
     const auto status = client->status();  // etcd 3.4 has none, and others than root may not ask
     report.checked = status ? status->enabled : isApiError(status.error(), base::ApiError::permissionDenied);
+    // Without a login, the client certificate's name is the user, and that user may not exist.
+    const auto needsLogin = [&](const base::Error& error) {
+        return options.credentials.user.empty() &&
+               (isApiError(error, base::ApiError::userNotFound) || isApiError(error, base::ApiError::permissionDenied));
+    };
+    if (!status && needsLogin(status.error())) return failed(report, makeError(base::ApiError::userEmpty));
     if (!status && !report.checked && status.error().code != base::Errc::unimplemented)
         return failed(report, status.error());
     auto users = client->users();
+    if (!users && needsLogin(users.error())) return failed(report, makeError(base::ApiError::userEmpty));
     if (!users && isApiError(users.error(), base::ApiError::permissionDenied)) {
         report.checked = true;
         report.whole = false;
