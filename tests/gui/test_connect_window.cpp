@@ -140,6 +140,9 @@ private slots:
 
         QVERIFY(putAndDelete("old"));  // between two refreshes of the selected key
         QTRY_COMPARE_WITH_TIMEOUT(history()->versionsStored(), 2, kWithinMs);
+
+        QVERIFY(writer->compact(writer->put("filler", "v")->header.revision, true).ok() && putAndDelete("recent"));
+        QTRY_COMPARE_WITH_TIMEOUT(history()->versionsStored(), 0, kWithinMs);
         cleanup();
     }
 

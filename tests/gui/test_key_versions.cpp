@@ -87,7 +87,7 @@ class TestKeyVersions : public QObject {
             }
         }
         for (const std::size_t max : {2U, 100U}) {
-            const client::KeyPast past = reader.history("a", max, nullptr).value().past;
+            const client::KeyPast past = reader.history("a", max, nullptr, 1).value().past;
             results << describe(past.changes) + (past.whole ? "whole" : "truncated");
         }
         for (const std::int64_t to : {0, 6}) results << describe(reader.changesUpTo(to).value().changes);

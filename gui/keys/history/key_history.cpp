@@ -3,6 +3,7 @@
 
 #include "gui/keys/history/key_history.h"
 
+#include "cluster/base/api_error.h"
 #include "cluster/base/lease_id.h"
 #include "cluster/client/changes.h"
 #include "gui/models/text/byte_text.h"
@@ -168,13 +169,20 @@ KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& k
         return answer;
     }
     answer.revision = found->header.revision;
+    // A remote cluster does not report its compactions.
+    if (known && known->searchedTo != 0 && !known->changes.empty()) {
+        client::RangeOptions oldest = now;
+        oldest.revision = std::max(known->changes.back().modRevision, known->compactRevision);
+        if (const auto kept = reader.range(key, oldest); !kept && isApiError(kept.error(), base::ApiError::compacted))
+            known = nullptr;
+    }
     // A key that is still missing may have been written and deleted in the meantime.
     answer.same = known && (found->kvs.empty() ? known->searchedTo >= answer.revision
                                                : !known->changes.empty() && known->changes.front().modRevision ==
                                                                                 found->kvs.front().modRevision);
     if (answer.same) return answer;
     if (scanFrom == 0) scanFrom = std::max<std::int64_t>(1, answer.revision - client::kSearchWindowRevisions + 1);
-    auto history = reader.recentHistory(key, max, known, scanFrom);
+    auto history = reader.history(key, max, known, scanFrom);
     if (history) {
         answer.same = known && isSameHistory(*known, history->past);
         answer.keepVersions = history->keepVersions;

@@ -5,11 +5,6 @@
 
 namespace raftarium::gui {
 
-base::Result<StoredHistory> KeyReader::recentHistory(const std::string& key, std::size_t max,
-                                                     const client::KeyPast* known, std::int64_t) const {
-    return history(key, max, known);
-}
-
 base::Result<KeyPage> KeyReader::page(const KeyPageQuery& query) const { return readKeyPage(rangeCall(), query); }
 
 std::vector<LaterChange> KeyReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {

@@ -25,13 +25,8 @@ base::Result<client::RangeResult> LiveReader::range(const std::string& key, cons
                             options);
 }
 
-base::Result<StoredHistory> LiveReader::history(const std::string& key, std::size_t max,
-                                                const client::KeyPast* known) const {
-    return recentHistory(key, max, known, 1);
-}
-
-base::Result<StoredHistory> LiveReader::recentHistory(const std::string& key, std::size_t max,
-                                                      const client::KeyPast* known, std::int64_t scanFrom) const {
+base::Result<StoredHistory> LiveReader::history(const std::string& key, std::size_t max, const client::KeyPast* known,
+                                                std::int64_t scanFrom) const {
     if (!m_adminSocket.empty()) {
         const auto reader = client::StoreReader::create("unix:" + m_adminSocket);
         if (const auto rows = reader->keyRows(key, static_cast<std::uint32_t>(max)))

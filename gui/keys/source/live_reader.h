@@ -21,10 +21,8 @@ public:
 
     // Without an admin socket, a revision filter on more than kFilteredKeysMax keys is an error.
     base::Result<client::RangeResult> range(const std::string& key, const client::RangeOptions& options) const override;
-    base::Result<StoredHistory> history(const std::string& key, std::size_t max,
-                                        const client::KeyPast* known) const override;
-    base::Result<StoredHistory> recentHistory(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                              std::int64_t scanFrom) const override;
+    base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast* known,
+                                        std::int64_t scanFrom) const override;
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                     std::int64_t compactRevision) const override;
     base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;

@@ -84,8 +84,8 @@ base::Result<client::RangeResult> OfflineReader::uncountedRange(const std::strin
     return result;
 }
 
-base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::size_t max,
-                                                   const client::KeyPast*) const {
+base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::size_t max, const client::KeyPast*,
+                                                   std::int64_t) const {
     StoredHistory history;
     history.past.compactRevision = compactRevision();
     auto& changes = history.past.changes;

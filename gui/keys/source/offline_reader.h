@@ -18,8 +18,8 @@ public:
     explicit OfflineReader(std::shared_ptr<const inspect::OfflineStore> store) : m_store(std::move(store)) {}
 
     base::Result<client::RangeResult> range(const std::string& key, const client::RangeOptions& options) const override;
-    base::Result<StoredHistory> history(const std::string& key, std::size_t max,
-                                        const client::KeyPast* known) const override;
+    base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast* known,
+                                        std::int64_t scanFrom) const override;
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                     std::int64_t compactRevision) const override;
     base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;
