@@ -7306,6 +7306,14 @@
         <source>Members appear here as soon as a node reports its status.</source>
         <translation>只要有一个成员开始报告，就会列出它们。</translation>
     </message>
+    <message>
+        <source>The members are unknown</source>
+        <translation>成员未知</translation>
+    </message>
+    <message>
+        <source>To list the members, connect directly instead of through a proxy, or sign in as root.</source>
+        <translation>要列出成员，请不经代理直接连接，或以 root 身份登录。</translation>
+    </message>
 </context>
 <context>
     <name>Message</name>
@@ -8017,10 +8025,6 @@
         <translation>它现在没有报告；这是它最后已知的状态</translation>
     </message>
     <message>
-        <source>Nothing is known about this node’s state yet.</source>
-        <translation>这个节点的状态目前未知。</translation>
-    </message>
-    <message>
         <source>This member does not respond from here, but other members report it as their leader.</source>
         <translation>从本机连不上这个成员，但其他成员报告它是领导者。</translation>
     </message>
@@ -8031,6 +8035,10 @@
     <message>
         <source>This member has never responded from here, but it may be running.</source>
         <translation>这个成员从未响应过本机的请求，但它可能正在运行。</translation>
+    </message>
+    <message>
+        <source>This node’s role and indexes are unknown.</source>
+        <translation>此节点的角色和索引未知。</translation>
     </message>
 </context>
 <context>
@@ -9847,6 +9855,10 @@
     <message>
         <source>Created %1 from a copy.</source>
         <translation>已从副本创建 %1。</translation>
+    </message>
+    <message>
+        <source>The Node tab also has the etcdctl settings.</source>
+        <translation>“节点”标签页中也有 etcdctl 的设置。</translation>
     </message>
 </context>
 <context>

@@ -86,7 +86,7 @@ QString stalenessText(const NodeState& node, bool leads) {
     if (node.process != ProcessState::unreachable)
         return nodeText(node.has(Facet::role)
                             ? QT_TRANSLATE_NOOP("NodeFacts", "not reporting; showing the last known state")
-                            : QT_TRANSLATE_NOOP("NodeFacts", "Nothing is known about this node’s state yet."));
+                            : QT_TRANSLATE_NOOP("NodeFacts", "This node’s role and indexes are unknown."));
     if (leads)
         return nodeText(QT_TRANSLATE_NOOP(
             "NodeFacts", "This member does not respond from here, but other members report it as their leader."));
