@@ -17342,12 +17342,12 @@
         <translation>连接未使用 TLS</translation>
     </message>
     <message>
-        <source>Traffic to this cluster is encrypted. A client cannot see the members’ own TLS settings.</source>
-        <translation>与这个集群的通信已加密。客户端看不到成员自身的 TLS 设置。</translation>
-    </message>
-    <message>
         <source>Traffic to this cluster, including any password, is not encrypted unless you use a tunnel.</source>
         <translation>除非使用隧道，否则与这个集群的通信（包括密码）不会加密。</translation>
+    </message>
+    <message>
+        <source>Client requests are encrypted. Traffic between members has its own TLS settings.</source>
+        <translation>客户端请求已加密。成员之间的通信另有 TLS 设置。</translation>
     </message>
 </context>
 <context>

@@ -103,7 +103,7 @@ QString SecurityView::title() const {
 
 QString SecurityView::text() const {
     if (m_remote)
-        return tls() ? tr("Traffic to this cluster is encrypted. A client cannot see the members’ own TLS settings.")
+        return tls() ? tr("Client requests are encrypted. Traffic between members has its own TLS settings.")
                      : tr("Traffic to this cluster, including any password, is not encrypted unless you use a tunnel.");
     switch (m_report.tls) {
         case control::ClientTls::off:
