@@ -97,8 +97,11 @@ private slots:
                 });
         }
         VERIFY_EMPTY(m_cluster->apply(control::StartAll{}));
+        QVERIFY(m_cluster->await([&] { return m_cluster->observed("n3").log.firstIndex > 5000; }));
+        // A snapshot does not advance etcd 3.6's applied index. Until another entry does, the member can reject its own
+        // request to publish itself with "too many requests".
+        QVERIFY(m_cluster->putSome("n1", 1));
         VERIFY_EMPTY(m_cluster->awaitQuiet());
-        QVERIFY(m_cluster->observed("n3").log.firstIndex > 5000);
         QVERIFY(m_cluster->observed("n1").log.firstIndex > 1);
     }
 
