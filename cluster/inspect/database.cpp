@@ -3,13 +3,9 @@
 
 #include "cluster/inspect/database.h"
 
-#include "cluster/inspect/offline/backup_file.h"
 #include "cluster/inspect/offline/database_file.h"
 #include "cluster/inspect/offline/member_files.h"
-#include "cluster/inspect/offline/unknown_format.h"
 #include "cluster/storage/backend/live_rows.h"
-#include "cluster/storage/backend/lmdb_view.h"
-#include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/files/posix_file_system.h"
 
 #include <utility>
@@ -17,39 +13,22 @@
 namespace raftarium::inspect {
 namespace {
 
-class BboltDatabase final : public Database {
-public:
-    BboltDatabase(std::string path, std::unique_ptr<storage::BboltReader> reader)
-        : m_path(std::move(path)), m_reader(std::move(reader)) {}
-    std::string path() const override { return m_path; }
-    std::string format() const override { return "bbolt"; }
-    base::Status scan(std::string_view bucket, const Visitor& visit) override {
-        bool stopped = false;
-        auto status = m_reader->scan(bucket, [&](std::string_view key, std::string_view value) -> base::Status {
-            stopped = !visit(key, value);
-            return stopped ? base::Status(base::Error{base::Errc::aborted, {}}) : base::Status();
-        });
-        return stopped ? base::Status() : status;
-    }
-    base::Result<std::uint64_t> count(std::string_view bucket) override {
-        std::uint64_t rows = 0;
-        const auto status = scan(bucket, [&](std::string_view, std::string_view) { return ++rows, true; });
-        return status ? base::Result<std::uint64_t>(rows) : base::Result<std::uint64_t>(status.error());
-    }
+std::optional<mvcc::Bucket> bucketNamed(std::string_view name) {
+    for (std::size_t i = 0; i < static_cast<std::size_t>(mvcc::Bucket::count_); ++i)
+        if (mvcc::bucketName(static_cast<mvcc::Bucket>(i)) == name) return static_cast<mvcc::Bucket>(i);
+    return std::nullopt;
+}
 
-private:
-    std::string m_path;
-    std::unique_ptr<storage::BboltReader> m_reader;
-};
-
-class LmdbDatabase final : public Database {
+class FileOrLiveDatabase final : public Database {
 public:
-    LmdbDatabase(std::string path, std::unique_ptr<storage::LiveRows> rows)
+    FileOrLiveDatabase(std::string path, std::unique_ptr<storage::LiveRows> rows)
         : m_path(std::move(path)), m_rows(std::move(rows)) {}
-    LmdbDatabase(std::string path, std::unique_ptr<storage::LmdbView> view)
-        : m_path(std::move(path)), m_view(std::move(view)) {}
+    explicit FileOrLiveDatabase(std::unique_ptr<DatabaseFile> file) : m_path(file->path()), m_file(std::move(file)) {}
+
     std::string path() const override { return m_path; }
-    std::string format() const override { return "lmdb"; }
+    std::string format() const override {
+        return m_file && m_file->format() == DatabaseFormat::bbolt ? "bbolt" : "lmdb";
+    }
     base::Status scan(std::string_view bucket, const Visitor& visit) override {
         return scanPart(bucket, storage::LiveRows::Part::whole, visit);
     }
@@ -61,23 +40,17 @@ public:
     }
 
 private:
-    base::Status scanPart(std::string_view bucket, storage::LiveRows::Part part, const Visitor& visit) {
-        for (std::size_t i = 0; i < static_cast<std::size_t>(mvcc::Bucket::count_); ++i) {
-            if (mvcc::bucketName(static_cast<mvcc::Bucket>(i)) != bucket) continue;
-            if (m_rows) return m_rows->scan(static_cast<mvcc::Bucket>(i), part, visit);
-            ResidentBudget budget;
-            m_view->scan(static_cast<mvcc::Bucket>(i), {}, {}, [&](std::string_view key, std::string_view value) {
-                if (budget.spend(key.size() + value.size())) m_view->releasePages();
-                return visit(key, value);
-            });
-            return m_view->status();
-        }
-        return {};
+    base::Status scanPart(std::string_view name, storage::LiveRows::Part part, const Visitor& visit) {
+        const auto bucket = bucketNamed(name);
+        if (!bucket) return {};
+        if (m_rows) return m_rows->scan(*bucket, part, visit);
+        m_file->scan(*bucket, {}, {}, visit);
+        return m_file->status();
     }
 
     std::string m_path;
-    std::unique_ptr<storage::LiveRows> m_rows;  // if a member has the file open
-    std::unique_ptr<storage::LmdbView> m_view;  // otherwise
+    std::unique_ptr<storage::LiveRows> m_rows;  // if a Raftarium node has the file open
+    std::unique_ptr<DatabaseFile> m_file;       // otherwise
 };
 
 base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
@@ -85,18 +58,12 @@ base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
     if (isFileLocked(path + "-lock")) {
         auto rows = storage::LiveRows::open(path);
         if (!rows) return rows.error();
-        return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*rows)));
+        return std::unique_ptr<Database>(std::make_unique<FileOrLiveDatabase>(path, std::move(*rows)));
     }
-    // The readers keep an unpacked file open after `backup` is gone.
-    const auto backup = BackupFile::open(path);
-    if (!backup) return backup.error();
-    auto view = storage::LmdbView::open(backup->readablePath());
-    if (view) return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*view)));
-    if (view.error().code != base::Errc::invalidArgument) return backup->withOwnPath(view.error());
-    if (auto unknown = explainUnknownFormat(backup->readablePath())) return *unknown;
-    auto reader = storage::BboltReader::open(storage::posixFileSystem(), backup->readablePath());
-    if (!reader) return backup->withOwnPath(reader.error());
-    return std::unique_ptr<Database>(std::make_unique<BboltDatabase>(path, std::move(*reader)));
+    const auto owner = findMemberFiles(path);
+    auto file = DatabaseFile::open(path, owner && owner->inUse);
+    if (!file) return file.error();
+    return std::unique_ptr<Database>(std::make_unique<FileOrLiveDatabase>(std::move(*file)));
 }
 
 }  // namespace

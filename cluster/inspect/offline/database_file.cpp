@@ -53,15 +53,18 @@ bool isConsistentKeyRow(std::string_view key, std::string_view value) {
     const auto row = mvcc::decodeRevision(key);
     mvcc::KeyValueView record;
     if (!row || !mvcc::decodeKeyValue(value, record)) return false;
+    if (row->revision.main >> 62 != 0 || row->revision.sub >> 32 != 0) return false;
     return value.empty() || (row->tombstone ? !record.key.empty() : record.modRevision == row->revision.main);
 }
+
+std::string_view keyOfRow(const DatabaseFile::Row& row) { return row.first.view(); }
 
 }  // namespace
 
 DatabaseFile::DatabaseFile() = default;
 DatabaseFile::~DatabaseFile() = default;
 
-base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse) {
+base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse, DatabaseMode mode) {
     auto backup = BackupFile::open(path);
     if (!backup) return backup.error();
     const auto source = storage::posixFileSystem().open(backup->readablePath(), base::OpenMode::read);
@@ -77,21 +80,24 @@ base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string
         if (!copy) return copy.error();
         file->m_copy = std::move(*copy);
     }
-    if (auto opened = file->openView(file->readablePath()); !opened) return file->withOwnPath(opened.error());
+    if (auto opened = file->openView(file->readablePath(), mode); !opened) return file->withOwnPath(opened.error());
     return file;
 }
 
-base::Status DatabaseFile::openView(const std::string& path) {
-    if (auto lmdb = storage::LmdbView::open(path)) {
+base::Status DatabaseFile::openView(const std::string& path, DatabaseMode mode) {
+    const auto viewMode = mode == DatabaseMode::previous   ? storage::ViewMode::previousCommit
+                          : mode == DatabaseMode::readable ? storage::ViewMode::skipDamage
+                                                           : storage::ViewMode::lastCommit;
+    if (auto lmdb = storage::LmdbView::open(path, viewMode)) {
         m_view = std::move(*lmdb);
         m_format = DatabaseFormat::lmdb;
     } else if (lmdb.error().code != base::Errc::invalidArgument) {
         return lmdb.error();
-    } else if (auto bbolt = storage::BboltView::open(path)) {
+    } else if (auto bbolt = storage::BboltView::open(path, viewMode)) {
         m_view = std::move(*bbolt);
         m_format = DatabaseFormat::bbolt;
     } else {
-        return explainUnknownFormat(m_path).value_or(bbolt.error());
+        return explainUnknownFormat(path).value_or(bbolt.error());
     }
     if (m_view->hasBucket(mvcc::Bucket::key) && m_view->hasBucket(mvcc::Bucket::meta)) return {};
     return base::sayError(
@@ -109,21 +115,48 @@ base::Error DatabaseFile::withOwnPath(base::Error error) const {
 bool DatabaseFile::hasDamagedMetaPage() const { return m_view->hasDamagedMetaPage(); }
 
 void DatabaseFile::noteRead(std::size_t bytes) {
-    if (m_budget.spend(bytes)) m_view->releasePages();
+    if (!m_budget.spend(bytes)) return;
+    m_view->releasePages();
+    for (const auto& owner : m_rowOwners) owner->m_view->releasePages();
+}
+
+bool DatabaseFile::noteRow(std::size_t bytes) {
+    constexpr std::uint64_t kRowsPerReport = 4096, kLargeRowBytes = 16 << 10;
+    noteRead(bytes);
+    m_scannedBytes += bytes;
+    if ((m_scannedRows++ % kRowsPerReport == 0 || bytes > kLargeRowBytes) &&
+        std::this_thread::get_id() == m_progressThread)
+        reportProgress();
+    return !m_canceled;
 }
 
 std::optional<std::string_view> DatabaseFile::get(mvcc::Bucket bucket, std::string_view key) {
-    const auto value = m_view->get(bucket, key);
+    const auto added = std::ranges::lower_bound(m_addedRows, key, {}, keyOfRow);
+    const bool isAdded = bucket == mvcc::Bucket::key && added != m_addedRows.end() && keyOfRow(*added) == key;
+    const auto value = isAdded ? added->second : m_view->get(bucket, key);
     noteRead(ResidentBudget::kPointReadBytes + (value ? value->size() : 0));
     return value;
 }
 
 void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
-    constexpr std::uint64_t kRowsPerReport = 4096;
+    if (bucket != mvcc::Bucket::key || m_addedRows.empty()) return scanFile(bucket, from, to, visit);
+    auto added = std::ranges::lower_bound(m_addedRows, from, {}, keyOfRow);
+    bool more = true;
+    const auto visitAddedBefore = [&](std::string_view end) {
+        for (; more && added != m_addedRows.end() && (end.empty() || keyOfRow(*added) < end); ++added)
+            more = noteRow(added->second.size()) && visit(keyOfRow(*added), added->second);
+        return more;
+    };
+    scanFile(bucket, from, to, [&](std::string_view key, std::string_view value) {
+        return more = visitAddedBefore(key) && visit(key, value);
+    });
+    visitAddedBefore(to);
+}
+
+void DatabaseFile::scanFile(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
     if (m_canceled) return;
     if (bucket == mvcc::Bucket::key) from = std::max<std::string_view>(from, m_firstKeyRow);
     m_view->scan(bucket, from, to, [&](std::string_view key, std::string_view value) {
-        noteRead(key.size() + value.size());
         if (bucket == mvcc::Bucket::key && !isConsistentKeyRow(key, value))
             return m_view->fail({base::Errc::corruption,
                                  m_path + ": row " + base::hexBytes(key.substr(0, 18)) + " of bucket key is damaged"});
@@ -132,10 +165,34 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
             if (revision - 1 > m_scannedRevision) m_lastMissingRevision = revision - 1;
             m_scannedRevision = std::max(m_scannedRevision, revision);
         }
-        m_scannedBytes += key.size() + value.size();
-        if (m_scannedRows++ % kRowsPerReport == 0 && std::this_thread::get_id() == m_progressThread) reportProgress();
-        return !m_canceled && visit(key, value);
+        return noteRow(key.size() + value.size()) && visit(key, value);
     });
+}
+
+std::uint64_t DatabaseFile::damageCount() const { return m_view->damageCount(); }
+bool DatabaseFile::skippedBranchPage() const { return m_view->skippedBranchPage(); }
+
+void DatabaseFile::scanAllLeaves(const Visitor& visit) {
+    m_view->scanAllLeaves([&](std::string_view key, std::string_view value) {
+        return noteRow(key.size() + value.size()) && (!isConsistentKeyRow(key, value) || visit(key, value));
+    });
+}
+
+void DatabaseFile::addRows(const std::vector<Row>& rows, std::shared_ptr<DatabaseFile> owner) {
+    m_addedRows.insert(m_addedRows.end(), rows.begin(), rows.end());
+    std::ranges::sort(m_addedRows, {}, keyOfRow);
+    if (owner) m_rowOwners.insert(std::move(owner));
+}
+
+std::vector<std::string> DatabaseFile::checkSmallBuckets() {
+    std::vector<std::string> damaged;
+    for (std::size_t i = 0; i < static_cast<std::size_t>(mvcc::Bucket::count_); ++i) {
+        const auto bucket = static_cast<mvcc::Bucket>(i);
+        const std::uint64_t before = damageCount();
+        if (bucket != mvcc::Bucket::key) scan(bucket, {}, {}, [](std::string_view, std::string_view) { return true; });
+        if (damageCount() != before) damaged.emplace_back(mvcc::bucketName(bucket));
+    }
+    return damaged;
 }
 
 bool DatabaseFile::skipOlderRevisions(std::int64_t count) {

@@ -10,10 +10,13 @@
 #include "cluster/inspect/offline/offline_values.h"
 #include "cluster/inspect/offline/temporary_file.h"
 #include "cluster/mvcc/backend/backend.h"
+#include "cluster/mvcc/index/row_key.h"
 
 #include <memory>
+#include <set>
 #include <string>
 #include <thread>
+#include <vector>
 
 namespace raftarium::storage {
 class CheckedView;
@@ -42,7 +45,8 @@ class DatabaseFile final : public mvcc::ReadView {
 public:
     // If `inUse` is set, reads a private copy, because the owner reuses pages without regard for a reader that has no
     // lock. Fails with Errc::unavailable if the file changes too often to be copied.
-    static base::Result<std::unique_ptr<DatabaseFile>> open(const std::string& path, bool inUse);
+    static base::Result<std::unique_ptr<DatabaseFile>> open(const std::string& path, bool inUse,
+                                                            DatabaseMode mode = DatabaseMode::current);
     ~DatabaseFile() override;
 
     std::optional<std::string_view> get(mvcc::Bucket bucket, std::string_view key) override;
@@ -60,6 +64,19 @@ public:
     std::int64_t compactRevision();  // 0 if the store was never compacted
     // Makes scans skip all but the newest `count` revisions. Returns false if there is nothing to skip.
     bool skipOlderRevisions(std::int64_t count);
+    // Checks the buckets other than the key bucket, and returns the names of those with damage.
+    std::vector<std::string> checkSmallBuckets();
+    std::int64_t lastRowRevision() const { return m_scannedRevision; }  // of the scans so far
+    std::uint64_t fileBytes() const { return m_fileBytes; }
+
+    // These serve DatabaseMode::readable (see page_salvage.h). Rows are those of the key bucket.
+    using Row = std::pair<mvcc::RowKey, std::string_view>;
+    std::uint64_t damageCount() const;  // rises whenever a read skips something
+    bool skippedBranchPage() const;     // in the last scan
+    void scanAllLeaves(const Visitor& visit);
+    // Makes reads include these rows, whose values point into this file or into `owner`.
+    void addRows(const std::vector<Row>& rows, std::shared_ptr<DatabaseFile> owner = nullptr);
+
     // Scans all rows, but needs no key index.
     base::Result<std::int64_t> readRevision(const ProgressCallback& progress);
 
@@ -70,10 +87,12 @@ public:
 
 private:
     DatabaseFile();
-    base::Status openView(const std::string& path);
+    base::Status openView(const std::string& path, DatabaseMode mode);
     std::uint64_t counter(std::string_view name);
     base::Error withOwnPath(base::Error error) const;
     void noteRead(std::size_t bytes);
+    bool noteRow(std::size_t bytes);  // returns false after a cancellation
+    void scanFile(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit);
 
     std::string m_path;
     std::uint64_t m_fileBytes = 0;
@@ -81,6 +100,8 @@ private:
     std::unique_ptr<storage::CheckedView> m_view;
     DatabaseFormat m_format = DatabaseFormat::none;
     std::string m_firstKeyRow;  // scans of the key bucket start no earlier
+    std::vector<Row> m_addedRows;
+    std::set<std::shared_ptr<DatabaseFile>> m_rowOwners;
     ResidentBudget m_budget;
     const ProgressCallback* m_progress = nullptr;
     std::thread::id m_progressThread;

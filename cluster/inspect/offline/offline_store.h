@@ -14,20 +14,12 @@
 #include "cluster/inspect/offline/offline_values.h"
 
 #include <cstdint>
-#include <limits>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace raftarium::inspect {
-
-struct OfflineOptions {
-    // Replays the log from index 1 over an empty store, so that the entries in the database get outcomes too. replay()
-    // fails with Errc::outOfRange if the WAL no longer starts there, or if the cluster was restored from a snapshot.
-    bool wholeLog = false;
-    std::uint64_t lastIndex = std::numeric_limits<std::uint64_t>::max();  // replay() stops after this entry
-};
 
 class OfflineStore {
 public:
@@ -44,8 +36,8 @@ public:
     ~OfflineStore();
 
     // For a snapshot file, only verifies the checksum. A wrong checksum adds a warning to info(), as does a damaged
-    // WAL, which is replayed up to the damage. After a cancellation the store stays readable, and another call
-    // continues.
+    // WAL, which is replayed up to the first missing entry. After a cancellation the store stays readable, and another
+    // call continues.
     base::Status replay(const ProgressCallback& progress = {});
 
     OfflineInfo info() const;

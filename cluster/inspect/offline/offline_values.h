@@ -6,8 +6,10 @@
 
 #include "cluster/base/text.h"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -18,6 +20,33 @@ enum class DatabaseFormat : std::uint8_t { none, lmdb, bbolt };  // Raftarium us
 // Where a change is stored. An entry beyond the recorded commit may still have been committed and acknowledged,
 // because a member does not fsync its commit index.
 enum class ChangeOrigin : std::uint8_t { database, walCommitted, walBeyondCommit };
+
+// DatabaseMode says what the WAL is replayed on.
+enum class DatabaseMode : std::uint8_t {
+    automatic,  // the first of the following that works
+    current,    // the last commit of the database
+    previous,   // the commit before it, from the other meta page
+    none,       // an empty store, so the WAL must start at index 1
+    readable,   // the pages that are not damaged
+};
+inline constexpr std::array kDatabaseModeNames{"auto", "current", "previous", "none", "readable"};
+
+struct OfflineOptions {
+    // Replays the log from index 1 over an empty store, so that the entries in the database get outcomes too. replay()
+    // fails with Errc::outOfRange if the WAL no longer starts there, or if the cluster was restored from a snapshot.
+    bool wholeLog = false;
+    std::uint64_t lastIndex = std::numeric_limits<std::uint64_t>::max();  // replay() stops after this entry
+    DatabaseMode database = DatabaseMode::automatic;
+    std::string backup{};              // a snapshot file that takes the place of the database
+    std::vector<std::string> peers{};  // other members' directories, which supply missing entries and rows
+
+    friend bool operator==(const OfflineOptions&, const OfflineOptions&) = default;
+};
+
+// The changes between two revisions were on damaged pages. `before` is 0 if no later change is readable.
+struct RevisionGap {
+    std::int64_t after = 1, before = 0;
+};
 
 struct OfflineInfo {
     std::string databasePath;  // empty if the directory has no database
@@ -35,6 +64,9 @@ struct OfflineInfo {
     std::int64_t compactRevision = 0;  // 0 if the store was never compacted
     std::uint64_t liveKeys = 0;
     std::uint64_t leases = 0;
+    bool incomplete = false;  // rows were lost with damaged pages
+    std::vector<RevisionGap> gaps;
+    std::vector<base::Text> caveats;   // the warnings that cast doubt on the keys as of `replayedIndex`
     std::vector<base::Text> warnings;  // reasons why the store may be incomplete
 };
 

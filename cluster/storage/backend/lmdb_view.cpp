@@ -108,10 +108,10 @@ struct LmdbView::Scan {
     std::optional<std::string_view> lastKey{};
 };
 
-base::Result<std::unique_ptr<LmdbView>> LmdbView::open(const std::string& path) {
+base::Result<std::unique_ptr<LmdbView>> LmdbView::open(const std::string& path, ViewMode mode) {
     auto file = MappedFile::open(path);
     if (!file) return file.error();
-    std::unique_ptr<LmdbView> view(new LmdbView(std::move(*file), path));
+    std::unique_ptr<LmdbView> view(new LmdbView(std::move(*file), path, mode));
     if (auto started = view->start(); !started) return started.error();
     return view;
 }
@@ -123,12 +123,16 @@ base::Status LmdbView::start() {
         if (!first || offset == first->pageBytes) second = lmdb::readMeta(m_map, offset);
     }
     if (!first && !second) return base::Error{base::Errc::invalidArgument, m_path + " is not an LMDB file"};
-    const bool useSecond = !first || (second && second->transaction > first->transaction);
+    const bool previous = m_mode == ViewMode::previousCommit;
+    if (previous && (!first || !second)) return base::Error{base::Errc::corruption, m_path + " has only one meta page"};
+    const bool useSecond = !first || (second && (second->transaction > first->transaction) != previous);
     const lmdb::Meta meta = useSecond ? *second : *first;
-    m_damagedMetaPage = !first || !second || meta.transaction - (useSecond ? first : second)->transaction > 1;
+    m_damagedMetaPage =
+        !first || !second || (!previous && meta.transaction - (useSecond ? first : second)->transaction > 1);
     m_pageBytes = meta.pageBytes;
     m_pages = std::min<std::uint64_t>(meta.lastPage + 1, m_map.size() / m_pageBytes);
-    if (meta.lastPage >= m_pages && !missingPagesAreFree(meta.freeListRoot, meta.lastPage))
+    if (meta.lastPage >= m_pages && m_mode != ViewMode::skipDamage &&
+        !missingPagesAreFree(meta.freeListRoot, meta.lastPage))
         return base::Error{base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(m_map.size()) +
                                                        " bytes, but needs " +
                                                        std::to_string((meta.lastPage + 1) * m_pageBytes)};
@@ -178,15 +182,17 @@ void LmdbView::scan(mvcc::Bucket bucket, std::string_view from, std::string_view
 }
 
 bool LmdbView::scanPage(std::uint64_t number, int depth, Scan& scan) {
-    if (depth > lmdb::kDepthMax || scan.pagesLeft-- == 0) return failAt(number, "the pages form a cycle");
+    if (depth > lmdb::kDepthMax || scan.pagesLeft == 0) return failAt(number, "the pages form a cycle");
     const std::string_view pages = pagesFrom(number);
     if (pages.empty()) return failAt(number, "the page is missing or has an invalid header");
+    --scan.pagesLeft;
     const lmdb::Page page(pages.substr(0, m_pageBytes));
     if (!page.hasValidHeader()) return failAt(number, "the page header is invalid");
     const bool branch = page.flags == lmdb::kBranchPage;
     // A search skips this check, because a scan from the start has made it for the same page.
     const bool searching = !scan.lastKey && !scan.from.empty();
-    if (!searching && !page.isFilledByNodes()) return failAt(number, "the entries do not fill the page");
+    if ((!searching || m_mode == ViewMode::skipDamage) && !page.isFilledByNodes())
+        return failAt(number, "the entries do not fill the page");
     // Finds the first key at or after `from`. In a branch, whose first key is unused, the child before it may contain
     // `from`.
     const std::string_view from = scan.from.substr(0, kLmdbKeyBytesMax);

@@ -26,15 +26,15 @@ namespace raftarium::storage {
 class LmdbView final : public CheckedView {
 public:
     // Fails with Errc::invalidArgument if the file is not an LMDB file at all.
-    static base::Result<std::unique_ptr<LmdbView>> open(const std::string& path);
+    static base::Result<std::unique_ptr<LmdbView>> open(const std::string& path, ViewMode mode = ViewMode::lastCommit);
 
     void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
     bool hasBucket(mvcc::Bucket bucket) const override { return m_roots[static_cast<std::size_t>(bucket)].has_value(); }
 
 private:
     struct Scan;
-    LmdbView(std::unique_ptr<MappedFile> file, std::string path)
-        : CheckedView(std::move(file)), m_path(std::move(path)) {}
+    LmdbView(std::unique_ptr<MappedFile> file, std::string path, ViewMode mode)
+        : CheckedView(std::move(file), mode), m_path(std::move(path)) {}
 
     base::Status start();
     bool missingPagesAreFree(std::uint64_t freeListRoot, std::uint64_t lastPage);

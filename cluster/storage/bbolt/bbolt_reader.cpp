@@ -3,178 +3,241 @@
 
 #include "cluster/storage/bbolt/bbolt_reader.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/storage/bbolt/bbolt_format.h"
+#include "cluster/storage/bbolt/bbolt_page.h"
 
 #include <algorithm>
-#include <cstring>
+#include <bit>
+#include <optional>
+#include <utility>
 
 namespace raftarium::storage {
-
+namespace bbolt {
 namespace {
 
-using base::readFixed32Le;
-using base::readFixed64Le;
+constexpr std::uint32_t kMinPageBytes = 1024, kUsualPageBytes = 4096, kMaxPageBytes = 65536;
 
-constexpr std::uint32_t kPageBytesMin = 1024, kPageBytesMax = 65536;
+struct Meta {
+    std::uint32_t pageBytes = 0;
+    std::uint64_t root = 0, pages = 0, transaction = 0;
+};
 
-std::uint16_t readFixed16Le(const char* p) {
-    std::uint16_t value = 0;
-    std::memcpy(&value, p, sizeof value);
-    return value;
+std::optional<Meta> parseMeta(std::string_view file, std::size_t offset) {
+    if (file.size() < offset + kPageHeaderBytes + kMetaBytes) return std::nullopt;
+    const char* bytes = file.data() + offset + kPageHeaderBytes;
+    const Meta meta{base::readFixed32Le(bytes + 8), base::readFixed64Le(bytes + 16), base::readFixed64Le(bytes + 40),
+                    base::readFixed64Le(bytes + 48)};
+    const bool valid = base::readFixed32Le(bytes) == kMagic && base::readFixed32Le(bytes + 4) == kVersion &&
+                       checksum({bytes, 56}) == base::readFixed64Le(bytes + 56) &&
+                       std::has_single_bit(meta.pageBytes) && meta.pageBytes >= kMinPageBytes &&
+                       meta.pageBytes <= kMaxPageBytes && (offset == 0 || offset == meta.pageBytes);
+    return valid ? std::optional(meta) : std::nullopt;
 }
-
-bool isPowerOfTwo(std::uint32_t value) { return value != 0 && (value & (value - 1)) == 0; }
 
 }  // namespace
+}  // namespace bbolt
 
-base::Error BboltReader::damage(std::uint64_t page, const std::string& what) const {
-    return {base::Errc::corruption, m_path + ", page " + std::to_string(page) + ": " + what};
-}
+struct BboltReader::Walk {
+    const RangeVisitor& visit;
+    std::string_view from{}, to{};  // `from` is cleared once the walk has reached it
+    std::uint32_t leafFlags = 0;
+    bool onlyLeaves = false;  // silently skips any page that is not a sound leaf
+    base::Status status{};
+    int leafDepth = bbolt::kDepthMax, minDamageDepth = bbolt::kDepthMax;
+};
 
-base::Result<std::unique_ptr<BboltReader>> BboltReader::open(base::FileSystem& fs, const std::string& path) {
-    std::unique_ptr<BboltReader> reader(new BboltReader(path));
-    if (const auto status = reader->start(fs); !status) return status.error();
+// Sibling subtrees have disjoint key ranges, so no page can be accepted twice, even if the pages form a cycle.
+struct BboltReader::Subtree {
+    std::uint64_t page = 0;
+    int depth = 0;
+    std::string_view minKey{}, endKey{};
+};
+
+base::Result<std::unique_ptr<BboltReader>> BboltReader::open(base::FileSystem& fs, const std::string& path,
+                                                             BboltOptions options) {
+    auto file = fs.open(path, base::OpenMode::read);
+    if (!file) return file.error();
+    std::unique_ptr<BboltReader> reader(new BboltReader(path, std::move(options)));
+    reader->m_file = std::move(*file);
+    if (auto read = reader->readMetaPages(); !read) return read.error();
+    if (auto read = reader->readBuckets(); !read) return read.error();
+    if (reader->m_names.empty() && reader->m_options.onDamage) {
+        reader->findRootPage();
+        if (auto read = reader->readBuckets(); !read) return read.error();
+    }
     return reader;
 }
 
-// True if the page is a valid meta page; keeps the newest one seen.
-bool BboltReader::takeMeta(std::string_view page) {
-    if (page.size() < bbolt::kPageHeaderBytes + bbolt::kMetaBytes) return false;
-    const char* meta = page.data() + bbolt::kPageHeaderBytes;
-    if (readFixed32Le(meta) != bbolt::kMagic || readFixed32Le(meta + 4) != bbolt::kVersion) return false;
-    if (bbolt::checksum({meta, 56}) != readFixed64Le(meta + 56)) return false;
-    const std::uint32_t pageBytes = readFixed32Le(meta + 8);
-    if (!isPowerOfTwo(pageBytes) || pageBytes < kPageBytesMin || pageBytes > kPageBytesMax) return false;
-    const std::uint64_t transaction = readFixed64Le(meta + 48);
-    if (m_pageBytes != 0 && transaction <= m_transaction) return true;
-    m_pageBytes = pageBytes;
-    m_root = readFixed64Le(meta + 16);
-    m_pages = readFixed64Le(meta + 40);
-    m_transaction = transaction;
-    return true;
-}
-
-base::Status BboltReader::start(base::FileSystem& fs) {
-    auto file = fs.open(m_path, base::OpenMode::read);
-    if (!file) return file.error();
-    m_file = std::move(*file);
-    const auto size = m_file->size();
-    if (!size) return size.error();
-    const auto take = [&](std::uint64_t offset) -> base::Result<bool> {
-        const auto page = m_file->readAt(offset, bbolt::kPageHeaderBytes + bbolt::kMetaBytes);
-        if (!page) return page.error();
-        return takeMeta(*page);
-    };
-    const auto first = take(0);
-    if (!first) return first.error();
-    // The second meta page is one page further. If the first is broken, the size of a page must be guessed.
-    for (std::uint32_t bytes = *first ? m_pageBytes : kPageBytesMin; bytes <= kPageBytesMax; bytes *= 2) {
-        const auto second = take(bytes);
-        if (!second) return second.error();
-        if (*first || (*second && m_pageBytes == bytes)) break;
-    }
-    if (m_pageBytes == 0)
-        return base::Error{base::Errc::corruption, m_path + " is not a bbolt file (no valid meta page)"};
-    if (m_pages < 3 || m_pages > *size / m_pageBytes) {
-        return base::Error{base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(*size) +
-                                                       " bytes, but needs " + std::to_string(m_pages) +
-                                                       " pages of size " + std::to_string(m_pageBytes)};
-    }
-    m_reached.assign(m_pages, false);
-    m_hasLastKey = false;
-    return walk(m_root, 0, [&](const Element& element) -> base::Status {
-        if ((element.flags & bbolt::kBucketFlag) == 0 || element.value.size() < bbolt::kBucketHeaderBytes) {
-            return damage(m_root, "the root contains an entry that is not a bucket");
-        }
-        m_names.emplace_back(element.key);
-        m_values.emplace_back(element.value);
-        return {};
-    });
-}
-
-base::Result<std::string> BboltReader::readPage(std::uint64_t id) {
-    if (id < 2 || id >= m_pages)
-        return damage(id, "the page is referenced, but the file has only " + std::to_string(m_pages) + " pages");
-    auto page = m_file->readAt(id * m_pageBytes, m_pageBytes);
-    if (!page) return page;
-    if (page->size() < m_pageBytes) return damage(id, "the page is truncated");
-    const std::uint64_t overflow = readFixed32Le(page->data() + 12);
-    if (readFixed64Le(page->data()) != id) return damage(id, "the page header has the wrong ID");
-    if (overflow >= m_pages - id) return damage(id, "the page overflows past the end of the file");
-    for (std::uint64_t i = id; i <= id + overflow; ++i) {
-        if (m_reached[i]) return damage(i, "the page is referenced twice");
-        m_reached[i] = true;
-    }
-    if (overflow == 0) return page;
-    return m_file->readAt(id * m_pageBytes, (overflow + 1) * m_pageBytes);
-}
-
-base::Status BboltReader::walk(std::uint64_t id, int depth, const ElementVisitor& visit) {
-    if (depth > bbolt::kDepthMax) return damage(id, "the tree is too deep");
-    const auto page = readPage(id);
-    if (!page) return page.error();
-    return visitPage(*page, id, depth, visit);
-}
-
-base::Status BboltReader::visitPage(std::string_view page, std::uint64_t id, int depth, const ElementVisitor& visit) {
-    const std::uint16_t flags = readFixed16Le(page.data() + 8), count = readFixed16Le(page.data() + 10);
-    const bool branch = flags == bbolt::kBranchPage;
-    if (!branch && flags != bbolt::kLeafPage) return damage(id, "the page is neither a branch nor a leaf");
-    if (branch && count == 0) return damage(id, "the branch page has no children");
-    for (std::uint16_t i = 0; i < count; ++i) {
-        const auto found = element(page, id, i, branch);
-        if (!found) return found.error();
-        if (branch) {
-            if (const auto status = walk(found->child, depth + 1, visit); !status) return status;
-            continue;
-        }
-        if (m_hasLastKey && m_lastKey >= found->key) return damage(id, "keys are out of order");
-        m_lastKey = found->key;
-        m_hasLastKey = true;
-        if (const auto status = visit(*found); !status) return status;
-    }
+base::Status BboltReader::report(BboltDamage damage) const {
+    if (!m_options.onDamage) return std::move(damage.error);
+    m_options.onDamage(damage);
     return {};
 }
 
-base::Result<BboltReader::Element> BboltReader::element(std::string_view page, std::uint64_t id, std::uint16_t index,
-                                                        bool branch) const {
-    const std::size_t start = bbolt::kPageHeaderBytes + std::size_t{index} * bbolt::kElementBytes;
-    if (start + bbolt::kElementBytes > page.size()) return damage(id, "the elements do not fit in the page");
-    const char* p = page.data() + start;
-    Element element{};
-    const std::uint64_t position = readFixed32Le(p + (branch ? 0 : 4));
-    const std::uint64_t keyBytes = readFixed32Le(p + (branch ? 4 : 8));
-    const std::uint64_t valueBytes = branch ? 0 : readFixed32Le(p + 12);
-    if (start + position + keyBytes + valueBytes > page.size())
-        return damage(id, "a key or value lies outside the page");
-    element.key = page.substr(start + position, keyBytes);
-    if (branch) {
-        element.child = readFixed64Le(p + 8);
-    } else {
-        element.flags = readFixed32Le(p);
-        element.value = page.substr(start + position + keyBytes, valueBytes);
+bool BboltReader::report(Walk& walk, const Subtree& at, BboltDamage::Kind kind, const char* problem,
+                         std::uint64_t foundId) const {
+    if (walk.onlyLeaves) return true;
+    walk.minDamageDepth = std::min(walk.minDamageDepth, at.depth);
+    walk.status = report({kind,
+                          at.page,
+                          foundId,
+                          {base::Errc::corruption, m_path + ", page " + std::to_string(at.page) + ": " + problem}});
+    return walk.status.ok();
+}
+
+base::Status BboltReader::readMetaPages() {
+    const auto size = m_options.map.empty() ? m_file->size() : m_options.map.size();
+    if (!size) return size.error();
+    const auto head = m_file->readAt(0, bbolt::kMaxPageBytes + bbolt::kMinPageBytes);
+    if (!head) return head.error();
+    std::optional<bbolt::Meta> newer = bbolt::parseMeta(*head, 0), older;
+    // The second meta page is one page further. If the first is damaged, the page size must be guessed.
+    for (std::uint32_t offset = bbolt::kMinPageBytes; !older && offset <= bbolt::kMaxPageBytes; offset *= 2)
+        if (!newer || offset == newer->pageBytes) older = bbolt::parseMeta(*head, offset);
+    if (!newer || (older && older->transaction > newer->transaction)) std::swap(newer, older);
+    m_damagedMetaPage = !older;
+
+    const auto& meta = m_options.previousCommit ? older : newer;
+    m_pageBytes = meta ? meta->pageBytes : bbolt::kUsualPageBytes;
+    m_pages = *size / m_pageBytes;
+    if (!meta)
+        return report({BboltDamage::Kind::noMetaPage,
+                       0,
+                       0,
+                       {base::Errc::corruption, m_path + " is not a bbolt file (no valid meta page)"}});
+    m_root = meta->root;
+    if (meta->pages > m_pages)
+        return report({BboltDamage::Kind::layout,
+                       m_pages,
+                       0,
+                       {base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(*size) +
+                                                    " bytes, but needs " + std::to_string(meta->pages) +
+                                                    " pages of size " + std::to_string(m_pageBytes)}});
+    m_pages = meta->pages;
+    return {};
+}
+
+base::Status BboltReader::readBuckets() {
+    const RangeVisitor addBucket = [this](std::string_view name, std::string_view header) {
+        m_names.emplace_back(name);
+        m_headers.emplace_back(header);
+        return true;
+    };
+    Walk walk{.visit = addBucket, .leafFlags = bbolt::kBucketFlag};
+    walkTree({m_root}, walk);
+    return walk.status;
+}
+
+// Each commit writes a new list of buckets. The newest list has the highest consistent index in etcd's meta bucket.
+void BboltReader::findRootPage() {
+    std::string highest;
+    for (std::uint64_t id = 2; id < m_pages; ++id) {
+        const RangeVisitor inspect = [&](std::string_view name, std::string_view header) {
+            if (name != "meta" || header.size() < bbolt::kBucketHeaderBytes + bbolt::kPageHeaderBytes) return true;
+            const bbolt::Page meta(header.substr(bbolt::kBucketHeaderBytes));
+            const auto index = meta.at(meta.find("consistent_index"));
+            if (index.key == "consistent_index" && index.value > highest) {
+                highest = index.value;
+                m_root = id;
+            }
+            return false;
+        };
+        Walk walk{.visit = inspect, .leafFlags = bbolt::kBucketFlag, .onlyLeaves = true};
+        walkTree({id}, walk);
     }
-    return element;
+}
+
+bool BboltReader::walkTree(const Subtree& at, Walk& walk) const {
+    using enum BboltDamage::Kind;
+    if (at.page < 2 || at.page >= m_pages) return report(walk, at, missingPage, "the page is outside the file");
+    if (at.depth > bbolt::kDepthMax) return report(walk, at, layout, "the pages form a cycle");
+    std::string buffer;
+    const auto read = [&](std::uint64_t pages) -> std::string_view {
+        // A search of the whole file avoids the map for the first page, so that the file does not stay in memory.
+        if (!m_options.map.empty() && (!walk.onlyLeaves || !buffer.empty()))
+            return m_options.map.substr(at.page * m_pageBytes, pages * m_pageBytes);
+        if (buffer.size() != pages * m_pageBytes)
+            walk.status = m_file->readInto(at.page * m_pageBytes, pages * m_pageBytes, buffer);
+        if (walk.status && buffer.size() != pages * m_pageBytes)
+            walk.status = base::Error{base::Errc::ioError, m_path + " was truncated while it was being read"};
+        return buffer;
+    };
+    const std::string_view head = read(1);
+    if (!walk.status) return false;
+    const std::uint64_t id = base::readFixed64Le(head.data()), overflow = base::readFixed32Le(head.data() + 12);
+    if (id != at.page) return report(walk, at, wrongPageId, "the page header has the wrong ID", id);
+    if (overflow >= m_pages - id) return report(walk, at, layout, "the page overflows past the end of the file");
+    if (walk.onlyLeaves &&
+        (!bbolt::Page(head).isLeaf() || base::readFixed32Le(head.data() + bbolt::kPageHeaderBytes) != walk.leafFlags))
+        return true;
+    const std::string_view whole = read(overflow + 1);
+    return walk.status && walkPage(whole, at, walk);
+}
+
+bool BboltReader::walkPage(std::string_view bytes, const Subtree& at, Walk& walk) const {
+    using enum BboltDamage::Kind;
+    const bbolt::Page page(bytes);
+    if (!page.isBranch() && !page.isLeaf())
+        return report(walk, at, wrongPageType, "the page is neither a branch nor a leaf");
+    if (page.count() == 0 && (page.isBranch() || at.depth > 0)) return report(walk, at, layout, "the page is empty");
+    // A search in a sound file skips this check, because a scan from the start has made it for the same page.
+    if (walk.from.empty() || m_options.onDamage) {
+        const auto content = page.check(at.minKey, at.endKey, walk.leafFlags, m_pageBytes);
+        if (content == bbolt::Page::Content::misplaced)
+            return report(walk, at, layout, "the page's elements are invalid");
+        if (content == bbolt::Page::Content::unordered) return report(walk, at, keyOrder, "keys are out of order");
+    }
+    const std::size_t first = walk.from.empty() ? 0 : page.find(walk.from);
+    if (page.isLeaf()) {
+        walk.from = {};
+        walk.leafDepth = at.depth;
+    }
+    for (std::size_t i = first; i < page.count(); ++i) {
+        const bbolt::Page::Element element = page.at(i);
+        if (element.key.empty()) return report(walk, at, layout, "a key or value lies outside the page");
+        if (!walk.to.empty() && element.key >= walk.to) return false;
+        if (page.isLeaf()) {
+            if (!walk.visit(element.key, element.value)) return false;
+            continue;
+        }
+        if (walk.from.empty()) page.prefetchChildren(i, m_options.map, m_pageBytes);
+        if (!walkTree({element.child, at.depth + 1, element.key, i + 1 < page.count() ? page.at(i + 1).key : at.endKey},
+                      walk))
+            return false;
+    }
+    return true;
+}
+
+base::Status BboltReader::scanRange(std::string_view bucket, std::string_view from, std::string_view to,
+                                    const RangeVisitor& visit) {
+    const auto name = std::lower_bound(m_names.begin(), m_names.end(), bucket);
+    if (name == m_names.end() || *name != bucket) return {};
+    const std::string_view header = m_headers[static_cast<std::size_t>(name - m_names.begin())];
+    Walk walk{visit, from, to};
+    if (header.size() >= bbolt::kBucketHeaderBytes && base::readFixed64Le(header.data()) != 0) {
+        walkTree({base::readFixed64Le(header.data())}, walk);
+    } else if (header.size() >= bbolt::kBucketHeaderBytes + bbolt::kPageHeaderBytes) {
+        walkPage(header.substr(bbolt::kBucketHeaderBytes), {m_root}, walk);
+    } else {
+        report(walk, {m_root}, BboltDamage::Kind::layout, "an inline bucket is truncated");
+    }
+    m_skippedBranchPage = walk.minDamageDepth < walk.leafDepth;
+    return walk.status;
 }
 
 base::Status BboltReader::scan(std::string_view bucket, const Visitor& visit) {
-    const auto it = std::lower_bound(m_names.begin(), m_names.end(), bucket);
-    if (it == m_names.end() || *it != bucket) return {};
-    const std::string_view value = m_values[static_cast<std::size_t>(it - m_names.begin())];
-    const std::uint64_t root = readFixed64Le(value.data());
-    const auto plainOnly = [&](const Element& element) -> base::Status {
-        if (element.flags != 0) return damage(root, "unsupported nested bucket in bucket " + std::string(bucket));
-        return visit(element.key, element.value);
-    };
-    m_reached.assign(m_pages, false);
-    m_hasLastKey = false;
-    if (root != 0) return walk(root, 0, plainOnly);
-    const std::string_view inlinePage = value.substr(bbolt::kBucketHeaderBytes);
-    if (inlinePage.size() < bbolt::kPageHeaderBytes) return damage(m_root, "an inline bucket is truncated");
-    if (readFixed16Le(inlinePage.data() + 8) != bbolt::kLeafPage)
-        return damage(m_root, "an inline bucket is not a leaf page");
-    return visitPage(inlinePage, m_root, 0, plainOnly);
+    base::Status visited;
+    const base::Status walked = scanRange(bucket, {}, {}, [&](std::string_view key, std::string_view value) {
+        visited = visit(key, value);
+        return visited.ok();
+    });
+    return walked ? visited : walked;
+}
+
+void BboltReader::scanAllLeaves(const RangeVisitor& visit) {
+    for (std::uint64_t id = 2; id < m_pages; ++id) {
+        Walk walk{.visit = visit, .onlyLeaves = true};
+        if (!walkTree({id}, walk) && walk.status) return;
+    }
 }
 
 }  // namespace raftarium::storage

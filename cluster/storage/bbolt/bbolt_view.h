@@ -15,19 +15,15 @@ namespace raftarium::storage {
 
 class BboltView final : public CheckedView {
 public:
-    static base::Result<std::unique_ptr<BboltView>> open(const std::string& path);
+    static base::Result<std::unique_ptr<BboltView>> open(const std::string& path, ViewMode mode);
 
     void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
     bool hasBucket(mvcc::Bucket bucket) const override;
+    void scanAllLeaves(const Visitor& visit) override { m_reader->scanAllLeaves(visit); }
+    bool skippedBranchPage() const override { return m_reader->skippedBranchPage(); }
 
 private:
-    struct Scan;
-    BboltView(std::unique_ptr<MappedFile> file, std::unique_ptr<BboltReader> reader)
-        : CheckedView(std::move(file)), m_reader(std::move(reader)) {}
-
-    // These return false to end the scan.
-    bool scanPageAt(std::uint64_t id, int depth, Scan& scan);
-    bool scanPage(std::string_view page, std::uint64_t id, int depth, Scan& scan);
+    BboltView(std::unique_ptr<MappedFile> file, ViewMode mode) : CheckedView(std::move(file), mode) {}
 
     std::unique_ptr<BboltReader> m_reader;
 };

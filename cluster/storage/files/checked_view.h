@@ -15,6 +15,8 @@
 
 namespace raftarium::storage {
 
+enum class ViewMode : std::uint8_t { lastCommit, previousCommit, skipDamage };
+
 class CheckedView : public mvcc::ReadView {
 public:
     std::optional<std::string_view> get(mvcc::Bucket bucket, std::string_view key) override {
@@ -32,24 +34,34 @@ public:
     // Returns the first damage found. A change of the file takes precedence, because it can look like damage.
     base::Status status() const {
         const base::Status file = m_file->status();
-        return file ? m_damage : file;
+        return file && m_mode != ViewMode::skipDamage ? m_damage : file;
     }
-    // Records damage. Returns false, so that a visitor can end its scan with this call.
+    // Records damage, and returns whether the scan should continue.
     bool fail(base::Error error) {
         if (m_damage) m_damage = std::move(error);
-        return false;
+        ++m_damageCount;
+        return m_mode == ViewMode::skipDamage;
     }
+
+    // These serve ViewMode::skipDamage. Only bbolt supports the last two (see BboltReader).
+    std::uint64_t damageCount() const { return m_damageCount; }
+    virtual void scanAllLeaves(const Visitor& /*visit*/) {}
+    virtual bool skippedBranchPage() const { return false; }
+
     void releasePages() { m_file->releasePages(); }
 
 protected:
-    explicit CheckedView(std::unique_ptr<MappedFile> file) : m_file(std::move(file)), m_map(m_file->bytes()) {}
+    CheckedView(std::unique_ptr<MappedFile> file, ViewMode mode)
+        : m_file(std::move(file)), m_map(m_file->bytes()), m_mode(mode) {}
 
     const std::unique_ptr<MappedFile> m_file;
     const std::string_view m_map;
+    const ViewMode m_mode;
     bool m_damagedMetaPage = false;
 
 private:
     base::Status m_damage;
+    std::uint64_t m_damageCount = 0;
 };
 
 }  // namespace raftarium::storage
