@@ -8,13 +8,15 @@
 #include "cluster/storage/snapshot/snapshot_checksum.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 
+#include <charconv>
+
 namespace raftarium::inspect {
 
-base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files) {
+base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files, DatabaseMode mode) {
     if (files.database.empty())
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Offline", "{0} has no database in member/snap"), {files.dataDirectory}});
-    auto database = DatabaseFile::open(files.database, files.inUse);
+    auto database = DatabaseFile::open(files.database, files.inUse, mode);
     if (!database || files.snapDirectory.empty() || files.walDirectory.empty() || files.inUse) return database;
     base::FileSystem& fs = storage::posixFileSystem();
     const auto newest = storage::newestSnapshotFile(fs, files.snapDirectory);
@@ -25,7 +27,7 @@ base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles
     // The files arrive before the WAL records the snapshot, and they count only if it did.
     const auto log = MemberLog::read(files.walDirectory, index, {});
     if (!log || log->snapshotIndex != index) return database;
-    return DatabaseFile::open(received, false);
+    return DatabaseFile::open(received, false, mode);
 }
 
 std::vector<base::Text> databaseWarnings(DatabaseFile& database) {
@@ -73,6 +75,13 @@ std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consiste
     if (logged == 0 || consistentTerm == 0 || logged == consistentTerm) return std::nullopt;
     return base::Text{RAFTARIUM_TEXT("Offline", "entry {0} has term {1} in the database, but term {2} in the log"),
                       {consistentIndex, consistentTerm, logged}};
+}
+
+int minorVersionOf(std::string_view clusterVersion) {
+    int minor = 0;
+    if (clusterVersion.starts_with("3."))
+        std::from_chars(clusterVersion.data() + 2, clusterVersion.data() + clusterVersion.size(), minor);
+    return minor;
 }
 
 }  // namespace raftarium::inspect

@@ -15,7 +15,8 @@ namespace raftarium::inspect {
 
 // Opens `files.database`. If the member crashed while installing a snapshot from the leader, opens the database that
 // came with that snapshot instead, as etcd does.
-base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files);
+base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files,
+                                                               DatabaseMode mode = DatabaseMode::current);
 
 // Returns why a readable database may still be incomplete. Call this after a scan of all key rows.
 std::vector<base::Text> databaseWarnings(DatabaseFile& database);
@@ -26,5 +27,8 @@ base::Result<std::optional<base::Text>> checksumWarning(const DatabaseFile& data
 // Returns why the log cannot be applied to a database at this index, term and revision, or nullopt if it can.
 std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm,
                                       std::int64_t revision);
+
+// Returns 5 for the cluster version "3.5.0", and 0 if the version is unknown.
+int minorVersionOf(std::string_view clusterVersion);
 
 }  // namespace raftarium::inspect

@@ -72,6 +72,7 @@ private:
             case storage::WalRecordType::snapshot: {
                 const auto mark = storage::decodeWalSnapshotMark(frame.data);
                 if (!mark) return false;
+                m_log.snapshots.emplace_back(mark->index, mark->term);
                 m_log.restored |= mark->term == 1;
                 // A member's own snapshot matches its log. Any other snapshot came from the leader.
                 if (mark->index >= m_log.firstIndex && m_log.termAt(mark->index) != mark->term) m_received = *mark;
@@ -91,6 +92,8 @@ private:
             m_log.firstIndex = m_received->index + 1;
             m_log.termStarts = {{m_received->index, m_received->term}};
             m_log.memberEntries.clear();
+            m_log.alarms.clear();
+            m_log.checksums.clear();
         }
         m_received.reset();
     }
@@ -107,19 +110,26 @@ private:
             m_log.termStarts.erase(m_log.termStarts.lower_bound(entry.index), m_log.termStarts.end());
             while (!m_log.memberEntries.empty() && m_log.memberEntries.back().index >= entry.index)
                 m_log.memberEntries.pop_back();
+            while (!m_log.alarms.empty() && m_log.alarms.back().first >= entry.index) m_log.alarms.pop_back();
         }
         if (m_log.termStarts.empty() || m_log.termStarts.rbegin()->second != entry.term)
             m_log.termStarts[entry.index] = entry.term;
         m_log.lastIndex = entry.index;
         m_log.overwrites.add(place, entry.index);
-        if (concernsMembers(entry)) m_log.memberEntries.push_back(entry);
+        m_log.checksums.resize(entry.index - m_log.firstIndex);
+        m_log.checksums.push_back(base::crc32c(0, entry.data.view()));
+        const bool normal = entry.type == raft::EntryType::normal;
+        const wire::DecodedRequest& request = m_decoder.decode(normal ? entry.data.view() : "");
+        if (!normal || concernsMembers(request)) m_log.memberEntries.push_back(entry);
+        const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store);
+        if (request.kind == wire::DecodedRequest::Kind::store && alarm != nullptr &&
+            alarm->action != mvcc::AlarmAction::get)
+            m_log.alarms.emplace_back(entry.index, *alarm);
         return true;
     }
 
-    bool concernsMembers(const raft::Entry& entry) {
+    static bool concernsMembers(const wire::DecodedRequest& request) {
         using Kind = wire::DecodedRequest::Kind;
-        if (entry.type != raft::EntryType::normal) return true;
-        const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
         return request.kind == Kind::memberAttributes || request.kind == Kind::clusterVersion ||
                (request.kind == Kind::v2Put && request.path.starts_with("/0/"));
     }
@@ -141,6 +151,7 @@ base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked,
         log.damage = problemAt(storage::walSegmentName(segment->name), stoppedAt->second,
                                {RAFTARIUM_TEXT("Offline", "the record is invalid or does not continue the log"), {}});
     } else if (first != nullptr) {
+        log.problem = *first;
         (first->unfinished ? log.tornTail : log.damage) = problemAt(first->segment, first->offset, first->text);
     }
     if (log.damage) return {};
@@ -161,6 +172,30 @@ base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked,
         storage::walSegmentName(last.name), walked.next.offset,
         {RAFTARIUM_TEXT("Offline", "the log has a gap, and {0}"), {recordsBeyondText(**beyond, OffsetFormat::hex)}});
     return {};
+}
+
+// Returns the position after the first record from `place` on whose CRC the next record continues, or else the start of
+// the next segment. Returns nullopt at the end of the WAL.
+base::Result<std::optional<WalPosition>> findNextFragment(const std::vector<storage::WalSegment>& segments,
+                                                          const WalOverwrites::Place& place) {
+    constexpr std::uint64_t kLengthBytes = 8;  // the search starts this far after its offset
+    for (const storage::WalSegment& segment : segments) {
+        if (segment.name.sequence < place.first) continue;
+        if (segment.name.sequence > place.first) return std::optional(WalPosition{segment.name.sequence, 0, 0, false});
+        const auto file = storage::posixFileSystem().open(segment.path, base::OpenMode::read);
+        if (!file) return file.error();
+        const auto size = (*file)->size();
+        if (!size) return size.error();
+        const auto beyond = storage::findRecordsBeyond(**file, std::max(place.second, kLengthBytes) - kLengthBytes);
+        if (!beyond) return beyond.error();
+        if (!*beyond) continue;
+        storage::WalFileBytes bytes(**file, *size);
+        storage::WalFrame frame;
+        if (const auto parsed = storage::parseUncheckedWalFrame(bytes, (*beyond)->offset, frame); !parsed)
+            return parsed.error();
+        return std::optional(WalPosition{place.first, frame.end(), frame.crc, true});
+    }
+    return std::optional<WalPosition>();
 }
 
 }  // namespace
@@ -201,6 +236,35 @@ base::Result<MemberLog> MemberLog::read(const std::string& directory, raft::Inde
     return log;
 }
 
+base::Result<std::vector<MemberLog>> MemberLog::readFragments(const ProgressCallback& progress) const {
+    std::vector<MemberLog> fragments;
+    if (!damage && !tornTail) return fragments;
+    for (WalOverwrites::Place place = end;;) {
+        const auto next = findNextFragment(segments, place);
+        if (!next) return next.error();
+        if (!*next) return fragments;
+        MemberLog fragment;
+        fragment.segments = segments;
+        fragment.begin = **next;
+        fragment.end = {fragment.begin.sequence, fragment.begin.offset};
+        fragment.firstIndex = std::numeric_limits<raft::Index>::max();  // until the first entry
+        MemberLogBuilder builder(fragment);
+        const auto walked = walkSegments(storage::posixFileSystem(), segments, fragment.begin, kAllWalRecords,
+                                         [&](const WalSeen& seen) -> base::Result<WalNext> {
+                                             if (progress && seen.frame.offset >> 20 != seen.frame.end() >> 20 &&
+                                                 !progress({LoadPhase::readingWal, 0, 0}))
+                                                 return loadCanceled();
+                                             if (seen.sequence != fragment.end.first && fragment.end.second == 0)
+                                                 return WalNext::stop;  // skipped a segment
+                                             builder.add(seen);
+                                             return builder.stoppedAt() ? WalNext::stop : WalNext::goOn;
+                                         });
+        if (!walked) return walked.error();
+        place = fragment.end;
+        if (fragment.lastIndex != 0) fragments.push_back(std::move(fragment));
+    }
+}
+
 raft::Term MemberLog::termAt(raft::Index index) const {
     const auto next = termStarts.upper_bound(index);
     return index > lastIndex || next == termStarts.begin() ? 0 : std::prev(next)->second;
@@ -222,7 +286,7 @@ base::Status MemberLog::visitEntries(raft::Index first, raft::Index last,
         return stopped ? WalNext::stop : WalNext::goOn;
     };
     const auto walked =
-        walkSegments(storage::posixFileSystem(), segmentsFrom(segments, next), {}, kAllWalRecords, visitRecord);
+        walkSegments(storage::posixFileSystem(), segmentsFrom(segments, next), begin, kAllWalRecords, visitRecord);
     if (!walked) return walked.error();
     if (stopped) return {};
     return base::sayError(base::Errc::unavailable,

@@ -8,6 +8,8 @@
 #include "cluster/base/result.h"
 #include "cluster/inspect/offline/load_progress.h"
 #include "cluster/inspect/wal_overwrites.h"
+#include "cluster/inspect/wal_values.h"
+#include "cluster/mvcc/txn/operations.h"
 #include "cluster/raft/types.h"
 #include "cluster/storage/wal/wal_reader.h"
 
@@ -23,12 +25,18 @@ struct MemberLog {
     // Reads the segments that contain the entries from `fromIndex` on; 0 reads all segments.
     static base::Result<MemberLog> read(const std::string& directory, raft::Index fromIndex,
                                         const ProgressCallback& progress);
+    // Reads the intact stretches after this log's damage, each as a log of its own.
+    base::Result<std::vector<MemberLog>> readFragments(const ProgressCallback& progress) const;
+
     // Reads the files again and visits the entries from `first` to `last` until the visitor returns false.
     base::Status visitEntries(raft::Index first, raft::Index last,
                               const std::function<bool(const raft::Entry&)>& visit) const;
 
     raft::Term termAt(raft::Index index) const;  // 0 if unknown; also knows the term at `snapshotIndex`
     raft::Term lastTerm() const { return termAt(lastIndex); }
+
+    // Raft's order of logs (section 5.4.1 of the paper).
+    std::pair<raft::Term, raft::Index> logEnd() const { return {lastTerm(), lastIndex}; }
 
     storage::WalMetadata metadata;
     raft::HardState state;
@@ -39,11 +47,17 @@ struct MemberLog {
     std::map<raft::Term, raft::NodeId> votes;
     std::vector<raft::Entry> memberEntries;  // those that change or name members, or set the cluster version
 
+    std::vector<std::pair<raft::Index, mvcc::AlarmOp>> alarms;
+    std::vector<std::pair<raft::Index, raft::Term>> snapshots;  // all snapshot records, in order
+    std::vector<std::uint32_t> checksums;                       // of each entry's data, from `firstIndex` on
+
+    std::optional<WalProblem> problem;           // the first record that cannot be read
     std::optional<base::Text> damage, tornTail;  // where and what
     raft::Index lastIndexAfterDamage = 0;        // of the readable entries after the log's end; 0 if there are none
 
     std::vector<storage::WalSegment> segments;
     WalOverwrites overwrites;
+    WalPosition begin;         // of a fragment
     WalOverwrites::Place end;  // just past the last record that belongs to the log
 };
 

@@ -1,51 +1,99 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file implements the methods of OfflineStore that open the database and replay the WAL.
+// This file implements the methods of OfflineStore that open the database, or what is left of it.
 #include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/offline/offline_store_state.h"
+#include "cluster/inspect/offline/page_salvage.h"
 
 #include <algorithm>
 
 namespace raftarium::inspect {
-namespace {
-
-base::Error wholeLogUnavailable(const MemberFiles& files) {
-    return base::sayError(
-        base::Errc::outOfRange,
-        {RAFTARIUM_TEXT(
-             "Offline",
-             "cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store"),
-         {files.dataDirectory.empty() ? files.database : files.dataDirectory}});
-}
-
-}  // namespace
 
 OfflineStore::OfflineStore(std::unique_ptr<State> state) : m_state(std::move(state)) {}
 OfflineStore::~OfflineStore() = default;
 
-base::Status OfflineStore::State::openDatabase(const ProgressCallback& progress) {
-    if (files.database.empty()) {
-        options.wholeLog = true;
-        info.warnings.push_back(
-            {RAFTARIUM_TEXT("Offline", "The database is missing, so all keys come from the WAL."), {}});
+void OfflineStore::State::addCaveat(const base::Text& text) {
+    info.caveats.push_back(text);
+    info.warnings.push_back(text);
+}
+
+base::Status OfflineStore::State::salvage(const ProgressCallback& progress) {
+    std::vector<std::shared_ptr<DatabaseFile>> peers;
+    for (const std::string& path : options.peers) {
+        const auto peer = findMemberFiles(path);
+        if (!peer) return peer.error();
+        // A peer without a readable database still supplies its WAL.
+        if (auto opened = openMemberDatabase(*peer, DatabaseMode::readable)) peers.push_back(std::move(*opened));
+    }
+    const auto losses = salvagePages(*database, peers, progress);
+    if (!losses) return losses.error();
+    info.incomplete = losses->incomplete;
+    info.gaps = losses->gaps;
+    for (const base::Text& warning : losses->warnings) addCaveat(warning);
+    return {};
+}
+
+base::Status OfflineStore::State::openAs(DatabaseMode mode, const ProgressCallback& progress) {
+    replayed.reset();
+    database.reset();
+    if (mode == DatabaseMode::none) {
         info.databaseRevision = 1;
         replayed = std::make_unique<ReplayedStore>(nullptr);
         return replayed->open();
     }
-    auto opened = openMemberDatabase(files);
+    auto opened =
+        options.backup.empty() ? openMemberDatabase(files, mode) : DatabaseFile::open(options.backup, false, mode);
     if (!opened) return opened.error();
     database = std::move(*opened);
-    info.databasePath = database->path();
-    info.format = database->format();
-    info.consistentIndex = database->consistentIndex();
+    if (auto salvaged = mode == DatabaseMode::readable ? salvage(progress) : base::Status(); !salvaged) return salvaged;
+    database->checkSmallBuckets();
     replayed = std::make_unique<ReplayedStore>(options.wholeLog ? nullptr : database.get());
     if (auto indexed = database->withProgress(progress, [&] { return replayed->open(); }); !indexed) return indexed;
     const auto revision = options.wholeLog ? database->readRevision(progress) : replayed->store().revision();
     if (!revision) return revision.error();
+    info.databasePath = database->path();
+    info.format = database->format();
+    info.consistentIndex = database->consistentIndex();
     info.databaseRevision = *revision;
-    for (base::Text& warning : databaseWarnings(*database)) info.warnings.push_back(std::move(warning));
+    if (mode == DatabaseMode::readable) return {};
+    for (const base::Text& warning : databaseWarnings(*database)) addCaveat(warning);
     return {};
+}
+
+// Prefers a complete store, provided that the WAL brings it as far as the damaged database was.
+base::Status OfflineStore::State::openDamaged(const base::Error& damage, const ProgressCallback& progress) {
+    if (auto read = readLogs(0, progress); !read) return read;
+    const auto readable = openMemberDatabase(files, DatabaseMode::readable),
+               previous = openMemberDatabase(files, DatabaseMode::previous);
+    const raft::Index needed = std::max<raft::Index>(1, readable ? (*readable)->consistentIndex() : 0);
+    std::vector<std::pair<DatabaseMode, base::TextTemplate>> ways;
+    if (previous && chainAfter((*previous)->consistentIndex(), (*previous)->consistentTerm()).lastIndex >= needed)
+        ways.emplace_back(DatabaseMode::previous,
+                          RAFTARIUM_TEXT("Offline", "The database is damaged ({0}), so its previous commit is used."));
+    if (chainAfter(0, 0).lastIndex >= needed)
+        ways.emplace_back(DatabaseMode::none,
+                          RAFTARIUM_TEXT("Offline", "The database is damaged ({0}), so all keys come from the WAL."));
+    ways.emplace_back(DatabaseMode::readable,
+                      RAFTARIUM_TEXT("Offline", "The database is damaged ({0}), so only its readable pages are used."));
+    for (const auto& [mode, warning] : ways) {
+        base::Status opened = openAs(mode, progress);
+        if (opened) info.warnings.insert(info.warnings.begin(), {warning, {reasonOf(damage)}});
+        if (opened || opened.error().code != base::Errc::corruption) return opened;
+    }
+    return damage;
+}
+
+base::Status OfflineStore::State::openDatabase(const ProgressCallback& progress) {
+    if (options.database != DatabaseMode::automatic || !options.backup.empty())
+        return openAs(options.database, progress);
+    if (files.database.empty()) {
+        info.warnings.push_back(
+            {RAFTARIUM_TEXT("Offline", "The database is missing, so all keys come from the WAL."), {}});
+        return openAs(DatabaseMode::none, progress);
+    }
+    const base::Status opened = openAs(DatabaseMode::current, progress);
+    return opened || opened.error().code != base::Errc::corruption ? opened : openDamaged(opened.error(), progress);
 }
 
 base::Result<std::unique_ptr<OfflineStore>> OfflineStore::open(const std::string& path, const OfflineOptions& options,
@@ -88,79 +136,6 @@ base::Result<std::unique_ptr<OfflineStore>> OfflineStore::load(const std::string
     if (!store) return store;
     if (auto replayed = (*store)->replay(progress); !replayed) return replayed.error();
     return store;
-}
-
-base::Status OfflineStore::State::readLog(const ProgressCallback& progress) {
-    auto read = MemberLog::read(files.walDirectory, options.wholeLog ? 0 : info.consistentIndex, progress);
-    if (!read) return read.error();
-    if (options.wholeLog && (read->firstIndex != 1 || read->restored)) return wholeLogUnavailable(files);
-    log = std::move(*read);
-    const std::lock_guard lock(mutex);
-    info.clusterId = log->metadata.clusterId;
-    info.memberId = log->metadata.nodeId;
-    info.commit = log->state.commit;
-    info.lastIndex = log->lastIndex;
-    // The tail of a WAL that is being written often looks torn.
-    if (const auto& problem = log->damage || files.inUse ? log->damage : log->tornTail)
-        info.warnings.push_back(
-            {RAFTARIUM_TEXT("Offline", "The WAL is readable only up to index {0} ({1})."), {log->lastIndex, *problem}});
-    const auto mismatch = logMismatch(*log, replayed->store().consistentIndex(), replayed->store().consistentTerm(),
-                                      replayed->store().revision());
-    if (mismatch)
-        info.warnings.push_back({RAFTARIUM_TEXT("Offline", "The WAL was not replayed, because {0}."), {*mismatch}});
-    replayEnded = mismatch.has_value();
-    return {};
-}
-
-base::Status OfflineStore::State::verifyChecksum(const ProgressCallback& progress) {
-    if (replayEnded || !database) return {};
-    const auto warning = checksumWarning(*database, progress);
-    if (!warning) return warning.error();
-    replayEnded = true;
-    const std::lock_guard lock(mutex);
-    if (*warning) info.warnings.push_back(**warning);
-    return {};
-}
-
-base::Status OfflineStore::State::applyNext(const raft::Entry& entry) {
-    const auto lock = mutex.lockAfterReaders();
-    const base::Status applied = replayed->apply(entry);
-    if (!applied) {
-        replayEnded = true;
-        if (applied.error().code != base::Errc::unimplemented) return explain(applied.error(), 0);
-        info.warnings.push_back(
-            {RAFTARIUM_TEXT("Offline", "The replay stopped early, because {0}."), {reasonOf(applied.error())}});
-    } else if (entry.index == info.consistentIndex && replayed->store().revision() != info.databaseRevision) {
-        replayEnded = true;
-        return wholeLogUnavailable(files);
-    }
-    return {};
-}
-
-base::Status OfflineStore::replay(const ProgressCallback& progress) {
-    constexpr raft::Index kEntriesPerReport = 1024;
-    State& state = *m_state;
-    const std::lock_guard replaying(state.replayMutex);
-    if (state.files.walDirectory.empty())
-        return state.options.wholeLog ? wholeLogUnavailable(state.files) : state.verifyChecksum(progress);
-    if (!state.log) {
-        if (auto read = state.readLog(progress); !read) return read;
-    }
-    if (state.replayEnded) return {};
-    // Only this thread changes the store, so it can read the index without the lock.
-    const raft::Index first = state.replayed->store().consistentIndex() + 1;
-    const raft::Index last = std::min(state.options.lastIndex, state.log->lastIndex);
-    base::Status status;
-    const auto visited = state.log->visitEntries(first, last, [&](const raft::Entry& entry) {
-        const raft::Index done = entry.index - first;
-        const bool canceled =
-            progress && done % kEntriesPerReport == 0 && !progress({LoadPhase::replaying, done, last - first + 1});
-        status = canceled ? loadCanceled() : state.applyNext(entry);
-        return status && !state.replayEnded;
-    });
-    if (!visited || !status) return visited ? status : visited;
-    const std::lock_guard lock(state.mutex);
-    return state.databaseStatus();
 }
 
 }  // namespace raftarium::inspect

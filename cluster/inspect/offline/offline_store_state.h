@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This is the private state of an OfflineStore, shared by offline_loading.cpp and offline_reads.cpp.
+// This is the private state of an OfflineStore, shared by offline_loading.cpp, offline_replay.cpp and
+// offline_reads.cpp.
 #pragma once
 
 #include "cluster/inspect/offline/database_file.h"
+#include "cluster/inspect/offline/log_chain.h"
 #include "cluster/inspect/offline/member_files.h"
-#include "cluster/inspect/offline/member_log.h"
 #include "cluster/inspect/offline/offline_store.h"
 #include "cluster/inspect/offline/replayed_store.h"
 
@@ -40,7 +41,14 @@ private:
 
 struct OfflineStore::State {
     base::Status openDatabase(const ProgressCallback& progress);
-    base::Status readLog(const ProgressCallback& progress);
+    base::Status openAs(DatabaseMode mode, const ProgressCallback& progress);
+    base::Status openDamaged(const base::Error& damage, const ProgressCallback& progress);
+    base::Status salvage(const ProgressCallback& progress);
+    base::Status readLogs(raft::Index fromIndex, const ProgressCallback& progress);
+    LogChain chainAfter(raft::Index index, raft::Term term) const;
+    base::Status planReplay(const ProgressCallback& progress);
+    base::Status checkBackup(const std::optional<base::Text>& mismatch);
+    void addCaveat(const base::Text& text);
     base::Status verifyChecksum(const ProgressCallback& progress);
     base::Status applyNext(const raft::Entry& entry);
     ChangeOrigin originOf(raft::Index index) const;
@@ -51,8 +59,9 @@ struct OfflineStore::State {
 
     OfflineOptions options;
     MemberFiles files;
-    std::mutex replayMutex;  // held during replay(); guards the next two
-    std::optional<MemberLog> log;
+    std::mutex replayMutex;      // held during replay(); guards the next three
+    std::deque<MemberLog> logs;  // the member's own log comes first
+    std::optional<LogChain> chain;
     bool replayEnded = false;
 
     ReadersFirstMutex mutex;  // guards the rest

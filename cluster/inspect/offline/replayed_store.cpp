@@ -5,6 +5,7 @@
 
 #include "cluster/auth/request_access.h"
 #include "cluster/base/api_error.h"
+#include "cluster/inspect/offline/member_database.h"
 #include "cluster/mvcc/side_work.h"
 
 #include <algorithm>
@@ -37,6 +38,25 @@ mvcc::StoreOptions replayStoreOptions(DatabaseFile* database) {
     return options;
 }
 
+// Returns the transaction without its reads, or nullopt if it has a nested transaction.
+std::optional<mvcc::Request> onlyWritesOf(const mvcc::TxnOp& txn, bool withLeases) {
+    mvcc::TxnOp writes{txn.compares, {}, {}};
+    for (const auto branch : {&mvcc::TxnOp::success, &mvcc::TxnOp::failure}) {
+        for (const mvcc::Operation& operation : txn.*branch) {
+            if (std::holds_alternative<mvcc::NestedTxn>(operation.op)) return std::nullopt;
+            if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&operation.op))
+                (writes.*branch).push_back({*deletion});
+            if (const auto* put = std::get_if<mvcc::PutOp>(&operation.op)) {
+                mvcc::PutOp plain = *put;
+                plain.prevKv = false;
+                if (!withLeases) plain.lease = 0;
+                (writes.*branch).push_back({plain});
+            }
+        }
+    }
+    return mvcc::Request(std::move(writes));
+}
+
 }  // namespace
 
 ReplayedStore::ReplayedStore(DatabaseFile* database)
@@ -44,14 +64,39 @@ ReplayedStore::ReplayedStore(DatabaseFile* database)
 
 base::Status ReplayedStore::open() {
     if (auto opened = m_store.open(); !opened) return opened;
+    m_clusterVersion = m_backend.get(mvcc::Bucket::cluster, "clusterVersion").value_or("");
     m_startIndex = m_store.consistentIndex();
     m_startRevision = m_store.revision();
     return m_users.open();
 }
 
+// etcd drops a transaction's reads if no client waits for them, so they cannot fail it. Up to 3.5.29 and 3.6.10, it
+// also checks no permissions for a put's previous value or lease, or for a nested transaction. The files do not record
+// the patch release, so this function keeps the write where it can.
+base::Result<mvcc::Response> ReplayedStore::applyAsEtcd(const raft::Entry& entry, const wire::DecodedRequest& request) {
+    const auto& txn = std::get<mvcc::TxnOp>(request.store);
+    const auto readFails = [this](const mvcc::Operation& operation) {
+        const auto* read = std::get_if<mvcc::RangeOp>(&operation.op);
+        return read != nullptr && read->revision > 0 &&
+               (read->revision < m_store.compactRevision() || read->revision > m_store.revision());
+    };
+    if (std::ranges::none_of(txn.success, readFails) && std::ranges::none_of(txn.failure, readFails) &&
+        auth::checkRequest(m_users, request.caller, request.store, m_store))
+        return m_store.apply(entry.index, entry.term, request.store);
+    const auto checked = onlyWritesOf(txn, false), applied = onlyWritesOf(txn, true);
+    const bool permitted = checked && auth::checkRequest(m_users, request.caller, *checked, m_store);
+    if ((permitted || !checked) && m_firstAmbiguous == 0) m_firstAmbiguous = entry.index;
+    if (permitted && applied) return m_store.apply(entry.index, entry.term, *applied);
+    return auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
+}
+
 base::Result<mvcc::Response> ReplayedStore::applyRequest(const raft::Entry& entry,
                                                          const wire::DecodedRequest& request) {
     using Kind = wire::DecodedRequest::Kind;
+    if (request.kind == Kind::clusterVersion) m_clusterVersion = request.clusterVersion;
+    if (request.kind == Kind::store && m_followsEtcd && std::holds_alternative<mvcc::TxnOp>(request.store) &&
+        minorVersionOf(m_clusterVersion) <= 6)
+        return applyAsEtcd(entry, request);
     if (request.kind == Kind::store)
         return auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
     if (request.kind == Kind::unsupported)

@@ -26,6 +26,12 @@ public:
     // Errc::unimplemented means that the request comes from a later version of etcd.
     base::Status apply(const raft::Entry& entry);
 
+    // When etcd up to 3.6 replays its log, it applies some transactions that our node rejects (see applyAsEtcd()).
+    void followEtcd() { m_followsEtcd = true; }
+    // Returns the first entry whose effect depends on etcd's release or on the member, or 0.
+    raft::Index firstAmbiguousEntry() const { return m_firstAmbiguous; }
+    bool authEnabled() const { return m_users.enabled(); }
+
     const mvcc::Store& store() const { return m_store; }
     OverlayBackend& backend() { return m_backend; }
 
@@ -45,12 +51,15 @@ private:
     };
 
     base::Result<mvcc::Response> applyRequest(const raft::Entry& entry, const wire::DecodedRequest& request);
+    base::Result<mvcc::Response> applyAsEtcd(const raft::Entry& entry, const wire::DecodedRequest& request);
 
     OverlayBackend m_backend;
     mvcc::Store m_store;
     auth::UserStore m_users;
     wire::RequestDecoder m_decoder;
-    raft::Index m_startIndex = 0;
+    bool m_followsEtcd = false;
+    std::string m_clusterVersion;
+    raft::Index m_startIndex = 0, m_firstAmbiguous = 0;
     std::int64_t m_startRevision = 1;
     std::deque<StoredOutcome> m_outcomes;
     std::deque<Deletion> m_deletions;  // kept apart, because most entries delete nothing

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/offline/load_progress.h"
+#include "cluster/inspect/offline/log_chain.h"
 #include "cluster/inspect/offline/member_files.h"
 #include "cluster/inspect/offline/offline_store.h"
 #include "cluster/inspect/postmortem/membership_history.h"

@@ -9,18 +9,6 @@
 namespace raftarium::inspect {
 namespace {
 
-// By the Log Matching Property, two logs can begin to differ only where one of them starts a term.
-raft::Index firstConflict(const MemberLog& a, const MemberLog& b) {
-    std::set<raft::Index> starts;
-    for (const MemberLog* log : {&a, &b}) {
-        for (const auto& [index, term] : log->termStarts) starts.insert(index);
-    }
-    for (const raft::Index index : starts) {
-        if (a.termAt(index) != 0 && b.termAt(index) != 0 && a.termAt(index) != b.termAt(index)) return index;
-    }
-    return 0;
-}
-
 std::vector<IndexRange> stretchesOf(const Examination& exam) {
     constexpr raft::Index kBefore = 2, kAfter = 1, kSmallestFold = 4;
     std::set<raft::Index> marks;

@@ -9,6 +9,7 @@
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_text.h"
+#include "cluster/tools/ctl/progress_line.h"
 
 #include <cstdio>
 
@@ -21,6 +22,7 @@ using inspect::KeyVersion;
 
 struct Arguments {
     std::string path, key, output;
+    inspect::OfflineOptions source;
     std::int64_t revision = 0;
     bool prefix = false, keysOnly = false, valuesOnly = false, decode = false;
     bool json = false, hex = false;  // from the global flags
@@ -95,8 +97,8 @@ std::string historyText(const KeyVersion& version, const Arguments& arguments) {
     return out + "\n" + (version.version == 0 ? "" : printedValue(version, arguments) + "\n");
 }
 
-base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const std::string& path) {
-    auto store = inspect::OfflineStore::load(path);
+base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const Arguments& arguments) {
+    auto store = inspect::OfflineStore::load(arguments.path, arguments.source, ProgressLine().callback());
     if (!store) return store;
     for (const base::Text& warning : (*store)->info().warnings) printNote("Warning: " + warning.english());
     return store;
@@ -112,6 +114,7 @@ public:
         header["database_revision"] = info.databaseRevision;
         header["commit_revision"] = info.commitRevision;
         parts::addUnlessZero(header, "compact_revision", info.compactRevision);
+        parts::addUnlessZero(header, "incomplete", info.incomplete);
         if (arguments.json) m_pending = "{\"header\":" + header.dump() + ",\"kvs\":[";
     }
 
@@ -153,7 +156,7 @@ void noteDeletion(const inspect::OfflineStore& store, const Arguments& arguments
 
 base::Status runGet(const Arguments& arguments) {
     if (arguments.key.empty() && !arguments.prefix) return usage("the key is empty; add --prefix to read all keys");
-    const auto store = loadStore(arguments.path);
+    const auto store = loadStore(arguments);
     if (!store) return store.error();
     inspect::RangeQuery query{.key = arguments.key, .revision = arguments.revision, .keysOnly = arguments.keysOnly};
     if (arguments.prefix) query.rangeEnd = client::prefixEnd(arguments.key);
@@ -175,7 +178,7 @@ base::Status runGet(const Arguments& arguments) {
 
 base::Status runHistory(const Arguments& arguments) {
     if (arguments.key.empty()) return usage("the key is empty");
-    const auto store = loadStore(arguments.path);
+    const auto store = loadStore(arguments);
     if (!store) return store.error();
     const inspect::OfflineInfo info = (*store)->info();
     VersionPrinter printer(arguments, info, historyText);
@@ -188,7 +191,7 @@ base::Status runHistory(const Arguments& arguments) {
         if (more) before = page->versions.back().modRevision;
     }
     if (arguments.json) return {};
-    if (printer.count == 0)
+    if (printer.count == 0 && !info.incomplete)
         printNote("Note: the store has no versions of " + base::byteText(arguments.key) +
                   "; to list its keys, run db get PATH '' --prefix --keys-only");
     if (info.compactRevision > 0)
@@ -197,10 +200,14 @@ base::Status runHistory(const Arguments& arguments) {
 }
 
 base::Status runExport(const Arguments& arguments) {
-    const auto store = loadStore(arguments.path);
+    const auto store = loadStore(arguments);
     if (!store) return store.error();
-    if (auto written = (*store)->writeSnapshot(arguments.output); !written) return written;
     const inspect::OfflineInfo info = (*store)->info();
+    if (info.incomplete && arguments.source.database != inspect::DatabaseMode::readable)
+        return base::Error{base::Errc::corruption,
+                           "the snapshot would be incomplete; run `raftariumctl postmortem` on all members to find a "
+                           "better source, or add --database readable to accept the loss"};
+    if (auto written = (*store)->writeSnapshot(arguments.output); !written) return written;
     if (arguments.json)
         return print(
             parts::line({{"path", arguments.output}, {"revision", info.revision}, {"index", info.replayedIndex}}));
@@ -211,6 +218,21 @@ CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& 
                      const std::shared_ptr<Arguments>& arguments, base::Status (*run)(const Arguments&)) {
     CLI::App* command = database.add_subcommand(name, description);
     command->add_option("path", arguments->path, "Data directory, database file or snapshot file")->required();
+    const std::vector<std::string> modes(inspect::kDatabaseModeNames.begin(), inspect::kDatabaseModeNames.end());
+    const auto setMode = [arguments, modes](const std::string& mode) {
+        arguments->source.database = static_cast<inspect::DatabaseMode>(std::ranges::find(modes, mode) - modes.begin());
+    };
+    command
+        ->add_option_function<std::string>("--database", setMode,
+                                           "Part of the database to use: its current or previous commit, none (only "
+                                           "the WAL), or its readable pages (default: the first that works)")
+        ->check(CLI::IsMember(modes));
+    command->add_option("--base", arguments->source.backup,
+                        "Older backup to replay the WAL on, instead of the database");
+    command
+        ->add_option("--with", arguments->source.peers,
+                     "Another member's data directory that supplies missing entries and rows (repeatable)")
+        ->allow_extra_args(false);
     commands.onRun(command, [&commands, name, arguments, run]() -> base::Status {
         const auto json = commands.wantsJson("db " + name);
         if (!json) return json.error();

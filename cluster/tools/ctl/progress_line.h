@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ProgressLine shows the progress of a long read on standard error, if that is a terminal, and erases it afterward.
+#pragma once
+
+#include "cluster/inspect/offline/load_progress.h"
+
+#include <array>
+#include <chrono>
+#include <cstdio>
+#include <unistd.h>
+
+namespace raftarium::tools {
+
+class ProgressLine {
+public:
+    ProgressLine() = default;
+    ProgressLine(const ProgressLine&) = delete;
+    ProgressLine& operator=(const ProgressLine&) = delete;
+    ~ProgressLine() {
+        if (m_shown) std::fputs("\r\033[K", stderr);
+    }
+
+    // The result must not outlive this object.
+    inspect::ProgressCallback callback() {
+        if (::isatty(STDERR_FILENO) == 0) return {};
+        return [this](const inspect::LoadProgress& progress) {
+            constexpr std::array kPhases{"Reading a database", "Reading a WAL", "Replaying the log"};
+            const auto now = std::chrono::steady_clock::now();
+            if (now - m_last < std::chrono::milliseconds(300) || progress.total == 0) return true;
+            m_last = now;
+            m_shown = true;
+            std::fprintf(stderr, "\r\033[K%s: %d%%", kPhases[static_cast<std::size_t>(progress.phase)],
+                         static_cast<int>(100 * progress.done / progress.total));
+            return true;
+        };
+    }
+
+private:
+    std::chrono::steady_clock::time_point m_last = std::chrono::steady_clock::now();
+    bool m_shown = false;
+};
+
+}  // namespace raftarium::tools
