@@ -1,3 +1,3 @@
 raftarium_gui_area(postmortem MODULE Raftarium.PostMortem
-  IMPORTS Raftarium.Models Raftarium.Theme Raftarium.Widgets
-  DEPS raftarium_gui_glyphs raftarium_gui_models raftarium_gui_theme raftarium_gui_widgets raftarium_control raftarium_inspect)
+  IMPORTS Raftarium.Files Raftarium.Models Raftarium.Theme Raftarium.Widgets
+  DEPS raftarium_gui_files raftarium_gui_glyphs raftarium_gui_models raftarium_gui_theme raftarium_gui_widgets raftarium_control raftarium_inspect)

@@ -83,8 +83,14 @@ FocusScope {
                 MembersCard {
                     id: members
                     width: cards.width
-                    height: logs.visible ? implicitHeight : Math.max(implicitHeight, evidence.height)
+                    height: implicitHeight
                     focus: true
+                    postMortem: analysis
+                    compact: root.compact
+                }
+                DiagnosisCard {
+                    width: cards.width
+                    height: logs.visible ? implicitHeight : Math.max(implicitHeight, evidence.height - y)
                     postMortem: analysis
                     compact: root.compact
                 }

@@ -8,6 +8,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/postmortem/report_format.h"
+#include "gui/models/text/say.h"
 
 namespace raftarium::gui {
 namespace {
@@ -68,7 +69,7 @@ void PostMortem::invalidate() {
     if (m_active) examine();
 }
 
-void PostMortem::examine() {
+void PostMortem::examine(const QString& backup) {
     if (!m_session || m_session->offline()->paths().isEmpty()) return;
     m_outdated = false;
     m_clusterCopy.reset();
@@ -76,7 +77,9 @@ void PostMortem::examine() {
     std::vector<std::string> paths;
     for (const QString& path : m_session->offline()->paths()) paths.push_back(path.toStdString());
     m_examination.start(
-        [paths](const inspect::ProgressCallback& progress) { return inspect::examineCluster(paths, progress); },
+        [paths, file = backup.toStdString()](const inspect::ProgressCallback& progress) {
+            return inspect::examineCluster(paths, progress, file);
+        },
         [this](inspect::PostMortemReport report) {
             setReport(std::make_shared<const inspect::PostMortemReport>(std::move(report)));
         });
@@ -84,7 +87,8 @@ void PostMortem::examine() {
 
 void PostMortem::setReport(std::shared_ptr<const inspect::PostMortemReport> report) {
     m_report = std::move(report);
-    m_selectedMember = m_report ? static_cast<int>(m_report->recommended.value_or(0)) : 0;
+    const std::size_t source = m_report && !m_report->options.empty() ? m_report->options.front().members.front() : 0;
+    m_selectedMember = m_report ? static_cast<int>(m_report->recommended.value_or(source)) : 0;
     m_selectedOption = 0;
     showReport();
 }
@@ -93,6 +97,7 @@ void PostMortem::showReport() {
     static const inspect::PostMortemReport kEmpty;
     const inspect::PostMortemReport& shown = m_report ? *m_report : kEmpty;
     m_members.show(reportMemberRows(shown));
+    m_diagnoses.show(diagnosisRows(shown));
     m_writes.show(reportWriteRows(shown));
     m_terms.show(reportTermRows(shown));
     m_options.show(recoveryOptionRows(shown));
@@ -100,6 +105,16 @@ void PostMortem::showReport() {
     emit optionSelected();
     emit reportChanged();
     emit entrySelected();
+}
+
+bool PostMortem::allSound() const { return std::ranges::all_of(m_diagnoses.rows(), &DiagnosisRow::sound); }
+
+QStringList PostMortem::rejectedOptions() const {
+    QStringList lines;
+    if (!m_report) return lines;
+    for (const inspect::RejectedOption& option : m_report->rejectedOptions)
+        lines << tr("%1: %2").arg(say(option.title), say(option.reason));
+    return lines;
 }
 
 QString PostMortem::etcdVersion() const {

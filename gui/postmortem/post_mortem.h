@@ -9,6 +9,7 @@
 #include "gui/models/row_model.h"
 #include "gui/postmortem/progress_task.h"
 #include "gui/postmortem/recovery/recovery_rows.h"
+#include "gui/postmortem/report/diagnosis_rows.h"
 #include "gui/postmortem/report/report_rows.h"
 
 namespace raftarium::gui {
@@ -24,6 +25,9 @@ class PostMortem : public QObject {
     Q_PROPERTY(raftarium::gui::ReportVerdict verdict READ verdict NOTIFY reportChanged)
     Q_PROPERTY(QString etcdVersion READ etcdVersion NOTIFY reportChanged)  // "3.5"; empty if unknown or not etcd
     Q_PROPERTY(raftarium::gui::Rows* members READ members CONSTANT)
+    Q_PROPERTY(raftarium::gui::Rows* diagnoses READ diagnoses CONSTANT)
+    Q_PROPERTY(bool allSound READ allSound NOTIFY reportChanged)
+    Q_PROPERTY(QStringList rejectedOptions READ rejectedOptions NOTIFY reportChanged)
     Q_PROPERTY(raftarium::gui::Rows* writes READ writes CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* terms READ terms CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* options READ options CONSTANT)
@@ -53,6 +57,9 @@ public:
     ReportVerdict verdict() const { return m_report ? reportVerdict(*m_report) : ReportVerdict(); }
     QString etcdVersion() const;
     RowModel<ReportMemberRow>* members() { return &m_members; }
+    RowModel<DiagnosisRow>* diagnoses() { return &m_diagnoses; }
+    bool allSound() const;
+    QStringList rejectedOptions() const;
     RowModel<ReportWriteRow>* writes() { return &m_writes; }
     RowModel<ReportTermRow>* terms() { return &m_terms; }
     RowModel<RecoveryOptionRow>* options() { return &m_options; }
@@ -72,7 +79,7 @@ public:
     bool selectEntry(std::uint64_t index);
     Q_INVOKABLE void selectWrite(int position);  // also selects a member that has the write
 
-    Q_INVOKABLE void examine();
+    Q_INVOKABLE void examine(const QString& backup = {});  // an older snapshot file that the WALs may continue
     Q_INVOKABLE QString reportText() const;
     Q_INVOKABLE void openMember(const QString& workspace);  // opens the selected member in "keys" or "wal"
     Q_INVOKABLE void createCluster();                       // from the selected option
@@ -101,6 +108,7 @@ private:
     int m_selectedMember = 0, m_selectedOption = 0;
     ProgressTask m_examination{this}, m_clusterCopy{this};
     RowModel<ReportMemberRow> m_members{this};
+    RowModel<DiagnosisRow> m_diagnoses{this};
     RowModel<ReportWriteRow> m_writes{this};
     RowModel<ReportTermRow> m_terms{this};
     RowModel<RecoveryOptionRow> m_options{this};

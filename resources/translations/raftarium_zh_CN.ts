@@ -2458,6 +2458,48 @@
     </message>
 </context>
 <context>
+    <name>DiagnosisCard</name>
+    <message>
+        <source>Diagnosis</source>
+        <translation>诊断</translation>
+    </message>
+    <message>
+        <source>Predicted from the files. Nothing was started.</source>
+        <translation>根据文件预测，没有启动任何程序。</translation>
+    </message>
+    <message>
+        <source>Hide checks</source>
+        <translation>隐藏检查项</translation>
+    </message>
+    <message>
+        <source>Show checks</source>
+        <translation>显示检查项</translation>
+    </message>
+</context>
+<context>
+    <name>DiagnosisEntry</name>
+    <message>
+        <source>Location</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Expected error</source>
+        <translation>预期的错误</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>未通过：%1</translation>
+    </message>
+    <message>
+        <source>Passed: %1</source>
+        <translation>已通过：%1</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>未检查：%1</translation>
+    </message>
+</context>
+<context>
     <name>Dialog</name>
     <message>
         <source>Cancel</source>
@@ -7256,16 +7298,16 @@
         <translation>修订版本</translation>
     </message>
     <message>
-        <source>WAL health</source>
-        <translation>WAL 状况</translation>
-    </message>
-    <message>
         <source>Log</source>
         <translation>日志</translation>
     </message>
     <message>
         <source>Database</source>
         <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Prediction</source>
+        <translation>预测</translation>
     </message>
 </context>
 <context>
@@ -7884,6 +7926,10 @@
     <message>
         <source>No version of this key is stored.</source>
         <translation>存储中没有这个键的任何版本。</translation>
+    </message>
+    <message>
+        <source>The key may have been on a damaged page.</source>
+        <translation>该键可能位于损坏的页上。</translation>
     </message>
 </context>
 <context>
@@ -8683,6 +8729,82 @@
     <message>
         <source>the compressed file {0} holds more than {1} GiB; unpack it first</source>
         <translation>压缩文件 {0} 的内容超过 {1} GiB；请先解压</translation>
+    </message>
+    <message>
+        <source>The database is damaged ({0}), so its previous commit is used.</source>
+        <translation>数据库已损坏（{0}），因此使用它的上一次提交。</translation>
+    </message>
+    <message>
+        <source>The database is damaged ({0}), so all keys come from the WAL.</source>
+        <translation>数据库已损坏（{0}），因此所有键都来自 WAL。</translation>
+    </message>
+    <message>
+        <source>The database is damaged ({0}), so only its readable pages are used.</source>
+        <translation>数据库已损坏（{0}），因此只使用其中可读的页。</translation>
+    </message>
+    <message>
+        <source>{0} belongs to a different cluster</source>
+        <translation>{0} 属于另一个集群</translation>
+    </message>
+    <message>
+        <source>the WAL does not continue the backup {0}, because {1}</source>
+        <translation>WAL 无法接续备份 {0}，因为{1}</translation>
+    </message>
+    <message>
+        <source>the backup does not list this member</source>
+        <translation>备份中没有列出此成员</translation>
+    </message>
+    <message>
+        <source>The WAL is damaged after index {0} ({1}), but the replay reaches index {2}.</source>
+        <translation>WAL 在索引 {0} 之后损坏（{1}），但回放到达了索引 {2}。</translation>
+    </message>
+    <message>
+        <source>Whether the transaction at index {0} takes effect depends on etcd’s release, so keys and revisions from there on may differ from etcd’s.</source>
+        <translation>索引 {0} 处的事务是否生效取决于 etcd 的版本，因此此后的键和修订版本可能与 etcd 不同。</translation>
+    </message>
+    <message>
+        <source>The changes after revision {0} and before revision {1} were on damaged pages.</source>
+        <translation>修订版本 {0} 之后、{1} 之前的更改位于损坏的页上。</translation>
+    </message>
+    <message>
+        <source>Any changes after revision {0} were on damaged pages, so later revision numbers may be too low.</source>
+        <translation>修订版本 {0} 之后如有更改，则位于损坏的页上，因此之后的修订版本号可能偏小。</translation>
+    </message>
+    <message>
+        <source>There are {0} such gaps in all.</source>
+        <translation>这样的缺口共有 {0} 处。</translation>
+    </message>
+    <message>
+        <source>A key that last changed in such a gap is missing or has an older value, even if it was deleted.</source>
+        <translation>最后一次更改落在缺口中的键会缺失或显示旧值，即使它已被删除。</translation>
+    </message>
+    <message>
+        <source>The start or the end of the database is damaged, so its last commits may be missing.</source>
+        <translation>数据库的开头或结尾已损坏，最后几次提交可能缺失。</translation>
+    </message>
+    <message>
+        <source>Rows are missing from these buckets: {0}.</source>
+        <translation>以下 bucket 缺少部分行：{0}。</translation>
+    </message>
+    <message>
+        <source>Changes recovered from unreferenced pages: {0}. They may bring back keys that were deleted before revision {1}.</source>
+        <translation>从未被引用的页中恢复的更改：{0} 个。它们可能带回修订版本 {1} 之前已删除的键。</translation>
+    </message>
+    <message>
+        <source>Changes recovered from unreferenced pages: {0}.</source>
+        <translation>从未被引用的页中恢复的更改：{0} 个。</translation>
+    </message>
+    <message>
+        <source>The WAL cannot be replayed after revision {0}. Later changes are missing, except for simple writes to keys from index {1} on.</source>
+        <translation>修订版本 {0} 之后无法回放 WAL。之后的更改都会缺失，只保留从索引 {1} 起对键的简单写入。</translation>
+    </message>
+    <message>
+        <source>Keys set to their last write in the WAL, at new revisions: {0}.</source>
+        <translation>已按 WAL 中的最后一次写入重写（使用新的修订版本）的键：{0} 个。</translation>
+    </message>
+    <message>
+        <source>For {0} of them, that write was conditional, and is assumed to have succeeded.</source>
+        <translation>其中 {0} 个的写入带有条件，这里假定它已成功。</translation>
     </message>
 </context>
 <context>
@@ -9526,10 +9648,6 @@
         <translation>属于其他集群</translation>
     </message>
     <message>
-        <source>Cluster {0} has its data in {1}.</source>
-        <translation>集群 {0} 的数据位于 {1}。</translation>
-    </message>
-    <message>
         <source>The data in {0} is from a different cluster ({1}) and was ignored.</source>
         <translation>{0} 中的数据来自另一个集群（{1}），已被忽略。</translation>
     </message>
@@ -9616,10 +9734,6 @@
     <message>
         <source>Start the remaining members only after a leader is elected, because a member with an older log could otherwise win.</source>
         <translation>请在选出领导者之后再启动其余成员，否则日志较旧的成员可能当选。</translation>
-    </message>
-    <message>
-        <source>The database is ahead of the recorded commit, so etcd will skip new entries up to index {0}. Restoring the database is safer.</source>
-        <translation>数据库领先于记录的提交索引，因此 etcd 会跳过索引 {0} 及之前的新条目。从数据库恢复更安全。</translation>
     </message>
     <message>
         <source>This applies every entry in the WAL, including writes that no client saw succeed.</source>
@@ -9714,10 +9828,6 @@
         <translation>仍在运行</translation>
     </message>
     <message>
-        <source>Cannot restart</source>
-        <translation>无法重启</translation>
-    </message>
-    <message>
         <source>Recover from this one</source>
         <translation>从这个成员恢复</translation>
     </message>
@@ -9774,10 +9884,6 @@
         <translation>从 {0} 恢复。</translation>
     </message>
     <message>
-        <source>No directory has both an intact WAL and a database that matches it.</source>
-        <translation>没有任何目录同时具备完好的 WAL 和与之匹配的数据库。</translation>
-    </message>
-    <message>
         <source>{0} is still running, so its files can change. Stop the member and examine the directories again.</source>
         <translation>{0} 仍在运行，其文件可能变化。请停止该成员后重新检查这些目录。</translation>
     </message>
@@ -9792,18 +9898,6 @@
     <message>
         <source>The WAL of {0} ends in a torn write after index {1} ({2}). A restart discards the incomplete part.</source>
         <translation>{0} 的 WAL 在索引 {1} 之后以一次不完整的写入结束（{2}）。重启时会丢弃不完整的部分。</translation>
-    </message>
-    <message>
-        <source>Beyond the unreadable part, the WAL of {0} has entries up to index {1}. No recovery option uses these records, and whether they were acknowledged is unknown.</source>
-        <translation>在无法读取的部分之后，{0} 的 WAL 还有直到索引 {1} 的条目。所有恢复方案都不使用这些记录，也无法得知它们是否已被确认。</translation>
-    </message>
-    <message>
-        <source>{0} cannot restart with its database ({1}).</source>
-        <translation>{0} 无法用其数据库重启（{1}）。</translation>
-    </message>
-    <message>
-        <source>{0} and {1} disagree about committed entry {2}. This happens if a member was restarted with --force-new-cluster. The files cannot show which history to keep.</source>
-        <translation>{0} 和 {1} 的已提交条目 {2} 不一致。如果某个成员曾用 --force-new-cluster 重启，就会出现这种情况。无法从文件判断应保留哪一段历史。</translation>
     </message>
     <message>
         <source>{0} has {1} ({2}) in conflict with the newest log. The next leader will overwrite that part of the log.</source>
@@ -9844,6 +9938,390 @@
     <message>
         <source>Member {0}: {1}</source>
         <translation>成员 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>A {0} alarm is active.</source>
+        <translation>{0} 告警处于激活状态。</translation>
+    </message>
+    <message>
+        <source>A {0} alarm is active for {1}.</source>
+        <translation>{1} 的 {0} 告警处于激活状态。</translation>
+    </message>
+    <message>
+        <source>It rejects writes until the CORRUPT alarm is disarmed.</source>
+        <translation>在解除 CORRUPT 告警之前，它会拒绝写入。</translation>
+    </message>
+    <message>
+        <source>It rejects writes until the NOSPACE alarm is disarmed.</source>
+        <translation>在解除 NOSPACE 告警之前，它会拒绝写入。</translation>
+    </message>
+    <message>
+        <source>Its database has {0} MiB, so it rejects writes with the default quota of 2 GiB.</source>
+        <translation>它的数据库有 {0} MiB，因此在默认的 2 GiB 配额下会拒绝写入。</translation>
+    </message>
+    <message>
+        <source>Its database does not match the writes in the WAL.</source>
+        <translation>它的数据库与 WAL 中的写入不一致。</translation>
+    </message>
+    <message>
+        <source>Its data differs from that of {0}.</source>
+        <translation>它的数据与 {0} 的不同。</translation>
+    </message>
+    <message>
+        <source>Its data differs from that of {0}, and the files cannot show which is right.</source>
+        <translation>它的数据与 {0} 的不同，而且无法从文件判断哪一份正确。</translation>
+    </message>
+    <message>
+        <source>etcd found its data to be corrupt, and no other file confirms the data.</source>
+        <translation>etcd 判定它的数据已损坏，而且没有其他文件能证实这些数据。</translation>
+    </message>
+    <message>
+        <source>The backup was not used. {0}</source>
+        <translation>未使用该备份。{0}</translation>
+    </message>
+    <message>
+        <source>It lists none of this cluster’s members.</source>
+        <translation>它没有列出此集群的任何成员。</translation>
+    </message>
+    <message>
+        <source>The result depends on the release: etcd {0} would start, but {1} would not.</source>
+        <translation>结果取决于版本：etcd {0} 能启动，而 {1} 不能。</translation>
+    </message>
+    <message>
+        <source>This prediction follows etcd 3.{0}, but the cluster ran 3.{1}.</source>
+        <translation>此预测依据 etcd 3.{0}，但该集群运行的是 3.{1}。</translation>
+    </message>
+    <message>
+        <source>Its WAL has lost its end, so it could silently skip new writes.</source>
+        <translation>它的 WAL 丢失了结尾，因此可能悄悄跳过新的写入。</translation>
+    </message>
+    <message>
+        <source>Its database does not match its WAL, so its data would be wrong.</source>
+        <translation>它的数据库与 WAL 不匹配，因此数据会出错。</translation>
+    </message>
+    <message>
+        <source>If it contacts a leader that is still running, it panics with “tocommit is out of range”.</source>
+        <translation>如果它联系上仍在运行的领导者，会因“tocommit is out of range”而 panic。</translation>
+    </message>
+    <message>
+        <source>Its files cannot be read: {0}</source>
+        <translation>无法读取它的文件：{0}</translation>
+    </message>
+    <message>
+        <source>Its data was wiped. It crashes if the leader still remembers its old log, so remove the member and add it again.</source>
+        <translation>它的数据已被清空。如果领导者仍记得它原来的日志，它就会崩溃，因此请先移除该成员再重新添加。</translation>
+    </message>
+    <message>
+        <source>It is still running.</source>
+        <translation>它仍在运行。</translation>
+    </message>
+    <message>
+        <source>Cluster {0} has its data in {1}, at revision {2}.</source>
+        <translation>集群 {0} 的数据在 {1} 中，修订版本为 {2}。</translation>
+    </message>
+    <message>
+        <source>Member {0}: {1} Keys that differ: {2}</source>
+        <translation>成员 {0}：{1}不一致的键：{2}</translation>
+    </message>
+    <message>
+        <source>Disarm the alarm once the cluster is up</source>
+        <translation>集群启动后解除告警</translation>
+    </message>
+    <message>
+        <source>The replay failed: {0}</source>
+        <translation>回放失败：{0}</translation>
+    </message>
+    <message>
+        <source>The database is ahead of the recorded commit, so older releases will skip new entries up to index {0}. Use etcd 3.5.22, 3.6.1 or later, or restore the database instead.</source>
+        <translation>数据库领先于已记录的提交，因此较旧的版本会跳过索引 {0} 及之前的新条目。请使用 etcd 3.5.22、3.6.1 或更新的版本，或改为恢复数据库。</translation>
+    </message>
+    <message>
+        <source>Add one member at a time: run “etcdctl member add NAME --learner --peer-urls URL”, start it with the settings that this prints, and run “etcdctl member promote ID”.</source>
+        <translation>每次只添加一个成员：运行“etcdctl member add NAME --learner --peer-urls URL”，用它输出的设置启动该成员，再运行“etcdctl member promote ID”。</translation>
+    </message>
+    <message>
+        <source>The NOSPACE alarm returns with your old quota, unless you first run “etcdctl compact REVISION” and “etcdctl defrag --cluster”.</source>
+        <translation>如果改回原来的配额，NOSPACE 告警会再次出现，除非先运行“etcdctl compact REVISION”和“etcdctl defrag --cluster”。</translation>
+    </message>
+    <message>
+        <source>Authentication stays enabled, so add --user to the etcdctl commands that contact the cluster.</source>
+        <translation>身份认证仍处于启用状态，因此连接集群的 etcdctl 命令需要加上 --user。</translation>
+    </message>
+    <message>
+        <source>Set the shell variable {0} first, because the files do not show that URL.</source>
+        <translation>请先设置 shell 变量 {0}，因为文件中没有这个 URL。</translation>
+    </message>
+    <message>
+        <source>If the learner {0} is still listed afterward, run “etcdctl member remove {1}”.</source>
+        <translation>如果之后 learner {0} 仍在成员列表中，请运行“etcdctl member remove {1}”。</translation>
+    </message>
+    <message>
+        <source>Do not start {0} from its old files. Run “etcdctl member remove {1}”, and add it back with an empty data directory.</source>
+        <translation>不要用旧文件启动 {0}。请运行“etcdctl member remove {1}”，再用空的数据目录把它加回来。</translation>
+    </message>
+    <message>
+        <source>{0} remains a learner. To make it a voter, start it and run “etcdctl member promote {1}”.</source>
+        <translation>{0} 仍是 learner。要让它成为投票成员，请启动它并运行“etcdctl member promote {1}”。</translation>
+    </message>
+    <message>
+        <source>This is a Kubernetes store, so the restore bumps the revision to make all controllers reload. The flags need etcdutl 3.5.10 or later.</source>
+        <translation>这是 Kubernetes 的存储，因此恢复时会提升修订版本，让所有控制器重新加载。这些参数需要 etcdutl 3.5.10 或更新的版本。</translation>
+    </message>
+    <message>
+        <source>This is a Kubernetes store. With etcdctl 3.4.27 or later, add --bump-revision 1000000000 --mark-compacted to the restore. Otherwise, restart all Kubernetes components.</source>
+        <translation>这是 Kubernetes 的存储。如果使用 etcdctl 3.4.27 或更新的版本，请在恢复命令中加上 --bump-revision 1000000000 --mark-compacted；否则请重启所有 Kubernetes 组件。</translation>
+    </message>
+    <message>
+        <source>Restart all Kubernetes components afterward, because they may have cached newer revisions.</source>
+        <translation>之后请重启所有 Kubernetes 组件，因为它们可能缓存了更新的修订版本。</translation>
+    </message>
+    <message>
+        <source>Restart the cluster</source>
+        <translation>重启集群</translation>
+    </message>
+    <message>
+        <source>No member can be restarted safely.</source>
+        <translation>没有成员可以安全地重启。</translation>
+    </message>
+    <message>
+        <source>One history would overwrite the other, or the members would crash.</source>
+        <translation>一段历史会覆盖另一段，或者成员会崩溃。</translation>
+    </message>
+    <message>
+        <source>Restore a database file</source>
+        <translation>恢复数据库文件</translation>
+    </message>
+    <message>
+        <source>No member has a sound database.</source>
+        <translation>没有成员拥有完好的数据库。</translation>
+    </message>
+    <message>
+        <source>Only {0} can be restarted safely, which is not enough to elect a leader.</source>
+        <translation>只有 {0} 可以安全地重启，不足以选出领导者。</translation>
+    </message>
+    <message>
+        <source>This needs a voter whose WAL has every entry that it applied.</source>
+        <translation>这需要一个 WAL 中含有其全部已应用条目的投票成员。</translation>
+    </message>
+    <message>
+        <source>Force a one-member cluster</source>
+        <translation>强制组成单成员集群</translation>
+    </message>
+    <message>
+        <source>Will start</source>
+        <translation>能启动</translation>
+    </message>
+    <message>
+        <source>Will not start</source>
+        <translation>无法启动</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>{0} will start.</source>
+        <translation>{0} 能启动。</translation>
+    </message>
+    <message>
+        <source>{0} will not start.</source>
+        <translation>{0} 无法启动。</translation>
+    </message>
+    <message>
+        <source>Whether {0} will start is unknown.</source>
+        <translation>无法确定 {0} 能否启动。</translation>
+    </message>
+    <message>
+        <source>{0} will start, but should not be restarted.</source>
+        <translation>{0} 能启动，但不应重启。</translation>
+    </message>
+    <message>
+        <source>WAL checksums</source>
+        <translation>WAL 校验和</translation>
+    </message>
+    <message>
+        <source>Snapshot files</source>
+        <translation>快照文件</translation>
+    </message>
+    <message>
+        <source>Database pages</source>
+        <translation>数据库页</translation>
+    </message>
+    <message>
+        <source>Consistent index</source>
+        <translation>consistent index</translation>
+    </message>
+    <message>
+        <source>Keys against the WAL</source>
+        <translation>键与 WAL 比对</translation>
+    </message>
+    <message>
+        <source>Keys against other members</source>
+        <translation>键与其他成员比对</translation>
+    </message>
+    <message>
+        <source>The backup with the WAL of {1}</source>
+        <translation>备份加上 {1} 的 WAL</translation>
+    </message>
+    <message>
+        <source>The backup by itself</source>
+        <translation>仅备份</translation>
+    </message>
+    <message>
+        <source>The WAL of {1} by itself</source>
+        <translation>仅 {1} 的 WAL</translation>
+    </message>
+    <message>
+        <source>{0}’s previous database commit with the WAL of {1}</source>
+        <translation>{0} 的上一次数据库提交加上 {1} 的 WAL</translation>
+    </message>
+    <message>
+        <source>{0}’s previous database commit</source>
+        <translation>{0} 的上一次数据库提交</translation>
+    </message>
+    <message>
+        <source>{0}’s readable pages with the WAL of {1}</source>
+        <translation>{0} 的可读页加上 {1} 的 WAL</translation>
+    </message>
+    <message>
+        <source>{0}’s readable pages</source>
+        <translation>{0} 的可读页</translation>
+    </message>
+    <message>
+        <source>{0}’s database with the WAL of {1}</source>
+        <translation>{0} 的数据库加上 {1} 的 WAL</translation>
+    </message>
+    <message>
+        <source>Giving up the history of {0} loses at least {1}.</source>
+        <translation>放弃 {0} 的历史至少会丢失 {1}。</translation>
+    </message>
+    <message>
+        <source>The history of {0} differs from that of {1} from entry {2} on. This happens after --force-new-cluster, or if members bootstrap again with empty volumes.</source>
+        <translation>{0} 的历史从条目 {2} 起与 {1} 的不同。使用 --force-new-cluster 之后，或成员用空卷重新引导时，会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>The history of {0} does not fit that of {1}. Members probably bootstrapped again with empty volumes, or were rolled back.</source>
+        <translation>{0} 的历史与 {1} 的对不上。可能有成员用空卷重新引导，或被回滚过。</translation>
+    </message>
+    <message>
+        <source>Its database is missing or empty, so it must replay its whole WAL.</source>
+        <translation>它的数据库缺失或为空，因此必须回放整个 WAL。</translation>
+    </message>
+    <message>
+        <source>A record in its database is damaged.</source>
+        <translation>它的数据库中有一条记录损坏。</translation>
+    </message>
+    <message>
+        <source>A page of its database is damaged.</source>
+        <translation>它的数据库中有一页损坏。</translation>
+    </message>
+    <message>
+        <source>Both meta pages of its database are damaged.</source>
+        <translation>它的数据库的两个 meta 页都已损坏。</translation>
+    </message>
+    <message>
+        <source>Its database is truncated, or refers to a page that does not exist.</source>
+        <translation>它的数据库被截断，或引用了不存在的页。</translation>
+    </message>
+    <message>
+        <source>It has no WAL, so etcd would bootstrap it again. The result depends on its --initial-cluster flags and on the running members.</source>
+        <translation>它没有 WAL，etcd 会重新引导它。结果取决于它的 --initial-cluster 参数和正在运行的成员。</translation>
+    </message>
+    <message>
+        <source>Its WAL is damaged.</source>
+        <translation>它的 WAL 已损坏。</translation>
+    </message>
+    <message>
+        <source>A segment of its WAL is missing.</source>
+        <translation>它的 WAL 缺少一个段。</translation>
+    </message>
+    <message>
+        <source>Its WAL is damaged, and etcd may discard everything after the damage.</source>
+        <translation>它的 WAL 已损坏，etcd 可能丢弃损坏位置之后的全部内容。</translation>
+    </message>
+    <message>
+        <source>Its database is missing or empty, but it has a snapshot at index {1}.</source>
+        <translation>它的数据库缺失或为空，但它有一个索引为 {1} 的快照。</translation>
+    </message>
+    <message>
+        <source>Its database ends at index {0}, which is before its snapshot at index {1}.</source>
+        <translation>它的数据库止于索引 {0}，早于索引为 {1} 的快照。</translation>
+    </message>
+    <message>
+        <source>Its newest .snap file is missing or damaged, so it replays its WAL from index {0}.</source>
+        <translation>它最新的 .snap 文件缺失或损坏，因此会从索引 {0} 开始回放 WAL。</translation>
+    </message>
+    <message>
+        <source>Its .snap file is missing or damaged, and its WAL starts only at index {0}.</source>
+        <translation>它的 .snap 文件缺失或损坏，而它的 WAL 从索引 {0} 才开始。</translation>
+    </message>
+    <message>
+        <source>The WAL segments before index {0} are missing, and no snapshot replaces them.</source>
+        <translation>索引 {0} 之前的 WAL 段缺失，也没有快照可以代替它们。</translation>
+    </message>
+    <message>
+        <source>Different data</source>
+        <translation>数据不一致</translation>
+    </message>
+    <message>
+        <source>History {0}</source>
+        <translation>历史 {0}</translation>
+    </message>
+    <message>
+        <source>Rebuild from this one</source>
+        <translation>从它重建</translation>
+    </message>
+    <message>
+        <source>Do not restart</source>
+        <translation>不要重启</translation>
+    </message>
+    <message>
+        <source>Same indexes</source>
+        <translation>索引相同</translation>
+    </message>
+    <message>
+        <source>The histories have split, so you must choose which one to keep.</source>
+        <translation>历史已经分叉，你必须选择保留哪一段。</translation>
+    </message>
+    <message>
+        <source>No data can be recovered from the files that could be read. If you have a backup, add it with --base FILE.</source>
+        <translation>无法从可读的文件中恢复任何数据。如果有备份，请用 --base FILE 添加。</translation>
+    </message>
+    <message>
+        <source>The newest data is contradicted by other evidence. Check the keys that differ before you choose an option.</source>
+        <translation>最新的数据与其他证据矛盾。请先检查不一致的键，再选择方案。</translation>
+    </message>
+    <message>
+        <source>Restore from: {0}.</source>
+        <translation>恢复来源：{0}。</translation>
+    </message>
+    <message>
+        <source>The members that can be restarted lack the newest writes.</source>
+        <translation>可以重启的成员缺少最新的写入。</translation>
+    </message>
+    <message>
+        <source>An older backup may fill in what is missing. Add it with --base FILE.</source>
+        <translation>较早的备份也许能补上缺失的部分。请用 --base FILE 添加。</translation>
+    </message>
+    <message>
+        <source>Beyond the unreadable part, the WAL of {0} has entries up to index {1}.</source>
+        <translation>在不可读的部分之后，{0} 的 WAL 还有直到索引 {1} 的条目。</translation>
+    </message>
+    <message>
+        <source>The database of {0} cannot be used as it is ({1}).</source>
+        <translation>{0} 的数据库不能直接使用（{1}）。</translation>
+    </message>
+    <message>
+        <source>The damaged database of {0} has a different version of {1}.</source>
+        <translation>{0} 的损坏的数据库中，{1} 的版本不同。</translation>
+    </message>
+    <message>
+        <source>It ends at index {0}, and is not known to share the history of the WALs. You can still restore it by itself.</source>
+        <translation>它止于索引 {0}，无法确定它与这些 WAL 属于同一段历史。你仍然可以单独恢复它。</translation>
+    </message>
+    <message>
+        <source>part of the data</source>
+        <translation>部分数据</translation>
     </message>
 </context>
 <context>
@@ -10287,14 +10765,6 @@
 <context>
     <name>RecoveryActions</name>
     <message>
-        <source>Starts locally at revision %1. The originals are never modified.</source>
-        <translation>在本机启动，修订版本为 %1。不会修改原始文件。</translation>
-    </message>
-    <message>
-        <source>Starts locally. The originals are never modified.</source>
-        <translation>在本机启动。不会修改原始文件。</translation>
-    </message>
-    <message>
         <source>Cannot create the cluster</source>
         <translation>无法创建集群</translation>
     </message>
@@ -10325,6 +10795,14 @@
     <message>
         <source>Copying the data into a new cluster…</source>
         <translation>正在将数据复制到新集群…</translation>
+    </message>
+    <message>
+        <source>Runs Raftarium’s node at revision %1, so it does not prove that etcd will start.</source>
+        <translation>在修订版本 %1 运行 Raftarium 的节点，因此不能证明 etcd 能启动。</translation>
+    </message>
+    <message>
+        <source>Runs Raftarium’s node, so it does not prove that etcd will start.</source>
+        <translation>运行的是 Raftarium 的节点，因此不能证明 etcd 能启动。</translation>
     </message>
 </context>
 <context>
@@ -14041,6 +14519,14 @@
         <source>Copy report</source>
         <translation>复制报告</translation>
     </message>
+    <message>
+        <source>Add backup…</source>
+        <translation>添加备份…</translation>
+    </message>
+    <message>
+        <source>Choose an older snapshot that the WALs can be replayed on</source>
+        <translation>选择一个较早的快照，以便在它之上回放 WAL</translation>
+    </message>
 </context>
 <context>
     <name>VersionItem</name>
@@ -17086,6 +17572,10 @@
     <message>
         <source>Writes found only in the WAL (last %1 of %2)</source>
         <translation>仅存在于 WAL 的写入（共 %2 次，显示最后 %1 次）</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>

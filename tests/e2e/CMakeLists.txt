@@ -21,6 +21,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   ctl_beside_etcdctl.cpp
   ctl_decode.cpp
   ctl_postmortem.cpp
+  damaged_recovery.cpp
   declared_gaps.cpp
   history_behind_relay.cpp
   inference_beside_reports.cpp
@@ -69,10 +70,10 @@ add_dependencies(test_e2e raftarium-node raftariumctl)
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
 add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
-set_tests_properties(test_node_mix test_node_mixed_random PROPERTIES TIMEOUT 3600)
+set_tests_properties(test_node_mix test_node_mixed_random test_damaged_recovery PROPERTIES TIMEOUT 3600)
 # These start some hundred short processes, or are the load themselves.
 set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
-set_property(TEST test_node_mix test_node_mixed_random APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
+set_property(TEST test_node_mix test_node_mixed_random test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
 
 # A sick disk under a node. A sanitizer's runtime wants to be the first library itself.
 if(NOT RAFTARIUM_SANITIZE)
@@ -87,5 +88,6 @@ raftarium_test_on_new_etcd(test_cluster_connect test_e2e ClusterConnect)
 raftarium_test_on_new_etcd(test_cluster_join test_e2e ClusterJoin)
 raftarium_test_on_new_etcd(test_ctl_beside_etcdctl test_e2e TestCtlBesideEtcdctl theCourse)
 raftarium_test_on_new_etcd(test_ctl_postmortem test_e2e TestCtlPostMortem)
+raftarium_test_on_new_etcd(test_damaged_recovery test_e2e TestDamagedRecovery)
 raftarium_test_on_new_etcd(test_history_behind_relay test_e2e TestHistoryBehindRelay)
 raftarium_test_on_new_etcd(test_inference_on_etcd test_e2e TestInferenceOnEtcd)

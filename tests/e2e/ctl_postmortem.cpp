@@ -5,6 +5,7 @@
 // compares the result with the prediction. RAFTARIUM_POSTMORTEM_SEEDS sets the number of etcd clusters.
 #include "tests/e2e/crash_load.h"
 #include "tests/e2e/peers.h"
+#include "tests/e2e/recovery_shell.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
@@ -12,11 +13,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QScopeGuard>
 #include <QTest>
 
 #include <csignal>
-#include <sys/prctl.h>
 
 using namespace raftarium;
 using namespace raftarium::e2e;
@@ -25,11 +24,6 @@ class TestCtlPostMortem : public QObject {
     Q_OBJECT
     enum class Crash { laggingMember, conflictingTail, loneSurvivor, leaderFirst, allAtOnce, learner, count };
 
-    static QJsonObject ctlJson(const QStringList& arguments) {
-        const Output output = runProgram("raftariumctl", arguments + QStringList{"-w", "json"});
-        if (output.exitCode != 0) qWarning("%s", output.err.constData());
-        return QJsonDocument::fromJson(output.out).object();
-    }
     static std::unique_ptr<client::EtcdClient> clientOf(const QString& endpoint) {
         return client::EtcdClient::create({{endpoint.toStdString()}, 300, 1000});
     }
@@ -87,65 +81,23 @@ class TestCtlPostMortem : public QObject {
             cluster.loseData((static_cast<int>(seed / 6) + i) % voters);
     }
 
-    static std::unique_ptr<QProcess> startInShell(const QString& command, const QString& directory) {
-        QProcessEnvironment environment;
-        environment.insert("PATH", QFileInfo(etcd35()).path() + ":" + qEnvironmentVariable("RAFTARIUM_BIN") + ":" +
-                                       qEnvironmentVariable("PATH"));
-        environment.insert("ETCD_HEARTBEAT_INTERVAL", "50");
-        environment.insert("ETCD_ELECTION_TIMEOUT", "500");
-        auto process = std::make_unique<QProcess>();
-        process->setProcessEnvironment(environment);
-        process->setWorkingDirectory(directory);
-        process->setProcessChannelMode(QProcess::MergedChannels);
-        process->setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
-        process->start("/bin/sh", {"-c", "exec " + command});
-        process->waitForStarted();
-        return process;
-    }
-
-    static void runStep(const QJsonValue& step, const QString& directory,
-                        std::vector<std::unique_ptr<QProcess>>& servers) {
-        for (const QJsonValue command : step["commands"].toArray()) {
-            const QString line = command.toString();
-            if (step["starts_servers"].toBool()) {
-                // Without these flags, the server would use etcd's default ports instead of the test's own.
-                QVERIFY2(line.contains("--listen-peer-urls http://127.0.0.1:") &&
-                             line.contains("--listen-client-urls http://127.0.0.1:"),
-                         qPrintable(line));
-                servers.push_back(startInShell(line, directory));
-                continue;
-            }
-            const auto process = startInShell(line, directory);
-            QVERIFY2(process->waitForFinished(kWithinMs) && process->exitCode() == 0,
-                     qPrintable(line + "\n" + process->readAll()));
-        }
-    }
-
     static void recover(const NodeCluster& cluster, const QJsonObject& report, const QJsonValue& option) {
-        std::vector<std::unique_ptr<QProcess>> servers;
-        const auto stop = qScopeGuard([&] {
-            for (const auto& server : servers) {
-                server->kill();
-                server->waitForFinished();
-                if (QTest::currentTestFailed()) qWarning("%s", server->readAll().right(3000).constData());
-            }
-        });
-        for (const QJsonValue step : option["steps"].toArray())
-            runStep(step, report["working_directory"].toString(), servers);
+        RecoveryShell shell(QFileInfo(etcd35()).path(), report["working_directory"].toString());
+        for (const QJsonValue step : option["steps"].toArray()) shell.runStep(step);
         if (QTest::currentTestFailed()) return;
         const int source = option["members"][0].toString().mid(1).toInt() - 1;
         base::Result<client::RangeResult> keys = base::Error();
         QVERIFY(waitUntil([&] {
             keys = clientOf(cluster.endpoint(source))->range("k", {.rangeEnd = "l"});
-            return keys.ok() || servers.front()->state() == QProcess::NotRunning;
+            return keys.ok() || shell.aServerExited();
         }));
         QVERIFY2(keys.ok(), "the server exited");
         QCOMPARE(keys->header.revision, option["revision"].toInteger());
         // `db get` must find the same keys in the original directory, unless a later entry compacts that revision.
-        const QJsonObject latest = ctlJson({"db", "get", cluster.dataDir(source), "k", "--prefix"});
+        const QJsonObject latest = RecoveryShell::ctlJson({"db", "get", cluster.dataDir(source), "k", "--prefix"});
         if (latest["header"]["compact_revision"].toInteger() > keys->header.revision) return;
-        const QJsonArray offline = ctlJson({"db", "get", cluster.dataDir(source), "k", "--prefix", "--rev",
-                                            QString::number(keys->header.revision)})["kvs"]
+        const QJsonArray offline = RecoveryShell::ctlJson({"db", "get", cluster.dataDir(source), "k", "--prefix",
+                                                           "--rev", QString::number(keys->header.revision)})["kvs"]
                                        .toArray();
         QCOMPARE(static_cast<std::size_t>(offline.size()), keys->kvs.size());
         for (qsizetype i = 0; i < offline.size(); ++i) {
@@ -156,7 +108,7 @@ class TestCtlPostMortem : public QObject {
     }
 
     static QJsonObject examine(const NodeCluster& cluster) {
-        return ctlJson({"postmortem", QFileInfo(cluster.dataDir(0)).path()});
+        return RecoveryShell::ctlJson({"postmortem", QFileInfo(cluster.dataDir(0)).path()});
     }
 
     static void checkEveryOption(const NodeCluster& cluster, const QJsonObject& report, std::int64_t acknowledged) {
@@ -198,16 +150,17 @@ private Q_SLOTS:
         if (QTest::currentTestFailed()) return;
         const QJsonObject report = examine(cluster);
         const QString parent = report["working_directory"].toString();
-        std::vector<std::unique_ptr<QProcess>> none;
-        runStep(report["backup"], parent, none);
+        RecoveryShell(qEnvironmentVariable("RAFTARIUM_BIN"), parent).runStep(report["backup"]);
+        QVERIFY(!QFile::permissions(parent + ".tar.gz").testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
         QVERIFY(QFile::remove(parent + ".tar.gz"));
 
         const QTemporaryDir home("/tmp/rft-XXXXXX");
         const QByteArray previousHome = qgetenv("XDG_DATA_HOME");
         qputenv("XDG_DATA_HOME", home.path().toUtf8());
         const Output started = runProgram("raftariumctl", {"postmortem", parent, "--start", "copy", "--nodes", "1"});
-        const QJsonObject members = ctlJson({"--cluster", "copy", "--command-timeout", "60s", "member", "list"});
-        const QJsonObject read = ctlJson({"--cluster", "copy", "--command-timeout", "60s", "get", "k"});
+        const QJsonObject members =
+            RecoveryShell::ctlJson({"--cluster", "copy", "--command-timeout", "60s", "member", "list"});
+        const QJsonObject read = RecoveryShell::ctlJson({"--cluster", "copy", "--command-timeout", "60s", "get", "k"});
         runProgram("raftariumctl", {"--cluster", "copy", "cluster", "stop"});
         qputenv("XDG_DATA_HOME", previousHome);
         QVERIFY2(started.exitCode == 0, started.err.constData());

@@ -149,6 +149,16 @@ private Q_SLOTS:
         QVERIFY(m_model->selectedEntry() == observe::EntryRef({31, 2}));
     }
 
+    void explainsAMemberThatWillNotStart() {
+        write(1, m_log, 33, 31);
+        fixture::writeWholeFile(path("d1/member/snap/db"), std::string(65536, '\0'));
+        openFolder();
+        QTRY_VERIFY(item("diagnosisHeadline") && item("rejectedOption"));
+        QVERIFY(item("diagnosisHeadline")->property("text").toString().startsWith("<b>m1 will not start.</b>"));
+        QCOMPARE(m_model->plan().revision, "32");
+        QVERIFY(!m_model->options()->rows().at(0).lossless);  // the other members may have had more
+    }
+
     void escapesNames() {
         inspect::PostMortemReport report;
         report.verdict = {{"", "Recover from {0}."}, {"<img src=x>"}};

@@ -90,7 +90,7 @@ private Q_SLOTS:
             static_cast<void>(dumpDatabase(path(), {}, dump));
             const auto report = examineCluster({path()});
             QCOMPARE(report ? std::string() : report.error().text, "");
-            const auto store = OfflineStore::load(path());
+            const auto store = OfflineStore::load(path(), {.database = DatabaseMode::current});
             if (!store) {
                 ++rejected;
                 QVERIFY2(store.error().text.find(database) != std::string::npos, store.error().text.c_str());

@@ -286,11 +286,11 @@ private Q_SLOTS:
         const auto last = log.puts(1000);
         FakeMember{.log = log}.writeDatabase(path("good.db"), last);
         const std::string good = readWholeFile(path("good.db"));
-        // A page without its header must give an error, never a store that lacks keys.
+        // A page without its header must never silently give a store that lacks keys.
         for (std::size_t page = 2; (page + 1) * 4096 <= good.size(); ++page) {
             writeWholeFile(path("bad.db"), std::string(good).replace(page * 4096, 16, 16, '\xff'));
             const auto store = OfflineStore::load(path("bad.db"));
-            QVERIFY(!store || (*store)->count(allKeys()).value() == 1000);
+            QVERIFY(store.value()->info().incomplete || (*store)->count(allKeys()).value() == 1000);
         }
     }
 };

@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(report.walOnlyWrites[2].operation.key == "k34" && report.walOnlyWrites[2].storedOn.size() == 2);
         QVERIFY(report.terms.at(0).bootstrap && report.terms.at(1).leader == "m3");
         QVERIFY(report.stretches.front().first == 13 && report.stretches.back().last == 35);
-        QCOMPARE(report.backup.commands.at(0), "tar -czf ../crash.tar.gz d1 d2 d3");
+        QCOMPARE(report.backup.commands.at(0), "(umask 077 && tar -czf ../crash.tar.gz d1 d2 d3)");
         QCOMPARE(report.options[1].steps.at(0).commands.at(0), "cp -a d3 d3-copy");
         const auto json = nlohmann::json::parse(reportAsJson(report));
         QVERIFY(json["recommended"] == "m3");
@@ -103,7 +103,7 @@ private Q_SLOTS:
         const PostMortemReport report = examine();
         QCOMPARE(recommendedName(report), "m2");
         QCOMPARE(optionsOf(report).at(1), "force-new-cluster m1 33 r30 2 writes");
-        QVERIFY(report.options[0].notes.empty());  // m3 cannot win an election
+        QVERIFY(reportAsText(report).find("could otherwise win") == std::string::npos);  // m3 cannot win an election
         std::filesystem::remove_all(path("d2"));
         QVERIFY(examine().options.at(0).notes.at(0).english().ends_with("older log could otherwise win."));
     }
@@ -133,11 +133,12 @@ private Q_SLOTS:
         appendTornRecord(FakeMember::firstSegment(write(2, 30, 28, 24)));
         corruptText(FakeMember::firstSegment(write(3, 35, 30, 20)), "k25");
         const PostMortemReport report = examine();
-        QCOMPARE(recommendedName(report), "m2");
+        QVERIFY(report.members[1].usable && !report.members[2].usable);
         QVERIFY(report.members[1].walHealth == WalHealth::torn && report.members[2].walHealth == WalHealth::damaged);
         QVERIFY(warns(report, WarningKind::tornWal, "m2") && warns(report, WarningKind::damagedWal, "after index 24"));
         QVERIFY(warns(report, WarningKind::damagedWal, "up to index 35"));
-        QCOMPARE(optionsOf(report).at(0), "quorum m2 m1 30 r27 nothing");
+        QCOMPARE(optionsOf(report).mid(0, 2),
+                 QStringList({"salvage m2 m3 35 r32 no known writes", "quorum m2 m1 30 r27 at least 5 writes"}));
     }
 
     void noticesLostSegmentsAndDatabases() {
@@ -152,7 +153,8 @@ private Q_SLOTS:
         QVERIFY(warns(report, WarningKind::damagedWal, "m1 is damaged after index 10"));
         QVERIFY(warns(report, WarningKind::damagedDatabase, "m2"));
         QVERIFY(warns(report, WarningKind::damagedWal, "the database is at index 30, but the log ends at index 20"));
-        QCOMPARE(optionsOf(report), QStringList({"database m3 30 r27 at least 5 writes"}));
+        QCOMPARE(optionsOf(report),
+                 QStringList({"salvage m3 m2 35 r32 no known writes", "database m3 30 r27 at least 5 writes"}));
     }
 
     void warnsAboutADatabaseThatMayBeIncomplete() {
@@ -166,14 +168,14 @@ private Q_SLOTS:
         QCOMPARE(optionsOf(report).at(0), "quorum m3 m1 35 r32 no known writes");
 
         std::filesystem::remove_all(path("d3/member/wal"));
-        QVERIFY(warns(examine(), WarningKind::damagedDatabase, "Member d3: The snapshot's SHA-256"));
+        QVERIFY(warns(examine(), WarningKind::damagedDatabase, "Member m3: The snapshot's SHA-256"));
     }
 
     void doesNotGuessWithoutAConsistentIndex() {
         corruptText(write(3, 35, 33, 31) + "/member/snap/db", "consistent_index");
         const PostMortemReport report = examine();
         QVERIFY(warns(report, WarningKind::damagedDatabase, "no consistent index") && !report.recommended);
-        QCOMPARE(optionsOf(report), QStringList({"database m3 0 r28 unknown"}));
+        QCOMPARE(optionsOf(report), QStringList({"replay m3 35 r32 no known writes", "database m3 0 r28 unknown"}));
     }
 
     void prefersTheHigherTermToTheLongerLog() {
@@ -244,6 +246,8 @@ private Q_SLOTS:
         PostMortemReport report = examine();
         QVERIFY(!report.recommended && report.options.empty() && warns(report, WarningKind::differentClusters));
         std::filesystem::copy(write(2, 20, 18, 15), path("d2-copy"), std::filesystem::copy_options::recursive);
+        QVERIFY(!examine().recommended);  // m1 and m2 may have replaced the cluster that m3 still has the data of
+        write(3, 19, 18, 15);
         report = examine();
         QVERIFY(warns(report, WarningKind::differentClusters, "other") &&
                 warns(report, WarningKind::duplicateMember, "d2-copy was ignored"));

@@ -100,6 +100,9 @@ base::Status DatabaseFile::openView(const std::string& path, DatabaseMode mode) 
         return explainUnknownFormat(path).value_or(bbolt.error());
     }
     if (m_view->hasBucket(mvcc::Bucket::key) && m_view->hasBucket(mvcc::Bucket::meta)) return {};
+    if (mode == DatabaseMode::readable)
+        scanAllLeaves([this](std::string_view, std::string_view) { return !(m_hasOnlyLeaves = true); });
+    if (m_hasOnlyLeaves) return {};
     return base::sayError(
         base::Errc::corruption,
         {RAFTARIUM_TEXT("Offline", "{0} is damaged or is not an etcd database: the key or meta bucket is missing"),
@@ -154,7 +157,9 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
 }
 
 void DatabaseFile::scanFile(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
-    if (m_canceled) return;
+    if (m_hasOnlyLeaves && bucket != mvcc::Bucket::keyBounds)
+        m_view->fail({base::Errc::corruption, m_path + ": the list of buckets is lost"});
+    if (m_canceled || m_hasOnlyLeaves) return;
     if (bucket == mvcc::Bucket::key) from = std::max<std::string_view>(from, m_firstKeyRow);
     m_view->scan(bucket, from, to, [&](std::string_view key, std::string_view value) {
         if (bucket == mvcc::Bucket::key && !isConsistentKeyRow(key, value))
@@ -170,7 +175,7 @@ void DatabaseFile::scanFile(mvcc::Bucket bucket, std::string_view from, std::str
 }
 
 std::uint64_t DatabaseFile::damageCount() const { return m_view->damageCount(); }
-bool DatabaseFile::skippedBranchPage() const { return m_view->skippedBranchPage(); }
+bool DatabaseFile::skippedBranchPage() const { return m_hasOnlyLeaves || m_view->skippedBranchPage(); }
 
 void DatabaseFile::scanAllLeaves(const Visitor& visit) {
     m_view->scanAllLeaves([&](std::string_view key, std::string_view value) {
@@ -209,6 +214,7 @@ bool DatabaseFile::skipOlderRevisions(std::int64_t count) {
     std::int64_t newest = 0;
     for (std::int64_t bit = std::int64_t{1} << 62; bit > 0; bit /= 2)
         if (!firstRowFrom(rowKeyOf(newest + bit)).empty()) newest += bit;
+    m_firstKeyRow.clear();
     if (newest <= count) return false;
     m_firstKeyRow = rowKeyOf(newest - count + 1);
     return firstRowFrom({}) < m_firstKeyRow;

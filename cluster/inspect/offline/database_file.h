@@ -106,7 +106,7 @@ private:
     const ProgressCallback* m_progress = nullptr;
     std::thread::id m_progressThread;
     std::uint64_t m_scannedBytes = 0, m_scannedRows = 0;
-    bool m_canceled = false;
+    bool m_canceled = false, m_hasOnlyLeaves = false;
     std::int64_t m_scannedRevision = 1, m_lastMissingRevision = 0;
 };
 

@@ -4,6 +4,7 @@
 #include "cluster/inspect/offline/log_chain.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::inspect {
 namespace {
@@ -54,6 +55,15 @@ LogChain LogChain::after(raft::Index index, raft::Term term, const std::vector<c
         chain.lastIndex = last;
         term = best->termAt(last);
     }
+}
+
+LogChain LogChain::through(raft::Index index, const std::vector<const MemberLog*>& logs) {
+    std::set<raft::Index> starts;
+    for (const MemberLog* log : logs)
+        starts.insert(std::max<raft::Index>(log->firstIndex - 1, 1));  // entry 1 adds a member
+    for (const raft::Index start : starts)
+        if (LogChain chain = after(start, 0, logs); start < index && chain.lastIndex >= index) return chain;
+    return {};
 }
 
 base::Status LogChain::visitEntries(raft::Index first, raft::Index last,

@@ -20,6 +20,9 @@ struct LogChain {
     // Of logs that are equally up to date, the first is used.
     static LogChain after(raft::Index index, raft::Term term, const std::vector<const MemberLog*>& logs);
 
+    // Returns the chain that goes back furthest from `index`. It has no spans if no log has that entry.
+    static LogChain through(raft::Index index, const std::vector<const MemberLog*>& logs);
+
     base::Status visitEntries(raft::Index first, raft::Index last,
                               const std::function<bool(const raft::Entry&)>& visit) const;
 

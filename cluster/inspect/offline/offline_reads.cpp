@@ -94,7 +94,7 @@ OfflineInfo OfflineStore::info() const {
     const std::lock_guard lock(m_state->mutex);
     const mvcc::Store& store = m_state->replayed->store();
     OfflineInfo info = m_state->info;
-    info.replayedIndex = store.consistentIndex();
+    if (info.replayedIndex == 0) info.replayedIndex = store.consistentIndex();  // a repair sets its own
     info.commitRevision = m_state->replayed->revisionAfter(std::max(info.commit, info.consistentIndex));
     info.revision = store.revision();
     info.compactRevision = store.compactRevision();

@@ -3,6 +3,7 @@
 
 // This file implements the methods of OfflineStore that replay the WAL.
 #include "cluster/base/coding.h"
+#include "cluster/inspect/offline/key_repair.h"
 #include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/offline/offline_store_state.h"
 
@@ -49,11 +50,11 @@ base::Status OfflineStore::State::readLogs(raft::Index fromIndex, const Progress
     return {};
 }
 
-LogChain OfflineStore::State::chainAfter(raft::Index index, raft::Term term) const {
+std::vector<const MemberLog*> OfflineStore::State::allLogs() const {
     std::vector<const MemberLog*> all;
     all.reserve(logs.size());
     for (const MemberLog& log : logs) all.push_back(&log);
-    return LogChain::after(index, term, all);
+    return all;
 }
 
 // A backup records no cluster ID, but it lists the members.
@@ -67,7 +68,8 @@ base::Status OfflineStore::State::checkBackup(const std::optional<base::Text>& m
     bool listsMembers = false;
     database->scan(mvcc::Bucket::members, {}, {},
                    [&](std::string_view, std::string_view) { return listsMembers = true; });
-    if (!mismatch && (related || !listsMembers)) return {};
+    const bool ahead = info.consistentIndex > info.lastIndex;  // of a WAL that has lost its end
+    if ((!mismatch || ahead) && (related || !listsMembers)) return {};
     return base::sayError(
         base::Errc::invalidArgument,
         {RAFTARIUM_TEXT("Offline", "the WAL does not continue the backup {0}, because {1}"),
@@ -77,10 +79,10 @@ base::Status OfflineStore::State::checkBackup(const std::optional<base::Text>& m
 
 base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
     const mvcc::Store& store = replayed->store();
-    if (auto read = readLogs(store.consistentIndex(), progress); !read) return read;
+    if (auto read = readLogs(options.repair ? 0 : store.consistentIndex(), progress); !read) return read;
     const bool lacksIndex = store.consistentIndex() == 0 && store.revision() > 1;
     LogChain planned = lacksIndex ? LogChain() : chainAfter(store.consistentIndex(), store.consistentTerm());
-    if ((options.wholeLog || !database) && planned.spans.empty()) return wholeLogUnavailable(files);
+    if ((options.wholeLog || !database) && planned.spans.empty() && !options.repair) return wholeLogUnavailable(files);
     if (auto verified = logs.empty() || !options.backup.empty() ? verifyChecksum(progress) : base::Status(); !verified)
         return verified;
 
@@ -95,9 +97,10 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
         info.clusterId = own.metadata.clusterId;
         info.memberId = own.metadata.nodeId;
         const MemberLog& newest = *std::ranges::max_element(logs, {}, &MemberLog::logEnd);
-        const auto mismatch = planned.spans.empty() ? logMismatch(newest, store.consistentIndex(),
-                                                                  store.consistentTerm(), store.revision())
-                                                    : std::nullopt;
+        const auto mismatch =
+            planned.spans.empty() && !options.repair
+                ? logMismatch(newest, store.consistentIndex(), store.consistentTerm(), store.revision())
+                : std::nullopt;
         if (auto fits = options.backup.empty() || !database ? base::Status() : checkBackup(mismatch); !fits)
             return fits;
         // The tail of a WAL that is being written often looks torn.
@@ -144,6 +147,36 @@ base::Status OfflineStore::State::applyNext(const raft::Entry& entry) {
     return {};
 }
 
+base::Status OfflineStore::State::repair(const ProgressCallback& progress) {
+    const raft::Index reached = replayed->store().consistentIndex();
+    const std::int64_t revision = replayed->store().revision();
+    const LogChain tail =
+        logs.empty() ? LogChain()
+                     : LogChain::through(std::ranges::max_element(logs, {}, &MemberLog::logEnd)->lastIndex, allLogs());
+    if (tail.spans.empty() || tail.lastIndex < reached) return {};
+    replayEnded = true;
+    const auto repairs = repairKeys(*replayed, tail, progress);
+    if (!repairs) return repairs.error();
+    info.replayedIndex = tail.lastIndex;
+    if (const raft::Index first = tail.spans.front().first; tail.lastIndex > reached) {
+        info.incomplete = true;
+        info.skippedEntries = reached == 0 && revision > 1 ? 0 : first - std::min(first, reached + 1);
+        if (info.gaps.empty() || info.gaps.back().before != 0) info.gaps.push_back({revision, 0});
+        addCaveat({RAFTARIUM_TEXT("Offline",
+                                  "The WAL cannot be replayed after revision {0}. Later changes are missing, except "
+                                  "for simple writes to keys from index {1} on."),
+                   {revision, first}});
+    }
+    if (repairs->keys > 0)
+        addCaveat({RAFTARIUM_TEXT("Offline", "Keys set to their last write in the WAL, at new revisions: {0}."),
+                   {repairs->keys}});
+    if (repairs->assumed > 0)
+        addCaveat({RAFTARIUM_TEXT("Offline",
+                                  "For {0} of them, that write was conditional, and is assumed to have succeeded."),
+                   {repairs->assumed}});
+    return {};
+}
+
 base::Status OfflineStore::replay(const ProgressCallback& progress) {
     constexpr raft::Index kEntriesPerReport = 1024, kLargeEntryBytes = 16 << 10;
     State& state = *m_state;
@@ -165,6 +198,7 @@ base::Status OfflineStore::replay(const ProgressCallback& progress) {
     });
     if (!visited || !status) return visited ? status : visited;
     const std::lock_guard lock(state.mutex);
+    if (auto repaired = state.options.repair ? state.repair(progress) : base::Status(); !repaired) return repaired;
     return state.databaseStatus();
 }
 

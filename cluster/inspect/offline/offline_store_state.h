@@ -45,7 +45,9 @@ struct OfflineStore::State {
     base::Status openDamaged(const base::Error& damage, const ProgressCallback& progress);
     base::Status salvage(const ProgressCallback& progress);
     base::Status readLogs(raft::Index fromIndex, const ProgressCallback& progress);
-    LogChain chainAfter(raft::Index index, raft::Term term) const;
+    std::vector<const MemberLog*> allLogs() const;
+    LogChain chainAfter(raft::Index index, raft::Term term) const { return LogChain::after(index, term, allLogs()); }
+    base::Status repair(const ProgressCallback& progress);
     base::Status planReplay(const ProgressCallback& progress);
     base::Status checkBackup(const std::optional<base::Text>& mismatch);
     void addCaveat(const base::Text& text);

@@ -39,6 +39,7 @@ struct OfflineOptions {
     DatabaseMode database = DatabaseMode::automatic;
     std::string backup{};              // a snapshot file that takes the place of the database
     std::vector<std::string> peers{};  // other members' directories, which supply missing entries and rows
+    bool repair = false;  // ends the replay with repairKeys(), which also uses the entries after a gap in the WAL
 
     friend bool operator==(const OfflineOptions&, const OfflineOptions&) = default;
 };
@@ -64,7 +65,8 @@ struct OfflineInfo {
     std::int64_t compactRevision = 0;  // 0 if the store was never compacted
     std::uint64_t liveKeys = 0;
     std::uint64_t leases = 0;
-    bool incomplete = false;  // rows were lost with damaged pages
+    bool incomplete = false;  // rows were lost with damaged pages, or entries were skipped
+    std::uint64_t skippedEntries = 0;
     std::vector<RevisionGap> gaps;
     std::vector<base::Text> caveats;   // the warnings that cast doubt on the keys as of `replayedIndex`
     std::vector<base::Text> warnings;  // reasons why the store may be incomplete

@@ -86,7 +86,9 @@ Rows findStrayRows(DatabaseFile& database, const std::vector<RowGap>& gaps, std:
         return row.first.view().substr(0, mvcc::RowKey::kPutSize);
     };
     std::ranges::sort(rows, {}, revision);
-    rows.erase(std::ranges::unique(rows, {}, revision).begin(), rows.end());
+    rows.erase(
+        std::unique(rows.begin(), rows.end(), [&](const auto& a, const auto& b) { return revision(a) == revision(b); }),
+        rows.end());
     return rows;
 }
 

@@ -131,6 +131,10 @@ base::Status ReplayedStore::apply(const raft::Entry& entry) {
     return m_backend.status();
 }
 
+bool ReplayedStore::applyOutsideLog(const mvcc::Request& request) {
+    return m_store.apply(m_store.consistentIndex() + 1, m_store.consistentTerm(), request).ok();
+}
+
 std::int64_t ReplayedStore::revisionAfter(raft::Index index) const {
     if (index <= m_startIndex || m_outcomes.empty()) return m_startRevision;
     return m_startRevision +

@@ -26,6 +26,9 @@ public:
     // Errc::unimplemented means that the request comes from a later version of etcd.
     base::Status apply(const raft::Entry& entry);
 
+    // This serves repairKeys(). It uses up an index, so no entry may be applied afterward.
+    bool applyOutsideLog(const mvcc::Request& request);
+
     // When etcd up to 3.6 replays its log, it applies some transactions that our node rejects (see applyAsEtcd()).
     void followEtcd() { m_followsEtcd = true; }
     // Returns the first entry whose effect depends on etcd's release or on the member, or 0.

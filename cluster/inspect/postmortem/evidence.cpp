@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file reads one data directory for a post-mortem.
+#include "cluster/inspect/postmortem/evidence.h"
+
 #include "cluster/base/coding.h"
 #include "cluster/inspect/offline/member_database.h"
-#include "cluster/inspect/postmortem/examination.h"
+#include "cluster/inspect/offline/replayed_store.h"
 #include "cluster/wire/members/membership_json.h"
 
 namespace raftarium::inspect {
@@ -12,8 +13,8 @@ namespace {
 
 bool wasCanceled(const base::Error& error) { return error.code == base::Errc::aborted; }
 
-void markWalUnreadable(MemberEvidence& evidence, const base::Error& error) {
-    evidence.log.damage = {RAFTARIUM_TEXT("PostMortem", "cannot read the files: {0}"), {reasonOf(error)}};
+base::Text unreadableText(const base::Error& error) {
+    return {RAFTARIUM_TEXT("PostMortem", "cannot read the files: {0}"), {reasonOf(error)}};
 }
 
 void describeLog(const MemberLog& log, bool exists, MemberReport& report) {
@@ -28,10 +29,7 @@ void describeLog(const MemberLog& log, bool exists, MemberReport& report) {
         report.terms.push_back({term, {std::max(index, log.firstIndex), log.lastIndex}});
     }
     std::erase_if(report.terms, [](const TermRange& range) { return range.entries.size() == 0; });
-    if (log.damage) {
-        report.walHealth = WalHealth::damaged;
-        report.walStatus = {RAFTARIUM_TEXT("PostMortem", "Damaged"), {}};
-    } else if (!exists) {
+    if (!exists) {
         report.walStatus = {RAFTARIUM_TEXT("PostMortem", "No WAL"), {}};
     } else if (log.tornTail && !report.inUse) {
         report.walHealth = WalHealth::torn;
@@ -56,81 +54,131 @@ wire::Membership storedMembership(DatabaseFile& database) {
     return membership;
 }
 
-struct DatabaseFacts {
-    wire::Membership membership;
-    raft::Term consistentTerm = 0;
-    std::vector<base::Text> warnings;
-    bool hasLeases = false;
-};
+bool isKubernetesRow(std::string_view record) {
+    mvcc::KeyValueView kv;
+    return mvcc::decodeKeyValue(record, kv) &&
+           (kv.value.starts_with(std::string_view("k8s\0", 4)) ||
+            std::ranges::any_of(kKubernetesPrefixes, [&](const char* prefix) { return kv.key.starts_with(prefix); }));
+}
 
-base::Result<DatabaseFacts> describeDatabase(const MemberFiles& files, const ProgressCallback& progress,
-                                             MemberReport& report) {
-    const auto opened = openMemberDatabase(files);
-    if (!opened) return opened.error();
-    DatabaseFile& database = **opened;
-    const auto revision = database.readRevision(progress);
-    if (!revision) return revision.error();
-    DatabaseFacts facts{storedMembership(database), database.consistentTerm(), databaseWarnings(database), false};
-    // A running member changes its database, so a checksum means something only for a snapshot that was never started.
-    if (files.walDirectory.empty()) {
-        const auto warning = checksumWarning(database, progress);
-        if (!warning) return warning.error();
-        if (*warning) facts.warnings.push_back(**warning);
+// Decodes the leases, alarms and users, without the cost of indexing the keys.
+base::Status readSmallBuckets(DatabaseFile& file, DatabaseEvidence& database) {
+    file.checkSmallBuckets();
+    file.skipOlderRevisions(1);
+    ReplayedStore store(&file);
+    const base::Status opened = store.open();
+    file.skipOlderRevisions(std::numeric_limits<std::int64_t>::max());
+    database.membership = storedMembership(file);
+    database.alarms = store.store().alarms();
+    database.hasLeases = !store.store().leases(0).empty();
+    database.hasAuth = store.authEnabled();
+    return opened;
+}
+
+base::Status readDatabases(MemberEvidence& evidence, const ProgressCallback& progress) {
+    for (const DatabaseMode mode : {DatabaseMode::current, DatabaseMode::previous, DatabaseMode::readable}) {
+        auto database = readDatabase(evidence.files, mode, progress);
+        if (!database && wasCanceled(database.error())) return database.error();
+        if (database) evidence.databases.push_back(*database);
+        if (mode != DatabaseMode::current) continue;
+        if (database) {
+            evidence.report.format = database->file->format();
+            evidence.report.databasePath = database->file->path();
+            evidence.report.consistentIndex = database->index;
+            evidence.report.revision = database->revision;
+            break;
+        }
+        evidence.databaseProblem = unreadableText(database.error());
+        if (database.error().code == base::Errc::corruption) continue;
+        if (!evidence.files.database.empty()) evidence.readError = database.error();
+        break;
     }
-    database.scan(mvcc::Bucket::lease, {}, {}, [&](std::string_view, std::string_view) {
-        facts.hasLeases = true;
-        return false;
-    });
-    if (auto status = database.status(); !status) return status.error();
-    report.format = database.format();
-    report.databasePath = database.path();
-    report.consistentIndex = database.consistentIndex();
-    report.revision = *revision;
-    return facts;
+    return {};
+}
+
+base::Status readLogs(MemberEvidence& evidence, const ProgressCallback& progress) {
+    auto log = MemberLog::read(evidence.files.walDirectory, 0, progress);
+    if (!log) return log.error();
+    auto fragments = log->readFragments(progress);
+    if (!fragments) return fragments.error();
+    evidence.log = std::move(*log);
+    evidence.fragments = std::move(*fragments);
+    for (const MemberLog& fragment : evidence.fragments)
+        if (evidence.log.metadata.nodeId == 0) evidence.log.metadata = fragment.metadata;
+    return {};
+}
+
+void readMembership(MemberEvidence& evidence) {
+    const DatabaseEvidence none, &database = evidence.databases.empty() ? none : evidence.databases.front();
+    const auto historyOf = [&](const MemberLog& log) {
+        return MembershipHistory::read(log, evidence.files.snapDirectory, database.membership, database.index);
+    };
+    evidence.history = historyOf(evidence.log);
+    for (const MemberLog& fragment : evidence.fragments) {
+        const MembershipHistory later = historyOf(fragment);
+        for (const auto& [id, member] : later.known) updateMember(evidence.history.known[id], member);
+        if (!later.clusterVersion.empty()) evidence.history.clusterVersion = later.clusterVersion;
+    }
 }
 
 }  // namespace
 
+void markWalDamaged(MemberEvidence& member, base::Text damage) {
+    member.log.damage = std::move(damage);
+    member.report.walHealth = WalHealth::damaged;
+    member.report.walStatus = {RAFTARIUM_TEXT("PostMortem", "Damaged"), {}};
+}
+
+base::Result<DatabaseEvidence> readDatabase(const MemberFiles& files, DatabaseMode mode,
+                                            const ProgressCallback& progress) {
+    auto opened = openMemberDatabase(files, mode);
+    if (!opened) return opened.error();
+    DatabaseEvidence database;
+    database.mode = mode;
+    database.file = std::move(*opened);
+    DatabaseFile& file = *database.file;
+    const base::Status read = file.withProgress(progress, [&] {
+        file.scan(mvcc::Bucket::key, {}, {}, [&](std::string_view, std::string_view record) {
+            database.isKubernetes = database.isKubernetes || isKubernetesRow(record);
+            return true;
+        });
+        return readSmallBuckets(file, database);
+    });
+    if (!read) return read.error();
+    database.index = file.consistentIndex();
+    database.term = file.consistentTerm();
+    database.revision = std::max(file.lastRowRevision(), file.compactRevision());
+    database.warnings = databaseWarnings(file);
+    // A running member changes its database, so a checksum means something only for a snapshot that was never started.
+    if (files.walDirectory.empty()) {
+        const auto warning = checksumWarning(file, progress);
+        if (!warning) return warning.error();
+        if (*warning) database.warnings.push_back(**warning);
+    }
+    return database;
+}
+
 base::Result<MemberEvidence> readEvidence(const std::string& directory, const ProgressCallback& progress) {
     MemberEvidence evidence;
-    MemberReport& report = evidence.report;
-    report.directory = directory;
-    const auto files = findMemberFiles(directory);
-    if (!files) {
-        markWalUnreadable(evidence, files.error());
-        describeLog(evidence.log, true, report);
-        return evidence;
+    evidence.report.directory = directory;
+    base::Status wal;
+    if (const auto files = findMemberFiles(directory)) {
+        evidence.files = *files;
+        evidence.report.inUse = files->inUse;
+        // The database comes first, so that it is not ahead of the log if the member is running.
+        if (auto read = readDatabases(evidence, progress); !read) return read.error();
+        if (!files->walDirectory.empty()) wal = readLogs(evidence, progress);
+    } else if (files.error().code != base::Errc::notFound) {
+        wal = files.error();
     }
-    report.inUse = files->inUse;
-    // The database comes first, so that it is not ahead of the log if the member is running.
-    const auto database = describeDatabase(*files, progress, report);
-    if (!database && wasCanceled(database.error())) return database.error();
-    if (!files->walDirectory.empty()) {
-        auto log = MemberLog::read(files->walDirectory, 0, progress);
-        if (!log && wasCanceled(log.error())) return log.error();
-        if (log) {
-            evidence.log = std::move(*log);
-        } else {
-            markWalUnreadable(evidence, log.error());
-        }
+    if (!wal && wasCanceled(wal.error())) return wal.error();
+    describeLog(evidence.log, !evidence.files.walDirectory.empty(), evidence.report);
+    if (!wal) {
+        evidence.readError = wal.error();
+        evidence.log.damage = unreadableText(wal.error());
     }
-    MemberLog& log = evidence.log;
-    if (!database) {
-        evidence.databaseProblem = {RAFTARIUM_TEXT("PostMortem", "cannot read the files: {0}"),
-                                    {reasonOf(database.error())}};
-        evidence.replayable = files->database.empty() && log.firstIndex == 1 && log.lastIndex > 0 && !log.restored;
-    } else if (!log.segments.empty()) {
-        const auto mismatch = logMismatch(log, report.consistentIndex, database->consistentTerm, report.revision);
-        evidence.replayable = !mismatch;
-        // A member applies only entries that are durable in its log, so a shorter log has lost its end.
-        if (!log.damage) (report.consistentIndex > log.lastIndex ? log.damage : evidence.databaseProblem) = mismatch;
-    }
-    describeLog(log, !files->walDirectory.empty(), report);
-    if (database) evidence.databaseWarnings = database->warnings;
-    evidence.hasLeases = database && database->hasLeases;
-    report.usable = evidence.hasIntactWal() && !evidence.databaseProblem;
-    evidence.history = MembershipHistory::read(
-        log, files->snapDirectory, database ? database->membership : wire::Membership(), report.consistentIndex);
+    if (evidence.log.damage) markWalDamaged(evidence, *evidence.log.damage);
+    readMembership(evidence);
     return evidence;
 }
 

@@ -5,12 +5,9 @@
 // and each is defined in the file that its comment names.
 #pragma once
 
-#include "cluster/inspect/offline/load_progress.h"
 #include "cluster/inspect/offline/log_chain.h"
-#include "cluster/inspect/offline/member_files.h"
 #include "cluster/inspect/offline/offline_store.h"
-#include "cluster/inspect/postmortem/membership_history.h"
-#include "cluster/inspect/postmortem/report.h"
+#include "cluster/inspect/postmortem/evidence.h"
 
 #include <memory>
 #include <optional>
@@ -18,21 +15,10 @@
 
 namespace raftarium::inspect {
 
-// What one directory shows.
-struct MemberEvidence {
-    MemberReport report;
-    MemberLog log;  // empty if the WAL is missing
-    MembershipHistory history;
-    std::optional<base::Text> databaseProblem;  // prevents a restart
-    std::vector<base::Text> databaseWarnings;   // the database is readable, but may be incomplete
-    bool replayable = false;                    // the readable part of the log continues the database
-    bool hasLeases = false;                     // in the database
-
-    bool hasIntactWal() const { return report.walHealth <= WalHealth::torn; }
-    // Raft's order of logs (section 5.4.1 of the paper).
-    std::pair<raft::Term, raft::Index> logEnd() const { return {report.lastTerm, report.lastIndex}; }
-    // The member applies the log up to here when it restarts, without asking any other member.
-    raft::Index knownCommit() const { return std::max(report.commit, report.consistentIndex); }
+// A HistorySide is a group of members whose committed entries agree.
+struct HistorySide {
+    std::vector<std::string> names;
+    std::uint64_t ownWrites = 0;  // that the other sides lack; a lower bound
 };
 
 struct Examination {
@@ -41,7 +27,13 @@ struct Examination {
     std::string nameOfId(std::uint64_t id) const;           // as recorded; the ID in hex if no name is
     void warn(WarningKind kind, base::Text text) { report.warnings.push_back({kind, std::move(text)}); }
     // Returns the member's database with its WAL replayed. Only the last store that was requested stays in memory.
-    base::Result<const OfflineStore*> storeOf(MemberPosition position);
+    base::Result<const OfflineStore*> storeOf(MemberPosition position,
+                                              const OfflineOptions& source = {.database = DatabaseMode::current});
+    // Returns the logs and fragments of the members on the same side, starting with the member's own.
+    std::vector<const MemberLog*> logsAround(MemberPosition position) const;
+    const DatabaseEvidence* databaseOf(const RecoveryOption& option) const;  // null if it uses only WALs
+    bool isSplit() const { return sides.size() > 1; }
+    bool runsEtcd(const MemberEvidence& member) const;
 
     PostMortemReport report;
     ProgressCallback progress;
@@ -52,27 +44,50 @@ struct Examination {
     std::vector<Configuration> configurations;    // of the newest log, from the last known commit on
     bool hasQuorum = false;                       // of intact WALs, so the newest log has every committed entry
 
+    std::vector<HistorySide> sides;
+    std::optional<DatabaseEvidence> backup;
+    std::vector<mvcc::Alarm> alarms;  // active at the end of the newest log
+    bool startedEmpty = true;         // false if a database has changes from before index 1
+    bool isKubernetes = false, hasLeases = false;
+
+    OfflineOptions storeSource;
     std::unique_ptr<OfflineStore> store;
     MemberPosition storeOwner = 0;
 };
 
-base::Result<MemberEvidence> readEvidence(const std::string& directory, const ProgressCallback& progress);  // evidence
-// Names, sorts and ranks the members. `ranked` stays empty if it is unclear which cluster to examine.
-void selectMembers(Examination& exam);               // member_selection
-void compareLogs(Examination& exam);                 // log_comparison
-void addTermHistory(Examination& exam);              // log_comparison
-void addWarnings(Examination& exam);                 // warnings
+// Names and sorts the members, and excludes other clusters. It excludes all if it is unclear which cluster to examine.
+void selectCluster(Examination& exam);        // member_selection
+void diagnoseMembers(Examination& exam);      // diagnosis
+void rankMembers(Examination& exam);          // member_selection; repeated whenever a member turns out to be unusable
+base::Status findSplit(Examination& exam);    // split_history
+void selectMembers(Examination& exam);        // member_selection
+void addAlarms(Examination& exam);            // alarms
+base::Status compareData(Examination& exam);  // data_comparison
+void compareLogs(Examination& exam);          // log_comparison
+void addTermHistory(Examination& exam);       // log_comparison
+void addWarnings(Examination& exam);          // warnings
 base::Status addWalOnlyWrites(Examination& exam);    // wal_only_writes
 base::Status addRecoveryOptions(Examination& exam);  // recovery_options
 void addRecoveryCommands(Examination& exam);         // recovery_commands
+void addRecoveryNotes(Examination& exam);            // recovery_notes
 void addVerdict(Examination& exam);                  // verdict
 
 // These are defined in wal_only_writes.cpp.
 // Returns the members whose WALs have the entry.
 std::vector<MemberPosition> holdersOf(const Examination& exam, raft::Index index, raft::Term term);
 WriteStatus statusOfEntry(const Examination& exam, raft::Index index, raft::Term term);
-// Visits the entries of a member's log from `first` on that ask to change keys, leases, users or alarms.
-base::Status visitWrites(const Examination& exam, MemberPosition member, raft::Index first,
+// Visits the entries of a span that ask to change keys, leases, users or alarms.
+base::Status visitWrites(const Examination& exam, const LogSpan& span,
                          const std::function<void(const raft::Entry&)>& visit);
+
+// These are defined in alarms.cpp.
+bool hasAlarm(const std::vector<mvcc::Alarm>& alarms, mvcc::AlarmType type);
+std::vector<mvcc::Alarm> alarmsAfter(const Examination& exam, const RecoveryOption& option);
+
+// Returns the ways to rebuild a snapshot that get beyond `reached`, the end of the best other option (salvage_options).
+std::vector<RecoveryOption> salvageOptions(const Examination& exam, std::size_t side, raft::Index reached);
+raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option);  // recovery_losses
+// Predicts the revision and the losses of each option, and rejects those whose store cannot be built (recovery_losses).
+base::Status evaluateOptions(Examination& exam, std::vector<RecoveryOption>& options);
 
 }  // namespace raftarium::inspect

@@ -3,6 +3,7 @@
 
 // This file decides which directories belong to the examined cluster, names their members, and ranks them.
 #include "cluster/base/coding.h"
+#include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 
@@ -65,31 +66,104 @@ std::optional<std::uint64_t> largestCluster(const std::vector<MemberEvidence>& m
     return largest;
 }
 
+std::int64_t storedRevision(const MemberEvidence& member) {
+    return member.databases.empty() ? 0 : member.databases.back().revision;
+}
+
+// Members that lose their volumes can form a new cluster under the same names. They must not outvote the survivor.
+bool hasReplacedSurvivor(const Examination& exam) {
+    const auto inCluster = [&](const MemberEvidence& each) { return each.report.clusterId == exam.report.clusterId; };
+    return std::ranges::any_of(exam.members, [&](const MemberEvidence& survivor) {
+        const auto isNamed = [&](const auto& known) { return known.second.name == survivor.report.name; };
+        const auto knows = [&](const MemberEvidence& other) {
+            return inCluster(other) && std::ranges::any_of(survivor.history.known, [&](const auto& known) {
+                       return known.second.name == other.report.name;
+                   });
+        };
+        const auto hasDirectory = [&](const MemberEvidence& other) {
+            return inCluster(other) && other.report.name == survivor.report.name;
+        };
+        const auto hasMore = [&](const MemberEvidence& other) {
+            return inCluster(other) && storedRevision(other) >= storedRevision(survivor);
+        };
+        return survivor.report.clusterId != 0 && std::ranges::none_of(exam.members, hasDirectory) &&
+               std::ranges::none_of(exam.members, hasMore) &&
+               (std::ranges::any_of(exam.known, isNamed) || std::ranges::any_of(exam.members, knows));
+    });
+}
+
+// Without a WAL, a directory belongs to the member that its folder names, or to the only member that is left.
+void nameMembersWithoutWal(Examination& exam) {
+    KnownMembers left = exam.known;
+    std::vector<MemberReport*> unnamed;
+    for (MemberEvidence& member : exam.members) {
+        left.erase(member.report.id);
+        if (member.report.id == 0 && !member.report.excluded) unnamed.push_back(&member.report);
+    }
+    for (MemberReport* report : unnamed) {
+        for (const auto& [id, known] : left) {
+            const bool named = known.name == report->folder.substr(0, report->folder.find('/'));
+            if (known.name.empty() || (!named && (left.size() > 1 || unnamed.size() > 1))) continue;
+            report->name = known.name;
+            report->peerUrls = known.peerUrls;
+            report->clientUrls = known.clientUrls;
+        }
+    }
+}
+
 // Without a WAL there is no cluster ID, so the member IDs in the database decide.
 bool belongsToCluster(const MemberEvidence& member, const Examination& exam) {
     if (member.report.clusterId != 0) return member.report.clusterId == exam.report.clusterId;
     const KnownMembers& own = member.history.known;
-    return own.empty() ||
+    return own.empty() || exam.known.empty() ||
            std::any_of(own.begin(), own.end(), [&](const auto& each) { return exam.known.contains(each.first); });
 }
 
 void excludeOtherClusters(Examination& exam, bool tie) {
     std::map<std::uint64_t, std::vector<std::string>> folders;
+    std::map<std::uint64_t, std::int64_t> revisions;
     for (MemberEvidence& member : exam.members) {
         if (!tie && belongsToCluster(member, exam)) continue;
         exclude(member, {RAFTARIUM_TEXT("PostMortem", "Different cluster"), {}});
         folders[member.report.clusterId].push_back(member.report.folder);
+        revisions[member.report.clusterId] = std::max(revisions[member.report.clusterId], storedRevision(member));
     }
     for (const auto& [id, names] : folders) {
         const std::string cluster = id != 0 ? base::hexId(id) : "?";
-        exam.warn(WarningKind::differentClusters,
-                  tie ? base::Text{RAFTARIUM_TEXT("PostMortem", "Cluster {0} has its data in {1}."),
-                                   {cluster, nameListText(names)}}
-                      : base::Text{RAFTARIUM_TEXT("PostMortem",
-                                                  "The data in {0} is from a different cluster ({1}) and was ignored."),
-                                   {nameListText(names), cluster}});
+        exam.warn(
+            WarningKind::differentClusters,
+            tie ? base::Text{RAFTARIUM_TEXT("PostMortem", "Cluster {0} has its data in {1}, at revision {2}."),
+                             {cluster, nameListText(names), revisions[id] != 0 ? std::to_string(revisions[id]) : "?"}}
+                : base::Text{RAFTARIUM_TEXT("PostMortem",
+                                            "The data in {0} is from a different cluster ({1}) and was ignored."),
+                             {nameListText(names), cluster}});
     }
 }
+
+void applyMembership(Examination& exam) {
+    const wire::Membership membership =
+        exam.configurations.empty() ? wire::Membership() : exam.configurations.front().membership;
+    std::map<std::pair<std::uint64_t, std::size_t>, MemberPosition> best;  // by ID and side
+    for (const MemberPosition position : exam.ranked) {
+        MemberEvidence& member = exam.members[position];
+        const std::uint64_t id = member.report.id;
+        member.report.learner = membership.members.contains(id) && membership.members.at(id).learner;
+        if (id != 0 && !best.try_emplace({id, member.side}, position).second) {
+            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Duplicate directory"), {}});
+            exam.warn(WarningKind::duplicateMember,
+                      {RAFTARIUM_TEXT("PostMortem", "{0} and {1} both contain the data of {2}, so {1} was ignored."),
+                       {base::byteText(exam.members[best[{id, member.side}]].report.folder),
+                        base::byteText(member.report.folder), exam.nameOf(position)}});
+        } else if (membership.removed.contains(id) && !exam.isSplit()) {
+            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Removed from the cluster"), {}});
+            exam.warn(WarningKind::removedMember,
+                      {RAFTARIUM_TEXT("PostMortem", "{0} was removed from the cluster, so its directory was ignored."),
+                       {exam.nameOf(position)}});
+        }
+    }
+}
+
+}  // namespace
 
 void rankMembers(Examination& exam) {
     exam.ranked.resize(exam.members.size());
@@ -105,54 +179,43 @@ void rankMembers(Examination& exam) {
     for (const MemberPosition position : exam.ranked) {
         const MemberReport& member = exam.members[position].report;
         exam.report.commit = std::max(exam.report.commit, member.commit);
+        for (const MemberLog& fragment : exam.members[position].fragments)
+            exam.report.commit = std::max(exam.report.commit, fragment.state.commit);
         exam.report.consistentIndex = std::max(exam.report.consistentIndex, member.consistentIndex);
     }
     exam.configurations = exam.newestMember().history.from(std::max(exam.report.commit, exam.report.consistentIndex));
 }
 
-void applyMembership(Examination& exam) {
-    const wire::Membership membership =
-        exam.configurations.empty() ? wire::Membership() : exam.configurations.front().membership;
-    std::map<std::uint64_t, MemberPosition> best;
-    for (const MemberPosition position : exam.ranked) {
-        MemberEvidence& member = exam.members[position];
-        const std::uint64_t id = member.report.id;
-        member.report.learner = membership.members.contains(id) && membership.members.at(id).learner;
-        if (id != 0 && !best.try_emplace(id, position).second) {
-            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Duplicate directory"), {}});
-            exam.warn(WarningKind::duplicateMember,
-                      {RAFTARIUM_TEXT("PostMortem", "{0} and {1} both contain the data of {2}, so {1} was ignored."),
-                       {base::byteText(exam.members[best[id]].report.folder), base::byteText(member.report.folder),
-                        exam.nameOf(position)}});
-        } else if (membership.removed.contains(id)) {
-            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Removed from the cluster"), {}});
-            exam.warn(WarningKind::removedMember,
-                      {RAFTARIUM_TEXT("PostMortem", "{0} was removed from the cluster, so its directory was ignored."),
-                       {exam.nameOf(position)}});
-        }
-    }
-}
-
-}  // namespace
-
-void selectMembers(Examination& exam) {
+void selectCluster(Examination& exam) {
     auto clusters = nameMembers(exam.members);
     const auto cluster = largestCluster(exam.members);
     exam.report.clusterId = cluster.value_or(0);
-    exam.known = exam.report.clusterId != 0 ? clusters[exam.report.clusterId] : exam.members.front().history.known;
-    excludeOtherClusters(exam, !cluster);
-    rankMembers(exam);
+    const auto knownCount = [](const MemberEvidence& member) { return member.history.known.size(); };
+    exam.known = exam.report.clusterId != 0 ? clusters[exam.report.clusterId]
+                                            : std::ranges::max_element(exam.members, {}, knownCount)->history.known;
+    const bool unclear = !cluster || hasReplacedSurvivor(exam);
+    if (unclear) exam.report.clusterId = 0;
+    excludeOtherClusters(exam, unclear);
+    for (const MemberEvidence& member : exam.members) {
+        if (member.report.excluded) continue;
+        if (minorVersionOf(member.history.clusterVersion) > minorVersionOf(exam.report.clusterVersion))
+            exam.report.clusterVersion = member.history.clusterVersion;
+        for (const auto& [id, known] : member.history.known)
+            if (exam.known[id].clientUrls.empty()) updateMember(exam.known[id], known);
+    }
+    nameMembersWithoutWal(exam);
+}
+
+void selectMembers(Examination& exam) {
     // The newest log shows who was removed and who is a learner, and both change the ranking.
     applyMembership(exam);
     rankMembers(exam);
-    if (exam.ranked.empty()) return;
-    exam.report.clusterVersion = exam.newestMember().history.clusterVersion;
-    if (exam.configurations.empty()) return;
+    if (exam.ranked.empty() || exam.configurations.empty()) return;
     MemberIds present, intact;
     for (const MemberPosition position : exam.ranked) {
         const MemberEvidence& member = exam.members[position];
         present.insert(member.report.id);
-        if (member.hasIntactWal()) intact.insert(member.report.id);
+        if (member.hasWholeLog()) intact.insert(member.report.id);
     }
     for (const auto& [id, member] : exam.configurations.front().membership.members) {
         if (!present.contains(id)) exam.report.missingMembers.push_back(exam.nameOfId(id));
@@ -160,7 +223,7 @@ void selectMembers(Examination& exam) {
     std::sort(exam.report.missingMembers.begin(), exam.report.missingMembers.end());
     exam.report.voters = exam.configurations.front().voters().size();
     exam.hasQuorum = std::all_of(exam.configurations.begin(), exam.configurations.end(),
-                                 [&](const Configuration& each) { return each.hasQuorum(intact); });
+                                 [&](const Configuration& each) { return each.hasQuorum(intact) && !exam.isSplit(); });
 }
 
 }  // namespace raftarium::inspect

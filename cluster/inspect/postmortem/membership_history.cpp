@@ -22,28 +22,30 @@ bool isMajorityOf(const MemberIds& voters, const MemberIds& ids) {
     return 2 * static_cast<std::size_t>(present) > voters.size();
 }
 
-// Returns the configuration in the oldest .snap file that the log continues.
-std::optional<Configuration> snapshotConfiguration(const MemberLog& log, const std::string& snapDirectory) {
+// Returns the configurations in the readable .snap files, oldest first.
+std::vector<Configuration> snapshotConfigurations(const std::string& snapDirectory) {
     base::FileSystem& fs = storage::posixFileSystem();
     const auto names = fs.list(snapDirectory);
-    if (!names) return std::nullopt;
+    if (!names) return {};
+    std::vector<Configuration> all;
     for (const std::string& name : *names) {
         if (!name.ends_with(".snap")) continue;
         const auto snapshot = storage::readSnapshotFile(fs, snapDirectory + "/" + name);
-        if (!snapshot || snapshot->metadata.index + 1 < log.firstIndex || snapshot->metadata.index > log.lastIndex)
-            continue;
+        if (!snapshot) continue;
         const auto membership = wire::membershipFromV2Json(snapshot->data.view());
         if (!membership || membership->members.empty()) continue;
         const auto& outgoing = snapshot->metadata.confState.votersOutgoing;
-        return Configuration{snapshot->metadata.index, *membership, {outgoing.begin(), outgoing.end()}};
+        all.push_back({snapshot->metadata.index, *membership, {outgoing.begin(), outgoing.end()}});
     }
-    return std::nullopt;
+    return all;
 }
 
-std::optional<Configuration> firstConfiguration(const MemberLog& log, const std::string& snapDirectory,
+std::optional<Configuration> firstConfiguration(const MemberLog& log, const std::vector<Configuration>& snapshots,
                                                 const wire::Membership& stored, raft::Index consistentIndex) {
     if (log.firstIndex == 1 && log.lastIndex > 0) return Configuration();
-    auto first = snapshotConfiguration(log, snapDirectory);
+    std::optional<Configuration> first;
+    for (const Configuration& snapshot : snapshots)
+        if (!first && snapshot.index + 1 >= log.firstIndex && snapshot.index <= log.lastIndex) first = snapshot;
     if (!first && !stored.members.empty() && consistentIndex + 1 >= log.firstIndex)
         first = Configuration{consistentIndex, stored, {}};
     if (!first) return first;
@@ -140,7 +142,13 @@ MembershipHistory MembershipHistory::read(const MemberLog& log, const std::strin
     MembershipHistory history;
     history.known = stored.members;
     history.clusterVersion = stored.clusterVersion;
-    if (auto first = firstConfiguration(log, snapDirectory, stored, consistentIndex)) {
+    // Up to 3.5, the database may lack the names and client URLs that members publish.
+    const std::vector<Configuration> snapshots = snapshotConfigurations(snapDirectory);
+    if (!snapshots.empty()) {
+        for (const auto& [id, member] : snapshots.back().membership.members) updateMember(history.known[id], member);
+        if (history.clusterVersion.empty()) history.clusterVersion = snapshots.back().membership.clusterVersion;
+    }
+    if (auto first = firstConfiguration(log, snapshots, stored, consistentIndex)) {
         for (const auto& [id, member] : first->membership.members) history.known.try_emplace(id, member);
         history.configurations.push_back(std::move(*first));
     }

@@ -39,4 +39,14 @@ inline base::TextValue nameListText(std::vector<std::string> names) {
     return base::Text{RAFTARIUM_TEXT("PostMortem", "{0} and {1}"), {leading, last}};
 }
 
+inline base::Text doubtText(const std::string& member, const base::Text& doubt, const std::vector<std::string>& keys) {
+    constexpr std::size_t kMaxListed = 5, kMaxKeyBytes = 120;
+    std::string list;
+    for (std::size_t i = 0; i < std::min(keys.size(), kMaxListed); ++i)
+        list += (i > 0 ? ", " : "") + base::byteTextEnds(keys[i], kMaxKeyBytes);
+    return {keys.empty() ? RAFTARIUM_TEXT("PostMortem", "Member {0}: {1}")
+                         : RAFTARIUM_TEXT("PostMortem", "Member {0}: {1} Keys that differ: {2}"),
+            {base::byteText(member), doubt, list + (keys.size() > kMaxListed ? ", …" : "")}};
+}
+
 }  // namespace raftarium::inspect

@@ -13,6 +13,18 @@
 namespace raftarium::inspect {
 namespace {
 
+// Returns true for a directory without files, as a wiped member leaves it.
+bool isWiped(const std::filesystem::path& path) {
+    namespace fs = std::filesystem;
+    std::error_code error;
+    for (fs::recursive_directory_iterator it(path, error), end; !error && it != end; it.increment(error)) {
+        if (!it->is_directory(error) && it->path().extension() != ".tmp" && it->path().extension() != ".snap")
+            return false;
+        if (it->path().filename() == "lost+found") it.disable_recursion_pending();
+    }
+    return !error;
+}
+
 base::Result<std::set<std::string>> directoriesToExamine(const std::vector<std::string>& paths) {
     std::set<std::string> directories;
     for (const std::string& path : paths) {
@@ -20,6 +32,10 @@ base::Result<std::set<std::string>> directoriesToExamine(const std::vector<std::
         directories.insert(found.begin(), found.end());
         if (!found.empty()) continue;
         std::error_code error;
+        if (isWiped(path) && !std::ranges::all_of(paths, isWiped)) {
+            directories.insert(std::filesystem::canonical(path, error));
+            continue;
+        }
         if (const auto files = findMemberFiles(path);
             !files && (files.error().code != base::Errc::notFound || !std::filesystem::exists(path, error)))
             return files.error();
@@ -44,7 +60,35 @@ std::filesystem::path commonParent(const std::set<std::string>& directories) {
     return parent;
 }
 
+base::Status readMembers(Examination& exam, const std::set<std::string>& directories) {
+    const std::filesystem::path parent = exam.report.workingDirectory;
+    std::vector<std::string> all(directories.begin(), directories.end());
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        auto evidence = readEvidence(all[i], exam.progress);
+        if (!evidence) return evidence.error();
+        evidence->report.folder = std::filesystem::path(all[i]).lexically_relative(parent);
+        // A wiped directory can be recognized only by its name.
+        for (const auto& [id, member] : evidence->history.known) {
+            const std::string sibling = parent / member.name;
+            if (!member.name.empty() && member.name.find('/') == std::string::npos &&
+                std::ranges::count(all, sibling) == 0 && isWiped(sibling))
+                all.push_back(sibling);
+        }
+        exam.members.push_back(std::move(*evidence));
+    }
+    return {};
+}
+
 base::Status analyzeMembers(Examination& exam) {
+    selectCluster(exam);
+    diagnoseMembers(exam);
+    rankMembers(exam);
+    if (auto found = findSplit(exam); !found) return found;
+    selectMembers(exam);
+    if (exam.ranked.empty()) return {};
+    addAlarms(exam);
+    if (auto compared = compareData(exam); !compared) return compared;
+    rankMembers(exam);
     compareLogs(exam);
     addTermHistory(exam);
     addWarnings(exam);
@@ -69,34 +113,60 @@ std::string Examination::nameOfId(std::uint64_t id) const {
     return member != known.end() && !member->second.name.empty() ? member->second.name : base::hexId(id);
 }
 
-base::Result<const OfflineStore*> Examination::storeOf(MemberPosition position) {
-    if (store && storeOwner == position) return store.get();
+base::Result<const OfflineStore*> Examination::storeOf(MemberPosition position, const OfflineOptions& source) {
+    if (store && storeOwner == position && storeSource == source) return store.get();
     store.reset();
-    auto loaded = OfflineStore::load(members[position].report.directory, {}, progress);
+    auto loaded = OfflineStore::load(members[position].report.directory, source, progress);
     if (!loaded) return loaded.error();
     store = std::move(*loaded);
     storeOwner = position;
+    storeSource = source;
     return store.get();
 }
 
-base::Result<PostMortemReport> examineCluster(const std::vector<std::string>& paths, const ProgressCallback& progress) {
+std::vector<const MemberLog*> Examination::logsAround(MemberPosition position) const {
+    std::vector<const MemberLog*> logs;
+    const auto add = [&](const MemberEvidence& member) {
+        logs.push_back(&member.log);
+        for (const MemberLog& fragment : member.fragments) logs.push_back(&fragment);
+    };
+    add(members[position]);
+    for (const MemberPosition other : ranked)
+        if (other != position && members[other].side == members[position].side) add(members[other]);
+    return logs;
+}
+
+const DatabaseEvidence* Examination::databaseOf(const RecoveryOption& option) const {
+    if (backup && !option.source.backup.empty()) return &*backup;
+    const auto& all = members[option.members.front()].databases;
+    const auto found = std::ranges::find(all, option.source.database, &DatabaseEvidence::mode);
+    return found == all.end() ? nullptr : &*found;
+}
+
+bool Examination::runsEtcd(const MemberEvidence& member) const {
+    const auto isOurs = [](const MemberEvidence& each) { return each.files.database.ends_with(".lmdb"); };
+    return member.files.database.empty() ? std::ranges::none_of(members, isOurs) : !isOurs(member);
+}
+
+base::Result<PostMortemReport> examineCluster(const std::vector<std::string>& paths, const ProgressCallback& progress,
+                                              const std::string& backup) {
     const auto directories = directoriesToExamine(paths);
     if (!directories) return directories.error();
     Examination exam;
     exam.progress = progress;
     PostMortemReport& report = exam.report;
     report.workingDirectory = commonParent(*directories);
-    for (const std::string& directory : *directories) {
-        auto evidence = readEvidence(directory, progress);
-        if (!evidence) return evidence.error();
-        evidence->report.folder = std::filesystem::path(directory).lexically_relative(report.workingDirectory);
-        exam.members.push_back(std::move(*evidence));
+    if (!backup.empty()) {
+        const auto files = findMemberFiles(backup);
+        if (!files) return files.error();
+        auto database = readDatabase(*files, DatabaseMode::current, progress);
+        if (!database) return database.error();
+        exam.backup = std::move(*database);
     }
-    selectMembers(exam);
-    if (!exam.ranked.empty()) {
-        if (auto analyzed = analyzeMembers(exam); !analyzed) return analyzed.error();
-    }
+    if (auto read = readMembers(exam, *directories); !read) return read.error();
+    if (auto analyzed = analyzeMembers(exam); !analyzed) return analyzed.error();
     addRecoveryCommands(exam);
+    addRecoveryNotes(exam);
     addVerdict(exam);
     std::stable_sort(report.warnings.begin(), report.warnings.end(),
                      [](const ReportWarning& a, const ReportWarning& b) { return a.kind < b.kind; });
@@ -108,8 +178,9 @@ base::Status writeRecoverySnapshot(const PostMortemReport& report, const Recover
                                    const std::string& path, const ProgressCallback& progress) {
     const MemberReport& member = report.members[option.members.front()];
     const bool fileOnly = option.kind == RecoveryKind::databaseOnly;
-    const auto store = OfflineStore::load(fileOnly ? member.databasePath : member.directory,
-                                          {.lastIndex = option.upToIndex}, progress);
+    OfflineOptions source = option.source;
+    source.lastIndex = option.upToIndex;
+    const auto store = OfflineStore::load(fileOnly ? member.databasePath : member.directory, source, progress);
     if (!store) return store.error();
     if (const OfflineInfo info = (*store)->info(); info.replayedIndex != option.upToIndex)
         return base::sayError(

@@ -16,8 +16,9 @@ namespace raftarium::inspect {
 
 // Each path is a data directory or a parent of some. Damage becomes a warning in the report; the call fails only if a
 // path contains no data directory, or if it is canceled. Progress starts over for each file that is read.
+// `backup` is an older snapshot file that the WALs may continue. The call also fails if that file cannot be read.
 base::Result<PostMortemReport> examineCluster(const std::vector<std::string>& paths,
-                                              const ProgressCallback& progress = {});
+                                              const ProgressCallback& progress = {}, const std::string& backup = {});
 
 // Writes the store that `option` would recover to a new snapshot file. A cluster restored from the file has new member
 // IDs and peer URLs, so it cannot contact the original members (see control::createClusterFromSnapshot()).

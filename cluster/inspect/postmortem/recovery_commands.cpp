@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file writes the shell commands and the notes for each recovery option. Every word is quoted, because names and
+// This file writes the shell commands for each recovery option. Every word is quoted, because names and
 // URLs come from the examined files. The commands write only to paths that do not exist yet.
 #include "cluster/base/shell_word.h"
 #include "cluster/base/url.h"
+#include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
-#include "cluster/inspect/postmortem/phrases.h"
+#include "cluster/mvcc/store_types.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -68,22 +69,41 @@ std::string flagName(const MemberReport& member) {
     return member.name.find_first_of(std::string_view(",=\0", 3)) == std::string::npos ? member.name : "recovered";
 }
 
-bool runsEtcd(const Examination& exam, const MemberReport& member) {
-    if (member.format != DatabaseFormat::none) return member.format == DatabaseFormat::bbolt;
-    return std::none_of(exam.members.begin(), exam.members.end(),
-                        [](const auto& each) { return each.report.format == DatabaseFormat::lmdb; });
+// A URL that the files don't record becomes a variable, so that the shell stops instead of using etcd's default.
+std::string urlWord(const std::vector<std::string>& urls, const char* variable, bool forListening = false,
+                    const std::string& prefix = {}) {
+    const std::string list = urlList(urls, forListening, prefix);
+    return !list.empty() ? base::shellWord(list)
+                         : (prefix.empty() ? "" : base::shellWord(prefix)) + "\"${" + variable + ":?}\"";
 }
 
-CommandWords startWords(const Examination& exam, const MemberReport& member, const std::string& directory) {
-    CommandWords words{runsEtcd(exam, member) ? "etcd" : "raftarium-node", "--name", flagName(member), "--data-dir",
-                       directory};
-    if (const std::string peers = urlList(member.peerUrls, false); !peers.empty())
-        words.insert(words.end(),
-                     {"--listen-peer-urls", urlList(member.peerUrls, true), "--initial-advertise-peer-urls", peers});
-    if (const std::string clients = urlList(member.clientUrls, false); !clients.empty())
-        words.insert(words.end(),
-                     {"--listen-client-urls", urlList(member.clientUrls, true), "--advertise-client-urls", clients});
-    return words;
+// Returns a quota that leaves room for the data and the WAL's entries, or 0 if the default does.
+std::uint64_t quotaFor(const Examination& exam, const RecoveryOption& option) {
+    constexpr std::uint64_t kGiB = 1 << 30;
+    std::uint64_t bytes = exam.backup && !option.source.backup.empty() ? exam.backup->file->fileBytes() : 0;
+    for (const MemberPosition position : option.members) {
+        const MemberEvidence& member = exam.members[position];
+        std::error_code error;
+        if (const std::uint64_t size = std::filesystem::file_size(member.files.database, error); !error)
+            bytes = std::max(bytes, size);
+    }
+    const DatabaseEvidence* database = exam.databaseOf(option);
+    for (const storage::WalSegment& segment : exam.newestMember().log.segments)
+        if (!database || segment.name.index > database->index) bytes += storage::WalOptions().segmentBytes;
+    return std::cmp_less(bytes + bytes / 8, mvcc::kDefaultQuotaBytes) ? 0 : (bytes / kGiB + 2) * kGiB;
+}
+
+std::string startCommand(const Examination& exam, const RecoveryOption& option, MemberPosition position,
+                         const std::string& directory) {
+    const MemberReport& member = exam.members[position].report;
+    const std::uint64_t quota = quotaFor(exam, option);
+    return commandLine({exam.runsEtcd(exam.members[position]) ? "etcd" : "raftarium-node", "--name", flagName(member),
+                        "--data-dir", directory}) +
+           " --listen-peer-urls " + urlWord(member.peerUrls, "PEER_URL", true) + " --initial-advertise-peer-urls " +
+           urlWord(member.peerUrls, "PEER_URL") + " --listen-client-urls " +
+           urlWord(member.clientUrls, "CLIENT_URL", true) + " --advertise-client-urls " +
+           urlWord(member.clientUrls, "CLIENT_URL") +
+           (quota != 0 ? " --quota-backend-bytes " + std::to_string(quota) : "");
 }
 
 void addRestartSteps(const Examination& exam, RecoveryOption& option) {
@@ -99,100 +119,83 @@ void addRestartSteps(const Examination& exam, RecoveryOption& option) {
         const std::string directory = unusedPath(exam.report, member.folder + (alone ? "-copy" : "-restarted"));
         copy.commands.push_back(
             commandLine({"cp", containsLinks(member) ? "-aL" : "-a", pathWord(member.folder), directory}));
-        start.commands.push_back(commandLine(startWords(exam, member, directory)) +
+        start.commands.push_back(startCommand(exam, option, position, directory) +
                                  (alone ? " --force-new-cluster" : ""));
     }
     option.steps = {copy, start};
 }
 
-void addRestoreSteps(const Examination& exam, RecoveryOption& option) {
-    const MemberReport& member = exam.members[option.members.front()].report;
-    const bool etcd = runsEtcd(exam, member), replay = option.kind == RecoveryKind::replay;
+std::string relativePath(const Examination& exam, const std::string& path) {
+    const std::string relative = std::filesystem::path(path).lexically_relative(exam.report.workingDirectory);
+    return relative.starts_with("..") ? path : pathWord(relative);
+}
+
+std::string exportCommand(const Examination& exam, const OfflineOptions& source, const std::string& from,
+                          const std::string& to) {
+    CommandWords words{"raftariumctl", "db", "export", from, to};
+    if (source.database != DatabaseMode::current)
+        words.insert(words.end(), {"--database", kDatabaseModeNames[static_cast<std::size_t>(source.database)]});
+    if (!source.backup.empty()) words.insert(words.end(), {"--base", relativePath(exam, source.backup)});
+    if (source.repair) words.emplace_back("--repair");
+    for (const std::string& peer : source.peers) words.insert(words.end(), {"--with", relativePath(exam, peer)});
+    return commandLine(words);
+}
+
+// Kubernetes' caches and controllers would ignore changes at revisions that they have already seen.
+std::string bumpFlags(const Examination& exam, RecoveryOption& option) {
+    constexpr std::int64_t kBump = 1'000'000'000;
+    option.revisionBump = kBump;
+    // etcdutl counts from the last row, which a compaction may have removed.
+    const DatabaseEvidence* database = exam.databaseOf(option);
+    if (database && option.revision == database->revision && exam.runsEtcd(exam.members[option.members.front()]))
+        option.revisionBump -= database->revision - database->file->lastRowRevision();
+    return " --bump-revision " + std::to_string(kBump) + " --mark-compacted";
+}
+
+void addRestoreSteps(const Examination& exam, RecoveryOption& option, std::set<std::string>& stems) {
+    const MemberPosition position = option.members.front();
+    const MemberReport& member = exam.members[position].report;
+    const bool etcd = exam.runsEtcd(exam.members[position]), rebuilds = option.kind != RecoveryKind::databaseOnly;
+    std::string stem = member.folder + (!rebuilds                             ? "-restored"
+                                        : option.kind == RecoveryKind::replay ? "-replayed"
+                                                                              : "-salvaged");
+    while (!stems.insert(stem).second) stem += "-b";
     RecoveryStep restore{{RAFTARIUM_TEXT("PostMortem", "Restore into a new data directory"), {}}, {}, false};
-    std::string file = pathWord(
-        replay ? member.folder
-               : std::filesystem::path(member.databasePath).lexically_relative(exam.report.workingDirectory).string());
-    const bool exported = replay || !etcd;
+    std::string file = relativePath(exam, rebuilds ? member.directory : member.databasePath);
+    const bool exported = rebuilds || !etcd;
     if (exported) {
-        const std::string snapshot =
-            unusedPath(exam.report, member.folder + (replay ? "-replayed" : "-database"), ".db");
-        restore.commands.push_back(commandLine({"raftariumctl", "db", "export", file, snapshot}));
+        const std::string snapshot = unusedPath(exam.report, stem, ".db");
+        restore.commands.push_back(exportCommand(exam, option.source, file, snapshot));
         file = snapshot;
     }
-    const bool beforeEtcdutl =
-        exam.report.clusterVersion.starts_with("3.4.") || exam.report.clusterVersion.starts_with("3.3.");
-    const std::string directory = unusedPath(exam.report, member.folder + (replay ? "-replayed" : "-restored"));
-    const std::vector<std::string> peers =
-        urlList(member.peerUrls, false).empty() ? std::vector<std::string>{"http://localhost:2380"} : member.peerUrls;
+    const int minor = minorVersionOf(exam.report.clusterVersion);
+    const bool beforeEtcdutl = etcd && minor != 0 && minor < 5;
+    const std::string directory = unusedPath(exam.report, stem);
     // The token gives the restored cluster a new ID, so that it rejects messages from the old members.
     restore.commands.push_back(
         commandLine({!etcd           ? "raftariumctl"
                      : beforeEtcdutl ? "etcdctl"
                                      : "etcdutl",
-                     "snapshot", "restore", file, "--data-dir", directory, "--name", flagName(member),
-                     "--initial-cluster", urlList(peers, false, flagName(member) + "="),
-                     "--initial-advertise-peer-urls", urlList(peers, false), "--initial-cluster-token",
-                     "recovered-at-" + std::to_string(option.upToIndex)}) +
-        (exported ? "" : " --skip-hash-check"));
+                     "snapshot", "restore", file, "--data-dir", directory, "--name", flagName(member)}) +
+        " --initial-cluster " + urlWord(member.peerUrls, "PEER_URL", false, flagName(member) + "=") +
+        " --initial-advertise-peer-urls " + urlWord(member.peerUrls, "PEER_URL") +
+        " --initial-cluster-token recovered-at-" + std::to_string(option.upToIndex) +
+        (exported ? "" : " --skip-hash-check") + (exam.isKubernetes && !beforeEtcdutl ? bumpFlags(exam, option) : ""));
     option.steps = {restore,
                     {{RAFTARIUM_TEXT("PostMortem", "Start the restored member"), {}},
-                     {commandLine(startWords(exam, member, directory))},
+                     {startCommand(exam, option, position, directory)},
                      true}};
 }
 
-// A member grants its vote only to a log that is at least as up to date as its own. A missing log may be older.
-bool olderLogCanWin(const Examination& exam, const MemberEvidence& source) {
-    return std::any_of(exam.configurations.begin(), exam.configurations.end(), [&](const Configuration& each) {
-        MemberIds older;
-        for (const auto& [id, member] : each.membership.members) older.insert(id);
-        for (const MemberPosition position : exam.ranked) {
-            const MemberEvidence& other = exam.members[position];
-            if (other.hasIntactWal() && other.logEnd() >= source.logEnd()) older.erase(other.report.id);
-        }
-        return each.hasQuorum(older);
-    });
-}
-
-void addOptionNotes(const Examination& exam, RecoveryOption& option, bool hasLeases) {
-    const MemberEvidence& source = exam.members[option.members.front()];
-    const MemberReport& member = source.report;
-    const auto note = [&](base::TextTemplate pattern, std::vector<base::TextValue> values = {}) {
-        option.notes.push_back({pattern, std::move(values)});
-    };
-    const std::size_t position = option.notes.size();
-    if (const RecoveryOption& best = exam.report.options.front(); option.lostWrites > best.lostWrites) {
-        note(RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1}). To keep more, choose “{2}”."),
-             {entryCountText(option.lostEntries.size()), indexRangeText(option.lostEntries), best.title});
-    } else if (option.lostEntries.size() > 0) {
-        note(RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1})."),
-             {entryCountText(option.lostEntries.size()), indexRangeText(option.lostEntries)});
-    }
-    if (option.notes.size() > position) option.lossNote = position;
-    if (const MemberPosition best = exam.ranked.front();
-        option.kind == RecoveryKind::forceNewCluster && source.knownCommit() > exam.members[best].knownCommit())
-        note(RAFTARIUM_TEXT("PostMortem", "This uses {0}, because it recorded a higher commit index than {1}."),
-             {exam.nameOf(option.members.front()), exam.nameOf(best)});
-    if (option.kind != RecoveryKind::quorum) {
-        note(RAFTARIUM_TEXT("PostMortem",
-                            "Keep the other members stopped, and add them back later with empty data directories."));
-    } else if (exam.configurations.back().membership.members.size() > option.members.size() &&
-               olderLogCanWin(exam, source)) {
-        note(RAFTARIUM_TEXT("PostMortem",
-                            "Start the remaining members only after a leader is elected, because a member with an "
-                            "older log could otherwise win."));
-    }
-    if (option.kind == RecoveryKind::forceNewCluster && runsEtcd(exam, member) &&
-        member.consistentIndex > member.commit)
-        note(RAFTARIUM_TEXT("PostMortem",
-                            "The database is ahead of the recorded commit, so etcd will skip new entries up to index "
-                            "{0}. Restoring the database is safer."),
-             {member.consistentIndex});
-    if (option.kind == RecoveryKind::replay)
-        note(RAFTARIUM_TEXT("PostMortem",
-                            "This applies every entry in the WAL, including writes that no client saw succeed."));
-    if (hasLeases) note(RAFTARIUM_TEXT("PostMortem", "The revision will rise when leases that have keys expire."));
-    if ((urlList(member.peerUrls, false) + urlList(member.clientUrls, false)).find("https://") != std::string::npos)
-        note(RAFTARIUM_TEXT("PostMortem", "Add your TLS flags, because a data directory does not record them."));
+// The start commands leave room in the quota, so the alarm can be disarmed without compacting any history away.
+void addAlarmStep(const Examination& exam, RecoveryOption& option) {
+    if (alarmsAfter(exam, option).empty()) return;
+    const MemberEvidence& member = exam.members[option.members.front()];
+    option.steps.push_back(
+        {{RAFTARIUM_TEXT("PostMortem", "Disarm the alarm once the cluster is up"), {}},
+         {std::string(exam.runsEtcd(member) ? "etcdctl" : "raftariumctl") + " --endpoints " +
+          urlWord(member.report.clientUrls, "CLIENT_URL") + " --dial-timeout 60s --command-timeout 60s alarm disarm"},
+         false});
 }
 
 }  // namespace
@@ -205,18 +208,17 @@ void addRecoveryCommands(Examination& exam) {
     CommandWords tar{"tar", links ? "-chzf" : "-czf",
                      unusedPath(report, "../" + (name.empty() ? "backup" : name), ".tar.gz")};
     for (const MemberEvidence& member : exam.members) tar.push_back(pathWord(member.report.folder));
-    report.backup = {
-        {RAFTARIUM_TEXT("PostMortem", "Back up all the directories first"), {}}, {commandLine(tar)}, false};
-    const bool hasLeases = std::any_of(exam.ranked.begin(), exam.ranked.end(),
-                                       [&](MemberPosition each) { return exam.members[each].hasLeases; }) ||
-                           (exam.store && exam.store->info().leases > 0);
+    report.backup = {{RAFTARIUM_TEXT("PostMortem", "Back up all the directories first"), {}},
+                     {"(umask 077 && " + commandLine(tar) + ")"},
+                     false};
+    std::set<std::string> stems;
     for (RecoveryOption& option : report.options) {
-        if (option.kind == RecoveryKind::quorum || option.kind == RecoveryKind::forceNewCluster) {
+        if (option.restarts()) {
             addRestartSteps(exam, option);
         } else {
-            addRestoreSteps(exam, option);
+            addRestoreSteps(exam, option, stems);
         }
-        addOptionNotes(exam, option, hasLeases);
+        addAlarmStep(exam, option);
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file works out the ways to recover a cluster, how far each one gets, and what it loses.
+// This file works out the ways to recover a cluster, and why the usual ways fail if they do.
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 
@@ -18,7 +18,8 @@ bool hasWarning(const Examination& exam, WarningKind kind) {
 // A restarted member goes by its own log, which may be behind the cluster's membership.
 bool canCampaign(const MemberEvidence& member) {
     const Configuration* own = member.history.at(member.knownCommit());
-    return member.report.usable && own != nullptr && own->isVoter(member.report.id);
+    return member.report.usable && own != nullptr && own->isVoter(member.report.id) &&
+           member.report.consistentIndex <= member.report.lastIndex;
 }
 
 bool canWinAmong(const Examination& exam, const MemberEvidence& candidate, const std::vector<MemberPosition>& started) {
@@ -33,8 +34,7 @@ bool canWinAmong(const Examination& exam, const MemberEvidence& candidate, const
 std::optional<RecoveryOption> quorumOption(const Examination& exam) {
     const auto best = std::find_if(exam.ranked.begin(), exam.ranked.end(),
                                    [&](MemberPosition each) { return canCampaign(exam.members[each]); });
-    if (best == exam.ranked.end() || !exam.hasQuorum || hasWarning(exam, WarningKind::splitHistory))
-        return std::nullopt;
+    if (best == exam.ranked.end() || exam.configurations.empty()) return std::nullopt;
     const MemberEvidence& leader = exam.members[*best];
     std::vector<Configuration> configurations = leader.history.from(leader.knownCommit());
     configurations.push_back(exam.configurations.front());
@@ -46,7 +46,9 @@ std::optional<RecoveryOption> quorumOption(const Examination& exam) {
         const auto needsMember = [&](const Configuration& each) {
             return !each.hasQuorum(ids) && each.isVoter(member.id);
         };
-        if (!member.usable || std::none_of(configurations.begin(), configurations.end(), needsMember)) continue;
+        if (!member.usable || member.consistentIndex > leader.report.lastIndex ||
+            std::none_of(configurations.begin(), configurations.end(), needsMember))
+            continue;
         option.members.push_back(*position);
         ids.insert(member.id);
         names.push_back(member.name);
@@ -73,11 +75,6 @@ std::optional<RecoveryOption> quorumOption(const Examination& exam) {
     return option;
 }
 
-raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option) {
-    const raft::Index conflict = exam.members[option.members.front()].report.divergesAt;
-    return conflict != 0 ? std::min(conflict, option.upToIndex + 1) : option.upToIndex + 1;
-}
-
 // The recommended member may have recorded a lower commit than another member, and would then lose more.
 std::optional<RecoveryOption> forceNewOption(const Examination& exam) {
     std::optional<RecoveryOption> best;
@@ -100,7 +97,10 @@ std::optional<RecoveryOption> databaseOption(const Examination& exam) {
     std::optional<RecoveryOption> option;
     for (const MemberPosition position : exam.ranked) {
         const MemberReport& member = exam.members[position].report;
-        if (member.format == DatabaseFormat::none || (option && member.consistentIndex <= option->upToIndex)) continue;
+        const DatabaseEvidence* database = exam.members[position].database();
+        if (!database || database->doubt || (database->revision <= 1 && !member.usable) ||
+            (option && member.consistentIndex <= option->upToIndex))
+            continue;
         option.emplace();
         option->kind = RecoveryKind::databaseOnly;
         option->title = {RAFTARIUM_TEXT("PostMortem", "{0}’s database file only"), {exam.nameOf(position)}};
@@ -110,95 +110,69 @@ std::optional<RecoveryOption> databaseOption(const Examination& exam) {
     return option;
 }
 
-std::optional<RecoveryOption> replayOption(const Examination& exam) {
-    std::optional<RecoveryOption> option;
-    for (const MemberPosition position : exam.ranked) {
-        const MemberEvidence& member = exam.members[position];
-        if (!member.replayable || (option && member.logEnd() <= exam.members[option->members.front()].logEnd()))
-            continue;
-        option.emplace();
-        option->kind = RecoveryKind::replay;
-        option->title = {RAFTARIUM_TEXT("PostMortem", "{0}’s database with its WAL replayed"), {exam.nameOf(position)}};
-        option->members = {position};
-        option->upToIndex = member.report.lastIndex;
+RejectedOption rejection(const Examination& exam, RecoveryKind kind) {
+    std::vector<std::string> usable;
+    for (const MemberPosition position : exam.ranked)
+        if (exam.members[position].report.usable) usable.push_back(exam.members[position].report.name);
+    RejectedOption option{kind,
+                          {RAFTARIUM_TEXT("PostMortem", "Restart the cluster"), {}},
+                          {RAFTARIUM_TEXT("PostMortem", "No member can be restarted safely."), {}}};
+    if (exam.isSplit()) {
+        option.reason = {
+            RAFTARIUM_TEXT("PostMortem", "One history would overwrite the other, or the members would crash."), {}};
+    } else if (kind == RecoveryKind::databaseOnly) {
+        option = {kind,
+                  {RAFTARIUM_TEXT("PostMortem", "Restore a database file"), {}},
+                  {RAFTARIUM_TEXT("PostMortem", "No member has a sound database."), {}}};
+    } else if (!usable.empty()) {
+        option.reason = {
+            kind == RecoveryKind::quorum
+                ? RAFTARIUM_TEXT("PostMortem",
+                                 "Only {0} can be restarted safely, which is not enough to elect a leader.")
+                : RAFTARIUM_TEXT("PostMortem", "This needs a voter whose WAL has every entry that it applied."),
+            {nameListText(usable)}};
     }
+    if (kind == RecoveryKind::forceNewCluster)
+        option.title = {RAFTARIUM_TEXT("PostMortem", "Force a one-member cluster"), {}};
     return option;
 }
 
-base::Status countLosses(Examination& exam, std::vector<RecoveryOption>& options) {
-    const raft::Index last =
-        std::max({exam.newestMember().report.lastIndex, exam.report.commit, exam.report.consistentIndex});
-    const raft::Index committed = std::max(exam.report.commit, exam.report.consistentIndex);
-    raft::Index first = last + 1;
+// A restore gives the cluster new IDs, so a rebuilt snapshot is worth offering only if it keeps more than the others.
+void dropNeedlessOptions(std::vector<RecoveryOption>& options) {
+    bool hasSound = false, hasPartial = false;
+    std::vector<RecoveryOption> kept;
     for (RecoveryOption& option : options) {
-        option.lostEntries = {firstLostIndex(exam, option), last};
-        first = std::min(first, option.lostEntries.first);
+        const bool partial = option.kind == RecoveryKind::partial, sound = !partial && !option.doubtful;
+        const bool usual = option.restarts() || option.kind == RecoveryKind::databaseOnly;
+        if (usual || (partial ? !hasPartial && (kept.empty() || kept.front().lostWrites > 0) : !hasSound))
+            kept.push_back(std::move(option));
+        hasSound = hasSound || sound;
+        hasPartial = hasPartial || partial;
     }
-    const auto counted = visitWrites(exam, exam.newest, first, [&](const raft::Entry& entry) {
-        for (RecoveryOption& option : options) {
-            if (entry.index < option.lostEntries.first) continue;
-            ++option.lostWrites;
-            if (entry.index <= committed) ++option.lostCommittedWrites;
-        }
-    });
-    for (RecoveryOption& option : options) {
-        const MemberEvidence& source = exam.members[option.members.front()];
-        const bool exact = exam.hasQuorum && !hasWarning(exam, WarningKind::splitHistory) &&
-                           option.lostEntries.first >= exam.newestMember().report.firstIndex &&
-                           source.databaseWarnings.empty();
-        if (source.report.lacksConsistentIndex()) {
-            option.loses = {RAFTARIUM_TEXT("PostMortem", "unknown"), {}};
-        } else if (option.lostWrites == 0) {
-            option.loses = {
-                exact ? RAFTARIUM_TEXT("PostMortem", "nothing") : RAFTARIUM_TEXT("PostMortem", "no known writes"), {}};
-        } else {
-            const base::Text writes = writeCountText(option.lostWrites);
-            option.loses = exact ? writes : base::Text{RAFTARIUM_TEXT("PostMortem", "at least {0}"), {writes}};
-        }
-    }
-    return counted;
-}
-
-base::Status predictRevision(Examination& exam, RecoveryOption& option) {
-    const MemberReport& member = exam.members[option.members.front()].report;
-    if (!option.notes.empty()) return {};  // the election decides
-    if (option.upToIndex <= member.consistentIndex) {
-        option.revision = member.revision;
-        return {};
-    }
-    const auto store = exam.storeOf(option.members.front());
-    if (!store && store.error().code == base::Errc::aborted) return store.error();
-    if (const auto outcome = store ? (*store)->outcome(option.upToIndex) : std::nullopt) {
-        option.revision = outcome->revision;
-        return {};
-    }
-    const std::vector<base::Text> warnings = store ? (*store)->info().warnings : std::vector<base::Text>();
-    const base::TextValue reason = !store             ? reasonOf(store.error())
-                                   : warnings.empty() ? base::TextValue("?")
-                                                      : warnings.back();
-    option.notes.push_back(
-        {RAFTARIUM_TEXT("PostMortem", "The revision cannot be predicted, because the replay failed: {0}"), {reason}});
-    return {};
+    options = std::move(kept);
 }
 
 }  // namespace
 
 base::Status addRecoveryOptions(Examination& exam) {
     if (hasWarning(exam, WarningKind::inUse)) return {};
-    std::vector<RecoveryOption> options;
-    for (auto option : {quorumOption(exam), forceNewOption(exam), databaseOption(exam), replayOption(exam)}) {
-        if (option) options.push_back(std::move(*option));
+    std::vector<RecoveryOption>& options = exam.report.options;
+    raft::Index reached = 0;
+    const auto offer = [&](RecoveryKind kind, std::optional<RecoveryOption> option) {
+        if (!option) return exam.report.rejectedOptions.push_back(rejection(exam, kind));
+        reached = std::max(reached, firstLostIndex(exam, *option) - 1);
+        options.push_back(std::move(*option));
+    };
+    offer(RecoveryKind::quorum, exam.isSplit() ? std::nullopt : quorumOption(exam));
+    if (!exam.isSplit()) {
+        offer(RecoveryKind::forceNewCluster, forceNewOption(exam));
+        offer(RecoveryKind::databaseOnly, databaseOption(exam));
     }
-    if (auto counted = countLosses(exam, options); !counted) return counted;
-    std::stable_sort(options.begin(), options.end(),
-                     [](const auto& a, const auto& b) { return a.lostWrites < b.lostWrites; });
-    // A restore gives the cluster new IDs, so the replay is worth offering only if it keeps more than any other option.
-    if (!options.empty() && options.front().kind != RecoveryKind::replay)
-        std::erase_if(options, [](const RecoveryOption& option) { return option.kind == RecoveryKind::replay; });
-    for (RecoveryOption& option : options) {
-        if (auto predicted = predictRevision(exam, option); !predicted) return predicted;
-    }
-    exam.report.options = std::move(options);
+    for (std::size_t side = 0; side < exam.sides.size(); ++side)
+        std::ranges::move(salvageOptions(exam, side, reached), std::back_inserter(options));
+    if (auto evaluated = evaluateOptions(exam, options); !evaluated) return evaluated;
+    std::ranges::stable_sort(options, {}, &RecoveryOption::lostWrites);
+    if (!exam.isSplit()) dropNeedlessOptions(options);
     return {};
 }
 

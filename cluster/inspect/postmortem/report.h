@@ -9,6 +9,7 @@
 #include "cluster/inspect/offline/offline_values.h"
 #include "cluster/telemetry/operation.h"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -34,6 +35,23 @@ struct TermRange {
 // A torn WAL ends in an incomplete write. It counts as intact, because a member repairs it at startup.
 enum class WalHealth : std::uint8_t { intact, torn, damaged, missing };
 
+enum class StartVerdict : std::uint8_t { willStart, willNotStart, unknown };
+enum class FileCheck : std::uint8_t { wal, snapshots, pages, consistentIndex, dataAgainstWal, dataAgainstMembers };
+inline constexpr std::size_t kFileCheckCount = 6;
+enum class CheckResult : std::uint8_t { notChecked, passed, failed };
+
+// A Diagnosis predicts, from the files alone, what happens when a member is started.
+struct Diagnosis {
+    StartVerdict verdict = StartVerdict::unknown;
+    std::optional<base::Text> cause;  // "Its database is older than its newest snapshot."; nullopt if all is well
+    std::string location;             // a path within the data directory, with any page or offset
+    std::string expectedError;        // a part of the message that etcd prints; empty if unknown
+    std::vector<base::Text> details;
+    std::array<CheckResult, kFileCheckCount> checks{};
+
+    void setCheck(FileCheck check, CheckResult result) { checks[static_cast<std::size_t>(check)] = result; }
+};
+
 struct MemberReport {
     std::string name;       // as recorded, so display it with base::byteText(); the folder if no name is recorded
     std::string directory;  // absolute
@@ -43,7 +61,7 @@ struct MemberReport {
     bool learner = false;
     bool inUse = false;
     bool excluded = false;  // belongs to another cluster, was removed, or is an older copy of another directory
-    bool usable = false;    // is not excluded, and a node can start from it
+    bool usable = false;    // is not excluded, will start, and no evidence contradicts its data
 
     WalHealth walHealth = WalHealth::missing;
     // These describe the log up to the first damage. Entries before `firstIndex` were replaced by a snapshot.
@@ -55,6 +73,9 @@ struct MemberReport {
     std::string databasePath;
     std::uint64_t consistentIndex = 0;
     std::int64_t revision = 0;
+
+    Diagnosis diagnosis;
+    std::vector<std::string> differingKeys;  // the first keys on which the WAL or other members disagree
 
     base::Text walStatus;  // "CRC valid"
     base::Text remark;     // "1516 entries behind"
@@ -72,6 +93,9 @@ enum class WarningKind : std::uint8_t {
     duplicateMember,
     removedMember,
     splitHistory,
+    dataMismatch,
+    alarm,
+    unusableBackup,
     unknownMembership,
     membershipChange,
     conflictingTail,
@@ -82,6 +106,7 @@ enum class WarningKind : std::uint8_t {
 struct ReportWarning {
     WarningKind kind = WarningKind::missingMember;
     base::Text text;
+    std::optional<MemberPosition> member{};  // set if the warning elaborates on this member's diagnosis
     bool precedesVerdict() const { return kind <= WarningKind::unknownMembership; }
 };
 
@@ -117,7 +142,12 @@ enum class RecoveryKind : std::uint8_t {
     forceNewCluster,  // restart one member with --force-new-cluster
     replay,           // restore a snapshot made from a database and its WAL; offered if the other options lose more
     databaseOnly,     // restore a database file
+    salvage,          // like replay, but from several members' files, a database's previous commit, or a backup
+    partial,          // like salvage, but without the rows on damaged pages or the entries that no WAL has
 };
+
+inline constexpr std::array kRecoveryKindNames{"quorum",   "force-new-cluster", "replay",
+                                               "database", "salvage",           "partial"};
 
 struct RecoveryStep {
     base::Text title;
@@ -127,16 +157,29 @@ struct RecoveryStep {
 
 struct RecoveryOption {
     RecoveryKind kind = RecoveryKind::quorum;
-    base::Text title;                     // "etcd-3 alone"
-    std::vector<MemberPosition> members;  // the first member's data is the result
+    base::Text title;                                          // "etcd-3 alone"
+    std::vector<MemberPosition> members;                       // the first member's data is the result
+    OfflineOptions source{.database = DatabaseMode::current};  // builds that data from the first member's directory
     std::uint64_t upToIndex = 0;
-    std::optional<std::int64_t> revision;  // right after recovery; nullopt if it cannot be known, and a note says why
+    std::optional<std::int64_t> revision;  // of the data; nullopt if it cannot be known, and a note says why
+    std::int64_t revisionBump = 0;         // what the restore command adds to it
+    std::vector<RevisionGap> gaps;         // of a partial option
+    bool doubtful = false;                 // other evidence contradicts the data
+    bool lossless = false;                 // the evidence shows that no acknowledged write is lost
     IndexRange lostEntries;                // of the newest log
     std::uint64_t lostWrites = 0, lostCommittedWrites = 0;
     base::Text loses;  // "nothing", "2 writes"
     std::vector<RecoveryStep> steps;
     std::vector<base::Text> notes;
     std::optional<std::size_t> lossNote;  // the position of the note that says what the option discards
+
+    bool restarts() const { return kind <= RecoveryKind::forceNewCluster; }
+};
+
+// A RejectedOption is a usual way to recover that would not work here.
+struct RejectedOption {
+    RecoveryKind kind = RecoveryKind::quorum;
+    base::Text title, reason;
 };
 
 struct PostMortemReport {
@@ -147,7 +190,8 @@ struct PostMortemReport {
     std::vector<std::string> missingMembers;  // members of the cluster whose directories were not given
     std::size_t voters = 0;                   // 0 if unknown
 
-    std::optional<MemberPosition> recommended;
+    std::optional<MemberPosition> recommended;  // nullopt if no member's directory is the best source as it is
+    bool recommendsFirstOption = false;
     base::Text verdict;                   // "Recover from etcd-3."
     base::Text reason;                    // "It has the most up-to-date log."
     std::vector<base::Text> findings;     // the sentences below the verdict
@@ -165,6 +209,7 @@ struct PostMortemReport {
 
     RecoveryStep backup;                  // comes before the steps of any option
     std::vector<RecoveryOption> options;  // the first option loses the least; empty while a directory is in use
+    std::vector<RejectedOption> rejectedOptions;
 };
 
 inline constexpr std::size_t kWalOnlyWritesMax = 1000;

@@ -15,7 +15,9 @@ std::string reportAsText(const PostMortemReport& report);  // in English
 std::string reportAsJson(const PostMortemReport& report);  // one line
 
 base::Text writeStatusText(WriteStatus status);
-// Returns "quorum", "force-new-cluster", "replay" or "database".
+base::Text verdictText(StartVerdict verdict);            // "Will start"
+base::Text verdictSentence(const MemberReport& member);  // "m1 will start."
+base::Text checkText(FileCheck check);
 std::string_view recoveryKindName(RecoveryKind kind);
 
 }  // namespace raftarium::inspect

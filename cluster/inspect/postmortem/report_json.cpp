@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file formats a post-mortem report as JSON. IDs are hex strings, and a value that is unknown is null.
+#include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/inspect/postmortem/report_format.h"
 #include "cluster/telemetry/operation_text.h"
@@ -20,9 +21,9 @@ constexpr const char* kWalHealthNames[] = {"intact", "torn", "damaged", "missing
 constexpr const char* kFormatNames[] = {"none", "lmdb", "bbolt"};
 constexpr const char* kStatusNames[] = {"committed", "maybe_acknowledged", "minority", "conflicting"};
 constexpr const char* kWarningNames[] = {
-    "different_clusters", "in_use",         "missing_member", "damaged_wal",        "damaged_database",
-    "duplicate_member",   "removed_member", "split_history",  "unknown_membership", "membership_change",
-    "conflicting_tail",   "torn_wal",       "learner"};
+    "different_clusters", "in_use",           "missing_member", "damaged_wal", "damaged_database", "duplicate_member",
+    "removed_member",     "split_history",    "data_mismatch",  "alarm",       "unusable_backup",  "unknown_membership",
+    "membership_change",  "conflicting_tail", "torn_wal",       "learner"};
 static_assert(std::size(kWarningNames) == static_cast<std::size_t>(WarningKind::learner) + 1);
 
 Value nameIn(const char* const* names, auto kind) { return names[static_cast<std::size_t>(kind)]; }
@@ -43,28 +44,54 @@ Value namesOf(const PostMortemReport& report, const std::vector<MemberPosition>&
     return listOf(positions, [&](MemberPosition position) { return report.members[position].name; });
 }
 
+Value diagnosisOf(const Diagnosis& diagnosis) {
+    constexpr const char* kVerdicts[] = {"will_start", "will_not_start", "unknown"};
+    constexpr const char* kResults[] = {"not_checked", "passed", "failed"};
+    constexpr const char* kChecks[kFileCheckCount] = {
+        "wal", "snapshots", "pages", "consistent_index", "data_against_wal", "data_against_members"};
+    Value checks;
+    for (std::size_t i = 0; i < kFileCheckCount; ++i) checks[kChecks[i]] = nameIn(kResults, diagnosis.checks[i]);
+    return {{"verdict", nameIn(kVerdicts, diagnosis.verdict)},
+            {"cause", diagnosis.cause ? Value(diagnosis.cause->english()) : Value()},
+            {"location", onlyIf(!diagnosis.location.empty(), diagnosis.location)},
+            {"expected_error", onlyIf(!diagnosis.expectedError.empty(), diagnosis.expectedError)},
+            {"details", sentencesOf(diagnosis.details)},
+            {"checks", checks}};
+}
+
+Value gapOf(const RevisionGap& gap) { return {{"after", gap.after}, {"before", onlyIf(gap.before != 0, gap.before)}}; }
+
+Value rejectedOf(const RejectedOption& option) {
+    return {{"kind", recoveryKindName(option.kind)},
+            {"title", option.title.english()},
+            {"reason", option.reason.english()}};
+}
+
 Value memberOf(const MemberReport& member) {
     const bool hasLog = member.id != 0, hasDatabase = member.format != DatabaseFormat::none;
-    return {{"name", member.name},
-            {"directory", member.directory},
-            {"id", onlyIf(hasLog, base::hexId(member.id))},
-            {"cluster_id", onlyIf(hasLog, base::hexId(member.clusterId))},
-            {"first_index", onlyIf(hasLog, member.firstIndex)},
-            {"last_term", onlyIf(hasLog, member.lastTerm)},
-            {"last_index", onlyIf(hasLog, member.lastIndex)},
-            {"commit", onlyIf(hasLog, member.commit)},
-            {"consistent_index", onlyIf(hasDatabase, member.consistentIndex)},
-            {"revision", onlyIf(hasDatabase, member.revision)},
-            {"diverges_at", onlyIf(member.divergesAt != 0, member.divergesAt)},
-            {"wal", nameIn(kWalHealthNames, member.walHealth)},
-            {"database", nameIn(kFormatNames, member.format)},
-            {"learner", member.learner},
-            {"in_use", member.inUse},
-            {"excluded", member.excluded},
-            {"usable", member.usable},
-            {"peer_urls", member.peerUrls},
-            {"client_urls", member.clientUrls},
-            {"remark", member.remark.english()}};
+    return {
+        {"name", member.name},
+        {"directory", member.directory},
+        {"id", onlyIf(hasLog, base::hexId(member.id))},
+        {"cluster_id", onlyIf(hasLog, base::hexId(member.clusterId))},
+        {"first_index", onlyIf(hasLog, member.firstIndex)},
+        {"last_term", onlyIf(hasLog, member.lastTerm)},
+        {"last_index", onlyIf(hasLog, member.lastIndex)},
+        {"commit", onlyIf(hasLog, member.commit)},
+        {"consistent_index", onlyIf(hasDatabase, member.consistentIndex)},
+        {"revision", onlyIf(hasDatabase, member.revision)},
+        {"diverges_at", onlyIf(member.divergesAt != 0, member.divergesAt)},
+        {"wal", nameIn(kWalHealthNames, member.walHealth)},
+        {"database", nameIn(kFormatNames, member.format)},
+        {"learner", member.learner},
+        {"in_use", member.inUse},
+        {"excluded", member.excluded},
+        {"usable", member.usable},
+        {"peer_urls", member.peerUrls},
+        {"client_urls", member.clientUrls},
+        {"diagnosis", diagnosisOf(member.diagnosis)},
+        {"differing_keys", listOf(member.differingKeys, [](const std::string& key) { return base::byteText(key); })},
+        {"remark", member.remark.english()}};
 }
 
 Value warningOf(const ReportWarning& warning) {
@@ -101,7 +128,10 @@ Value optionOf(const PostMortemReport& report, const RecoveryOption& option) {
             {"title", option.title.english()},
             {"members", namesOf(report, option.members)},
             {"up_to_index", option.upToIndex},
-            {"revision", onlyIf(option.revision.has_value(), option.revision.value_or(0))},
+            {"revision", onlyIf(option.revision.has_value(), option.revision.value_or(0) + option.revisionBump)},
+            {"revision_bump", option.revisionBump},
+            {"missing_revisions", listOf(option.gaps, gapOf)},
+            {"doubtful", option.doubtful},
             {"loses", option.loses.english()},
             {"lost_entries", rangeOf(option.lostEntries)},
             {"lost_writes", option.lostWrites},
@@ -128,6 +158,7 @@ Value reportOf(const PostMortemReport& report) {
         {"wal_only_writes", listOf(report.walOnlyWrites, [&](const auto& write) { return writeOf(report, write); })},
         {"working_directory", report.workingDirectory},
         {"backup", stepOf(report.backup)},
+        {"rejected_options", listOf(report.rejectedOptions, rejectedOf)},
         {"options", listOf(report.options, [&](const auto& option) { return optionOf(report, option); })}};
 }
 

@@ -74,6 +74,36 @@ std::string membersSection(const PostMortemReport& report) {
     return "\nMembers\n" + alignedRows(rows) + (divergence.empty() ? "" : "  " + divergence + "\n");
 }
 
+std::string diagnosisSection(const PostMortemReport& report) {
+    std::string out = "\nDiagnosis (predicted from the files; nothing was started)\n";
+    for (const MemberReport& member : report.members) {
+        const Diagnosis& diagnosis = member.diagnosis;
+        out +=
+            "  " + verdictSentence(member).english() + (diagnosis.cause ? " " + diagnosis.cause->english() : "") + "\n";
+        for (const base::Text& detail : diagnosis.details) out += "    " + detail.english() + "\n";
+        if (!diagnosis.location.empty())
+            out += "    Location: " + base::byteText(member.folder) + "/" + diagnosis.location + "\n";
+        if (!diagnosis.expectedError.empty()) out += "    Expected error: " + diagnosis.expectedError + "\n";
+        for (const auto& [result, label] : {std::pair(CheckResult::failed, "Failed"),
+                                            {CheckResult::passed, "Passed"},
+                                            {CheckResult::notChecked, "Not checked"}}) {
+            std::string names;
+            for (std::size_t i = 0; i < kFileCheckCount; ++i)
+                if (diagnosis.checks[i] == result)
+                    names += (names.empty() ? "" : ", ") + checkText(static_cast<FileCheck>(i)).english();
+            if (!names.empty()) out += "    " + std::string(label) + ": " + names + "\n";
+        }
+    }
+    return out;
+}
+
+std::string rejectedSection(const PostMortemReport& report) {
+    std::string out = report.rejectedOptions.empty() ? "" : "\nWhat will not work\n";
+    for (const RejectedOption& option : report.rejectedOptions)
+        out += "  " + option.title.english() + ": " + option.reason.english() + "\n";
+    return out;
+}
+
 std::string writesSection(const PostMortemReport& report) {
     if (report.walOnlyWrites.empty()) return {};
     ReportRows rows{{"INDEX", "TERM", "WRITE", "STORED ON", "STATUS"}};
@@ -114,13 +144,16 @@ std::string stepText(const RecoveryStep& step) {
 
 std::string optionsSection(const PostMortemReport& report) {
     if (report.options.empty()) return {};
-    std::string out =
-        "\nNext steps (run in " + base::shellWord(report.workingDirectory) + ")\n" + stepText(report.backup);
+    std::string out = "\nNext steps (run in " + base::shellWord(report.workingDirectory) +
+                      "; all results are predicted)\n" + stepText(report.backup);
     for (const RecoveryOption& option : report.options) {
         out += "\nOption " + std::string(recoveryKindName(option.kind)) + ": " + option.title.english() +
                "\n  Recovers up to index " + std::to_string(option.upToIndex) + ", revision " +
-               (option.revision ? std::to_string(*option.revision) : "unknown") + ". Loses " + option.loses.english() +
-               ".\n";
+               (option.revision ? std::to_string(*option.revision) : "unknown") +
+               (option.revision && option.revisionBump != 0
+                    ? " (bumped to " + std::to_string(*option.revision + option.revisionBump) + ")"
+                    : "") +
+               ". Loses " + option.loses.english() + ".\n";
         for (const RecoveryStep& step : option.steps) out += stepText(step);
         for (const base::Text& note : option.notes) out += "  Note: " + note.english() + "\n";
     }
@@ -143,14 +176,39 @@ base::Text writeStatusText(WriteStatus status) {
     return {RAFTARIUM_TEXT("PostMortem", "Conflicts with the newest log"), {}};
 }
 
-std::string_view recoveryKindName(RecoveryKind kind) {
-    constexpr std::string_view kNames[] = {"quorum", "force-new-cluster", "replay", "database"};
-    return kNames[static_cast<std::size_t>(kind)];
+base::Text verdictText(StartVerdict verdict) {
+    constexpr std::array kTexts{RAFTARIUM_TEXT("PostMortem", "Will start"),
+                                RAFTARIUM_TEXT("PostMortem", "Will not start"),
+                                RAFTARIUM_TEXT("PostMortem", "Unknown")};
+    return {kTexts[static_cast<std::size_t>(verdict)], {}};
 }
 
+base::Text verdictSentence(const MemberReport& member) {
+    constexpr std::array kTexts{RAFTARIUM_TEXT("PostMortem", "{0} will start."),
+                                RAFTARIUM_TEXT("PostMortem", "{0} will not start."),
+                                RAFTARIUM_TEXT("PostMortem", "Whether {0} will start is unknown.")};
+    const bool unsafe = member.diagnosis.verdict == StartVerdict::willStart && !member.usable;
+    return {unsafe ? RAFTARIUM_TEXT("PostMortem", "{0} will start, but should not be restarted.")
+                   : kTexts[static_cast<std::size_t>(member.diagnosis.verdict)],
+            {base::byteText(member.name)}};
+}
+
+base::Text checkText(FileCheck check) {
+    constexpr std::array kTexts{RAFTARIUM_TEXT("PostMortem", "WAL checksums"),
+                                RAFTARIUM_TEXT("PostMortem", "Snapshot files"),
+                                RAFTARIUM_TEXT("PostMortem", "Database pages"),
+                                RAFTARIUM_TEXT("PostMortem", "Consistent index"),
+                                RAFTARIUM_TEXT("PostMortem", "Keys against the WAL"),
+                                RAFTARIUM_TEXT("PostMortem", "Keys against other members")};
+    static_assert(kTexts.size() == kFileCheckCount);
+    return {kTexts[static_cast<std::size_t>(check)], {}};
+}
+
+std::string_view recoveryKindName(RecoveryKind kind) { return kRecoveryKindNames[static_cast<std::size_t>(kind)]; }
+
 std::string reportAsText(const PostMortemReport& report) {
-    return verdictSection(report) + membersSection(report) + writesSection(report) + termsSection(report) +
-           optionsSection(report);
+    return verdictSection(report) + membersSection(report) + diagnosisSection(report) + writesSection(report) +
+           termsSection(report) + optionsSection(report) + rejectedSection(report);
 }
 
 }  // namespace raftarium::inspect

@@ -39,14 +39,26 @@ base::Text remarkOn(const Examination& exam, const MemberEvidence& member) {
     const MemberReport& report = member.report;
     const MemberReport& best = exam.members[exam.ranked.front()].report;
     if (report.inUse) return {RAFTARIUM_TEXT("PostMortem", "Still running"), {}};
-    if (!report.usable) return {RAFTARIUM_TEXT("PostMortem", "Cannot restart"), {}};
-    if (&report == &best) return {RAFTARIUM_TEXT("PostMortem", "Recover from this one"), {}};
+    const DatabaseEvidence* database = member.database();
+    if (database && database->doubt) return {RAFTARIUM_TEXT("PostMortem", "Different data"), {}};
+    if (exam.isSplit()) return {RAFTARIUM_TEXT("PostMortem", "History {0}"), {member.side + 1}};
+    if (exam.report.recommendsFirstOption && !exam.report.recommended &&
+        &member == &exam.members[exam.report.options.front().members.front()])
+        return {RAFTARIUM_TEXT("PostMortem", "Rebuild from this one"), {}};
+    if (!report.usable) return {RAFTARIUM_TEXT("PostMortem", "Do not restart"), {}};
+    if (&report == &best && exam.report.recommended) return {RAFTARIUM_TEXT("PostMortem", "Recover from this one"), {}};
+    if (!exam.report.recommended && !exam.report.options.empty() &&
+        report.lastIndex < exam.report.options.front().upToIndex)
+        return {RAFTARIUM_TEXT("PostMortem", "{0} behind"),
+                {entryCountText(exam.report.options.front().upToIndex - report.lastIndex)}};
     if (report.divergesAt != 0) return {RAFTARIUM_TEXT("PostMortem", "Diverges at index {0}"), {report.divergesAt}};
     if (report.lastIndex < best.lastIndex)
         return {RAFTARIUM_TEXT("PostMortem", "{0} behind"), {entryCountText(best.lastIndex - report.lastIndex)}};
     if (report.lastTerm != best.lastTerm) return {RAFTARIUM_TEXT("PostMortem", "Older last term"), {}};
     if (report.consistentIndex < best.consistentIndex)
         return {RAFTARIUM_TEXT("PostMortem", "Same log, older database"), {}};
+    if (!database || database->againstMembers != CheckResult::passed)
+        return {RAFTARIUM_TEXT("PostMortem", "Same indexes"), {}};
     return {RAFTARIUM_TEXT("PostMortem", "Same log and database"), {}};
 }
 
@@ -104,6 +116,44 @@ void addDatabaseFinding(Examination& exam) {
     }
 }
 
+void chooseVerdict(Examination& exam) {
+    PostMortemReport& report = exam.report;
+    const MemberPosition position = exam.ranked.front();
+    const MemberEvidence& best = exam.members[position];
+    const RecoveryOption* first = report.options.empty() ? nullptr : &report.options.front();
+    if (exam.isSplit()) {
+        report.reason = {
+            RAFTARIUM_TEXT("PostMortem", "The histories have split, so you must choose which one to keep."), {}};
+    } else if (best.report.usable && (!first || first->restarts() ||
+                                      first->upToIndex <= std::max(best.log.lastIndex, best.report.consistentIndex))) {
+        report.recommended = position;
+        report.recommendsFirstOption = first != nullptr;
+        report.verdict = {RAFTARIUM_TEXT("PostMortem", "Recover from {0}."), {exam.nameOf(position)}};
+        report.reason = reasonForChoice(exam, best);
+    } else if (!first) {
+        report.reason = {RAFTARIUM_TEXT("PostMortem",
+                                        "No data can be recovered from the files that could be read. If you have a "
+                                        "backup, add it with --base FILE."),
+                         {}};
+    } else if (first->doubtful) {
+        report.reason = {RAFTARIUM_TEXT("PostMortem",
+                                        "The newest data is contradicted by other evidence. Check the keys that differ "
+                                        "before you choose an option."),
+                         {}};
+    } else {
+        report.recommendsFirstOption = true;
+        report.verdict = {RAFTARIUM_TEXT("PostMortem", "Restore from: {0}."), {first->title}};
+        report.reason = {best.report.usable
+                             ? RAFTARIUM_TEXT("PostMortem", "The members that can be restarted lack the newest writes.")
+                             : RAFTARIUM_TEXT("PostMortem", "No member can be restarted safely."),
+                         {}};
+    }
+    if (first && (first->kind == RecoveryKind::partial || first->doubtful) && !exam.backup)
+        report.findings.push_back(
+            {RAFTARIUM_TEXT("PostMortem", "An older backup may fill in what is missing. Add it with --base FILE."),
+             {}});
+}
+
 }  // namespace
 
 void addVerdict(Examination& exam) {
@@ -118,17 +168,10 @@ void addVerdict(Examination& exam) {
             {}};
         return;
     }
-    const MemberPosition best = exam.ranked.front();
-    if (exam.members[best].report.usable) {
-        report.recommended = best;
-        report.verdict = {RAFTARIUM_TEXT("PostMortem", "Recover from {0}."), {exam.nameOf(best)}};
-        report.reason = reasonForChoice(exam, exam.members[best]);
-    } else {
-        report.reason = {
-            RAFTARIUM_TEXT("PostMortem", "No directory has both an intact WAL and a database that matches it."), {}};
-    }
+    chooseVerdict(exam);
     for (const MemberPosition position : exam.ranked)
         exam.members[position].report.remark = remarkOn(exam, exam.members[position]);
+    if (exam.isSplit()) return;
     addTailFindings(exam);
     addDatabaseFinding(exam);
 }

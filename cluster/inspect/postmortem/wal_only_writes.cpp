@@ -26,7 +26,8 @@ bool asksForChange(const wire::DecodedRequest& request) {
 base::Status listWrites(Examination& exam, MemberPosition member, raft::Index first,
                         const std::vector<MemberPosition>& listed) {
     std::deque<WalOnlyWrite> writes;
-    const auto visited = visitWrites(exam, member, first, [&](const raft::Entry& entry) {
+    const MemberLog& log = exam.members[member].log;
+    const auto visited = visitWrites(exam, {&log, first, log.lastIndex}, [&](const raft::Entry& entry) {
         const auto hasEntry = [&](MemberPosition other) {
             return exam.members[other].log.termAt(entry.index) == entry.term;
         };
@@ -37,7 +38,8 @@ base::Status listWrites(Examination& exam, MemberPosition member, raft::Index fi
     });
     if (!visited) return visited;
     const OfflineStore* store = nullptr;
-    if (member == exam.newest && !writes.empty() && exam.members[member].replayable) {
+    if (member == exam.newest && !writes.empty() && exam.members[member].database() &&
+        !exam.members[member].database()->doubt) {
         const auto loaded = exam.storeOf(member);
         if (!loaded && loaded.error().code == base::Errc::aborted) return loaded.error();
         if (loaded) store = *loaded;
@@ -53,16 +55,15 @@ base::Status listWrites(Examination& exam, MemberPosition member, raft::Index fi
 
 }  // namespace
 
-base::Status visitWrites(const Examination& exam, MemberPosition member, raft::Index first,
+base::Status visitWrites(const Examination& exam, const LogSpan& span,
                          const std::function<void(const raft::Entry&)>& visit) {
     constexpr raft::Index kEntriesPerReport = 4096;
-    const MemberLog& log = exam.members[member].log;
     wire::RequestDecoder decoder;
     bool canceled = false;
-    const auto visited = log.visitEntries(first, log.lastIndex, [&](const raft::Entry& entry) {
+    const auto visited = span.log->visitEntries(span.first, span.last, [&](const raft::Entry& entry) {
         if (entry.type == raft::EntryType::normal && asksForChange(decoder.decode(entry.data.view()))) visit(entry);
         canceled = exam.progress && entry.index % kEntriesPerReport == 0 &&
-                   !exam.progress({LoadPhase::replaying, entry.index - first, log.lastIndex - first + 1});
+                   !exam.progress({LoadPhase::replaying, entry.index - span.first, span.last - span.first + 1});
         return !canceled;
     });
     return canceled ? loadCanceled() : visited;
@@ -83,8 +84,7 @@ WriteStatus statusOfEntry(const Examination& exam, raft::Index index, raft::Term
     for (const auto& [id, member] : exam.known) mayHave.insert(id);
     for (const MemberPosition position : exam.ranked) {
         const MemberEvidence& member = exam.members[position];
-        const bool conclusive =
-            member.hasIntactWal() && !member.report.inUse && member.log.lastIndexAfterDamage < index;
+        const bool conclusive = member.hasWholeLog() && !member.report.inUse;
         if (conclusive && member.log.termAt(index) != term) mayHave.erase(member.report.id);
     }
     const bool possible =

@@ -19,13 +19,14 @@ void warnAboutFiles(Examination& exam, MemberPosition position) {
                  "PostMortem",
                  "{0} is still running, so its files can change. Stop the member and examine the directories again."),
              {name}});
+    const std::size_t first = exam.report.warnings.size();
     if (log.damage) {
         exam.warn(
             WarningKind::damagedWal,
             {RAFTARIUM_TEXT("PostMortem",
                             "The WAL of {0} is damaged after index {1} ({2}). Where its log really ended is unknown."),
              {name, log.lastIndex, *log.damage}});
-    } else if (member.report.walHealth == WalHealth::missing) {
+    } else if (member.report.walHealth == WalHealth::missing && !member.files.database.empty()) {
         exam.warn(WarningKind::damagedWal,
                   {RAFTARIUM_TEXT(
                        "PostMortem",
@@ -43,31 +44,22 @@ void warnAboutFiles(Examination& exam, MemberPosition position) {
     if (log.lastIndexAfterDamage > log.lastIndex && !member.report.inUse)
         exam.warn(
             WarningKind::damagedWal,
-            {RAFTARIUM_TEXT(
-                 "PostMortem",
-                 "Beyond the unreadable part, the WAL of {0} has entries up to index {1}. No recovery option uses "
-                 "these records, and whether they were acknowledged is unknown."),
+            {RAFTARIUM_TEXT("PostMortem", "Beyond the unreadable part, the WAL of {0} has entries up to index {1}."),
              {name, log.lastIndexAfterDamage}});
     if (member.databaseProblem)
         exam.warn(WarningKind::damagedDatabase,
-                  {RAFTARIUM_TEXT("PostMortem", "{0} cannot restart with its database ({1})."),
+                  {RAFTARIUM_TEXT("PostMortem", "The database of {0} cannot be used as it is ({1})."),
                    {name, *member.databaseProblem}});
-    for (const base::Text& warning : member.databaseWarnings)
+    for (const base::Text& warning : member.database() ? member.database()->warnings : std::vector<base::Text>())
         exam.warn(WarningKind::damagedDatabase, {RAFTARIUM_TEXT("PostMortem", "Member {0}: {1}"), {name, warning}});
+    for (std::size_t i = first; i < exam.report.warnings.size(); ++i) exam.report.warnings[i].member = position;
 }
 
 void warnAboutLog(Examination& exam, MemberPosition position) {
     const MemberEvidence& member = exam.members[position];
     const MemberReport& report = member.report;
     const base::TextValue name = exam.nameOf(position);
-    if (report.divergesAt != 0 && report.divergesAt <= member.knownCommit()) {
-        exam.warn(WarningKind::splitHistory,
-                  {RAFTARIUM_TEXT(
-                       "PostMortem",
-                       "{0} and {1} disagree about committed entry {2}. This happens if a member was restarted with "
-                       "--force-new-cluster. The files cannot show which history to keep."),
-                   {name, exam.nameOf(exam.newest), report.divergesAt}});
-    } else if (report.divergesAt != 0) {
+    if (report.divergesAt != 0 && !exam.isSplit()) {
         const IndexRange tail{report.divergesAt, report.lastIndex};
         exam.warn(WarningKind::conflictingTail, {RAFTARIUM_TEXT("PostMortem",
                                                                 "{0} has {1} ({2}) in conflict with the newest log. "
@@ -92,10 +84,12 @@ void warnAboutMembership(Examination& exam) {
              {}});
         return;
     }
-    if (!report.missingMembers.empty())
-        exam.warn(WarningKind::missingMember, {RAFTARIUM_TEXT("PostMortem", "No data directory was found for {0}."),
-                                               {nameListText(report.missingMembers)}});
-    if (!exam.hasQuorum)
+    std::vector<std::string> absent = report.missingMembers;
+    for (const MemberPosition position : exam.ranked) std::erase(absent, exam.members[position].report.name);
+    if (!absent.empty())
+        exam.warn(WarningKind::missingMember,
+                  {RAFTARIUM_TEXT("PostMortem", "No data directory was found for {0}."), {nameListText(absent)}});
+    if (!exam.hasQuorum && !exam.isSplit())
         exam.warn(WarningKind::missingMember,
                   {RAFTARIUM_TEXT("PostMortem",
                                   "The intact WALs do not form a quorum, so the cluster may have committed writes that "

@@ -203,7 +203,7 @@ base::Status runExport(const Arguments& arguments) {
     const auto store = loadStore(arguments);
     if (!store) return store.error();
     const inspect::OfflineInfo info = (*store)->info();
-    if (info.incomplete && arguments.source.database != inspect::DatabaseMode::readable)
+    if (info.incomplete && !arguments.source.repair && arguments.source.database != inspect::DatabaseMode::readable)
         return base::Error{base::Errc::corruption,
                            "the snapshot would be incomplete; run `raftariumctl postmortem` on all members to find a "
                            "better source, or add --database readable to accept the loss"};
@@ -233,6 +233,8 @@ CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& 
         ->add_option("--with", arguments->source.peers,
                      "Another member's data directory that supplies missing entries and rows (repeatable)")
         ->allow_extra_args(false);
+    command->add_flag("--repair", arguments->source.repair,
+                      "Set each key to its last write in the WAL, even if the WAL cannot be replayed that far");
     commands.onRun(command, [&commands, name, arguments, run]() -> base::Status {
         const auto json = commands.wantsJson("db " + name);
         if (!json) return json.error();

@@ -6,6 +6,7 @@
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/postmortem/report_format.h"
 #include "cluster/tools/ctl/ctl_command.h"
+#include "cluster/tools/ctl/progress_line.h"
 
 #include <cstdio>
 
@@ -14,7 +15,7 @@ namespace {
 
 struct PostMortemArguments {
     std::vector<std::string> paths;
-    std::string option, nodeProgram;
+    std::string option, nodeProgram, backup;
     control::CreateOptions create{.name = {}, .nodes = 3};
 };
 
@@ -45,6 +46,7 @@ base::Status startRecoveredCopy(const inspect::PostMortemReport& report, const P
         print("cluster " + spec->name + " has a copy of the data up to index " + std::to_string(option.upToIndex) +
               " (option " + std::string(inspect::recoveryKindName(option.kind)) + ", which loses " +
               option.loses.english() + ")\n");
+    std::fputs("Note: the copy runs raftarium-node, so it does not show whether etcd will start.\n", stderr);
     if (spec->tls != control::ClientTls::mutual)
         std::fputs(
             "Warning: every user of this machine can reach the copy's ports and read its data. To prevent that, use "
@@ -62,6 +64,7 @@ void addPostMortemCommand(Commands& commands) {
     const auto arguments = std::make_shared<PostMortemArguments>();
     commands.needs(command, "postmortem needs the members' data directories, or their parent directory");
     command->add_option("directory", arguments->paths, "Data directories, or their parent directory")->required();
+    command->add_option("--base", arguments->backup, "Older backup that the WALs can be replayed on");
     auto* start = command->add_option(
         "--start", arguments->create.name,
         "Start a local cluster with this name from a copy of the data. The cluster has new member IDs and "
@@ -69,7 +72,8 @@ void addPostMortemCommand(Commands& commands) {
     command
         ->add_option("--option", arguments->option,
                      "Recovery option whose data is copied (default: the one that loses the least)")
-        ->check(CLI::IsMember({"quorum", "force-new-cluster", "replay", "database"}))
+        ->check(CLI::IsMember(
+            std::vector<std::string>(inspect::kRecoveryKindNames.begin(), inspect::kRecoveryKindNames.end())))
         ->needs(start);
     command
         ->add_flag_callback(
@@ -86,7 +90,7 @@ void addPostMortemCommand(Commands& commands) {
         const auto json = commands.wantsJson("postmortem");
         if (!json) return json.error();
         if (*json && start->count() > 0) return usage("--start cannot be combined with -w json");
-        const auto report = inspect::examineCluster(arguments->paths);
+        const auto report = inspect::examineCluster(arguments->paths, ProgressLine().callback(), arguments->backup);
         if (!report) return report.error();
         if (start->count() > 0) return startRecoveredCopy(*report, *arguments);
         return print(*json ? inspect::reportAsJson(*report) : inspect::reportAsText(*report));

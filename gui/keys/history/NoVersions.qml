@@ -18,11 +18,13 @@ Column {
 
     EmptyState {
         anchors.horizontalCenter: parent.horizontalCenter
-        title: root.history.truncated ? qsTr("No versions found so far") : qsTr("No stored versions")
+        title: root.history.truncated || root.history.source.incomplete
+            ? qsTr("No versions found so far") : qsTr("No stored versions")
         text: !root.history.confirmed ? qsTr("The search is incomplete, because the server did not confirm its end.")
             : root.history.truncated
             ? qsTr("The key has not changed since revision %1. Older revisions were not searched.")
                 .arg(String(root.history.searchedFrom))
+            : root.history.source.incomplete ? qsTr("The key may have been on a damaged page.")
             : root.history.source.recorded ? qsTr("The recording has no change of this key.")
             : root.history.compactRevision > 0
             ? qsTr("Any versions before the compaction at revision %1 are gone.")

@@ -30,6 +30,8 @@ double KeySource::databaseRevision() const {
     return offline() && m_reader ? static_cast<double>(m_session->offline()->info().databaseRevision) : 0;
 }
 
+bool KeySource::incomplete() const { return offline() && m_reader && m_session->offline()->info().incomplete; }
+
 bool KeySource::remote() const {
     return live() && std::ranges::any_of(m_session->roster()->endpoints(),
                                          [](const Roster::Endpoint& member) { return !member.can().localProcess; });

@@ -28,6 +28,7 @@ class KeySource : public QObject {
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     Q_PROPERTY(bool recorded READ recorded NOTIFY changed)
     Q_PROPERTY(bool offline READ offline NOTIFY changed)
+    Q_PROPERTY(bool incomplete READ incomplete NOTIFY changed)  // the files have lost rows with damaged pages
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
     Q_PROPERTY(bool ready READ ready NOTIFY changed)    // keys can be read
     Q_PROPERTY(bool remote READ remote NOTIFY changed)  // the cluster runs elsewhere, so requests must be sparing
@@ -52,6 +53,7 @@ public:
     bool readOnly() const { return !live() || m_session->api()->readOnly(); }
     bool ready() const { return live() ? m_session->api()->reachable() : m_session && m_reader; }
     bool remote() const;
+    bool incomplete() const;
     const std::string& keyPrefix() const { return m_keyPrefix; }
     QString keyPrefixText() const { return QString::fromStdString(m_keyPrefix); }
     void setKeyPrefix(const QString& prefix);

@@ -121,4 +121,27 @@ Column {
         text: root.postMortem.plan.warning
         font.pixelSize: Theme.smallSize
     }
+    Repeater {
+        model: root.postMortem.rejectedOptions
+
+        SmallText {
+            required property string modelData
+
+            objectName: "rejectedOption"
+            width: root.width
+            topPadding: 3 * Theme.u
+            leftPadding: root.indent + cross.width + Theme.gap
+            text: modelData
+            wrapMode: Text.Wrap
+            quiet: true
+
+            ReportIcon {
+                id: cross
+                x: root.indent
+                y: 4 * Theme.u
+                kind: ReportIcon.Cross
+                color: Theme.color.danger
+            }
+        }
+    }
 }

@@ -16,8 +16,8 @@ Column {
     readonly property real buttonHeight: Math.round(Theme.controlHeight * (compact ? 0.85 : 1))
     readonly property string revision: postMortem.plan.revision
     readonly property string promise: revision.length > 0
-        ? qsTr("Starts locally at revision %1. The originals are never modified.").arg(revision)
-        : qsTr("Starts locally. The originals are never modified.")
+        ? qsTr("Runs Raftarium’s node at revision %1, so it does not prove that etcd will start.").arg(revision)
+        : qsTr("Runs Raftarium’s node, so it does not prove that etcd will start.")
 
     spacing: 6 * Theme.u
 
@@ -63,7 +63,6 @@ Column {
         primary: true
         letters: Theme.smallSize + 1
         text: qsTr("Start a cluster from a copy")
-        hint: root.compact ? root.promise : ""
         onClicked: {
             const hadFocus = activeFocus
             root.postMortem.createCluster()
@@ -80,7 +79,7 @@ Column {
     }
     SmallText {
         width: root.width
-        visible: !root.compact && start.enabled
+        visible: start.enabled
         horizontalAlignment: Text.AlignHCenter
         text: root.promise
         wrapMode: Text.Wrap

@@ -34,8 +34,7 @@ RecoveryStepRow recoveryStepRow(const inspect::RecoveryStep& step) {
 std::vector<RecoveryOptionRow> recoveryOptionRows(const inspect::PostMortemReport& report) {
     std::vector<RecoveryOptionRow> rows;
     for (const inspect::RecoveryOption& option : report.options)
-        rows.push_back(
-            {say(option.title), QString::number(option.upToIndex), say(option.loses), option.lostWrites == 0});
+        rows.push_back({say(option.title), QString::number(option.upToIndex), say(option.loses), option.lossless});
     return rows;
 }
 

@@ -11,14 +11,14 @@ RowHighlight {
 
     required property reportMemberRow row
     required property var places
-    readonly property color healthColor: row.walIntact ? Theme.color.accent
-        : row.walTorn ? Theme.color.warning : Theme.color.danger
+    readonly property color healthColor: row.starts ? Theme.color.accent
+        : row.fails ? Theme.color.danger : Theme.color.warning
 
     hint: `${row.fullName}\n${row.directory}\n${row.remark}`
     Accessible.role: Accessible.ListItem
     Accessible.name: qsTr("%1: last index %2, recorded commit %3, consistent index %4")
         .arg(row.name).arg(row.lastIndex).arg(row.commit).arg(row.consistentIndex)
-    Accessible.description: `${row.walStatus} ${row.remark}`
+    Accessible.description: `${row.verdict} ${row.remark}`
 
     SmallCell {
         at: root.places[0]
@@ -74,14 +74,14 @@ RowHighlight {
     SmallCell {
         at: root.places[7]
         leftPadding: health.width + Theme.gapSmall
-        text: root.row.walStatus
+        text: root.row.verdict
         isData: false
-        color: root.row.walIntact ? Theme.color.text : root.healthColor
+        color: root.row.starts ? Theme.color.text : root.healthColor
 
         ReportIcon {
             id: health
             anchors.verticalCenter: parent.verticalCenter
-            kind: root.row.walIntact ? ReportIcon.Check : root.row.walTorn ? ReportIcon.Warning : ReportIcon.Cross
+            kind: root.row.starts ? ReportIcon.Check : root.row.fails ? ReportIcon.Cross : ReportIcon.Warning
             color: root.healthColor
         }
     }

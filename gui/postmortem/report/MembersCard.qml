@@ -59,7 +59,7 @@ ReportCard {
             root.column(root.narrow ? qsTr("Commit") : qsTr("Recorded commit"), indexWidth, true),
             root.column(root.narrow ? qsTr("Index") : qsTr("Consistent index"), indexWidth, true),
             root.column(qsTr("Revision"), digit * root.longest.revision.length, true),
-            root.column(qsTr("WAL health"), 6.4 * Theme.smallSize, false),
+            root.column(qsTr("Prediction"), 7.8 * Theme.smallSize, false),
             { title: "" }
         ]
     }

@@ -5,6 +5,7 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
+import Raftarium.Files
 import Raftarium.PostMortem
 import Raftarium.Theme
 
@@ -24,7 +25,7 @@ FocusScope {
         return markup.replace(/<b>/g, `<b><font color="${ink}">`).replace(/<\/b>/g, "</font></b>")
     }
 
-    implicitHeight: Math.max(sentences.height, copy.height) + 2 * inset
+    implicitHeight: Math.max(sentences.height, backup.visible ? backup.y + backup.height - inset : copy.height) + 2 * inset
 
     Card {
         anchors.fill: parent
@@ -103,5 +104,21 @@ FocusScope {
             x: 1.5 * Theme.gap
             anchors.verticalCenter: parent.verticalCenter
         }
+    }
+    PushButton {
+        id: backup
+        x: copy.x
+        y: copy.y + copy.height + Theme.gapSmall
+        width: copy.width
+        visible: !root.postMortem.allSound
+        letters: Theme.smallSize + 1
+        text: qsTr("Add backup…")
+        hint: qsTr("Choose an older snapshot that the WALs can be replayed on")
+        onClicked: backupDialog.ask(root.postMortem.member.directory.replace(/[^/]*$/, ""))
+    }
+    PathDialog {
+        id: backupDialog
+        wanted: [PathKind.Snapshot]
+        onChosen: path => root.postMortem.examine(path)
     }
 }

@@ -140,9 +140,10 @@ ReportVerdict reportVerdict(const inspect::PostMortemReport& report) {
     verdict.headline = emphasized(say(report.verdict).toHtmlEscaped()) + u' ' + say(report.reason).toHtmlEscaped();
     for (const base::Text& finding : report.findings) verdict.findings.append(findingMarkup(finding));
     for (const inspect::ReportWarning& warning : report.warnings)
-        (warning.precedesVerdict() ? verdict.leadingWarnings : verdict.trailingWarnings).append(say(warning.text));
+        if (!warning.member)
+            (warning.precedesVerdict() ? verdict.leadingWarnings : verdict.trailingWarnings).append(say(warning.text));
     verdict.divergence = say(report.divergence);
-    verdict.recommends = report.recommended.has_value();
+    verdict.recommends = report.recommended || report.recommendsFirstOption;
     verdict.diverges = report.divergesAt != 0;
     return verdict;
 }
@@ -164,11 +165,11 @@ std::vector<ReportMemberRow> reportMemberRows(const inspect::PostMortemReport& r
         row.commit = numberIf(hasLog, member.commit);
         row.consistentIndex = numberIf(hasDatabase, member.consistentIndex);
         row.revision = numberIf(hasDatabase, member.revision);
-        row.walStatus = say(member.walStatus);
+        row.verdict = say(verdictText(member.diagnosis.verdict));
         row.remark = say(member.remark);
         row.hasWal = member.walHealth != inspect::WalHealth::missing;
-        row.walIntact = member.walHealth == inspect::WalHealth::intact;
-        row.walTorn = member.walHealth == inspect::WalHealth::torn;
+        row.starts = member.usable && !member.inUse;
+        row.fails = member.diagnosis.verdict == inspect::StartVerdict::willNotStart;
         row.recommended = &member == best && !member.inUse;
         row.lagging =
             !best || !member.usable || member.inUse || member.divergesAt != 0 || member.lastIndex < best->lastIndex;

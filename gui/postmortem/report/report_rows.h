@@ -49,11 +49,11 @@ struct ReportMemberRow {
     Q_PROPERTY(QString commit MEMBER commit CONSTANT)
     Q_PROPERTY(QString consistentIndex MEMBER consistentIndex CONSTANT)
     Q_PROPERTY(QString revision MEMBER revision CONSTANT)
-    Q_PROPERTY(QString walStatus MEMBER walStatus CONSTANT)
+    Q_PROPERTY(QString verdict MEMBER verdict CONSTANT)
     Q_PROPERTY(QString remark MEMBER remark CONSTANT)
     Q_PROPERTY(bool hasWal MEMBER hasWal CONSTANT)
-    Q_PROPERTY(bool walIntact MEMBER walIntact CONSTANT)
-    Q_PROPERTY(bool walTorn MEMBER walTorn CONSTANT)
+    Q_PROPERTY(bool starts MEMBER starts CONSTANT)
+    Q_PROPERTY(bool fails MEMBER fails CONSTANT)
     Q_PROPERTY(bool recommended MEMBER recommended CONSTANT)
     Q_PROPERTY(bool lagging MEMBER lagging CONSTANT)
 
@@ -61,8 +61,8 @@ public:
     QString name, fullName, folder, directory;
     qreal lastTerm = 0;
     QString lastIndex, commit, consistentIndex, revision;  // a dash if unknown
-    QString walStatus, remark;
-    bool hasWal = false, walIntact = false, walTorn = false;
+    QString verdict, remark;
+    bool hasWal = false, starts = false, fails = false;
     bool recommended = false, lagging = false;  // a lagging member lacks part of the newest log, or cannot be used
     friend bool operator==(const ReportMemberRow&, const ReportMemberRow&) = default;
 };
