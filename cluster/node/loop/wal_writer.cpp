@@ -37,6 +37,8 @@ base::Status LogJob::release(raft::Index index) {
 LogDone LogJob::run(std::vector<LogWrite>& batch) {
     LogDone done;
     const base::Nanoseconds start = m_clock.monotonicNow();
+    // A commit index after the last durable write stays buffered, even if a slow writer finds both in one batch.
+    auto awaitingSync = std::ranges::count(batch, true, &LogWrite::sync);
     for (LogWrite& write : batch) {
         done.order = std::max(done.order, write.order);
         if (write.received) {
@@ -51,8 +53,7 @@ LogDone LogJob::run(std::vector<LogWrite>& batch) {
         }
         done.synced |= write.sync;
         for (raft::Message& response : write.responses) done.responses.push_back(std::move(response));
-    }
-    if (done.synced) {
+        if (!write.sync || --awaitingSync > 0) continue;
         if (done.status = sync(done); !done.status) return done;
     }
     done.durationNs = m_clock.monotonicNow() - start;
