@@ -20,6 +20,7 @@ struct OfflineSource::Load : LoadMonitor {};
 struct OfflineSource::Data {
     QStringList paths;
     QString path, walFolder;
+    inspect::OfflineOptions options;
     Kind kind = DataDirectory;
     bool hasDatabase = false;
     base::Status status;
@@ -64,8 +65,13 @@ void OfflineSource::close() {
 }
 
 void OfflineSource::select(const QString& path) {
-    if (path == m_data->path) return;
+    if (path != m_data->path) selectAs(path, {});
+}
+
+void OfflineSource::selectAs(const QString& path, const inspect::OfflineOptions& options) {
+    if (path == m_data->path && options == m_data->options) return;
     unload();
+    m_data->options = options;
     m_data->path = path;
     const auto files = inspect::findMemberFiles(path.toStdString());
     if (files) {
@@ -132,7 +138,9 @@ void OfflineSource::startLoad() {
     QTimer::singleShot(kPreviewDelayMs, this, [this, load] { startPreview(load); });
     onPool(
         this,
-        [load, path = m_data->path.toStdString()] { return inspect::OfflineStore::open(path, {}, load->callback()); },
+        [load, path = m_data->path.toStdString(), options = m_data->options] {
+            return inspect::OfflineStore::open(path, options, load->callback());
+        },
         [this, load](base::Result<std::unique_ptr<inspect::OfflineStore>> opened) {
             if (load != m_data->load) return;
             if (!opened) return finish(opened.error());
@@ -147,7 +155,7 @@ void OfflineSource::startLoad() {
 void OfflineSource::startPreview(const std::shared_ptr<Load>& load) {
     constexpr std::int64_t kPreviewRevisions = 2000;
     const auto isWanted = [this, load] { return load == m_data->load && m_data->state == Loading && !m_data->store; };
-    if (!isWanted()) return;
+    if (!isWanted() || m_data->options != inspect::OfflineOptions()) return;
     onPool(
         this, [path = m_data->path.toStdString()] { return inspect::OfflineStore::preview(path, kPreviewRevisions); },
         [this, isWanted](std::unique_ptr<inspect::OfflineStore> preview) {

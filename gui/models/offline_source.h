@@ -49,9 +49,10 @@ public:
     void close();
     void retranslate();
     Q_INVOKABLE void select(const QString& path);  // one of paths()
-    Q_INVOKABLE void cancel();                     // what was loaded stays readable
-    Q_INVOKABLE void resume();                     // also tries again after a failure
-    void unloadStore();                            // frees the memory of the store; resume() loads it again
+    void selectAs(const QString& path, const inspect::OfflineOptions& options);
+    Q_INVOKABLE void cancel();  // what was loaded stays readable
+    Q_INVOKABLE void resume();  // also tries again after a failure
+    void unloadStore();         // frees the memory of the store; resume() loads it again
 
     QStringList paths() const;
     bool postMortem() const { return paths().size() > 1; }

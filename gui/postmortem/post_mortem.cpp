@@ -15,15 +15,14 @@ namespace {
 
 // The cluster is restored from a snapshot, so it has new member IDs and cannot contact the original peers.
 // Client certificates keep the other users of this machine away from the data.
-base::Result<control::ClusterSpec> createRecoveredCluster(const inspect::PostMortemReport& report,
-                                                          const inspect::RecoveryOption& option,
+base::Result<control::ClusterSpec> createRecoveredCluster(const inspect::RecoveryOption& option,
                                                           const inspect::ProgressCallback& progress) {
     const auto spec = control::createClusterFromWriter(
         {.name = control::unusedClusterName("recovered"),
          .nodes = 3,
          .pace = control::PacePreset::etcd,
          .tls = control::ClientTls::mutual},
-        [&](const std::string& path) { return inspect::writeRecoverySnapshot(report, option, path, progress); });
+        [&](const std::string& path) { return inspect::writeRecoverySnapshot(option, path, progress); });
     if (!spec) return spec.error();
     if (progress({})) return *spec;
     // The restore itself cannot be interrupted, so a late cancellation undoes it.
@@ -171,6 +170,8 @@ ReportMemberRow PostMortem::member() const {
 void PostMortem::selectOption(int position) {
     if (position == m_selectedOption || position < 0 || position >= m_options.count()) return;
     m_selectedOption = position;
+    if (const auto& option = m_report->options[static_cast<std::size_t>(position)]; option.rebuilds())
+        selectMember(static_cast<int>(option.members.front()));
     emit optionSelected();
 }
 
@@ -218,7 +219,14 @@ void PostMortem::openMember(const QString& workspace) {
     if (!m_report || !m_session) return;
     // Opening another member may clear the selection.
     const observe::EntryRef entry = selectedEntry();
-    m_session->offline()->select(member().directory);
+    const auto* option =
+        m_report->options.empty() ? nullptr : &m_report->options[static_cast<std::size_t>(m_selectedOption)];
+    if (workspace == u"keys" && option && option->rebuilds() &&
+        std::cmp_equal(option->members.front(), m_selectedMember)) {
+        m_session->offline()->selectAs(QString::fromStdString(option->path), option->source);
+    } else {
+        m_session->offline()->selectAs(member().directory, {});
+    }
     if (entry.index != 0 && !selectEntry(entry.index)) m_session->selection()->clear();
     m_session->selection()->openWorkspace(workspace);
 }
@@ -228,7 +236,7 @@ void PostMortem::createCluster() {
     m_clusterCopy.start(
         [report = m_report,
          option = static_cast<std::size_t>(m_selectedOption)](const inspect::ProgressCallback& progress) {
-            return createRecoveredCluster(*report, report->options[option], progress);
+            return createRecoveredCluster(report->options[option], progress);
         },
         [this](const control::ClusterSpec& spec) {
             const std::string command = control::etcdctlCall(control::serversOf(spec)) + " get '' --prefix --keys-only";

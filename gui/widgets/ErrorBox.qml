@@ -10,6 +10,7 @@ Rectangle {
 
     property string text
     property string server  // its text, word for word; may be empty
+    property int maxLines: 100  // a tooltip has the whole text
     property bool canRetry: true
     property string retryText: qsTr("Try again")
     property bool grave: true  // false: a warning
@@ -31,7 +32,18 @@ Rectangle {
         y: Theme.gap
         width: parent.width - 2 * x - (retry.visible ? retry.width + Theme.gap : 0)
         spacing: Theme.gapSmall
-        TextLabel { width: parent.width; text: root.text; color: root.ink; wrapMode: Text.Wrap; font.weight: Font.DemiBold }
+        TextLabel {
+            id: sentence
+            width: parent.width
+            text: root.text
+            color: root.ink
+            wrapMode: Text.Wrap
+            maximumLineCount: root.maxLines
+            font.weight: Font.DemiBold
+
+            HoverHandler { id: hover }
+            Hint { text: root.text; shown: hover.hovered && sentence.truncated; timeout: -1 }
+        }
         TextLabel { width: parent.width; visible: text.length > 0; text: root.server; isData: true; fixed: true; wrapMode: Text.Wrap; font.pixelSize: Theme.smallSize }
     }
     PushButton {

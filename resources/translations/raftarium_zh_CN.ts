@@ -8751,12 +8751,8 @@
         <translation>WAL 无法接续备份 {0}，因为{1}</translation>
     </message>
     <message>
-        <source>the backup does not list this member</source>
-        <translation>备份中没有列出此成员</translation>
-    </message>
-    <message>
         <source>The WAL is damaged after index {0} ({1}), but the replay reaches index {2}.</source>
-        <translation>WAL 在索引 {0} 之后损坏（{1}），但回放到达了索引 {2}。</translation>
+        <translation>WAL 在索引 {0} 之后损坏（{1}），但重放到达了索引 {2}。</translation>
     </message>
     <message>
         <source>Whether the transaction at index {0} takes effect depends on etcd’s release, so keys and revisions from there on may differ from etcd’s.</source>
@@ -8787,16 +8783,8 @@
         <translation>以下 bucket 缺少部分行：{0}。</translation>
     </message>
     <message>
-        <source>Changes recovered from unreferenced pages: {0}. They may bring back keys that were deleted before revision {1}.</source>
-        <translation>从未被引用的页中恢复的更改：{0} 个。它们可能带回修订版本 {1} 之前已删除的键。</translation>
-    </message>
-    <message>
-        <source>Changes recovered from unreferenced pages: {0}.</source>
-        <translation>从未被引用的页中恢复的更改：{0} 个。</translation>
-    </message>
-    <message>
         <source>The WAL cannot be replayed after revision {0}. Later changes are missing, except for simple writes to keys from index {1} on.</source>
-        <translation>修订版本 {0} 之后无法回放 WAL。之后的更改都会缺失，只保留从索引 {1} 起对键的简单写入。</translation>
+        <translation>修订版本 {0} 之后无法重放 WAL。之后的更改都会缺失，只保留从索引 {1} 起对键的简单写入。</translation>
     </message>
     <message>
         <source>Keys set to their last write in the WAL, at new revisions: {0}.</source>
@@ -8805,6 +8793,42 @@
     <message>
         <source>For {0} of them, that write was conditional, and is assumed to have succeeded.</source>
         <translation>其中 {0} 个的写入带有条件，这里假定它已成功。</translation>
+    </message>
+    <message>
+        <source>the backup and the WAL disagree about {0}</source>
+        <translation>备份与 WAL 中的 {0} 不一致</translation>
+    </message>
+    <message>
+        <source>the backup lists none of these members</source>
+        <translation>备份中没有列出这些成员中的任何一个</translation>
+    </message>
+    <message>
+        <source>the WAL does not continue the backup {0}, because {1}; add --repair to apply its writes anyway</source>
+        <translation>WAL 无法接续备份 {0}，因为{1}；加上 --repair 可以强行应用其中的写入</translation>
+    </message>
+    <message>
+        <source>The WAL cannot confirm that the backup comes from this cluster.</source>
+        <translation>WAL 无法证实这份备份来自本集群。</translation>
+    </message>
+    <message>
+        <source>This assumes that the cluster was restored from this backup. The files show a restore, but not its source.</source>
+        <translation>这里假定集群当初就是从这份备份恢复的。文件表明集群做过恢复，但没有记录恢复的来源。</translation>
+    </message>
+    <message>
+        <source>An earlier --force-new-cluster overwrote the log from index {0} to {1}. The database may have kept those writes, but the replay lacks them. Look them up in the WAL.</source>
+        <translation>之前的一次 --force-new-cluster 覆盖了索引 {0} 到 {1} 的日志。数据库可能保留了这些写入，但重放结果中没有。请在 WAL 中查找它们。</translation>
+    </message>
+    <message>
+        <source>Changes recovered from unreferenced pages or other copies: {0}. They may bring back keys that were deleted before revision {1}.</source>
+        <translation>从未被引用的页或其他副本中找回的变更：{0} 个。它们可能带回在修订版本 {1} 之前已删除的键。</translation>
+    </message>
+    <message>
+        <source>Changes recovered from unreferenced pages or other copies: {0}.</source>
+        <translation>从未被引用的页或其他副本中找回的变更：{0} 个。</translation>
+    </message>
+    <message>
+        <source>the backup is at index {0}, but the log ends at index {1}</source>
+        <translation>备份位于索引 {0}，而日志止于索引 {1}</translation>
     </message>
 </context>
 <context>
@@ -9980,10 +10004,6 @@
         <translation>未使用该备份。{0}</translation>
     </message>
     <message>
-        <source>It lists none of this cluster’s members.</source>
-        <translation>它没有列出此集群的任何成员。</translation>
-    </message>
-    <message>
         <source>The result depends on the release: etcd {0} would start, but {1} would not.</source>
         <translation>结果取决于版本：etcd {0} 能启动，而 {1} 不能。</translation>
     </message>
@@ -10020,16 +10040,12 @@
         <translation>集群 {0} 的数据在 {1} 中，修订版本为 {2}。</translation>
     </message>
     <message>
-        <source>Member {0}: {1} Keys that differ: {2}</source>
-        <translation>成员 {0}：{1}不一致的键：{2}</translation>
-    </message>
-    <message>
         <source>Disarm the alarm once the cluster is up</source>
         <translation>集群启动后解除告警</translation>
     </message>
     <message>
         <source>The replay failed: {0}</source>
-        <translation>回放失败：{0}</translation>
+        <translation>重放失败：{0}</translation>
     </message>
     <message>
         <source>The database is ahead of the recorded commit, so older releases will skip new entries up to index {0}. Use etcd 3.5.22, 3.6.1 or later, or restore the database instead.</source>
@@ -10046,10 +10062,6 @@
     <message>
         <source>Authentication stays enabled, so add --user to the etcdctl commands that contact the cluster.</source>
         <translation>身份认证仍处于启用状态，因此连接集群的 etcdctl 命令需要加上 --user。</translation>
-    </message>
-    <message>
-        <source>Set the shell variable {0} first, because the files do not show that URL.</source>
-        <translation>请先设置 shell 变量 {0}，因为文件中没有这个 URL。</translation>
     </message>
     <message>
         <source>If the learner {0} is still listed afterward, run “etcdctl member remove {1}”.</source>
@@ -10168,10 +10180,6 @@
         <translation>仅备份</translation>
     </message>
     <message>
-        <source>The WAL of {1} by itself</source>
-        <translation>仅 {1} 的 WAL</translation>
-    </message>
-    <message>
         <source>{0}’s previous database commit with the WAL of {1}</source>
         <translation>{0} 的上一次数据库提交加上 {1} 的 WAL</translation>
     </message>
@@ -10205,7 +10213,7 @@
     </message>
     <message>
         <source>Its database is missing or empty, so it must replay its whole WAL.</source>
-        <translation>它的数据库缺失或为空，因此必须回放整个 WAL。</translation>
+        <translation>它的数据库缺失或为空，因此必须重放整个 WAL。</translation>
     </message>
     <message>
         <source>A record in its database is damaged.</source>
@@ -10249,7 +10257,7 @@
     </message>
     <message>
         <source>Its newest .snap file is missing or damaged, so it replays its WAL from index {0}.</source>
-        <translation>它最新的 .snap 文件缺失或损坏，因此会从索引 {0} 开始回放 WAL。</translation>
+        <translation>它最新的 .snap 文件缺失或损坏，因此会从索引 {0} 开始重放 WAL。</translation>
     </message>
     <message>
         <source>Its .snap file is missing or damaged, and its WAL starts only at index {0}.</source>
@@ -10292,18 +10300,6 @@
         <translation>最新的数据与其他证据矛盾。请先检查不一致的键，再选择方案。</translation>
     </message>
     <message>
-        <source>Restore from: {0}.</source>
-        <translation>恢复来源：{0}。</translation>
-    </message>
-    <message>
-        <source>The members that can be restarted lack the newest writes.</source>
-        <translation>可以重启的成员缺少最新的写入。</translation>
-    </message>
-    <message>
-        <source>An older backup may fill in what is missing. Add it with --base FILE.</source>
-        <translation>较早的备份也许能补上缺失的部分。请用 --base FILE 添加。</translation>
-    </message>
-    <message>
         <source>Beyond the unreadable part, the WAL of {0} has entries up to index {1}.</source>
         <translation>在不可读的部分之后，{0} 的 WAL 还有直到索引 {1} 的条目。</translation>
     </message>
@@ -10322,6 +10318,62 @@
     <message>
         <source>part of the data</source>
         <translation>部分数据</translation>
+    </message>
+    <message>
+        <source>The WALs do not continue it, because {0}.</source>
+        <translation>WAL 无法接续它，因为{0}。</translation>
+    </message>
+    <message>
+        <source>Most of its revisions differ from those of {0}, so it comes from another cluster.</source>
+        <translation>它的大部分修订版本与 {0} 不同，因此来自另一个集群。</translation>
+    </message>
+    <message>
+        <source>{0} was restored from a snapshot, so this cluster may have been recovered already. No option has the writes that were made there.</source>
+        <translation>{0} 是从快照恢复出来的，因此本集群可能已经恢复过。所有方案都不包含在那里发生的写入。</translation>
+    </message>
+    <message>
+        <source>Cluster {0} has its data in {1}.</source>
+        <translation>集群 {0} 的数据位于 {1}。</translation>
+    </message>
+    <message>
+        <source>{0}: {1} Keys that differ: {2}</source>
+        <translation>{0}：{1}不一致的键：{2}</translation>
+    </message>
+    <message>
+        <source>Set the shell variable {0} for each member, because the files do not show that URL.</source>
+        <translation>请为每个成员设置 shell 变量 {0}，因为文件中没有这个 URL。</translation>
+    </message>
+    <message>
+        <source>Replay the WAL of {1}</source>
+        <translation>重放 {1} 的 WAL</translation>
+    </message>
+    <message>
+        <source>Its WAL has a gap, so it discards the entries after index {0}.</source>
+        <translation>它的 WAL 中有空洞，因此会丢弃索引 {0} 之后的条目。</translation>
+    </message>
+    <message>
+        <source>Rebuild the data.</source>
+        <translation>请重建数据。</translation>
+    </message>
+    <message>
+        <source>The members that can be restarted lack the newest writes, so choose “{0}”.</source>
+        <translation>可以重启的成员缺少最新的写入，因此请选择“{0}”。</translation>
+    </message>
+    <message>
+        <source>No member can be restarted safely, so choose “{0}”.</source>
+        <translation>没有成员可以安全重启，因此请选择“{0}”。</translation>
+    </message>
+    <message>
+        <source>An older backup may fill in what is missing. Add it in the app, or with --base FILE.</source>
+        <translation>较早的备份也许能补上缺失的数据。可在应用中添加，或使用 --base FILE。</translation>
+    </message>
+    <message>
+        <source>The WAL of {0} is damaged at its start ({2}).</source>
+        <translation>{0} 的 WAL 从开头就已损坏（{2}）。</translation>
+    </message>
+    <message>
+        <source>The readable entries in the WAL of {1}</source>
+        <translation>{1} 的 WAL 中可读的条目</translation>
     </message>
 </context>
 <context>
@@ -14525,7 +14577,7 @@
     </message>
     <message>
         <source>Choose an older snapshot that the WALs can be replayed on</source>
-        <translation>选择一个较早的快照，以便在它之上回放 WAL</translation>
+        <translation>选择一个较早的快照，以便在它之上重放 WAL</translation>
     </message>
 </context>
 <context>

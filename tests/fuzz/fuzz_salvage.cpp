@@ -79,8 +79,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const inspect::RecoveryOption& option : report->options) {
         if (!option.revision) continue;
         std::filesystem::remove(snapshot);
-        if (auto written = writeRecoverySnapshot(*report, option, snapshot); !written)
-            fuzz::finding(written.error().text);
+        if (auto written = writeRecoverySnapshot(option, snapshot); !written) fuzz::finding(written.error().text);
         const auto restored = inspect::OfflineStore::load(snapshot, {.database = inspect::DatabaseMode::current});
         if (!restored) fuzz::finding(restored.error().text);
         if ((*restored)->info().revision != option.revision)

@@ -95,6 +95,7 @@ struct FakeMember {
     std::size_t entriesPerSegment = 1'000'000;
     std::uint64_t clusterId = 0xc1;
     bool lmdb = false;
+    raft::Index beforeSnapshot = 0;  // the WAL has the entries up to here before its received snapshot
 
     static std::string firstSegment(const std::string& directory) {
         return directory + "/member/wal/" + storage::walSegmentName({0, 0});
@@ -128,6 +129,7 @@ struct FakeMember {
         wal.addCrc();
         wal.addMetadata({id, clusterId});
         wal.addSnapshotMark({});
+        for (raft::Index i = 0; i < beforeSnapshot; ++i) wal.addEntry(log.entries[i]);
         if (receivedSnapshot != 0) wal.addSnapshotMark({receivedSnapshot, log.entries[receivedSnapshot - 1].term, {}});
         for (const auto& [term, vote] : votes) wal.addState({term, vote, 0});
         for (const raft::Entry& entry : log.entries) {

@@ -90,7 +90,7 @@ private Q_SLOTS:
                  reportAsJson(report));
         for (const RecoveryOption& option : report.options) {
             const std::string snapshot = path("../" + std::to_string(option.upToIndex) + ".db");
-            QVERIFY(writeRecoverySnapshot(report, option, snapshot));
+            QVERIFY(writeRecoverySnapshot(option, snapshot));
             QCOMPARE(OfflineStore::load(snapshot).value()->info().revision, *option.revision);
         }
         QVERIFY(directoryContent(path()) == before);

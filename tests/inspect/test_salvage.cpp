@@ -45,7 +45,7 @@ class TestSalvage : public QObject {
     }
     std::uint64_t keysAfter(const PostMortemReport& report) const {
         std::filesystem::remove(path("out.db"));
-        return writeRecoverySnapshot(report, report.options.at(0), path("out.db"))
+        return writeRecoverySnapshot(report.options.at(0), path("out.db"))
                    ? OfflineStore::load(path("out.db")).value()->info().liveKeys
                    : 0;
     }
@@ -76,8 +76,89 @@ private slots:
         fixture::FakeMember{.log = m_log}.writeDatabase(path("new.db"), 85);
         QCOMPARE(keysAfter(examine(path("new.db"))), 96U);
         fixture::FakeMember{.log = m_log}.writeDatabase(path("old.db"), 70);
-        QVERIFY(says(examine(path("old.db")), "does not continue the backup") &&
-                !OfflineStore::load(path("m1"), {.backup = path("old.db")}));
+        QCOMPARE(keysAfter(examine(path("old.db"))), 96U);  // too old for a replay, but it has the page's rows
+        QVERIFY(!OfflineStore::load(path("m1"), {.backup = path("old.db")}));
+    }
+
+    void anUncompactedBackupFillsAPageWithoutDeletedKeys() {
+        etcdserverpb::DeleteRangeRequest deletion;
+        deletion.set_key("k40");
+        m_log.request(wire::RequestField::deleteRange, deletion);
+        fixture::FakeMember{.log = m_log}.writeDatabase(path("old.db"), 101);
+        etcdserverpb::CompactionRequest compaction;
+        compaction.set_revision(98);
+        write(1, true, m_log.request(wire::RequestField::compaction, compaction));
+        zeroPageWith(database(1), "value41.");
+        QCOMPARE(OfflineStore::load(path("m1"), {.peers = {path("old.db")}}).value()->info().liveKeys, 95U);
+    }
+
+    void aForeignBackupIsRejectedAndCastsNoDoubt() {
+        write(1, true);
+        fixture::FakeLog other;
+        other.puts(90);
+        for (const raft::Index index : {70U, 90U}) {
+            const std::string backup = path(std::to_string(index));
+            fixture::FakeMember{.log = other}.writeDatabase(backup, index);
+            QVERIFY(says(examine(backup), "The backup was not used") &&
+                    examine(backup).members[0].differingKeys.empty());
+        }
+        QVERIFY(!OfflineStore::load(path("m1"), {.backup = path("90"), .repair = true}));
+    }
+
+    void aBackupInATieGetsItsOwnOption() {
+        write(1, true);
+        fixture::corruptText(database(1), "value40.");
+        fixture::FakeMember{.log = m_log}.writeDatabase(path("b.db"), 85);
+        const PostMortemReport report = examine(path("b.db"));
+        QVERIFY(!report.recommendsFirstOption && report.options.size() == 2 &&
+                !report.options[1].source.backup.empty());
+    }
+
+    void aRestoredClusterContinuesItsBackup() {
+        fixture::FakeMember{.log = m_log}.writeDatabase(path("origin.db"), 100);
+        fixture::FakeLog restored;
+        restored.put("new", "v");
+        fixture::FakeMember{.log = restored, .commit = 5, .receivedSnapshot = 3}.write(path("m1"));
+        std::filesystem::remove(database(1));
+        QVERIFY(says(examine(path("origin.db")), "assumes that the cluster was restored"));
+        QCOMPARE(keysAfter(examine(path("origin.db"))), 97U);
+        QVERIFY(!OfflineStore::load(path("m1"), {.backup = path("origin.db")}));
+    }
+
+    void aRecoveredMemberMayHaveNewerWrites() {
+        write(3, false);
+        fixture::FakeMember{.commit = 4, .receivedSnapshot = 3, .clusterId = 7, .beforeSnapshot = 3}.write(
+            path("m1-restored"));
+        QVERIFY(says(examine(), "may have been recovered already") && !examine().options.at(0).lossless);
+    }
+
+    void entriesBeforeAReceivedSnapshotCount() {
+        fixture::FakeMember{.log = m_log, .commit = 100, .receivedSnapshot = 80, .beforeSnapshot = 50}.write(
+            path("m1"));
+        fixture::FakeMember{.id = 2, .log = m_log, .commit = 100, .receivedSnapshot = 40}.write(path("m2"));
+        for (const int id : {1, 2}) std::filesystem::remove(database(id));
+        QCOMPARE(keysAfter(examine()), 96U);
+    }
+
+    void aForcedClusterMayKeepAnOverwrittenWrite() {
+        fixture::FakeLog forced = m_log.upTo(99);
+        for (const std::uint64_t id : {2U, 3U}) forced.change(raft::ConfChangeType::removeNode, id);
+        fixture::FakeMember{.log = forced, .commit = 101, .overwritten = {m_log.entries.back()}}.write(path("m1"));
+        std::filesystem::remove(database(1));
+        QVERIFY(says(examine(), "overwrote the log from index 100 to 100") && !examine().options.at(0).lossless);
+    }
+
+    void damagedNamesAndBranchKeysAreFound() {
+        for (const auto& [text, offset] :
+             {std::pair<std::string, std::size_t>("authUsers", 8), {mvcc::encodeRevision({2, 0}), 7}}) {
+            init();
+            write(1, true);
+            std::string content = fixture::readWholeFile(database(1));
+            --content.at(content.rfind(text) + offset);
+            fixture::writeWholeFile(database(1), content);
+            QVERIFY(examine().options.at(0).kind == RecoveryKind::salvage);
+            QCOMPARE(keysAfter(examine()), 96U);
+        }
     }
 
     void theWalRepairsWhatItCannotReplay() {

@@ -35,6 +35,9 @@ public:
 
     // The second pass repeats those writes where the store disagrees.
     void repair(raft::Index index, const wire::DecodedRequest& request) {
+        if (index > m_replayed && (std::holds_alternative<mvcc::LeaseGrantOp>(request.store) ||
+                                   std::holds_alternative<mvcc::LeaseRevokeOp>(request.store)))
+            m_store.applyOutsideLog(request.store);
         const Write write = writeOf(request);
         if (index < m_trustedFrom || index > m_trustedTo || (m_store.authEnabled() && request.caller.user != "root"))
             return;
@@ -120,6 +123,7 @@ private:
     }
 
     ReplayedStore& m_store;
+    raft::Index m_replayed = m_store.store().consistentIndex();
     std::map<std::string, LastWrite, std::less<>> m_puts, m_others;  // the second has the keys that may be deleted
     raft::Index m_index = 0, m_trustedFrom = 0, m_trustedTo = 0;
     bool m_alarmed = false;

@@ -66,6 +66,13 @@ LogChain LogChain::through(raft::Index index, const std::vector<const MemberLog*
     return {};
 }
 
+std::map<raft::Index, raft::Index> LogChain::discarded() const {
+    std::map<raft::Index, raft::Index> all;
+    for (const LogSpan& span : spans)
+        all.insert(span.log->discarded.lower_bound(span.first), span.log->discarded.upper_bound(span.last));
+    return all;
+}
+
 base::Status LogChain::visitEntries(raft::Index first, raft::Index last,
                                     const std::function<bool(const raft::Entry&)>& visit) const {
     bool more = true;

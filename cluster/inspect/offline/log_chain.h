@@ -26,6 +26,8 @@ struct LogChain {
     base::Status visitEntries(raft::Index first, raft::Index last,
                               const std::function<bool(const raft::Entry&)>& visit) const;
 
+    std::map<raft::Index, raft::Index> discarded() const;  // see MemberLog
+
     std::vector<LogSpan> spans;
     raft::Index lastIndex = 0;
 };

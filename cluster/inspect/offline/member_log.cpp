@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 namespace raftarium::inspect {
 namespace {
@@ -66,6 +67,7 @@ private:
                 const auto state = storage::decodeWalState(frame.data);
                 if (!state) return false;
                 m_log.state = *state;
+                if (!m_received && state->commit <= m_log.lastIndex) m_ownCommit = state->commit;
                 if (state->vote != raft::kNone) m_log.votes[state->term] = state->vote;
                 break;
             }
@@ -88,6 +90,9 @@ private:
 
     void installReceived() {
         if (m_log.termAt(m_received->index) != m_received->term) {
+            std::vector<MemberLog> replaced = std::exchange(m_log.replaced, {});
+            if (!m_log.checksums.empty()) replaced.emplace_back(m_log).state.commit = m_ownCommit;
+            m_log.replaced = std::move(replaced);
             m_log.snapshotIndex = m_log.lastIndex = m_received->index;
             m_log.firstIndex = m_received->index + 1;
             m_log.termStarts = {{m_received->index, m_received->term}};
@@ -107,6 +112,9 @@ private:
             return false;
         }
         if (entry.index <= m_log.lastIndex) {
+            // A leader's first entry is empty, so only --force-new-cluster starts with a membership change.
+            if (entry.type != raft::EntryType::normal && entry.term > 1 && entry.term >= m_log.lastTerm())
+                m_log.discarded[entry.index] = m_log.lastIndex;
             m_log.termStarts.erase(m_log.termStarts.lower_bound(entry.index), m_log.termStarts.end());
             while (!m_log.memberEntries.empty() && m_log.memberEntries.back().index >= entry.index)
                 m_log.memberEntries.pop_back();
@@ -136,6 +144,7 @@ private:
 
     MemberLog& m_log;
     wire::RequestDecoder m_decoder;
+    raft::Index m_ownCommit = 0;  // from before the received snapshot
     std::optional<std::uint32_t> m_crc;
     std::optional<storage::WalSnapshotMark> m_received;
     std::optional<WalOverwrites::Place> m_stoppedAt;
@@ -237,7 +246,7 @@ base::Result<MemberLog> MemberLog::read(const std::string& directory, raft::Inde
 }
 
 base::Result<std::vector<MemberLog>> MemberLog::readFragments(const ProgressCallback& progress) const {
-    std::vector<MemberLog> fragments;
+    std::vector<MemberLog> fragments = replaced;
     if (!damage && !tornTail) return fragments;
     for (WalOverwrites::Place place = end;;) {
         const auto next = findNextFragment(segments, place);
@@ -261,6 +270,7 @@ base::Result<std::vector<MemberLog>> MemberLog::readFragments(const ProgressCall
                                          });
         if (!walked) return walked.error();
         place = fragment.end;
+        std::ranges::copy(std::exchange(fragment.replaced, {}), std::back_inserter(fragments));
         if (fragment.lastIndex != 0) fragments.push_back(std::move(fragment));
     }
 }

@@ -25,7 +25,7 @@ struct MemberLog {
     // Reads the segments that contain the entries from `fromIndex` on; 0 reads all segments.
     static base::Result<MemberLog> read(const std::string& directory, raft::Index fromIndex,
                                         const ProgressCallback& progress);
-    // Reads the intact stretches after this log's damage, each as a log of its own.
+    // Returns the stretches that snapshots replaced, and the intact ones after the damage, each as a log of its own.
     base::Result<std::vector<MemberLog>> readFragments(const ProgressCallback& progress) const;
 
     // Reads the files again and visits the entries from `first` to `last` until the visitor returns false.
@@ -43,6 +43,9 @@ struct MemberLog {
     raft::Index firstIndex = 1, lastIndex = 0;
     raft::Index snapshotIndex = 0;  // of a snapshot from the leader that replaced the log; 0 if there is none
     bool restored = false;          // the log was created by `snapshot restore`
+    // --force-new-cluster overwrote these entries (first and last), which the database may have applied already.
+    std::map<raft::Index, raft::Index> discarded;
+    std::vector<MemberLog> replaced;  // the log as it was before each snapshot from the leader
     std::map<raft::Index, raft::Term> termStarts;
     std::map<raft::Term, raft::NodeId> votes;
     std::vector<raft::Entry> memberEntries;  // those that change or name members, or set the cluster version

@@ -3,6 +3,7 @@
 
 // This file implements the methods of OfflineStore that replay the WAL.
 #include "cluster/base/coding.h"
+#include "cluster/inspect/offline/backup_fit.h"
 #include "cluster/inspect/offline/key_repair.h"
 #include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/offline/offline_store_state.h"
@@ -19,6 +20,17 @@ base::Error wholeLogUnavailable(const MemberFiles& files) {
              "Offline",
              "cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store"),
          {files.dataDirectory.empty() ? files.database : files.dataDirectory}});
+}
+
+base::Error backupNotContinued(const OfflineOptions& options, const base::Text& reason, bool canRepair) {
+    return base::sayError(
+        base::Errc::invalidArgument,
+        {canRepair
+             ? RAFTARIUM_TEXT(
+                   "Offline",
+                   "the WAL does not continue the backup {0}, because {1}; add --repair to apply its writes anyway")
+             : RAFTARIUM_TEXT("Offline", "the WAL does not continue the backup {0}, because {1}"),
+         {options.backup, reason}});
 }
 
 }  // namespace
@@ -57,29 +69,40 @@ std::vector<const MemberLog*> OfflineStore::State::allLogs() const {
     return all;
 }
 
-// A backup records no cluster ID, but it lists the members.
-base::Status OfflineStore::State::checkBackup(const std::optional<base::Text>& mismatch) {
-    const auto isListed = [this](std::uint64_t id) {
-        return database->get(mvcc::Bucket::members, base::hexId(id)).has_value();
-    };
-    const bool related = std::ranges::any_of(logs, [&](const MemberLog& log) {
-        return log.metadata.nodeId == 0 ? &log == &logs.front() : isListed(log.metadata.nodeId);
-    });
-    bool listsMembers = false;
-    database->scan(mvcc::Bucket::members, {}, {},
-                   [&](std::string_view, std::string_view) { return listsMembers = true; });
-    const bool ahead = info.consistentIndex > info.lastIndex;  // of a WAL that has lost its end
-    if ((!mismatch || ahead) && (related || !listsMembers)) return {};
-    return base::sayError(
-        base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Offline", "the WAL does not continue the backup {0}, because {1}"),
-         {options.backup,
-          mismatch.value_or(base::Text{RAFTARIUM_TEXT("Offline", "the backup does not list this member"), {}})}});
+base::Status OfflineStore::State::checkBackup(const ProgressCallback& progress) {
+    if (options.backup.empty() || !database || logs.empty()) return {};
+    const std::lock_guard lock(mutex);
+    const auto fit = fitBackup(*database, allLogs(), progress);
+    if (!fit) return fit.error();
+    const std::optional<base::Text>& mismatch = fit->mismatch;
+    if (!mismatch) {
+        if (!fit->confirmed)
+            addCaveat(
+                {RAFTARIUM_TEXT("Offline", "The WAL cannot confirm that the backup comes from this cluster."), {}});
+        return {};
+    }
+    if (fit->restoreIndex == 0 || !options.repair)
+        return backupNotContinued(options, *mismatch, fit->restoreIndex != 0);
+
+    addCaveat({RAFTARIUM_TEXT("Offline",
+                              "This assumes that the cluster was restored from this backup. The files show a restore, "
+                              "but not its source."),
+               {}});
+    info.consistentIndex = fit->restoreIndex;
+    replayed = std::make_unique<ReplayedStore>(database.get());
+    for (const auto& [name, value] : {std::pair("consistent_index", fit->restoreIndex), {"term", 1}}) {
+        std::string bytes;
+        base::putFixed64Be(bytes, value);
+        replayed->backend().put(mvcc::Bucket::meta, name, bytes);
+    }
+    return replayed->open();
 }
 
 base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
+    const bool needsAll = options.repair || !options.backup.empty();
+    if (auto read = readLogs(needsAll ? 0 : replayed->store().consistentIndex(), progress); !read) return read;
+    if (auto fits = checkBackup(progress); !fits) return fits;
     const mvcc::Store& store = replayed->store();
-    if (auto read = readLogs(options.repair ? 0 : store.consistentIndex(), progress); !read) return read;
     const bool lacksIndex = store.consistentIndex() == 0 && store.revision() > 1;
     LogChain planned = lacksIndex ? LogChain() : chainAfter(store.consistentIndex(), store.consistentTerm());
     if ((options.wholeLog || !database) && planned.spans.empty() && !options.repair) return wholeLogUnavailable(files);
@@ -101,8 +124,8 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
             planned.spans.empty() && !options.repair
                 ? logMismatch(newest, store.consistentIndex(), store.consistentTerm(), store.revision())
                 : std::nullopt;
-        if (auto fits = options.backup.empty() || !database ? base::Status() : checkBackup(mismatch); !fits)
-            return fits;
+        if (mismatch && !options.backup.empty() && info.consistentIndex <= info.lastIndex)
+            return backupNotContinued(options, *mismatch, true);
         // The tail of a WAL that is being written often looks torn.
         if (const auto& problem = own.damage || files.inUse ? own.damage : own.tornTail)
             info.warnings.push_back(
@@ -114,6 +137,12 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
         if (mismatch)
             info.warnings.push_back({RAFTARIUM_TEXT("Offline", "The WAL was not replayed, because {0}."), {*mismatch}});
     }
+    for (const auto& [first, last] : planned.discarded())
+        addCaveat(
+            {RAFTARIUM_TEXT("Offline",
+                            "An earlier --force-new-cluster overwrote the log from index {0} to {1}. The database may "
+                            "have kept those writes, but the replay lacks them. Look them up in the WAL."),
+             {first, last}});
     chain = std::move(planned);
     return {};
 }
@@ -155,12 +184,26 @@ base::Status OfflineStore::State::repair(const ProgressCallback& progress) {
                      : LogChain::through(std::ranges::max_element(logs, {}, &MemberLog::logEnd)->lastIndex, allLogs());
     if (tail.spans.empty() || tail.lastIndex < reached) return {};
     replayEnded = true;
-    const auto repairs = repairKeys(*replayed, tail, progress);
+    // The stretches between several gaps are also newer than the store.
+    LogChain readable = tail;
+    raft::Index readableEntries = 0;
+    while (reached > 0 || revision <= 1) {
+        const raft::Index next = readable.spans.front().first;
+        LogSpan earlier{nullptr, 0, reached};
+        for (const MemberLog& log : logs)
+            if (const raft::Index last = std::min({log.lastIndex, log.state.commit, next - 1});
+                last > earlier.last && last >= log.firstIndex)
+                earlier = {&log, std::max(log.firstIndex, reached + 1), last};
+        if (!earlier.log) break;
+        readable.spans.insert(readable.spans.begin(), earlier);
+        readableEntries += earlier.last - earlier.first + 1;
+    }
+    const auto repairs = repairKeys(*replayed, readable, progress);
     if (!repairs) return repairs.error();
     info.replayedIndex = tail.lastIndex;
     if (const raft::Index first = tail.spans.front().first; tail.lastIndex > reached) {
         info.incomplete = true;
-        info.skippedEntries = reached == 0 && revision > 1 ? 0 : first - std::min(first, reached + 1);
+        info.skippedEntries = reached == 0 && revision > 1 ? 0 : first - std::min(first, reached + 1) - readableEntries;
         if (info.gaps.empty() || info.gaps.back().before != 0) info.gaps.push_back({revision, 0});
         addCaveat({RAFTARIUM_TEXT("Offline",
                                   "The WAL cannot be replayed after revision {0}. Later changes are missing, except "

@@ -49,7 +49,7 @@ struct OfflineStore::State {
     LogChain chainAfter(raft::Index index, raft::Term term) const { return LogChain::after(index, term, allLogs()); }
     base::Status repair(const ProgressCallback& progress);
     base::Status planReplay(const ProgressCallback& progress);
-    base::Status checkBackup(const std::optional<base::Text>& mismatch);
+    base::Status checkBackup(const ProgressCallback& progress);
     void addCaveat(const base::Text& text);
     base::Status verifyChecksum(const ProgressCallback& progress);
     base::Status applyNext(const raft::Entry& entry);

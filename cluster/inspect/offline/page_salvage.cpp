@@ -6,6 +6,7 @@
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace raftarium::inspect {
@@ -53,8 +54,7 @@ bool fillFromPeer(DatabaseFile& database, DatabaseFile& peer, const RowGap& gap,
     const bool sameRows =
         (own == other && own.first == own.second) || revisionOf(gap.after, 1).main > std::max(own.first, other.first);
     const bool reachesEnd = gap.before.empty() ? peer.consistentIndex() == database.consistentIndex()
-                                               : peer.consistentIndex() >= database.consistentIndex() ||
-                                                     peer.get(mvcc::Bucket::key, gap.before);
+                                               : peer.get(mvcc::Bucket::key, gap.before).has_value();
     if (!sameRows || !reachesEnd) return false;
     Rows found;
     const std::uint64_t damage = peer.damageCount();
@@ -67,25 +67,46 @@ bool fillFromPeer(DatabaseFile& database, DatabaseFile& peer, const RowGap& gap,
     return true;
 }
 
-// Returns the rows after `minRevision` that any page has for the gaps, in order.
-Rows findStrayRows(DatabaseFile& database, const std::vector<RowGap>& gaps, std::int64_t minRevision) {
-    Rows rows;
+bool isInGap(const std::vector<RowGap>& gaps, std::string_view key) {
+    const auto gap = std::ranges::partition_point(
+        gaps, [&](const RowGap& each) { return !each.before.empty() && each.before <= key; });
+    const mvcc::Revision revision = revisionOf(key, 0);
+    return gap != gaps.end() && revisionOf(gap->after, 1) < revision && revision != revisionOf(gap->before, 0);
+}
+
+// Appends what a peer with other revisions, such as a backup, has for the gaps, as the compaction would have left it.
+void borrowRows(DatabaseFile& database, DatabaseFile& peer, const std::vector<RowGap>& gaps, Rows& rows) {
+    const std::int64_t compacted = database.compactRevision();
+    // A peer that is further ahead has rows that the replay will write.
+    const bool ahead = peer.consistentIndex() > database.consistentIndex();
+    std::map<std::string_view, DatabaseFile::Row> live;
+    peer.scan(mvcc::Bucket::key, gaps.front().after, {}, [&](std::string_view key, std::string_view value) {
+        const bool wanted = isInGap(gaps, key) && !(ahead && gaps.back().before.empty() && key > gaps.back().after);
+        if (mvcc::KeyValueView kv; revisionOf(key, 0).main <= compacted && mvcc::decodeKeyValue(value, kv)) {
+            live.erase(kv.key);
+            if (wanted && key.size() == mvcc::RowKey::kPutSize) live.emplace(kv.key, rowOf(key, value));
+        } else if (wanted) {
+            rows.push_back(rowOf(key, value));
+        }
+        return true;
+    });
+    for (const auto& [key, row] : live) rows.push_back(row);
+}
+
+// Adds the rows after `minRevision` that any page has for the gaps, and returns all rows in order.
+Rows withStrayRows(Rows rows, DatabaseFile& database, const std::vector<RowGap>& gaps, std::int64_t minRevision) {
     database.scanAllLeaves([&](std::string_view key, std::string_view value) {
-        const auto gap = std::ranges::partition_point(
-            gaps, [&](const RowGap& each) { return !each.before.empty() && each.before <= key; });
         // A long value continues on pages without a header, which may have been reused since.
         constexpr std::size_t kMaxValueBytes = 2048;
-        if (gap == gaps.end() || (minRevision > 0 && value.size() > kMaxValueBytes)) return true;
-        const mvcc::Revision revision = revisionOf(key, 0);
-        if (revision.main > minRevision && revisionOf(gap->after, 1) < revision &&
-            revision != revisionOf(gap->before, 0))
+        if ((minRevision == 0 || value.size() <= kMaxValueBytes) && revisionOf(key, 0).main > minRevision &&
+            isInGap(gaps, key))
             rows.push_back(rowOf(key, value));
         return true;
     });
     const auto revision = [](const DatabaseFile::Row& row) {
         return row.first.view().substr(0, mvcc::RowKey::kPutSize);
     };
-    std::ranges::sort(rows, {}, revision);
+    std::ranges::stable_sort(rows, {}, revision);
     rows.erase(
         std::unique(rows.begin(), rows.end(), [&](const auto& a, const auto& b) { return revision(a) == revision(b); }),
         rows.end());
@@ -158,18 +179,22 @@ PageLosses run(DatabaseFile& database, const std::vector<std::shared_ptr<Databas
         std::erase_if(gaps, [&](const RowGap& gap) { return fillFromPeer(database, *peer, gap, rows); });
         database.addRows(rows, peer);
     }
-    const Rows strays = gaps.empty() ? Rows() : findStrayRows(database, gaps, minRevision);
+    Rows borrowed;
+    for (const auto& peer : peers)
+        if (!gaps.empty()) borrowRows(database, *peer, gaps, borrowed);
+    const Rows strays = gaps.empty() ? Rows() : withStrayRows(std::move(borrowed), database, gaps, minRevision);
     database.addRows(strays);
     losses.gaps = remainingGaps(gaps, strays, compacted);
     losses.incomplete = !buckets.empty() || !losses.gaps.empty();
     describeGaps(losses);
     if (!strays.empty())
-        losses.warnings.push_back({minRevision < compacted
-                                       ? RAFTARIUM_TEXT("Offline",
-                                                        "Changes recovered from unreferenced pages: {0}. They may "
-                                                        "bring back keys that were deleted before revision {1}.")
-                                       : RAFTARIUM_TEXT("Offline", "Changes recovered from unreferenced pages: {0}."),
-                                   {strays.size(), compacted}});
+        losses.warnings.push_back(
+            {revisionOf(strays.front().first.view(), 0).main < compacted
+                 ? RAFTARIUM_TEXT("Offline",
+                                  "Changes recovered from unreferenced pages or other copies: {0}. They may bring back "
+                                  "keys that were deleted before revision {1}.")
+                 : RAFTARIUM_TEXT("Offline", "Changes recovered from unreferenced pages or other copies: {0}."),
+             {strays.size(), compacted}});
     return losses;
 }
 

@@ -3,13 +3,25 @@
 
 // This file decides which databases can be trusted. A database has no checksums, but the WAL does, so the WAL decides
 // first, then the majority of the databases, and then etcd's CORRUPT alarm, which can name the wrong member.
+#include "cluster/inspect/offline/backup_fit.h"
 #include "cluster/inspect/offline/replayed_store.h"
+#include "cluster/inspect/offline/row_comparison.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
-#include "cluster/inspect/postmortem/row_comparison.h"
 
 namespace raftarium::inspect {
 namespace {
+
+base::Result<RowDifferences> compareFile(const Examination& exam, DatabaseFile& file, mvcc::ReadView& other,
+                                         const ComparedRevisions& revisions) {
+    RowDifferences found;
+    const base::Status compared = file.withProgress(exam.progress, [&] {
+        found = compareRows(file, other, revisions);
+        return base::Status();
+    });
+    if (!compared) return compared.error();
+    return found;
+}
 
 class DataComparison {
 public:
@@ -25,7 +37,8 @@ public:
                 if (!database.lacksIndex())
                     m_sources.push_back({&database, member.report.name, position, accused && member.report.id != 0});
         }
-        if (exam.backup) m_sources.push_back({&*exam.backup, exam.backup->file->path(), exam.members.size()});
+        if (exam.backup && !exam.backupPrecedesRestore)
+            m_sources.push_back({&*exam.backup, exam.backup->file->path(), exam.members.size()});
     }
 
     base::Status run() {
@@ -56,17 +69,6 @@ private:
         return database.mode != DatabaseMode::readable && !dropsRows(*database.file);
     }
 
-    base::Result<RowDifferences> compareFile(DatabaseFile& file, mvcc::ReadView& other,
-                                             const ComparedRevisions& revisions) const {
-        RowDifferences found;
-        const base::Status compared = file.withProgress(m_exam.progress, [&] {
-            found = compareRows(file, other, revisions);
-            return base::Status();
-        });
-        if (!compared) return compared.error();
-        return found;
-    }
-
     static void contradict(DatabaseEvidence& database, std::vector<std::string> keys) {
         database.againstWal = CheckResult::failed;
         database.doubt = {RAFTARIUM_TEXT("PostMortem", "Its database does not match the writes in the WAL."), {}};
@@ -78,6 +80,7 @@ private:
         raft::Index last = 0;
         for (const Source& source : m_sources)
             if (source.database->index <= chain.lastIndex) last = std::max(last, source.database->index);
+        for (const auto& [from, to] : chain.discarded()) last = std::min(last, from - 1);
         ReplayedStore replay(nullptr);
         if (m_etcd) replay.followEtcd();
         if (auto opened = replay.open(); !opened) return opened;
@@ -98,7 +101,8 @@ private:
             if (database.index > reached) continue;
             const std::int64_t revision = replay.revisionAfter(database.index);
             const bool complete = hasAllRows(database) && !dropsRows(*view);
-            auto found = compareFile(*database.file, *view, {database.file->compactRevision(), revision, complete});
+            auto found =
+                compareFile(m_exam, *database.file, *view, {database.file->compactRevision(), revision, complete});
             if (!found) return found.error();
             const bool ahead = database.revision > revision && database.mode != DatabaseMode::readable;
             hasMore = hasMore || (ahead && source.owner < m_exam.members.size());
@@ -119,9 +123,7 @@ private:
 
     base::Status checkAgainstWrites(DatabaseEvidence& database) const {
         if (database.againstWal != CheckResult::notChecked || database.mode == DatabaseMode::readable) return {};
-        const LogChain chain = LogChain::through(database.index, m_logs);
-        if (chain.spans.empty()) return {};
-        const auto compared = compareWithWrites(database, chain, m_exam.progress);
+        const auto compared = compareWithWrites(*database.file, m_logs, m_exam.progress);
         if (!compared) return compared.error();
         const std::optional<RowDifferences>& found = *compared;
         if (found) database.againstWal = CheckResult::passed;
@@ -139,7 +141,7 @@ private:
         const bool proven = a.replayed && b.replayed,
                    complete = hasAllRows(first) && hasAllRows(second) && compacted <= last;
         const auto found =
-            proven ? RowDifferences() : compareFile(*first.file, *second.file, {compacted, last, complete});
+            proven ? RowDifferences() : compareFile(m_exam, *first.file, *second.file, {compacted, last, complete});
         if (!found) return found.error();
         if (auto unchanged = second.file->status(); !unchanged) return unchanged;
         for (const auto& [one, other] : {std::pair(&a, &b), std::pair(&b, &a)}) {
@@ -179,6 +181,7 @@ private:
             database.doubt = {RAFTARIUM_TEXT("PostMortem", "Its data differs from that of {0}."),
                               {nameListText(stronger)}};
         } else if (!equal.empty()) {
+            database.undecided = true;
             database.doubt = {
                 RAFTARIUM_TEXT("PostMortem",
                                "Its data differs from that of {0}, and the files cannot show which is right."),
@@ -202,31 +205,47 @@ void dropBackup(Examination& exam, base::Text reason) {
     exam.backup.reset();
 }
 
-std::optional<base::Text> whyBackupIsUnusable(const Examination& exam, const DatabaseEvidence& backup) {
-    const auto& members = backup.membership.members;
-    if (!members.empty() && !exam.known.empty() &&
-        std::ranges::none_of(members, [&](const auto& each) { return exam.known.contains(each.first); }))
-        return base::Text{RAFTARIUM_TEXT("PostMortem", "It lists none of this cluster’s members."), {}};
-    if (!backup.warnings.empty()) return backup.warnings.back();
-    // A restore starts the indexes over, so a backup from before it can seem to be ahead of the cluster.
+// Rules out a backup from elsewhere, before it can cast doubt on the members.
+base::Status screenBackup(Examination& exam, DatabaseEvidence& backup) {
+    const auto fit = fitBackup(*backup.file, exam.logsAround(exam.newest), exam.progress);
+    if (!fit) return fit.error();
+    const std::optional<base::Text>& mismatch = fit->mismatch;
+    exam.backupPrecedesRestore = fit->restoreIndex != 0;
+    if (exam.backupPrecedesRestore) std::tie(backup.index, backup.term) = std::pair(fit->restoreIndex, 1);
+
+    std::optional<base::Text> reason;
     const MemberEvidence& newest = exam.newestMember();
-    const raft::Term term = newest.log.termAt(backup.index);
-    if (exam.isSplit() || backup.lacksIndex() || (backup.index > newest.log.lastIndex && newest.hasWholeLog()) ||
-        (term != 0 && backup.term != 0 && term != backup.term))
-        return base::Text{RAFTARIUM_TEXT("PostMortem",
-                                         "It ends at index {0}, and is not known to share the history of the WALs. You "
-                                         "can still restore it by itself."),
-                          {backup.index}};
-    return std::nullopt;
+    if (exam.isSplit() || (backup.index > newest.log.lastIndex && newest.hasWholeLog() && exam.hasQuorum))
+        reason = {RAFTARIUM_TEXT("PostMortem",
+                                 "It ends at index {0}, and is not known to share the history of the WALs. You can "
+                                 "still restore it by itself."),
+                  {backup.index}};
+    if (mismatch && !exam.backupPrecedesRestore)
+        reason = {RAFTARIUM_TEXT("PostMortem", "The WALs do not continue it, because {0}."), {*mismatch}};
+    if (!backup.warnings.empty()) reason = backup.warnings.back();
+    for (const MemberPosition position : exam.ranked) {
+        if (reason || fit->confirmed || exam.members[position].databases.empty()) continue;
+        const auto found =
+            compareFile(exam, *backup.file, *exam.members[position].databases.back().file, {0, backup.revision, false});
+        if (!found) return found.error();
+        if (found->keys.size() > found->equalRows)
+            reason = {
+                RAFTARIUM_TEXT("PostMortem",
+                               "Most of its revisions differ from those of {0}, so it comes from another cluster."),
+                {exam.nameOf(position)}};
+    }
+    if (reason) dropBackup(exam, *reason);
+    return {};
 }
 
 }  // namespace
 
 base::Status compareData(Examination& exam) {
-    if (auto reason = exam.backup ? whyBackupIsUnusable(exam, *exam.backup) : std::nullopt) dropBackup(exam, *reason);
+    if (auto screened = exam.backup ? screenBackup(exam, *exam.backup) : base::Status(); !screened) return screened;
     for (std::size_t side = 0; side < exam.sides.size(); ++side)
         if (auto compared = DataComparison(exam, side).run(); !compared) return compared;
-    if (auto doubt = exam.backup ? exam.backup->doubt : std::nullopt) dropBackup(exam, *doubt);
+    if (auto doubt = exam.backup && !exam.backup->undecided ? exam.backup->doubt : std::nullopt)
+        dropBackup(exam, *doubt);
     for (const MemberPosition position : exam.ranked) {
         const DatabaseEvidence* database = exam.members[position].database();
         if (!database) continue;

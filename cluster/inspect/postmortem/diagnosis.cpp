@@ -36,7 +36,11 @@ Diagnosis diagnosisForRelease(const MemberEvidence& member, int minor, bool etcd
         diagnosis.details.push_back(
             {RAFTARIUM_TEXT("PostMortem", "This prediction follows etcd 3.{0}, but the cluster ran 3.{1}."),
              {closest, minor}});
-    if (minor == 0) diagnosis.expectedError.clear();
+    if (minor != 0) return diagnosis;
+    // Without a known release, only an error that all releases print is certain.
+    diagnosis.expectedError = releases.begin()->second.expectedError;
+    for (const auto& [release, other] : releases)
+        if (other.expectedError.find(diagnosis.expectedError) == std::string::npos) diagnosis.expectedError.clear();
     return diagnosis;
 }
 
@@ -66,7 +70,7 @@ void checkLogAgainstDatabase(MemberEvidence& member, int minor, bool etcd) {
     if (ahead) {
         markWalDamaged(member, *mismatch);
     } else {
-        member.databaseProblem = mismatch;
+        member.databaseProblem = *mismatch;
     }
     Diagnosis& diagnosis = member.report.diagnosis;
     diagnosis.setCheck(FileCheck::consistentIndex, CheckResult::failed);

@@ -88,7 +88,7 @@ base::Status readDatabases(MemberEvidence& evidence, const ProgressCallback& pro
             evidence.report.revision = database->revision;
             break;
         }
-        evidence.databaseProblem = unreadableText(database.error());
+        evidence.databaseProblem = reasonOf(database.error());
         if (database.error().code == base::Errc::corruption) continue;
         if (!evidence.files.database.empty()) evidence.readError = database.error();
         break;
@@ -115,7 +115,11 @@ void readMembership(MemberEvidence& evidence) {
     };
     evidence.history = historyOf(evidence.log);
     for (const MemberLog& fragment : evidence.fragments) {
-        const MembershipHistory later = historyOf(fragment);
+        MembershipHistory later = historyOf(fragment);
+        if (fragment.end <= evidence.log.end) {  // a snapshot replaced this fragment
+            std::swap(later.known, evidence.history.known);
+            std::swap(later.clusterVersion, evidence.history.clusterVersion);
+        }
         for (const auto& [id, member] : later.known) updateMember(evidence.history.known[id], member);
         if (!later.clusterVersion.empty()) evidence.history.clusterVersion = later.clusterVersion;
     }

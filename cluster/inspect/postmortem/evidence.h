@@ -28,6 +28,7 @@ struct DatabaseEvidence {
     // compareData() sets the rest.
     CheckResult againstWal = CheckResult::notChecked, againstMembers = CheckResult::notChecked;
     std::optional<base::Text> doubt;  // why the data cannot be trusted
+    bool undecided = false;           // the evidence against the data is no stronger than the data itself
     std::vector<std::string> differingKeys;
 
     bool lacksIndex() const { return index == 0 && revision > 1; }
@@ -38,11 +39,11 @@ struct MemberEvidence {
     MemberFiles files;
     std::optional<base::Error> readError;  // a file could not be read, so nothing is known about its content
     MemberLog log;                         // empty if the WAL is missing
-    std::vector<MemberLog> fragments;      // after the damage in the WAL
+    std::vector<MemberLog> fragments;      // see MemberLog::readFragments()
     MembershipHistory history;
     // This has the current database or, if that is damaged, its previous commit and its readable pages.
     std::vector<DatabaseEvidence> databases;
-    std::optional<base::Text> databaseProblem;
+    std::optional<base::TextValue> databaseProblem;
     bool mayHaveLostEntries = false;  // although the WAL is readable
     std::size_t side = 0;             // of a split history
 

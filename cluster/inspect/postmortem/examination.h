@@ -9,6 +9,7 @@
 #include "cluster/inspect/offline/offline_store.h"
 #include "cluster/inspect/postmortem/evidence.h"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -26,13 +27,16 @@ struct Examination {
     base::TextValue nameOf(MemberPosition position) const;  // escaped for display
     std::string nameOfId(std::uint64_t id) const;           // as recorded; the ID in hex if no name is
     void warn(WarningKind kind, base::Text text) { report.warnings.push_back({kind, std::move(text)}); }
-    // Returns the member's database with its WAL replayed. Only the last store that was requested stays in memory.
-    base::Result<const OfflineStore*> storeOf(MemberPosition position,
+    // Returns a database with its WAL replayed. Only the last store that was requested stays in memory.
+    base::Result<const OfflineStore*> storeOf(const std::string& path,
                                               const OfflineOptions& source = {.database = DatabaseMode::current});
     // Returns the logs and fragments of the members on the same side, starting with the member's own.
     std::vector<const MemberLog*> logsAround(MemberPosition position) const;
     const DatabaseEvidence* databaseOf(const RecoveryOption& option) const;  // null if it uses only WALs
     bool isSplit() const { return sides.size() > 1; }
+    bool hasWarning(WarningKind kind) const {
+        return std::ranges::count(report.warnings, kind, &ReportWarning::kind) > 0;
+    }
     bool runsEtcd(const MemberEvidence& member) const;
 
     PostMortemReport report;
@@ -46,13 +50,15 @@ struct Examination {
 
     std::vector<HistorySide> sides;
     std::optional<DatabaseEvidence> backup;
-    std::vector<mvcc::Alarm> alarms;  // active at the end of the newest log
-    bool startedEmpty = true;         // false if a database has changes from before index 1
+    bool backupPrecedesRestore = false;  // see BackupFit::restoreIndex
+    bool hasSuccessor = false;           // an excluded directory may have been restored from this cluster
+    std::vector<mvcc::Alarm> alarms;     // active at the end of the newest log
+    bool startedEmpty = true;            // false if a database has changes from before index 1
     bool isKubernetes = false, hasLeases = false;
 
     OfflineOptions storeSource;
     std::unique_ptr<OfflineStore> store;
-    MemberPosition storeOwner = 0;
+    std::string storePath;
 };
 
 // Names and sorts the members, and excludes other clusters. It excludes all if it is unclear which cluster to examine.

@@ -125,6 +125,15 @@ void excludeOtherClusters(Examination& exam, bool tie) {
     for (MemberEvidence& member : exam.members) {
         if (!tie && belongsToCluster(member, exam)) continue;
         exclude(member, {RAFTARIUM_TEXT("PostMortem", "Different cluster"), {}});
+        const auto isNamed = [&](const auto& known) { return known.second.name == member.report.name; };
+        if (!tie && member.log.restored && std::ranges::any_of(exam.known, isNamed)) {
+            exam.hasSuccessor = true;
+            exam.warn(WarningKind::differentClusters,
+                      {RAFTARIUM_TEXT("PostMortem",
+                                      "{0} was restored from a snapshot, so this cluster may have been recovered "
+                                      "already. No option has the writes that were made there."),
+                       {base::byteText(member.report.folder)}});
+        }
         folders[member.report.clusterId].push_back(member.report.folder);
         revisions[member.report.clusterId] = std::max(revisions[member.report.clusterId], storedRevision(member));
     }
@@ -132,8 +141,10 @@ void excludeOtherClusters(Examination& exam, bool tie) {
         const std::string cluster = id != 0 ? base::hexId(id) : "?";
         exam.warn(
             WarningKind::differentClusters,
-            tie ? base::Text{RAFTARIUM_TEXT("PostMortem", "Cluster {0} has its data in {1}, at revision {2}."),
-                             {cluster, nameListText(names), revisions[id] != 0 ? std::to_string(revisions[id]) : "?"}}
+            tie ? base::Text{revisions[id] == 0
+                                 ? RAFTARIUM_TEXT("PostMortem", "Cluster {0} has its data in {1}.")
+                                 : RAFTARIUM_TEXT("PostMortem", "Cluster {0} has its data in {1}, at revision {2}."),
+                             {cluster, nameListText(names), revisions[id]}}
                 : base::Text{RAFTARIUM_TEXT("PostMortem",
                                             "The data in {0} is from a different cluster ({1}) and was ignored."),
                              {nameListText(names), cluster}});

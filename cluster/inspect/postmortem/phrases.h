@@ -45,7 +45,7 @@ inline base::Text doubtText(const std::string& member, const base::Text& doubt, 
     for (std::size_t i = 0; i < std::min(keys.size(), kMaxListed); ++i)
         list += (i > 0 ? ", " : "") + base::byteTextEnds(keys[i], kMaxKeyBytes);
     return {keys.empty() ? RAFTARIUM_TEXT("PostMortem", "Member {0}: {1}")
-                         : RAFTARIUM_TEXT("PostMortem", "Member {0}: {1} Keys that differ: {2}"),
+                         : RAFTARIUM_TEXT("PostMortem", "{0}: {1} Keys that differ: {2}"),
             {base::byteText(member), doubt, list + (keys.size() > kMaxListed ? ", …" : "")}};
 }
 

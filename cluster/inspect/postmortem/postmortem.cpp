@@ -113,13 +113,13 @@ std::string Examination::nameOfId(std::uint64_t id) const {
     return member != known.end() && !member->second.name.empty() ? member->second.name : base::hexId(id);
 }
 
-base::Result<const OfflineStore*> Examination::storeOf(MemberPosition position, const OfflineOptions& source) {
-    if (store && storeOwner == position && storeSource == source) return store.get();
+base::Result<const OfflineStore*> Examination::storeOf(const std::string& path, const OfflineOptions& source) {
+    if (store && storePath == path && storeSource == source) return store.get();
     store.reset();
-    auto loaded = OfflineStore::load(members[position].report.directory, source, progress);
+    auto loaded = OfflineStore::load(path, source, progress);
     if (!loaded) return loaded.error();
     store = std::move(*loaded);
-    storeOwner = position;
+    storePath = path;
     storeSource = source;
     return store.get();
 }
@@ -174,20 +174,18 @@ base::Result<PostMortemReport> examineCluster(const std::vector<std::string>& pa
     return std::move(report);
 }
 
-base::Status writeRecoverySnapshot(const PostMortemReport& report, const RecoveryOption& option,
-                                   const std::string& path, const ProgressCallback& progress) {
-    const MemberReport& member = report.members[option.members.front()];
-    const bool fileOnly = option.kind == RecoveryKind::databaseOnly;
+base::Status writeRecoverySnapshot(const RecoveryOption& option, const std::string& path,
+                                   const ProgressCallback& progress) {
     OfflineOptions source = option.source;
     source.lastIndex = option.upToIndex;
-    const auto store = OfflineStore::load(fileOnly ? member.databasePath : member.directory, source, progress);
+    const auto store = OfflineStore::load(option.path, source, progress);
     if (!store) return store.error();
     if (const OfflineInfo info = (*store)->info(); info.replayedIndex != option.upToIndex)
         return base::sayError(
             base::Errc::unavailable,
             {RAFTARIUM_TEXT("PostMortem",
                             "the data in {0} reaches index {1} instead of {2}; examine the directories again"),
-             {member.directory, info.replayedIndex, option.upToIndex}});
+             {option.path, info.replayedIndex, option.upToIndex}});
     return (*store)->writeSnapshot(path);
 }
 

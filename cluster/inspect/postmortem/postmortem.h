@@ -22,7 +22,7 @@ base::Result<PostMortemReport> examineCluster(const std::vector<std::string>& pa
 
 // Writes the store that `option` would recover to a new snapshot file. A cluster restored from the file has new member
 // IDs and peer URLs, so it cannot contact the original members (see control::createClusterFromSnapshot()).
-base::Status writeRecoverySnapshot(const PostMortemReport& report, const RecoveryOption& option,
-                                   const std::string& path, const ProgressCallback& progress = {});
+base::Status writeRecoverySnapshot(const RecoveryOption& option, const std::string& path,
+                                   const ProgressCallback& progress = {});
 
 }  // namespace raftarium::inspect

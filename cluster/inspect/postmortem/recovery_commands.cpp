@@ -135,7 +135,8 @@ std::string exportCommand(const Examination& exam, const OfflineOptions& source,
     CommandWords words{"raftariumctl", "db", "export", from, to};
     if (source.database != DatabaseMode::current)
         words.insert(words.end(), {"--database", kDatabaseModeNames[static_cast<std::size_t>(source.database)]});
-    if (!source.backup.empty()) words.insert(words.end(), {"--base", relativePath(exam, source.backup)});
+    if (!source.backup.empty() && relativePath(exam, source.backup) != from)
+        words.insert(words.end(), {"--base", relativePath(exam, source.backup)});
     if (source.repair) words.emplace_back("--repair");
     for (const std::string& peer : source.peers) words.insert(words.end(), {"--with", relativePath(exam, peer)});
     return commandLine(words);
@@ -161,7 +162,7 @@ void addRestoreSteps(const Examination& exam, RecoveryOption& option, std::set<s
                                                                               : "-salvaged");
     while (!stems.insert(stem).second) stem += "-b";
     RecoveryStep restore{{RAFTARIUM_TEXT("PostMortem", "Restore into a new data directory"), {}}, {}, false};
-    std::string file = relativePath(exam, rebuilds ? member.directory : member.databasePath);
+    std::string file = relativePath(exam, option.path);
     const bool exported = rebuilds || !etcd;
     if (exported) {
         const std::string snapshot = unusedPath(exam.report, stem, ".db");

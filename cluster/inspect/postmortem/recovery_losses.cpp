@@ -19,17 +19,18 @@ void noteContent(Examination& exam, const OfflineStore& store) {
 // Leaves `lossless` set only if nothing casts doubt on the data itself.
 base::Status predictData(Examination& exam, RecoveryOption& option) {
     const DatabaseEvidence* database = exam.databaseOf(option);
-    const bool rebuilds = !option.restarts() && option.kind != RecoveryKind::databaseOnly;
+    const bool rebuilds = option.rebuilds();
     option.lossless = rebuilds || database->warnings.empty();
     if (!option.notes.empty()) return {};  // the election decides
     if (!rebuilds && option.upToIndex <= database->index) {
         option.revision = database->revision;
         return {};
     }
-    const auto store = exam.storeOf(option.members.front(), option.source);
+    const auto store = exam.storeOf(option.path, option.source);
     if (!store && (rebuilds || store.error().code == base::Errc::aborted)) return store.error();
     const OfflineInfo info = store ? (*store)->info() : OfflineInfo();
-    if (option.source.repair && !info.incomplete && !option.doubtful) {  // other copies have replaced the damaged pages
+    // Other copies may have replaced the damaged pages.
+    if (option.source.repair && option.source.backup.empty() && !info.incomplete && !option.doubtful) {
         option.source.repair = false;
         if (!info.caveats.empty()) return predictData(exam, option);
     }
@@ -100,7 +101,7 @@ void countLosses(const Examination& exam, const LogEnd& end, RecoveryOption& opt
     // Each revision took at least one write, even if no WAL has the entry anymore.
     if (unreadable && option.revision && end.revision > *option.revision)
         option.lostWrites = std::max(option.lostWrites, static_cast<std::uint64_t>(end.revision - *option.revision));
-    const bool exact = option.lossless && exam.hasQuorum && !unreadable;
+    const bool exact = option.lossless && exam.hasQuorum && !exam.hasSuccessor && !unreadable;
     const base::Text writes = writeCountText(option.lostWrites);
     if (option.lostWrites == 0) {
         option.loses = {
@@ -109,8 +110,11 @@ void countLosses(const Examination& exam, const LogEnd& end, RecoveryOption& opt
         option.loses = exact ? writes : base::Text{RAFTARIUM_TEXT("PostMortem", "at least {0}"), {writes}};
     }
     const DatabaseEvidence* database = exam.databaseOf(option);
-    if (option.doubtful || (database && database->lacksIndex()) || (unreadable && option.lostWrites == 0))
-        option.loses = {RAFTARIUM_TEXT("PostMortem", "unknown"), {}};
+    const bool assumesOrigin = exam.backupPrecedesRestore && !option.source.backup.empty();
+    option.lossUnknown = option.kind != RecoveryKind::partial &&
+                         (option.doubtful || assumesOrigin || (database && database->lacksIndex()) ||
+                          (unreadable && option.lostWrites == 0));
+    if (option.lossUnknown) option.loses = {RAFTARIUM_TEXT("PostMortem", "unknown"), {}};
     if (option.doubtful && database) option.lostWrites += std::max<std::size_t>(1, database->differingKeys.size());
     if (option.kind == RecoveryKind::partial) {
         option.loses = {RAFTARIUM_TEXT("PostMortem", "part of the data"), {}};

@@ -3,7 +3,6 @@
 
 // This file writes the notes that an operator needs before and after running a recovery option's commands.
 #include "cluster/base/coding.h"
-#include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 
@@ -32,14 +31,17 @@ public:
         const std::size_t position = m_option.notes.size();
         const IndexRange& lost = m_option.lostEntries;
         if (const DatabaseEvidence* database = m_exam.databaseOf(m_option); database && database->doubt)
-            m_option.notes.push_back(doubtText(m_source.report.name, *database->doubt, database->differingKeys));
+            m_option.notes.push_back(
+                doubtText(m_option.source.backup.empty() ? m_source.report.name : m_option.source.backup,
+                          *database->doubt, database->differingKeys));
         if (const RecoveryOption& best = m_exam.report.options.front(); lost.size() > 0)
             note(m_option.lostWrites > best.lostWrites
                      ? RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1}). To keep more, choose “{2}”.")
                      : RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1})."),
                  {entryCountText(lost.size()), indexRangeText(lost), best.title});
         if (m_option.notes.size() > position) m_option.lossNote = position;
-        if (m_option.kind == RecoveryKind::partial) m_option.lossNote = 0;
+        if (m_option.kind == RecoveryKind::partial || (!m_option.lossNote && m_option.rebuilds() && position > 0))
+            m_option.lossNote = 0;
         if (!m_option.restarts() && m_option.upToIndex > std::max(m_exam.report.commit, m_exam.report.consistentIndex))
             note(RAFTARIUM_TEXT("PostMortem",
                                 "This applies every entry in the WAL, including writes that no client saw succeed."));
@@ -51,7 +53,8 @@ public:
             m_source.knownCommit() > m_exam.members[best].knownCommit())
             note(RAFTARIUM_TEXT("PostMortem", "This uses {0}, because it recorded a higher commit index than {1}."),
                  {m_exam.nameOf(m_option.members.front()), m_exam.nameOf(best)});
-        if (m_exam.runsEtcd(m_source) && m_source.report.consistentIndex > m_source.report.commit && release() <= 6)
+        if (m_option.needsFixedRelease && !m_option.lossNote) m_option.lossNote = m_option.notes.size();
+        if (m_option.needsFixedRelease)
             note(RAFTARIUM_TEXT("PostMortem",
                                 "The database is ahead of the recorded commit, so older releases will skip new entries "
                                 "up to index {0}. Use etcd 3.5.22, 3.6.1 or later, or restore the database instead."),
@@ -104,7 +107,6 @@ private:
     void note(base::TextTemplate pattern, std::vector<base::TextValue> values = {}) {
         m_option.notes.push_back({pattern, std::move(values)});
     }
-    int release() const { return minorVersionOf(m_exam.report.clusterVersion); }
     bool mentions(const std::string& text) const {
         return std::ranges::any_of(m_option.steps, [&](const RecoveryStep& step) {
             return std::ranges::any_of(step.commands,

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file works out the ways to recover a cluster, and why the usual ways fail if they do.
+#include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 
@@ -9,11 +10,6 @@
 
 namespace raftarium::inspect {
 namespace {
-
-bool hasWarning(const Examination& exam, WarningKind kind) {
-    return std::any_of(exam.report.warnings.begin(), exam.report.warnings.end(),
-                       [&](const ReportWarning& warning) { return warning.kind == kind; });
-}
 
 // A restarted member goes by its own log, which may be behind the cluster's membership.
 bool canCampaign(const MemberEvidence& member) {
@@ -88,6 +84,8 @@ std::optional<RecoveryOption> forceNewOption(const Examination& exam) {
         option.title = {RAFTARIUM_TEXT("PostMortem", "{0} alone"), {exam.nameOf(position)}};
         option.members = {position};
         option.upToIndex = etcd ? member.knownCommit() : std::max(member.knownCommit(), member.report.lastIndex);
+        option.needsFixedRelease = etcd && member.report.consistentIndex > member.report.commit &&
+                                   minorVersionOf(exam.report.clusterVersion) <= 6;
         if (!best || firstLostIndex(exam, option) > firstLostIndex(exam, *best)) best = std::move(option);
     }
     return best;
@@ -143,8 +141,10 @@ void dropNeedlessOptions(std::vector<RecoveryOption>& options) {
     std::vector<RecoveryOption> kept;
     for (RecoveryOption& option : options) {
         const bool partial = option.kind == RecoveryKind::partial, sound = !partial && !option.doubtful;
-        const bool usual = option.restarts() || option.kind == RecoveryKind::databaseOnly;
-        if (usual || (partial ? !hasPartial && (kept.empty() || kept.front().lostWrites > 0) : !hasSound))
+        const bool usual = !option.rebuilds();
+        if (usual ||
+            (partial ? !hasPartial && (kept.empty() || kept.front().lostWrites > 0 || kept.front().source.repair)
+                     : !hasSound))
             kept.push_back(std::move(option));
         hasSound = hasSound || sound;
         hasPartial = hasPartial || partial;
@@ -155,12 +155,14 @@ void dropNeedlessOptions(std::vector<RecoveryOption>& options) {
 }  // namespace
 
 base::Status addRecoveryOptions(Examination& exam) {
-    if (hasWarning(exam, WarningKind::inUse)) return {};
+    if (exam.hasWarning(WarningKind::inUse)) return {};
     std::vector<RecoveryOption>& options = exam.report.options;
     raft::Index reached = 0;
     const auto offer = [&](RecoveryKind kind, std::optional<RecoveryOption> option) {
         if (!option) return exam.report.rejectedOptions.push_back(rejection(exam, kind));
         reached = std::max(reached, firstLostIndex(exam, *option) - 1);
+        const MemberReport& source = exam.members[option->members.front()].report;
+        option->path = option->restarts() ? source.directory : source.databasePath;
         options.push_back(std::move(*option));
     };
     offer(RecoveryKind::quorum, exam.isSplit() ? std::nullopt : quorumOption(exam));

@@ -159,20 +159,24 @@ struct RecoveryOption {
     RecoveryKind kind = RecoveryKind::quorum;
     base::Text title;                                          // "etcd-3 alone"
     std::vector<MemberPosition> members;                       // the first member's data is the result
-    OfflineOptions source{.database = DatabaseMode::current};  // builds that data from the first member's directory
+    std::string path;                                          // that member's directory or database, or the backup
+    OfflineOptions source{.database = DatabaseMode::current};  // builds that data from `path`
     std::uint64_t upToIndex = 0;
     std::optional<std::int64_t> revision;  // of the data; nullopt if it cannot be known, and a note says why
     std::int64_t revisionBump = 0;         // what the restore command adds to it
     std::vector<RevisionGap> gaps;         // of a partial option
     bool doubtful = false;                 // other evidence contradicts the data
     bool lossless = false;                 // the evidence shows that no acknowledged write is lost
-    IndexRange lostEntries;                // of the newest log
+    bool lossUnknown = false;
+    bool needsFixedRelease = false;  // older releases of etcd would skip new entries
+    IndexRange lostEntries;          // of the newest log
     std::uint64_t lostWrites = 0, lostCommittedWrites = 0;
     base::Text loses;  // "nothing", "2 writes"
     std::vector<RecoveryStep> steps;
     std::vector<base::Text> notes;
     std::optional<std::size_t> lossNote;  // the position of the note that says what the option discards
 
+    bool rebuilds() const { return !restarts() && kind != RecoveryKind::databaseOnly; }
     bool restarts() const { return kind <= RecoveryKind::forceNewCluster; }
 };
 

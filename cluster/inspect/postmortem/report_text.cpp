@@ -153,7 +153,7 @@ std::string optionsSection(const PostMortemReport& report) {
                (option.revision && option.revisionBump != 0
                     ? " (bumped to " + std::to_string(*option.revision + option.revisionBump) + ")"
                     : "") +
-               ". Loses " + option.loses.english() + ".\n";
+               (option.lossUnknown ? ". The loss is unknown" : ". Loses " + option.loses.english()) + ".\n";
         for (const RecoveryStep& step : option.steps) out += stepText(step);
         for (const base::Text& note : option.notes) out += "  Note: " + note.english() + "\n";
     }
@@ -187,7 +187,7 @@ base::Text verdictSentence(const MemberReport& member) {
     constexpr std::array kTexts{RAFTARIUM_TEXT("PostMortem", "{0} will start."),
                                 RAFTARIUM_TEXT("PostMortem", "{0} will not start."),
                                 RAFTARIUM_TEXT("PostMortem", "Whether {0} will start is unknown.")};
-    const bool unsafe = member.diagnosis.verdict == StartVerdict::willStart && !member.usable;
+    const bool unsafe = member.diagnosis.verdict == StartVerdict::willStart && !member.usable && !member.excluded;
     return {unsafe ? RAFTARIUM_TEXT("PostMortem", "{0} will start, but should not be restarted.")
                    : kTexts[static_cast<std::size_t>(member.diagnosis.verdict)],
             {base::byteText(member.name)}};

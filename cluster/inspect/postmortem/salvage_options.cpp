@@ -20,7 +20,9 @@ base::TextTemplate salvageTitle(const OfflineOptions& source, bool hasWal) {
     if (!source.backup.empty())
         return hasWal ? RAFTARIUM_TEXT("PostMortem", "The backup with the WAL of {1}")
                       : RAFTARIUM_TEXT("PostMortem", "The backup by itself");
-    if (source.database == DatabaseMode::none) return RAFTARIUM_TEXT("PostMortem", "The WAL of {1} by itself");
+    if (source.database == DatabaseMode::none && source.repair)
+        return RAFTARIUM_TEXT("PostMortem", "The readable entries in the WAL of {1}");
+    if (source.database == DatabaseMode::none) return RAFTARIUM_TEXT("PostMortem", "Replay the WAL of {1}");
     if (source.database == DatabaseMode::previous)
         return hasWal ? RAFTARIUM_TEXT("PostMortem", "{0}’s previous database commit with the WAL of {1}")
                       : RAFTARIUM_TEXT("PostMortem", "{0}’s previous database commit");
@@ -50,6 +52,8 @@ RecoveryOption salvageFrom(const Examination& exam, MemberPosition position, con
     option.source.database = database ? database->mode : DatabaseMode::none;
     option.doubtful = database && database->doubt;
     if (exam.backup && database == &*exam.backup) option.source.backup = exam.backup->file->path();
+    const bool onlyBackup = !option.source.backup.empty() && chain.spans.empty();
+    option.path = onlyBackup ? option.source.backup : exam.members[position].report.directory;
     const auto use = [&](MemberPosition other) {
         if (std::ranges::count(option.members, other) > 0) return;
         option.members.push_back(other);
@@ -64,6 +68,7 @@ RecoveryOption salvageFrom(const Examination& exam, MemberPosition position, con
         if (borrowsRows && !exam.isSplit() && !exam.members[other].databases.empty() &&
             !exam.members[other].readError && !isDoubtful(other))
             use(other);
+    if (borrowsRows && exam.backup && !exam.backup->doubt) option.source.peers.push_back(exam.backup->file->path());
     std::set<std::string> names;
     for (const LogSpan& span : chain.spans) {
         const MemberPosition owner = ownerOf(exam, span.log);
@@ -99,7 +104,7 @@ std::vector<RecoveryOption> salvageOptions(const Examination& exam, std::size_t 
                 (database.revision > 1 || member.report.usable || database.mode == DatabaseMode::readable))
                 all.push_back(salvageFrom(exam, position, &database));
         if (exam.backup && !member.files.dataDirectory.empty())
-            all.push_back(salvageFrom(exam, position, &*exam.backup));
+            all.push_back(salvageFrom(exam, position, &*exam.backup, exam.backupPrecedesRestore));
         if (exam.startedEmpty && !member.log.segments.empty()) all.push_back(salvageFrom(exam, position, nullptr));
     }
     std::ranges::stable_sort(all, {}, preferenceOf);

@@ -77,7 +77,10 @@ base::Status findSplit(Examination& exam) {
         while (member.side < heads.size() && forkBetween(exam, *heads[member.side], member) != 0) ++member.side;
         if (member.side == heads.size()) heads.push_back(&member);
         exam.sides.resize(heads.size());
-        if (member.log.lastIndex != 0) exam.sides[member.side].names.push_back(member.report.name);
+        const auto hasName = [&](const MemberEvidence& other) { return other.report.name == member.report.name; };
+        const bool ambiguous = std::ranges::count_if(exam.members, hasName) > 1;
+        if (member.log.lastIndex != 0)
+            exam.sides[member.side].names.push_back(ambiguous ? member.report.folder : member.report.name);
     }
     if (!exam.isSplit()) {
         markLostLogs(exam);

@@ -64,7 +64,8 @@ public:
         if (wal && wal->verdict != willStart) return diagnosis;
         // etcd 3.7 no longer reads .snap files.
         const raft::Index snapshot = minor >= 7 ? m_recorded.first : m_readable;
-        if (m_member.database() || m_emptyDatabase) step(FileCheck::consistentIndex, compareWithSnapshot(snapshot));
+        if (m_member.database() || m_emptyDatabase)
+            step(FileCheck::consistentIndex, compareWithSnapshot(snapshot, minor));
         step(FileCheck::snapshots, openWalAt(snapshot));
         return diagnosis;
     }
@@ -136,6 +137,7 @@ private:
         }
         // The bbolt of older 3.4 releases has no checks of its own for a page's header.
         if (minor < 5 && m_damage->kind != Kind::noMetaPage) problem.error.clear();
+        if (minor < 5 && (m_damage->kind == Kind::wrongPageType || m_damage->foundId != 0)) problem.verdict = unknown;
         return problem;
     }
 
@@ -160,9 +162,16 @@ private:
                             {}},
                            "member/wal",
                            "has already been bootstrapped"};
+        if (!m_log.damage && m_log.lastIndexAfterDamage > m_log.lastIndex &&
+            !m_member.files.database.ends_with(".lmdb"))
+            return Problem{
+                willStart,
+                {RAFTARIUM_TEXT("PostMortem", "Its WAL has a gap, so it discards the entries after index {0}."),
+                 {m_log.lastIndex}},
+                "member/wal"};
         if (!m_log.damage) return std::nullopt;
         Problem problem{willNotStart, {RAFTARIUM_TEXT("PostMortem", "Its WAL is damaged."), {}}, "member/wal"};
-        if (m_log.metadata.nodeId == 0) problem.error = "cannot use none as id";
+        if (m_log.metadata.nodeId == 0 && minor < 7) problem.error = "cannot use none as id";
         if (m_log.state.commit > m_log.lastIndex) problem.error = "is out of range";
         if (!m_log.problem || m_log.problem->unfinished) return problem;
         const WalProblem& first = *m_log.problem;
@@ -178,7 +187,7 @@ private:
         return problem;
     }
 
-    Outcome compareWithSnapshot(raft::Index snapshot) const {
+    Outcome compareWithSnapshot(raft::Index snapshot, int minor) const {
         if (snapshot <= m_member.report.consistentIndex) return std::nullopt;
         const bool received =
             m_fs.exists(m_member.files.snapDirectory + "/" + base::hexDigits(snapshot, 16) + ".snap.db");
@@ -190,7 +199,8 @@ private:
                                   "Its database ends at index {0}, which is before its snapshot at index {1}."),
              {m_member.report.consistentIndex, snapshot}},
             databaseName(),
-            "snap: snapshot file doesn't exist"};
+            minor < 5 ? "snap: snapshot file doesn't exist"
+                      : "failed to find database snapshot file (snap: snapshot file doesn't exist)"};
     }
 
     Outcome openWalAt(raft::Index snapshot) const {

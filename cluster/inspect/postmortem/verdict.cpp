@@ -142,15 +142,19 @@ void chooseVerdict(Examination& exam) {
                          {}};
     } else {
         report.recommendsFirstOption = true;
-        report.verdict = {RAFTARIUM_TEXT("PostMortem", "Restore from: {0}."), {first->title}};
-        report.reason = {best.report.usable
-                             ? RAFTARIUM_TEXT("PostMortem", "The members that can be restarted lack the newest writes.")
-                             : RAFTARIUM_TEXT("PostMortem", "No member can be restarted safely."),
-                         {}};
+        report.verdict = {RAFTARIUM_TEXT("PostMortem", "Rebuild the data."), {}};
+        report.reason = {
+            best.report.usable
+                ? RAFTARIUM_TEXT("PostMortem",
+                                 "The members that can be restarted lack the newest writes, so choose “{0}”.")
+                : RAFTARIUM_TEXT("PostMortem", "No member can be restarted safely, so choose “{0}”."),
+            {first->title}};
     }
-    if (first && (first->kind == RecoveryKind::partial || first->doubtful) && !exam.backup)
+    if (first && (first->kind == RecoveryKind::partial || first->doubtful) && !exam.backup &&
+        !exam.hasWarning(WarningKind::unusableBackup))
         report.findings.push_back(
-            {RAFTARIUM_TEXT("PostMortem", "An older backup may fill in what is missing. Add it with --base FILE."),
+            {RAFTARIUM_TEXT("PostMortem",
+                            "An older backup may fill in what is missing. Add it in the app, or with --base FILE."),
              {}});
 }
 

@@ -40,7 +40,7 @@ base::Status listWrites(Examination& exam, MemberPosition member, raft::Index fi
     const OfflineStore* store = nullptr;
     if (member == exam.newest && !writes.empty() && exam.members[member].database() &&
         !exam.members[member].database()->doubt) {
-        const auto loaded = exam.storeOf(member);
+        const auto loaded = exam.storeOf(exam.members[member].report.directory);
         if (!loaded && loaded.error().code == base::Errc::aborted) return loaded.error();
         if (loaded) store = *loaded;
     }

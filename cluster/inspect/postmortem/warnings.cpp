@@ -21,11 +21,13 @@ void warnAboutFiles(Examination& exam, MemberPosition position) {
              {name}});
     const std::size_t first = exam.report.warnings.size();
     if (log.damage) {
-        exam.warn(
-            WarningKind::damagedWal,
-            {RAFTARIUM_TEXT("PostMortem",
-                            "The WAL of {0} is damaged after index {1} ({2}). Where its log really ended is unknown."),
-             {name, log.lastIndex, *log.damage}});
+        exam.warn(WarningKind::damagedWal,
+                  {log.lastIndex == 0
+                       ? RAFTARIUM_TEXT("PostMortem", "The WAL of {0} is damaged at its start ({2}).")
+                       : RAFTARIUM_TEXT(
+                             "PostMortem",
+                             "The WAL of {0} is damaged after index {1} ({2}). Where its log really ended is unknown."),
+                   {name, log.lastIndex, *log.damage}});
     } else if (member.report.walHealth == WalHealth::missing && !member.files.database.empty()) {
         exam.warn(WarningKind::damagedWal,
                   {RAFTARIUM_TEXT(

@@ -184,7 +184,12 @@ bool BboltReader::walkPage(std::string_view bytes, const Subtree& at, Walk& walk
         const auto content = page.check(at.minKey, at.endKey, walk.leafFlags, m_pageBytes);
         if (content == bbolt::Page::Content::misplaced)
             return report(walk, at, layout, "the page's elements are invalid");
-        if (content == bbolt::Page::Content::unordered) return report(walk, at, keyOrder, "keys are out of order");
+        const bool isInline = bytes.size() < m_pageBytes;  // bbolt does not check such a bucket
+        if (content == bbolt::Page::Content::unordered)
+            return report(walk, at, isInline ? layout : keyOrder, "keys are out of order");
+        // All rows are still readable, but bbolt would corrupt the tree when it rewrites this page.
+        if (at.depth > 0 && !m_options.onDamage && page.at(0).key != at.minKey)
+            return report(walk, at, layout, "the page's first key differs from the key in its parent");
     }
     const std::size_t first = walk.from.empty() ? 0 : page.find(walk.from);
     if (page.isLeaf()) {

@@ -6,6 +6,7 @@
 #include "cluster/storage/files/posix_file_system.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace raftarium::storage {
 
@@ -21,15 +22,31 @@ base::Result<std::unique_ptr<BboltView>> BboltView::open(const std::string& path
     if (!reader) return reader.error();
     view->m_reader = std::move(*reader);
     view->m_damagedMetaPage = view->m_reader->hasDamagedMetaPage();
+    view->findBuckets(path);
     return view;
 }
 
-bool BboltView::hasBucket(mvcc::Bucket bucket) const {
-    return std::binary_search(m_reader->buckets().begin(), m_reader->buckets().end(), mvcc::bucketName(bucket));
+// etcd would silently replace a bucket whose name is damaged with an empty one.
+void BboltView::findBuckets(const std::string& path) {
+    const std::vector<std::string>& stored = m_reader->buckets();
+    for (std::size_t i = 0; i < m_names.size(); ++i) {
+        const std::string_view name = mvcc::bucketName(static_cast<mvcc::Bucket>(i));
+        const auto found = std::ranges::find_if(stored, [&](std::string_view other) {
+            return other.size() == name.size() && std::inner_product(name.begin(), name.end(), other.begin(), 0,
+                                                                     std::plus(), std::not_equal_to()) <= 1;
+        });
+        if (found == stored.end()) continue;
+        m_names[i] = *found;
+        if (*found != name)
+            fail({base::Errc::corruption, path + ": the name of bucket " + std::string(name) + " is damaged"});
+    }
 }
 
+bool BboltView::hasBucket(mvcc::Bucket bucket) const { return !m_names[static_cast<std::size_t>(bucket)].empty(); }
+
 void BboltView::scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
-    if (auto scanned = m_reader->scanRange(mvcc::bucketName(bucket), from, to, visit); !scanned) fail(scanned.error());
+    if (auto scanned = m_reader->scanRange(m_names[static_cast<std::size_t>(bucket)], from, to, visit); !scanned)
+        fail(scanned.error());
 }
 
 }  // namespace raftarium::storage

@@ -7,6 +7,7 @@
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/files/checked_view.h"
 
+#include <array>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -25,7 +26,10 @@ public:
 private:
     BboltView(std::unique_ptr<MappedFile> file, ViewMode mode) : CheckedView(std::move(file), mode) {}
 
+    void findBuckets(const std::string& path);
+
     std::unique_ptr<BboltReader> m_reader;
+    std::array<std::string_view, static_cast<std::size_t>(mvcc::Bucket::count_)> m_names;  // empty if missing
 };
 
 }  // namespace raftarium::storage

@@ -101,6 +101,8 @@ base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const Arguments& 
     auto store = inspect::OfflineStore::load(arguments.path, arguments.source, ProgressLine().callback());
     if (!store) return store;
     for (const base::Text& warning : (*store)->info().warnings) printNote("Warning: " + warning.english());
+    if ((*store)->info().incomplete && arguments.source == inspect::OfflineOptions())
+        printNote("Note: `raftariumctl postmortem` may find --database, --with and --repair flags that recover more");
     return store;
 }
 
@@ -230,8 +232,9 @@ CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& 
     command->add_option("--base", arguments->source.backup,
                         "Older backup to replay the WAL on, instead of the database");
     command
-        ->add_option("--with", arguments->source.peers,
-                     "Another member's data directory that supplies missing entries and rows (repeatable)")
+        ->add_option(
+            "--with", arguments->source.peers,
+            "Another member's data directory, or a backup, that supplies missing entries and rows (repeatable)")
         ->allow_extra_args(false);
     command->add_flag("--repair", arguments->source.repair,
                       "Set each key to its last write in the WAL, even if the WAL cannot be replayed that far");

@@ -39,7 +39,7 @@ base::Status startRecoveredCopy(const inspect::PostMortemReport& report, const P
     if (!chosen) return chosen.error();
     const inspect::RecoveryOption& option = **chosen;
     const auto spec = control::createClusterFromWriter(
-        arguments.create, [&](const std::string& path) { return inspect::writeRecoverySnapshot(report, option, path); },
+        arguments.create, [&](const std::string& path) { return inspect::writeRecoverySnapshot(option, path); },
         arguments.nodeProgram);
     if (!spec) return spec.error();
     const auto printed =

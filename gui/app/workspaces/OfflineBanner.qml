@@ -16,6 +16,7 @@ ErrorBox {
 
     objectName: "offlineBanner"
     text: failed ? source.error : Array.from(source.warnings).join(" ")
+    maxLines: 3
     grave: failed
     canRetry: !failed || source.path.length > 0
     retryText: failed ? qsTr("Try again") : qsTr("Dismiss")

@@ -20,7 +20,7 @@ Item {
     readonly property int indexDigits: Math.max(5, postMortem.longestMember.lastIndex.length)
     property real statusWidth: 6 * Theme.smallSize  // of the longest status shown so far, in pixels
 
-    implicitHeight: head.height + rowHeight * Math.max(1, Math.min(list.count, compact ? 3 : 4))
+    implicitHeight: head.height + rowHeight * Math.max(1, Math.min(postMortem.writes.count, compact ? 3 : 4))
 
     TableHead {
         id: head

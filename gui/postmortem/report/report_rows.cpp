@@ -170,7 +170,9 @@ std::vector<ReportMemberRow> reportMemberRows(const inspect::PostMortemReport& r
         row.hasWal = member.walHealth != inspect::WalHealth::missing;
         row.starts = member.usable && !member.inUse;
         row.fails = member.diagnosis.verdict == inspect::StartVerdict::willNotStart;
-        row.recommended = &member == best && !member.inUse;
+        row.recommended =
+            best ? &member == best && !member.inUse
+                 : report.recommendsFirstOption && &member == &report.members[report.options.front().members.front()];
         row.lagging =
             !best || !member.usable || member.inUse || member.divergesAt != 0 || member.lastIndex < best->lastIndex;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/inspect/postmortem/row_comparison.h"
+#include "cluster/inspect/offline/row_comparison.h"
 
 #include <unordered_map>
 
@@ -57,6 +57,7 @@ RowDifferences compareRows(mvcc::ReadView& a, mvcc::ReadView& b, const ComparedR
     while ((!cursors[0].done() || !cursors[1].done()) && differences.keys.size() < RowDifferences::kMaxKeys) {
         const int order = cursors[0].key().compare(cursors[1].key());
         const bool changed = order == 0 && cursors[0].record() != cursors[1].record();
+        differences.equalRows += order == 0 && !changed ? 1 : 0;
         for (std::size_t side = order > 0 ? 1 : 0; side < (order < 0 ? 1U : 2U); ++side) {
             const auto row = mvcc::decodeRevision(cursors[side].key()).value_or(mvcc::DecodedRevision());
             const bool compacted = row.revision.main <= revisions.compacted, missing = order != 0 && revisions.complete;

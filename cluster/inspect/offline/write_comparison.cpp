@@ -3,7 +3,7 @@
 
 // This file implements compareWithWrites(). Without the store at the start of the log, the outcome of a transaction is
 // unknown, so the check collects the values that each key can have.
-#include "cluster/inspect/postmortem/row_comparison.h"
+#include "cluster/inspect/offline/row_comparison.h"
 #include "cluster/mvcc/index/key_index.h"
 #include "cluster/mvcc/txn/txn_walk.h"
 #include "cluster/wire/requests.h"
@@ -115,22 +115,31 @@ private:
 
 }  // namespace
 
-base::Result<std::optional<RowDifferences>> compareWithWrites(const DatabaseEvidence& database, const LogChain& chain,
+base::Result<std::optional<RowDifferences>> compareWithWrites(DatabaseFile& database,
+                                                              const std::vector<const MemberLog*>& logs,
                                                               const ProgressCallback& progress) {
     constexpr raft::Index kMaxEntries = 500'000;  // bounds the memory
-    const raft::Index first =
-        std::max(chain.spans.front().first, database.index - std::min(database.index, kMaxEntries));
-    PossibleValues possible(database.hasAuth || !database.alarms.empty());
+    const raft::Index last = database.consistentIndex();
+    const LogChain chain = LogChain::through(last, logs);
+    if (chain.spans.empty()) return std::optional<RowDifferences>();
+    raft::Index first = std::max(chain.spans.front().first, last - std::min(last, kMaxEntries));
+    for (const auto& [from, to] : chain.discarded())
+        if (from <= last) first = std::max(first, to + 1);
+
+    bool writesCanFail = database.get(mvcc::Bucket::auth, "authEnabled") == "\1";
+    database.scan(mvcc::Bucket::alarm, {}, {},
+                  [&](std::string_view, std::string_view) { return writesCanFail = true; });
+    PossibleValues possible(writesCanFail);
     wire::RequestDecoder decoder;
     bool canceled = false;
-    const base::Status read = chain.visitEntries(first, database.index, [&](const raft::Entry& entry) {
+    const base::Status read = chain.visitEntries(first, last, [&](const raft::Entry& entry) {
         if (entry.type == raft::EntryType::normal) possible.add(decoder.decode(entry.data.view()));
-        canceled = progress && !progress({LoadPhase::replaying, entry.index - first, database.index - first + 1});
+        canceled = progress && !progress({LoadPhase::replaying, entry.index - first, last - first + 1});
         return !canceled;
     });
     if (canceled || !read) return canceled ? loadCanceled() : read.error();
-    const base::Status scanned = database.file->withProgress(progress, [&] {
-        database.file->scan(mvcc::Bucket::key, {}, {}, [&](std::string_view, std::string_view record) {
+    const base::Status scanned = database.withProgress(progress, [&] {
+        database.scan(mvcc::Bucket::key, {}, {}, [&](std::string_view, std::string_view record) {
             if (mvcc::KeyValueView kv; mvcc::decodeKeyValue(record, kv)) possible.addRow(kv);
             return true;
         });

@@ -4,8 +4,8 @@
 // These functions find the keys on which a database disagrees with another store, or with the writes in a log.
 #pragma once
 
+#include "cluster/inspect/offline/database_file.h"
 #include "cluster/inspect/offline/log_chain.h"
-#include "cluster/inspect/postmortem/evidence.h"
 
 namespace raftarium::inspect {
 
@@ -19,6 +19,7 @@ struct RowDifferences {
 
     std::vector<std::string> keys;
     std::int64_t firstRevision = 0;
+    std::uint64_t equalRows = 0;
 };
 
 struct ComparedRevisions {
@@ -32,7 +33,8 @@ RowDifferences compareRows(mvcc::ReadView& a, mvcc::ReadView& b, const ComparedR
 
 // Checks the newest version of each key against a log that does not go back far enough for a replay. Returns nullopt if
 // the log allows no conclusion about any key. Defined in write_comparison.cpp.
-base::Result<std::optional<RowDifferences>> compareWithWrites(const DatabaseEvidence& database, const LogChain& chain,
+base::Result<std::optional<RowDifferences>> compareWithWrites(DatabaseFile& database,
+                                                              const std::vector<const MemberLog*>& logs,
                                                               const ProgressCallback& progress);
 
 }  // namespace raftarium::inspect
