@@ -3,6 +3,8 @@
 
 #include "cluster/inspect/offline/page_salvage.h"
 
+#include "cluster/mvcc/txn/operations.h"
+
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
