@@ -8748,7 +8748,7 @@
     </message>
     <message>
         <source>the WAL does not continue the backup {0}, because {1}</source>
-        <translation>WAL 无法接续备份 {0}，因为{1}</translation>
+        <translation>WAL 无法接续备份 {0}：{1}</translation>
     </message>
     <message>
         <source>The WAL is damaged after index {0} ({1}), but the replay reaches index {2}.</source>
@@ -8804,7 +8804,7 @@
     </message>
     <message>
         <source>the WAL does not continue the backup {0}, because {1}; add --repair to apply its writes anyway</source>
-        <translation>WAL 无法接续备份 {0}，因为{1}；加上 --repair 可以强行应用其中的写入</translation>
+        <translation>WAL 无法接续备份 {0}：{1}；加上 --repair 可以强行应用其中的写入</translation>
     </message>
     <message>
         <source>The WAL cannot confirm that the backup comes from this cluster.</source>
@@ -10161,7 +10161,7 @@
     </message>
     <message>
         <source>Consistent index</source>
-        <translation>consistent index</translation>
+        <translation>一致性索引</translation>
     </message>
     <message>
         <source>Keys against the WAL</source>
@@ -10321,7 +10321,7 @@
     </message>
     <message>
         <source>The WALs do not continue it, because {0}.</source>
-        <translation>WAL 无法接续它，因为{0}。</translation>
+        <translation>WAL 无法接续它：{0}。</translation>
     </message>
     <message>
         <source>Most of its revisions differ from those of {0}, so it comes from another cluster.</source>
@@ -10337,7 +10337,7 @@
     </message>
     <message>
         <source>{0}: {1} Keys that differ: {2}</source>
-        <translation>{0}：{1}不一致的键：{2}</translation>
+        <translation>{0}：{1}（不一致的键：{2}）</translation>
     </message>
     <message>
         <source>Set the shell variable {0} for each member, because the files do not show that URL.</source>
