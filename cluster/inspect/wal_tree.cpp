@@ -9,6 +9,7 @@
 #include "cluster/inspect/secret_fields.h"
 #include "cluster/inspect/styled_text.h"
 #include "cluster/inspect/values/decoded_value.h"
+#include "cluster/inspect/wal_record.h"
 #include "cluster/inspect/wal_schema.h"
 #include "cluster/inspect/wal_summary.h"
 #include "cluster/inspect/wal_tree_builder.h"
@@ -188,6 +189,11 @@ WalTree walTree(const WalRecordInfo& record, const MemberNames& names, bool reve
     WalTreeBuilder builder(record.raw, revealSecrets);
     record_tree::RecordDecoder(record, names, builder).addRecord();
     return builder.finish();
+}
+
+std::optional<base::Text> textOfRecordBytes(std::string raw) {
+    const auto record = recordOfBytes(std::move(raw));
+    return record ? std::optional(summarizeRecord(record->kind, record->dataBytes(), {}).line()) : std::nullopt;
 }
 
 }  // namespace raftarium::inspect

@@ -9,8 +9,13 @@
 #include "cluster/inspect/wal_request.h"
 #include "cluster/inspect/wal_values.h"
 
+#include <optional>
+
 namespace raftarium::inspect {
 
 WalTree walTree(const WalRecordInfo& record, const MemberNames& names, bool revealSecrets = false);
+
+// Summarizes a record whatever its CRC. Returns nullopt if the bytes are not a record.
+std::optional<base::Text> textOfRecordBytes(std::string raw);
 
 }  // namespace raftarium::inspect

@@ -141,7 +141,7 @@ ListView {
                     width: Math.min(implicitWidth, Math.max(0, words.width - x))
                     height: words.height
                     text: modelData.text
-                    isData: modelData.isData
+                    isData: true
                     color: root.inks[modelData.part]
                     font.pixelSize: Theme.smallSize
                     font.underline: hover.hovered

@@ -4,13 +4,13 @@
 // Across a table: what is above was on the disk then.
 import QtQuick
 import Raftarium.Theme
+import Raftarium.Wal
 
 Item {
     id: root
 
-    property string text
-    property bool grave: false
-    readonly property color ink: grave ? Theme.color.danger : Theme.color.accent
+    required property DiskMoment moment
+    readonly property color ink: moment.ended ? Theme.color.danger : Theme.color.accent
 
     implicitHeight: 1.7 * Theme.smallSize
     Rectangle {
@@ -22,7 +22,7 @@ Item {
         id: words
         anchors.centerIn: parent
         width: Math.min(implicitWidth, parent.width * 0.9)
-        text: root.text
+        text: root.moment.text
         color: root.ink
         font.pixelSize: Theme.smallSize
         font.weight: Font.DemiBold

@@ -6,14 +6,13 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Wal
 
 Column {
     id: root
 
-    required property Session session
+    required property RecordList list
     required property WalModel log
     required property DiskMoment moment
     required property RecordBytes bytes
@@ -73,12 +72,17 @@ Column {
     Grid {
         id: grid
         width: parent.width
-        columns: width < 24 * Theme.bodySize ? 1 : 2
+        columns: width < 34 * Theme.bodySize ? 1 : 2
         columnSpacing: Theme.gapLarge
         rowSpacing: Theme.gap
         readonly property real half: (width - (columns - 1) * columnSpacing) / columns
 
-        CrcChain { width: grid.half; bytes: root.bytes }
+        ChainView {
+            width: grid.half
+            brief: false
+            details: RecordDetails { list: root.list; tree: RecordTree { bytes: root.bytes } }
+            onRecordRequested: record => root.log.choose(record)
+        }
         Column {
             width: grid.half
             spacing: Theme.gapSmall

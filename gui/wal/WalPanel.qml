@@ -26,6 +26,7 @@ Item {
 
     WalModel { id: wal; session: root.session; active: root.visible }
     DiskMoment { id: disk; log: wal }
+    RecordList { id: records; objectName: "recordList"; log: wal; hideHardStates: false }
     RecordBytes { id: content; log: wal }
     Connections {
         target: content
@@ -96,12 +97,8 @@ Item {
                 width: parent.width
                 log: wal
                 moment: disk
-                segment: table.segment
-                onPicked: (segment, offset) => {
-                    const record = wal.show(segment, offset)
-                    if (record >= 0)
-                        table.showRow(wal.rowOf(record))
-                }
+                segment: records.segment
+                onPicked: (segment, offset) => records.reveal(records.rowsBefore(wal.recordsBefore(segment, offset)))
             }
             Repeater {
                 model: wal.problems
@@ -118,20 +115,24 @@ Item {
                 }
             }
         }
-        FindBar {
-            id: find
-            anchors { left: parent.left; right: parent.right; top: overview.bottom; topMargin: Theme.gapSmall }
-            log: wal
-            onFound: record => table.showRow(wal.rowOf(record))
-        }
-        WalTable {
+        RecordPane {
             id: table
-            anchors { left: parent.left; right: parent.right; top: find.bottom; topMargin: Theme.gapSmall }
-            // The record below has the room it needs, the table the rest, in whole rows.
-            readonly property real room: body.height - overview.height - find.height - 2 * Theme.gapSmall
-            height: root.detailed ? wholeRows(Math.max(5 * rowHeight, 0.25 * room, room - record.implicitHeight - Theme.gap)) : room
+            anchors { left: parent.left; right: parent.right; top: overview.bottom; topMargin: Theme.gapSmall }
+            readonly property real room: body.height - y
+            readonly property real least: Math.max(rowsTop + footerHeight + 5.2 * rowHeight, 0.25 * room)
+            height: root.detailed ? Math.max(least, room - record.implicitHeight - Theme.gap) : room
             log: wal
+            list: records
+            status: WalStatus { log: wal }
             moment: disk
+            compact: width < 620 * Theme.u
+            framed: false
+            rowHeight: Math.round(22 * Theme.u)
+            onCopyRequested: Clip.copy(content.text)
+            Keys.onEscapePressed: event => {
+                event.accepted = wal.chosen >= 0
+                wal.choose(-1)
+            }
         }
         Flickable {
             id: detail
@@ -146,7 +147,7 @@ Item {
             RecordDetail {
                 id: record
                 width: detail.width
-                session: root.session
+                list: records
                 log: wal
                 moment: disk
                 bytes: content

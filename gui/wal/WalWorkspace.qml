@@ -144,6 +144,7 @@ FocusScope {
                 T.SplitView.minimumHeight: rowsTop + 3 * root.rowHeight
                 focus: true
                 log: wal
+                moment: DiskMoment { log: wal }
                 list: records
                 status: walStatus
                 compact: root.compact

@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/control/supervisor/trial_start.h"
 #include "cluster/inspect/local_files.h"
+#include "cluster/inspect/wal_tree.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 

@@ -9,15 +9,11 @@
 #include "cluster/inspect/wal_bits.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
-#include "gui/widgets/with_names.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace raftarium::gui {
-
-using inspect::WalField;
-using inspect::WalPart;
 
 namespace {
 
@@ -25,15 +21,13 @@ namespace {
 QString middleText(const std::string& bytes) {
     return QString::fromStdString(base::byteText("|" + bytes + "|")).chopped(1).mid(1);
 }
-QString crcHex(std::uint32_t crc) { return QString::fromStdString(base::hexDigits(crc, 8)); }
-
-std::shared_ptr<const DecodedRecord> decodeWalRecord(DecodedRecord decoded, const inspect::MemberNames& names) {
-    decoded.tree = inspect::walTree(decoded.record, names, decoded.revealed);
-    inspect::WalRecordInfo masked = decoded.record;
-    for (std::size_t at = 0; at < masked.raw.size(); ++at)
-        if (decoded.tree.hidden[at]) masked.raw[at] = '*';
-    decoded.fields = inspect::walFields(masked);
-    return std::make_shared<const DecodedRecord>(std::move(decoded));
+// Returns a WalByteLabel::part.
+int framePartAt(const inspect::WalRecordInfo& record, std::uint32_t byte) {
+    if (byte >= record.raw.size() - record.padding) return 4;
+    return byte < record.lengthWord.end()  ? 0
+           : byte < record.typeField.end() ? 1
+           : byte < record.crcField.end()  ? 2
+                                           : 3;
 }
 
 }  // namespace
@@ -61,19 +55,15 @@ std::string RecordBytes::shownBytes(std::uint32_t begin, std::uint32_t end) cons
 QList<WalByteLabel> RecordBytes::runsOf(std::uint32_t begin, std::uint32_t end) const {
     QList<WalByteLabel> runs;
     for (std::uint32_t at = begin; at < end;) {
-        const int field = fieldAt(m_shown->fields, at);
-        if (field < 0) break;
-        const WalPart part = m_shown->fields[static_cast<std::size_t>(field)].part;
+        const int part = framePartAt(m_shown->record, at);
         QString text;
         const std::uint32_t first = at;
-        for (; at < end; ++at) {
-            const int next = fieldAt(m_shown->fields, at);
-            if (next < 0 || m_shown->fields[static_cast<std::size_t>(next)].part != part) break;
+        for (; at < end && framePartAt(m_shown->record, at) == part; ++at) {
             if (at > first) text += QLatin1Char(' ');
             text +=
                 isHidden(at) ? QStringLiteral("**") : QString::fromStdString(base::hexBytes(shownBytes(at, at + 1)));
         }
-        runs << WalByteLabel{text, static_cast<int>(first), static_cast<int>(part), true};
+        runs << WalByteLabel{text, static_cast<int>(first), part};
     }
     return runs;
 }
@@ -81,28 +71,21 @@ QList<WalByteLabel> RecordBytes::runsOf(std::uint32_t begin, std::uint32_t end) 
 // A long string spans several rows, each of which shows its own characters.
 QList<WalByteLabel> RecordBytes::meaningsOf(std::uint32_t begin, std::uint32_t end) const {
     QList<WalByteLabel> meanings;
-    for (int at = fieldAt(m_shown->fields, begin); at >= 0 && at < static_cast<int>(m_shown->fields.size()); ++at) {
-        const WalField& field = m_shown->fields[static_cast<std::size_t>(at)];
-        if (field.span.offset >= end) break;
+    const inspect::WalTree& tree = m_shown->tree;
+    for (std::uint32_t at = begin; at < end; ++at) {
+        if (at > begin && tree.owners[at] == tree.owners[at - 1]) continue;
+        const inspect::WalNode& node = tree.nodes[static_cast<std::size_t>(tree.owners[at])];
+        const std::uint32_t from = std::max(at, node.payload().offset), to = std::min(end, node.span.end());
         QString text;
-        if (field.span.offset >= begin) {
-            text = sayField(field.text);
-        } else if (field.characters) {
-            const std::uint32_t value = field.span.offset + field.tagBytes + field.lengthBytes;
-            const std::uint32_t from = std::max(begin, value), to = std::min(end, field.span.end());
-            if (from < to) text = QStringLiteral("…") + middleText(shownBytes(from, to));
+        if (node.span.offset == at) {
+            text = (QString::fromStdString(node.name) + u' ' + say(node.value)).trimmed();
+        } else if (node.lengthBytes > 0 && from < to && tree.owners[from] == tree.owners[at]) {
+            text = QStringLiteral("…") + middleText(shownBytes(from, to));
         }
-        // Only the description of the frame is translated. The rest consists of the protocol's names and values.
-        const bool isData = field.part == WalPart::data || field.part == WalPart::crc;
         if (!text.isEmpty())
-            meanings << WalByteLabel{text, static_cast<int>(field.span.offset), static_cast<int>(field.part), isData};
+            meanings << WalByteLabel{text, static_cast<int>(node.span.offset), framePartAt(m_shown->record, at)};
     }
     return meanings;
-}
-
-QString RecordBytes::sayField(const base::Text& text) const {
-    const QString said = say(text);
-    return m_log && m_log->session() ? withNames(said, *m_log->session()->roster()) : said;
 }
 
 void RecordBytes::setLog(WalModel* log) {
@@ -133,7 +116,9 @@ void RecordBytes::read(bool revealed) {
          from = log.marks().positionAt(static_cast<std::size_t>(m_wanted))]() -> std::shared_ptr<const DecodedRecord> {
             auto read = inspect::readWalRecords(inspect::localFiles(), directory, from, 1);
             if (!read || read->records.empty()) return nullptr;
-            return decodeWalRecord({number, revealed, std::move(read->records.front()), {}, {}}, names);
+            inspect::WalTree tree = inspect::walTree(read->records.front(), names, revealed);
+            return std::make_shared<const DecodedRecord>(
+                DecodedRecord{number, revealed, std::move(read->records.front()), std::move(tree)});
         },
         [this, generation = m_generation](std::shared_ptr<const DecodedRecord> decoded) {
             if (generation == m_generation) show(std::move(decoded));
@@ -154,24 +139,9 @@ QString RecordBytes::text() const {
     return say(inspect::summarizeRecord(record()->kind, record()->dataBytes(), m_log->log().names()).line());
 }
 
-WalCrcs RecordBytes::crc() const {
-    if (!m_shown || !m_log) return {};
-    const auto& marks = m_log->log().marks();
-    const auto at = static_cast<std::size_t>(m_shown->number);
-    if (at >= marks.size()) return {};
-    const inspect::WalRecordInfo& record = m_shown->record;
-    return {at > 0 ? crcHex(marks[at - 1].crc) : QString(),
-            crcHex(record.crcStored),
-            at + 1 < marks.size() ? crcHex(marks[at + 1].crc) : QString(),
-            crcHex(record.crcComputed),
-            record.kind == inspect::WalRecordKind::crc,
-            record.crcOk};
-}
-
-const WalField* RecordBytes::field() const {
+const inspect::WalNode* RecordBytes::field() const {
     if (!m_shown || m_pointed < 0) return nullptr;
-    const int at = fieldAt(m_shown->fields, static_cast<std::uint32_t>(m_pointed));
-    return at < 0 ? nullptr : &m_shown->fields[static_cast<std::size_t>(at)];
+    return &m_shown->tree.nodes[static_cast<std::size_t>(m_shown->tree.owners[static_cast<std::size_t>(m_pointed)])];
 }
 
 void RecordBytes::point(int byte) {
@@ -187,7 +157,7 @@ int RecordBytes::fieldEnd() const { return field() ? static_cast<int>(field()->s
 QString RecordBytes::bits() const {
     if (!field()) return {};
     if (isHidden(static_cast<std::uint32_t>(m_pointed))) return QStringLiteral("**** ****");
-    return QString::fromStdString(walByte(m_shown->record, *field(), static_cast<std::uint32_t>(m_pointed)).bits);
+    return bitsAt(m_pointed).insert(4, u' ');
 }
 
 QString RecordBytes::bitsAt(int byte) const {
@@ -198,9 +168,12 @@ QString RecordBytes::bitsAt(int byte) const {
 
 QString RecordBytes::bitsText() const {
     if (!field()) return {};
-    const auto at = static_cast<std::uint32_t>(m_pointed);
-    return say(isHidden(at) ? inspect::explainBits(m_shown->record.raw, m_shown->tree, at).text
-                            : walByte(m_shown->record, *field(), at).text);
+    const auto explained =
+        inspect::explainBits(m_shown->record.raw, m_shown->tree, static_cast<std::uint32_t>(m_pointed));
+    QStringList parts;
+    for (const inspect::BitGroup& group : explained.groups)
+        parts << (say(group.title) + u' ' + say(group.detail)).trimmed();
+    return parts.isEmpty() ? say(explained.text) : parts.join(QStringLiteral(" · "));
 }
 
 }  // namespace raftarium::gui

@@ -5,7 +5,6 @@
 // secrets. Its rows are those of the panel: eight bytes each, because frames are aligned to eight, with their meaning.
 #pragma once
 
-#include "cluster/inspect/wal_fields.h"
 #include "cluster/inspect/wal_tree.h"
 #include "gui/wal/wal_model.h"
 
@@ -24,7 +23,6 @@ struct DecodedRecord {
     bool revealed = false;
     inspect::WalRecordInfo record;
     inspect::WalTree tree;
-    std::vector<inspect::WalField> fields;  // hidden bytes appear in their text as asterisks
 };
 
 class RecordBytes : public QAbstractListModel {
@@ -36,7 +34,6 @@ class RecordBytes : public QAbstractListModel {
     Q_PROPERTY(QString offset READ offset NOTIFY recordChanged)  // "0x06d0"
     Q_PROPERTY(QString text READ text NOTIFY recordChanged)
     Q_PROPERTY(int size READ size NOTIFY recordChanged)
-    Q_PROPERTY(raftarium::gui::WalCrcs crc READ crc NOTIFY recordChanged)
     Q_PROPERTY(bool hasSecrets READ hasSecrets NOTIFY recordChanged)
     Q_PROPERTY(bool revealed READ revealed WRITE setRevealed NOTIFY recordChanged)  // lasts until the next record
     Q_PROPERTY(int pointed READ pointed WRITE point NOTIFY pointedChanged)          // a byte of the record; -1: none
@@ -61,7 +58,6 @@ public:
     QString offset() const { return m_shown ? walOffsetWithPrefix(m_shown->record.offset) : QString(); }
     QString text() const;
     int size() const { return m_shown ? static_cast<int>(m_shown->record.raw.size()) : 0; }
-    WalCrcs crc() const;
     bool hasSecrets() const { return m_shown && m_shown->tree.hasSecrets; }
     bool revealed() const { return m_shown && m_shown->revealed; }
     void setRevealed(bool revealed);
@@ -86,8 +82,7 @@ private:
     void show(std::shared_ptr<const DecodedRecord> shown);
     bool isHidden(std::uint32_t byte) const { return m_shown->tree.hidden[byte]; }
     std::string shownBytes(std::uint32_t begin, std::uint32_t end) const;
-    const inspect::WalField* field() const;
-    QString sayField(const base::Text& text) const;
+    const inspect::WalNode* field() const;
     QList<WalByteLabel> runsOf(std::uint32_t begin, std::uint32_t end) const;
     QList<WalByteLabel> meaningsOf(std::uint32_t begin, std::uint32_t end) const;
 

@@ -50,13 +50,11 @@ struct WalByteLabel {
     QML_VALUE_TYPE(walByteLabel)
     Q_PROPERTY(QString text MEMBER text CONSTANT)
     Q_PROPERTY(int begin MEMBER begin CONSTANT)  // the first byte, counted from the start of the record
-    Q_PROPERTY(int part MEMBER part CONSTANT)    // an inspect::WalPart
-    Q_PROPERTY(bool isData MEMBER isData CONSTANT)
+    Q_PROPERTY(int part MEMBER part CONSTANT)    // length, type, CRC, data or padding, from 0
 
 public:
     QString text;
     int begin = 0, part = 0;
-    bool isData = false;
     friend bool operator==(const WalByteLabel&, const WalByteLabel&) = default;
 };
 
@@ -71,23 +69,6 @@ public:
     QString offset;
     QList<WalByteLabel> runs, meanings;
     friend bool operator==(const WalByteRow&, const WalByteRow&) = default;
-};
-
-// WalCrcs holds the CRCs of a record and its neighbors in hex. A missing neighbor has an empty string.
-struct WalCrcs {
-    Q_GADGET
-    QML_VALUE_TYPE(walCrcs)
-    Q_PROPERTY(QString before MEMBER before CONSTANT)
-    Q_PROPERTY(QString own MEMBER own CONSTANT)
-    Q_PROPERTY(QString after MEMBER after CONSTANT)
-    Q_PROPERTY(QString computed MEMBER computed CONSTANT)
-    Q_PROPERTY(bool seed MEMBER seed CONSTANT)  // the record only carries the running CRC into a segment
-    Q_PROPERTY(bool valid MEMBER valid CONSTANT)
-
-public:
-    QString before, own, after, computed;
-    bool seed = false, valid = true;
-    friend bool operator==(const WalCrcs&, const WalCrcs&) = default;
 };
 
 inline QString walOffsetText(std::uint64_t offset) { return QStringLiteral("%1").arg(offset, 4, 16, QLatin1Char('0')); }

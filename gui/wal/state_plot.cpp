@@ -22,7 +22,7 @@ void StatePlot::setLog(WalModel* log) {
     if (m_log) m_log->disconnect(this);
     m_log = log;
     if (log) {
-        connect(log, &WalModel::modelReset, this, [this] {
+        connect(log, &WalModel::restarted, this, [this] {
             m_bends.clear();
             m_read = 0;
             emit changed();

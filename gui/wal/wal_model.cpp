@@ -3,7 +3,10 @@
 
 #include "gui/wal/wal_model.h"
 
+#include "gui/models/text/say.h"
+
 #include <QCoreApplication>
+#include <QEvent>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -14,7 +17,7 @@ namespace raftarium::gui {
 using inspect::WalMark;
 using inspect::WalRecordKind;
 
-WalModel::WalModel(QObject* parent) : QAbstractListModel(parent) {
+WalModel::WalModel(QObject* parent) : QObject(parent) {
     useLog({});
     QCoreApplication::instance()->installEventFilter(this);
 }
@@ -37,7 +40,7 @@ void WalModel::useLog(const QString& folder) {
     connect(m_log.get(), &WalLog::changed, this, [this] {
         if (m_active) publishState();
     });
-    connect(&m_log->summaries(), &WalSummaries::loaded, this, &WalModel::showSummaries);
+    connect(&m_log->summaries(), &WalSummaries::loaded, this, &WalModel::detailsChanged);
     if (m_active) m_log->addReaders(1);
     restart();
 }
@@ -117,46 +120,16 @@ void WalModel::setActive(bool active) {
 }
 
 void WalModel::restart() {
-    beginResetModel();
-    m_rows.clear();
+    m_knownRecords = 0;
     m_chosen = -1;
-    endResetModel();
+    emit restarted();
     emit chosenChanged();
 }
 
 void WalModel::grow() {
     if (!m_active) return;
     updateOutcomes();
-    const inspect::WalMarkList& marks = m_log->marks();
-    if (m_rows.recordCount() == marks.size()) return;
-    const auto appendTo = [&marks](WalRows& rows) {
-        constexpr std::size_t kBatch = 4096;
-        std::vector<WalMark> batch;
-        while (rows.recordCount() < marks.size()) {
-            batch.clear();
-            for (std::size_t at = rows.recordCount(); at < marks.size() && batch.size() < kBatch; ++at)
-                batch.push_back(marks[at]);
-            rows.append(batch);
-        }
-    };
-    if (m_rows.recordCount() == 0) {
-        // No row has been shown yet, so the folded records never need rows of their own.
-        WalRows rows;
-        appendTo(rows);
-        while (const auto range = rows.nextFold()) {
-            rows.addFolded(*range);
-            rows.dropOwn(*range);
-        }
-        beginInsertRows({}, 0, rows.rowCount() - 1);
-        m_rows = std::move(rows);
-    } else {
-        const int row = m_rows.rowCount();
-        beginInsertRows({}, row, row + static_cast<int>(marks.size() - m_rows.recordCount()) - 1);
-        appendTo(m_rows);
-    }
-    endInsertRows();
-    foldMore();
-    if (m_chosen >= 0) return;
+    if (std::exchange(m_knownRecords, m_log->marks().size()) == m_log->marks().size() || m_chosen >= 0) return;
     if (m_chosenAt.started) {
         m_chosen = m_log->recordAt(m_chosenAt.sequence, m_chosenAt.offset);
         if (m_chosen >= 0) emit chosenChanged();
@@ -165,39 +138,9 @@ void WalModel::grow() {
     }
 }
 
-void WalModel::foldMore() {
-    while (const auto range = m_rows.nextFold()) {
-        const int first = m_rows.rowOf(range->first);
-        // The chosen record stays in sight.
-        const auto chosen = static_cast<std::size_t>(m_chosen);
-        if (m_chosen >= 0 && chosen >= range->first && chosen < range->first + range->count) continue;
-        const bool joins = m_rows.joinsRowBefore(*range);
-        if (!joins) beginInsertRows({}, first, first);
-        m_rows.addFolded(*range);
-        if (!joins) endInsertRows();
-        const int own = joins ? first : first + 1;
-        if (joins) emit dataChanged(index(first - 1), index(first - 1));
-        beginRemoveRows({}, own, own + static_cast<int>(range->count) - 1);
-        m_rows.dropOwn(*range);
-        endRemoveRows();
-    }
-}
-
-void WalModel::unfold(int row) {
-    if (row < 0 || row >= m_rows.rowCount() || !m_rows.at(row).folded) return;
-    beginInsertRows({}, row + 1, row + static_cast<int>(m_rows.at(row).records.count));
-    m_rows.addOwn(row);
-    endInsertRows();
-    beginRemoveRows({}, row, row);
-    m_rows.dropFolded(row);
-    endRemoveRows();
-}
-
-void WalModel::reveal(std::size_t record) { unfold(m_rows.rowOf(record)); }
-
 void WalModel::choose(double record) {
     const auto wanted = static_cast<qint64>(record);
-    const bool there = wanted >= 0 && wanted < static_cast<qint64>(m_rows.recordCount());
+    const bool there = wanted >= 0 && wanted < static_cast<qint64>(m_knownRecords);
     mark(there ? wanted : -1);
     if (!followsSession()) return;
     m_choosing = true;
@@ -216,7 +159,6 @@ void WalModel::choose(double record) {
 void WalModel::mark(qint64 record) {
     m_chosenAt = {};
     if (record >= 0) {
-        reveal(static_cast<std::size_t>(record));
         const WalMark chosen = m_log->marks()[static_cast<std::size_t>(record)];
         m_chosenAt = {chosen.segment, chosen.offset, 0, true};
     }
@@ -226,18 +168,10 @@ void WalModel::mark(qint64 record) {
 }
 
 void WalModel::preview(double record) {
-    if (record < static_cast<double>(m_rows.recordCount())) mark(static_cast<qint64>(record));
+    if (record < static_cast<double>(m_knownRecords)) mark(static_cast<qint64>(record));
 }
 
 void WalModel::chooseEntry() { choose(static_cast<double>(m_log->lastEntry())); }
-
-void WalModel::step(int rows) {
-    if (m_rows.rowCount() == 0) return;
-    const int from = m_chosen < 0 ? (rows > 0 ? -1 : m_rows.rowCount()) : chosenRow();
-    const int to = std::clamp(from + rows, 0, m_rows.rowCount() - 1);
-    const WalRows::Range& range = m_rows.at(to).records;
-    choose(static_cast<double>(rows < 0 ? range.first + range.count - 1 : range.first));
-}
 
 void WalModel::follow() {
     if (!followsSession() || m_choosing || !m_active) return;
@@ -252,27 +186,72 @@ void WalModel::follow() {
         mark(m_log->recordOfEntry(entry->index, entry->term));
 }
 
-double WalModel::show(double segment, double offset) {
-    const qint64 record = m_log->recordAt(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
-    if (record >= 0) reveal(static_cast<std::size_t>(record));
-    return static_cast<double>(record);
+double WalModel::recordsBefore(double segment, double offset) const {
+    return static_cast<double>(
+        m_log->marks().countBefore(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset)));
 }
 
-int WalModel::rowOf(double record) const {
-    const bool there = record >= 0 && record < static_cast<double>(m_rows.recordCount());
-    return there ? m_rows.rowOf(static_cast<std::size_t>(record)) : -1;
+std::optional<inspect::EntryOutcome> WalModel::outcomeOf(const WalMark& mark) const {
+    if (!m_outcomes || mark.kind != WalRecordKind::entry || !mark.crcOk || m_log->overview().isOverwritten(mark))
+        return std::nullopt;
+    return m_outcomes->outcome(mark.index, mark.term);
 }
 
-double WalModel::segmentOf(int row) const {
-    if (row < 0 || row >= m_rows.rowCount()) return -1;
-    return m_log->marks()[m_rows.at(row).records.first].segment;
+QString WalModel::missingEntryText(std::uint64_t index) const {
+    const inspect::WalOverview& overview = m_log->overview();
+    if (reading()) return tr("Entry %1 is not in the part of the WAL that has been read.").arg(index);
+    if (overview.firstIndex() == 0) return tr("This log has no entries.");
+    return tr("This log has no entry %1. It contains entries %2 to %3.")
+        .arg(QString::number(index), QString::number(overview.firstIndex()), QString::number(overview.lastIndex()));
 }
 
-int WalModel::rowBehind(double segment, double offset) const {
-    const auto& marks = m_log->marks();
-    const std::size_t behind =
-        marks.countBefore(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
-    return behind >= m_rows.recordCount() ? m_rows.rowCount() : m_rows.rowOf(behind);
+bool WalModel::eventFilter(QObject* object, QEvent* event) {
+    if (event->type() != QEvent::LanguageChange || object != QCoreApplication::instance()) return false;
+    if (m_active) publishState();
+    emit detailsChanged();
+    return false;
+}
+
+void WalModel::publishState() {
+    std::vector<WalSegmentRow> rows;
+    for (const auto& segment : m_log->segments()) {
+        const std::uint64_t used = segment.reserved ? 0 : m_log->bytesRead(segment.sequence);
+        rows.push_back({QString::fromStdString(segment.name), static_cast<double>(segment.sequence),
+                        static_cast<double>(segment.firstIndex), static_cast<double>(used),
+                        static_cast<double>(segment.bytes), segment.reserved});
+    }
+    m_segments.show(std::move(rows));
+    emit stateChanged();
+}
+
+WalSegmentRow WalModel::segmentOrNewest(double sequence) const {
+    WalSegmentRow found;
+    for (const WalSegmentRow& row : m_segments.rows()) {
+        if (row.reserved) continue;
+        found = row;
+        if (row.sequence == sequence) break;
+    }
+    return found;
+}
+
+QList<WalProblemRow> WalModel::problems() const {
+    constexpr qsizetype kProblemsListed = 100;
+    QList<WalProblemRow> rows;
+    while (rows.size() < std::min<qsizetype>(kProblemsListed, std::ssize(m_log->problems())))
+        rows << problemAt(static_cast<int>(rows.size()));
+    return rows;
+}
+
+WalProblemRow WalModel::problemAt(int position) const {
+    if (position < 0 || position >= std::ssize(m_log->problems())) return {};
+    const inspect::WalProblem& problem = m_log->problems()[static_cast<std::size_t>(position)];
+    const QString pattern =
+        problem.unfinished
+            ? tr("%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.")
+            : tr("%1 at offset %2: %3");
+    return {
+        pattern.arg(QString::fromStdString(problem.segment), walOffsetWithPrefix(problem.offset), say(problem.text)),
+        static_cast<double>(m_log->recordAt(problem.sequence, problem.offset)), problem.unfinished};
 }
 
 }  // namespace raftarium::gui

@@ -2,7 +2,6 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // WalModel finds the WAL that the session shows, and keeps its selected record in step with the window's selection.
-// Its rows are those of the compact panel, in which long runs of routine records are folded.
 #pragma once
 
 #include "gui/models/entry_outcomes.h"
@@ -10,9 +9,7 @@
 #include "gui/models/row_model.h"
 #include "gui/wal/record_rows.h"
 #include "gui/wal/wal_log.h"
-#include "gui/wal/wal_rows.h"
 
-#include <QAbstractListModel>
 #include <QVariant>
 #include <QtQml/qqmlregistration.h>
 
@@ -20,7 +17,7 @@
 
 namespace raftarium::gui {
 
-class WalModel : public QAbstractListModel {
+class WalModel : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
@@ -44,22 +41,8 @@ class WalModel : public QAbstractListModel {
     Q_PROPERTY(double chosen READ chosen WRITE choose NOTIFY chosenChanged)  // number of a record; -1 = none
 
 public:
-    enum Roles {
-        NumberRole = Qt::UserRole + 1,
-        OffsetRole,
-        KindRole,
-        TermRole,
-        IndexRole,
-        TextRole,
-        CrcOkRole,
-        FoldedRole
-    };
-
     explicit WalModel(QObject* parent = nullptr);
     ~WalModel() override;
-    int rowCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role) const override;
-    QHash<int, QByteArray> roleNames() const override;
 
     Session* session() const { return m_session; }
     void setSession(Session* session);
@@ -78,7 +61,6 @@ public:
     QList<WalProblemRow> problems() const;
     Q_INVOKABLE raftarium::gui::WalProblemRow problemAt(int position) const;  // its text is empty if there is none
     double chosen() const { return static_cast<double>(m_chosen); }
-    Q_INVOKABLE int chosenRow() const { return m_chosen < 0 ? -1 : m_rows.rowOf(static_cast<std::size_t>(m_chosen)); }
     const WalLog& log() const { return *m_log; }
     qreal progress() const { return m_log->progress(); }
     bool canceled() const { return m_log->canceled(); }
@@ -94,16 +76,10 @@ public:
     Q_INVOKABLE void choose(double record);
     Q_INVOKABLE void preview(double record);  // leaves the selection of the window alone
     Q_INVOKABLE void chooseEntry();           // the newest entry
-    Q_INVOKABLE void step(int rows);          // to the record so many rows from the chosen one
-    Q_INVOKABLE void unfold(int row);
-    // The record at a place in a segment, in a row of its own; -1: there is none.
-    Q_INVOKABLE double show(double segment, double offset);
-    Q_INVOKABLE int rowOf(double record) const;
-    Q_INVOKABLE double segmentOf(int row) const;  // -1: there is no such row
-    // The first row behind a place in the log; rowCount() if all are before it.
-    Q_INVOKABLE int rowBehind(double segment, double offset) const;
+    Q_INVOKABLE double recordsBefore(double segment, double offset) const;
 
 signals:
+    void restarted();  // the records are gone, and will be read again
     void sessionChanged();
     void sourceChanged();
     void activeChanged();
@@ -121,19 +97,14 @@ private:
     void updateOutcomes();
     bool followsSession() const { return m_session && m_folder.isEmpty() && any(); }
     void grow();
-    void showSummaries(std::size_t first, std::size_t last);
-    void foldMore();
-    void reveal(std::size_t record);
     void mark(qint64 record);
     void follow();  // the selection of the window
-    QString foldedText(const WalRows::Range& range) const;
-    QString textOf(std::size_t record) const;
 
     FollowedSession m_session;
     QString m_folder, m_member;
     std::shared_ptr<WalLog> m_log;
     QPointer<EntryOutcomes> m_outcomes;
-    WalRows m_rows;
+    std::size_t m_knownRecords = 0;
     RowModel<WalSegmentRow> m_segments{this};
     qint64 m_chosen = -1;
     std::uint64_t m_seen = 0;         // the view count of the session when the source was looked for

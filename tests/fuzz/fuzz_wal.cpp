@@ -9,7 +9,7 @@
 // it.
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/wal_fields.h"
+#include "cluster/inspect/wal_bits.h"
 #include "cluster/inspect/wal_files.h"
 #include "cluster/inspect/wal_marks.h"
 #include "cluster/storage/files/memory_file_system.h"
@@ -134,9 +134,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     prepare(fs, input);
     (void)inspect::listWalFiles(fs, kDirectory);
     if (const auto read = inspect::readWalRecords(fs, kDirectory, {}, 1000)) {
-        for (const auto& record : read->records)
-            for (const auto& field : inspect::walFields(record))
-                (void)inspect::walByte(record, field, field.span.end() - 1);
+        for (const auto& record : read->records) {
+            const inspect::WalTree tree = inspect::walTree(record, {}, false);
+            for (const auto& node : tree.nodes)
+                if (node.span.length > 0) (void)inspect::explainBits(record.raw, tree, node.span.end() - 1);
+        }
     }
     (void)inspect::readWalMarks(fs, kDirectory, {}, 1000);
     const auto marks = readWalSnapshotMarks(fs, kDirectory);

@@ -3,7 +3,6 @@
 
 // The models of the WAL and Log tabs, on logs that are written here.
 #include "cluster/base/clock.h"
-#include "cluster/base/rng.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "cluster/telemetry/old_summaries.h"
@@ -11,9 +10,9 @@
 #include "gui/panels/log/log_model.h"
 #include "gui/wal/disk_moment.h"
 #include "gui/wal/record_bytes.h"
-#include "gui/wal/record_search.h"
 #include "gui/wal/state_plot.h"
 #include "gui/wal/wal_model.h"
+#include "gui/wal/workspace/record_list.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>
@@ -31,14 +30,6 @@ using inspect::WalRecordKind;
 namespace {
 
 constexpr int kPatienceMs = 30'000;
-
-WalMark markOf(WalRecordKind kind, std::uint64_t term, std::uint64_t vote = 0) {
-    WalMark mark;
-    mark.kind = kind;
-    mark.term = term;
-    mark.vote = vote;
-    return mark;
-}
 
 // A log of puts under `folder`, each entry committed at once; the term grows at `electedAt`.
 class WrittenLog {
@@ -81,83 +72,28 @@ QString textOfRows(const RecordBytes& bytes, QList<WalByteLabel> WalByteRow::*la
     return text.remove(' ');
 }
 
-int rowSaying(const WalModel& model, const QString& text) {
-    for (int row = 0; row < model.rowCount(); ++row)
-        if (model.index(row).data(WalModel::TextRole).toString() == text) return row;
-    return -1;
-}
-
 }  // namespace
 
 class TestWalPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    // Whatever is appended, folded and shown again: each record has exactly one row, and what says something its own.
-    void eachRecordHasItsRow() {
-        base::Rng rng(5);
-        WalRows rows;
-        std::vector<WalMark> marks;
-        std::uint64_t term = 1;
-        std::size_t shownAgain = 0;
-        for (int round = 0; round < 200; ++round) {
-            std::vector<WalMark> more;
-            for (std::size_t i = 0, count = 1 + rng.below(200); i < count; ++i) {
-                if (rng.below(300) == 0) ++term;
-                more.push_back(markOf(rng.chance(0.5) ? WalRecordKind::entry : WalRecordKind::state, term, 7));
-                if (more.back().kind == WalRecordKind::entry) more.back().vote = 0;
-            }
-            rows.append(more);
-            marks.insert(marks.end(), more.begin(), more.end());
-            while (const auto range = rows.nextFold()) {
-                rows.addFolded(*range);
-                rows.dropOwn(*range);
-            }
-            if (rng.below(10) == 0) {
-                for (int row = 0; row < rows.rowCount(); ++row)
-                    if (rows.at(row).folded) {
-                        shownAgain += rows.at(row).records.count;
-                        rows.addOwn(row);
-                        rows.dropFolded(row);
-                        break;
-                    }
-            }
-            std::size_t next = 0;
-            for (int row = 0; row < rows.rowCount(); ++row) {
-                const WalRows::Row one = rows.at(row);
-                QCOMPARE(one.records.first, next);
-                QVERIFY(one.folded || one.records.count == 1);
-                for (std::size_t record = next; record < next + one.records.count; ++record) {
-                    QCOMPARE(rows.rowOf(record), row);
-                    QVERIFY(!one.folded || record == 0 || marks[record].term == marks[record - 1].term);
-                }
-                next += one.records.count;
-            }
-            QCOMPARE(next, marks.size());
-        }
-        // Most of the others are folded.
-        QVERIFY(static_cast<std::size_t>(rows.rowCount()) - shownAgain < (marks.size() - shownAgain) / 5);
-    }
-
-    void aLogIsFollowedAndFolded() {
+    void aLogIsFollowed() {
         const QTemporaryDir folder;
         WrittenLog log(folder.path());
         log.put(300, 1);
         WalModel model;
-        QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        RecordList list;
+        list.setHideHardStates(false);
+        list.setLog(&model);
         model.setFolder(folder.path());
         QTRY_COMPARE_WITH_TIMEOUT(model.total(), 603.0, kPatienceMs);
-        QVERIFY2(model.rowCount() < 100, qPrintable(QString::number(model.rowCount())));
-        QTRY_VERIFY_WITH_TIMEOUT(rowSaying(model, "put k = v") > 0, kPatienceMs);
-        QVERIFY(rowSaying(model, "commit 300, no vote") < 0 && rowSaying(model, "commit 300, vote abc") > 0);
-        log.put(5, 2);  // an election: its records say something
+        log.put(5, 2);
         QTRY_COMPARE_WITH_TIMEOUT(model.total(), 613.0, kPatienceMs);
-        // A folded record gets its row when it is chosen.
-        const int rows = model.rowCount();
         model.choose(250);
-        QVERIFY(model.rowCount() > rows + 100);
-        QCOMPARE(model.index(model.chosenRow()).data(WalModel::NumberRole).toDouble(), 250.0);
-        model.step(1);
+        list.window()->setSize(3);
+        QVERIFY(list.window()->first() <= 250 && 250 < list.window()->end());
+        list.step(1);
         QCOMPARE(model.chosen(), 251.0);
         // A second model of the folder has the records at once, because it shares them with the first.
         WalModel second;
@@ -183,13 +119,13 @@ private slots:
         QCOMPARE(bytes.rowCount(), bytes.size() / 8);
         const QString hex = textOfRows(bytes, &WalByteRow::runs);
         QCOMPARE(QByteArray::fromHex(hex.toLatin1()).toStdString(), bytes.record()->raw);
-        QVERIFY(bytes.crc().valid);
+        QVERIFY(bytes.record()->crcOk);
         const int key = static_cast<int>(hex.indexOf("0a016b") / 2);
         bytes.point(key + 2);
         QCOMPARE(bytes.fieldBegin(), key);
         QCOMPARE(bytes.fieldEnd(), key + 3);
         QCOMPARE(bytes.bits(), QString("0110 1011"));
-        QVERIFY2(bytes.bitsText().endsWith(" k"), qPrintable(bytes.bitsText()));
+        QVERIFY2(bytes.bitsText().contains('k'), qPrintable(bytes.bitsText()));
         model.choose(-1);
         QVERIFY(!bytes.any());
     }
@@ -209,7 +145,7 @@ private slots:
             bytes.point(secret);
             return QList<bool>{textOfRows(bytes, &WalByteRow::runs).contains("5a5a5a"),
                                textOfRows(bytes, &WalByteRow::meanings).contains("ZZZ"), bytes.bits() == "0101 1010",
-                               bytes.bitsText().endsWith('Z'), !bytes.bitsAt(secret).isEmpty()};
+                               bytes.bitsText().contains('Z'), !bytes.bitsAt(secret).isEmpty()};
         };
         QCOMPARE(leaks(), QList<bool>(5, false));
         bytes.setRevealed(true);
@@ -246,28 +182,23 @@ private slots:
         const QTemporaryDir folder;
         WrittenLog log(folder.path());
         log.put(6, 1);
-        log.write("needle");
+        log.write("needle", "10.0.0.1");
         log.put(6, 1);
         WalModel model;
         model.setFolder(folder.path());
         QTRY_VERIFY_WITH_TIMEOUT(model.total() > 13 && !model.reading(), kPatienceMs);
-        RecordSearch search;
-        search.setLog(&model);
-        QSignalSpy found(&search, &RecordSearch::found);
+        RecordList list;
+        list.setLog(&model);
         const auto chosen = [&] { return model.log().marks()[static_cast<std::size_t>(model.chosen())].index; };
-        search.find("1,0");  // as people write numbers
+        QCOMPARE(list.goToIndex("1,0"), QString());
         QCOMPARE(chosen(), std::uint64_t{10});
-        search.find("99");
-        QVERIFY(search.note().contains("99") && search.note().contains("13"));
-        search.find("Needle");  // behind the tenth there is none: it goes on at the beginning
-        QTRY_COMPARE_WITH_TIMEOUT(found.count(), 2, kPatienceMs);
-        QCOMPARE(chosen(), std::uint64_t{7});
-        search.find("put k", true);
-        QTRY_COMPARE_WITH_TIMEOUT(found.count(), 3, kPatienceMs);
-        QCOMPARE(chosen(), std::uint64_t{6});
-        search.find("nowhere");
-        QTRY_VERIFY_WITH_TIMEOUT(search.note().contains("nowhere"), kPatienceMs);
-        QVERIFY(!search.searching());
+        QVERIFY(list.goToIndex("99").contains("13"));
+        for (const char* text : {"Needle", "10.0.0.1"}) {
+            list.setFilter(text);
+            QTRY_COMPARE_WITH_TIMEOUT(list.window()->count(), 1, kPatienceMs);
+            list.step(1);
+            QCOMPARE(chosen(), std::uint64_t{7});
+        }
     }
 
     void foldersWithoutALog() {

@@ -3,7 +3,7 @@
 
 // The meaning of each byte, on bytes that a real etcd wrote, and the short marks of a long log.
 
-#include "cluster/inspect/wal_fields.h"
+#include "cluster/inspect/wal_bits.h"
 #include "cluster/inspect/wal_files.h"
 #include "cluster/inspect/wal_marks.h"
 #include "cluster/storage/files/memory_file_system.h"
@@ -35,7 +35,8 @@ std::unique_ptr<storage::Wal> makeLog(base::FileSystem& fs, std::uint64_t segmen
 
 QStringList textsOf(const WalRecordInfo& record) {
     QStringList texts;
-    for (const WalField& field : walFields(record)) texts << QString::fromStdString(field.text.english());
+    for (const WalNode& node : walTree(record, {}, false).nodes)
+        texts << QString::fromStdString(node.name + " " + node.value.english()).trimmed();
     return texts;
 }
 
@@ -52,13 +53,13 @@ private slots:
         const auto read = readWalRecords(fs, kFields, {}, 100);
         QVERIFY(read.ok());
         QCOMPARE(read->records.size(), 4ULL);
-        QCOMPARE(textsOf(read->records[1])[4], QString("NodeID 628ed94ad692e8a1"));
+        QVERIFY(textsOf(read->records[1]).contains("NodeID 628ed94ad692e8a1"));
         const WalRecordInfo& put = read->records[3];
         QVERIFY(!put.crcOk);  // another record was before it
-        QCOMPARE(textsOf(put),
-                 (QStringList{"length 44, padding 4", "type 2, entry", "crc 0x6f179396", "data: 34 bytes",
-                              "Type Normal", "Term 2", "Index 5", "Data: 26 bytes", "put: 10 bytes", "key foo",
-                              "value bar", "header: 11 bytes", "ID e8a1a205361a3405", "padding 4"}));
+        QCOMPARE(textsOf(put), (QStringList{"Frame length 44, padding 4", "length 44", "padding 4", "Record",
+                                            "type 2 entryType", "crc 0x6f179396", "Entry", "Type 0 EntryNormal",
+                                            "Term 2", "Index 5", "InternalRaftRequest", "Put", "key foo", "value bar",
+                                            "header", "ID e8a1a205361a3405", "Padding"}));
     }
     // Without gaps, whatever a record is; a byte belongs to the field that says so.
     void fieldsCoverTheFrame() {
@@ -72,25 +73,14 @@ private slots:
         const auto read = readWalRecords(fs, kFields, {}, 100);
         QCOMPARE(read->records.size(), 7ULL);
         for (const WalRecordInfo& record : read->records) {
-            const auto fields = walFields(record);
-            std::uint32_t offset = 0;
-            for (const WalField& field : fields) {
-                QCOMPARE(field.span.offset, offset);
-                QVERIFY(field.span.length > 0);
-                offset = field.span.end();
+            const WalTree tree = walTree(record, {}, false);
+            for (std::uint32_t byte = 0; byte < record.raw.size(); ++byte) {
+                const ByteSpan span = tree.nodes.at(static_cast<std::size_t>(tree.owners.at(byte))).span;
+                QVERIFY(span.offset <= byte && byte < span.end());
+                QVERIFY(!explainBits(record.raw, tree, byte).text.english().empty());
             }
-            QCOMPARE(offset, static_cast<std::uint32_t>(record.raw.size()));
-            for (std::uint32_t byte = 0; byte < offset; ++byte) {
-                const int at = fieldAt(fields, byte);
-                QVERIFY(at >= 0);
-                const WalField& field = fields[static_cast<std::size_t>(at)];
-                QVERIFY(field.span.offset <= byte && byte < field.span.end());
-                QCOMPARE(walByte(record, field, byte).bits.size(), 9ULL);
-                QVERIFY(!walByte(record, field, byte).text.english().empty());
-            }
-            QCOMPARE(fieldAt(fields, offset), -1);
         }
-        QVERIFY(textsOf(read->records[4]).contains("2 bytes, cannot be decoded"));
+        QVERIFY(textsOf(read->records[4]).contains("? cannot be decoded"));
         QVERIFY(textsOf(read->records[5]).contains("node_id 5"));
     }
     void whatAChangedByteMakesOfARecord() {

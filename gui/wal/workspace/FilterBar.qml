@@ -13,6 +13,7 @@ Item {
     required property RecordList list
     required property WalStatus status
     readonly property bool narrow: width < 680 * Theme.u
+    readonly property bool stacked: width < 460 * Theme.u
 
     signal finished()  // the focus can go back to the list
 
@@ -30,7 +31,7 @@ Item {
         applyFilter()
     }
 
-    implicitHeight: 30 * Theme.u
+    implicitHeight: goToButton.y + goToButton.height
 
     Timer {
         id: typing
@@ -42,8 +43,8 @@ Item {
         objectName: "walFilter"
         readonly property string applied: root.list.filter
 
-        width: hide.x - Theme.gapLarge
-        height: root.height
+        width: root.stacked ? root.width : hide.x - Theme.gapLarge
+        height: goToButton.height
         leftPadding: 10 * Theme.u
         rightPadding: extras.width + Theme.gap
         font.pixelSize: Theme.smallSize
@@ -99,9 +100,10 @@ Item {
     }
     Toggle {
         id: hide
-        x: goToButton.x - width - Theme.gapLarge
+        x: root.stacked ? 0 : goToButton.x - width - Theme.gapLarge
+        y: goToButton.y
         width: Math.ceil(implicitContentWidth)
-        height: root.height
+        height: goToButton.height
         text: root.narrow ? qsTr("Hide HardState") : qsTr("Hide HardState (%L1)").arg(root.status.hardStates)
         checked: root.list.hideHardStates
         onToggled: root.list.hideHardStates = checked
@@ -113,6 +115,7 @@ Item {
     WalButton {
         id: goToButton
         x: root.width - width
+        y: root.stacked ? height + Theme.gapSmall : 0
         text: qsTr("Go to index…")
         onClicked: goTo.open()
     }

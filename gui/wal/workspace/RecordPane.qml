@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RecordPane is the list of records with its filter.
+// RecordPane is the list of records with its filter. For a stopped node, or in the past, it marks what was durable.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -14,9 +14,14 @@ FocusScope {
     required property WalModel log
     required property RecordList list
     required property WalStatus status
+    required property DiskMoment moment
     required property bool compact
     required property real rowHeight
-    readonly property real rowsTop: 67 * Theme.u
+    property bool framed: true
+    readonly property real rowsTop: bar.y + bar.height + 28 * Theme.u
+    readonly property real footerHeight: footer.height
+    readonly property int durableRows: moment.any && list.window.count > 0
+        ? list.rowsBefore(log.recordsBefore(moment.segment, moment.offset)) : -1
 
     signal copyRequested()
 
@@ -24,19 +29,29 @@ FocusScope {
     function focusFilter() { bar.focusFilter() }
     function askForIndex() { bar.askForIndex() }
 
-    Card { anchors.fill: parent }
+    onDurableRowsChanged: followDisk.ask()
+
+    Later {
+        id: followDisk
+        onDue: if (root.log.chosen < 0) root.list.reveal(root.moment.any ? root.durableRows : root.list.window.count)
+    }
+    Card {
+        anchors.fill: parent
+        visible: root.framed
+    }
     RecordColumns {
         id: layout
         width: rows.width
         compact: root.compact
+        hasResults: root.log.replays
         numberDigits: String(root.log.total).length
         offsetDigits: root.status.offsetDigits
         indexDigits: root.status.indexDigits
     }
     FilterBar {
         id: bar
-        x: 12 * Theme.u
-        y: 9 * Theme.u
+        x: root.framed ? 12 * Theme.u : 0
+        y: root.framed ? 9 * Theme.u : 0
         width: root.width - 2 * x
         list: root.list
         status: root.status
@@ -51,13 +66,13 @@ FocusScope {
 
         Repeater {
             model: root.list.error.length > 0 ? [] : [
-                { text: "#", right: layout.offset },
+                { text: layout.offset > 0 ? "#" : "", right: layout.offset },
                 { text: root.compact ? "" : qsTr("Offset"), right: layout.term - 2 * layout.letter },
                 { text: qsTr("Term"), left: layout.term },
                 { text: qsTr("Index"), right: layout.type - 2 * layout.letter },
                 { text: qsTr("Type"), left: layout.type },
                 { text: qsTr("Summary"), left: layout.summary },
-                { text: qsTr("Result"), left: layout.result },
+                { text: layout.hasResults ? qsTr("Result") : "", left: layout.result },
                 { text: qsTr("CRC"), right: layout.width - Theme.gap }
             ]
 
@@ -98,7 +113,7 @@ FocusScope {
         objectName: "records"
         anchors.fill: parent
         anchors.topMargin: root.rowsTop
-        anchors.bottomMargin: 2 * Theme.u
+        anchors.bottomMargin: 2 * Theme.u + footer.height
         focus: true
         rows: root.list.window
         rowHeight: root.rowHeight
@@ -109,21 +124,35 @@ FocusScope {
 
         Column {
             id: rows
-            x: 6 * Theme.u
+            x: root.framed ? 6 * Theme.u : 0
             width: scroller.width - x - 10 * Theme.u
 
             Repeater {
                 model: root.list.rows
 
-                RecordRow {
-                    width: rows.width
-                    height: root.rowHeight
-                    columns: layout
-                    selected: row.number === root.log.chosen
-                    focused: scroller.activeFocus
-                    onClicked: {
-                        root.focusContent()
-                        root.log.choose(row.number)
+                Column {
+                    id: line
+                    required property int index
+                    required property walRecordRow row
+                    readonly property int position: root.list.window.first + index
+
+                    DiskLine {
+                        width: rows.width
+                        visible: line.position === root.durableRows
+                        moment: root.moment
+                    }
+                    RecordRow {
+                        width: rows.width
+                        height: root.rowHeight
+                        opacity: root.moment.any && line.position >= root.durableRows ? 0.55 : 1
+                        row: line.row
+                        columns: layout
+                        selected: row.number === root.log.chosen
+                        focused: scroller.activeFocus
+                        onClicked: {
+                            root.focusContent()
+                            root.log.choose(selected && !root.log.keepsSelection ? -1 : row.number)
+                        }
                     }
                 }
             }
@@ -134,6 +163,38 @@ FocusScope {
             text: root.list.searching || root.log.reading ? qsTr("No matches so far")
                                                                : qsTr("No record matches the filter")
             quiet: true
+        }
+    }
+    // The line keeps its room here while it is among the rows.
+    Column {
+        id: footer
+        x: rows.x
+        y: root.height - height - 2 * Theme.u
+        height: visible ? implicitHeight : 0
+        visible: root.moment.any
+
+        DiskLine {
+            width: rows.width
+            opacity: root.durableRows === root.list.window.count ? 1 : 0
+            moment: root.moment
+        }
+        Repeater {
+            model: root.moment.memory
+
+            WalText {
+                required property string modelData
+                width: rows.width
+                height: root.rowHeight
+                leftPadding: Theme.gap
+                text: modelData
+                quiet: true
+
+                HatchArea {
+                    anchors.fill: parent
+                    z: -1
+                    color: Theme.color.line
+                }
+            }
         }
     }
 }

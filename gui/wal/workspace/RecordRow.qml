@@ -17,6 +17,7 @@ SelectableRow {
     WalText {
         width: root.columns.offset
         height: root.height
+        visible: width > 0
         text: root.row.number
         isData: true
         fixed: true
@@ -82,6 +83,7 @@ SelectableRow {
         x: root.columns.result
         width: root.columns.crc - x + root.columns.letter
         height: root.height
+        visible: root.columns.hasResults
         spans: root.row.result
         onImplicitWidthChanged: root.columns.widestResult = Math.max(root.columns.widestResult, implicitWidth)
 

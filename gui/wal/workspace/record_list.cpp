@@ -19,6 +19,11 @@ constexpr std::size_t kFilterBatchRecords = 50'000, kFilterBatchBytes = 16 << 20
 
 RecordList::RecordList(QObject* parent) : QObject(parent) {
     connect(&m_window, &RowWindow::changed, this, &RecordList::refreshRows);
+    connect(&m_window, &RowWindow::changed, this, &RecordList::scrolled);
+    connect(&m_window, &RowWindow::resized, this, [this](bool wasAtEnd) {
+        if (wasAtEnd && m_log && m_log->live()) m_window.setFirst(m_window.count());
+        revealSelection();
+    });
 }
 
 void RecordList::setLog(WalModel* log) {
@@ -26,7 +31,7 @@ void RecordList::setLog(WalModel* log) {
     if (m_log) m_log->disconnect(this);
     m_log = log;
     if (log) {
-        connect(log, &WalModel::modelReset, this, &RecordList::restart);
+        connect(log, &WalModel::restarted, this, &RecordList::restart);
         connect(log, &WalModel::stateChanged, this, &RecordList::extend);
         connect(log, &WalModel::detailsChanged, this, &RecordList::refreshRows);
         connect(log, &WalModel::chosenChanged, this, &RecordList::revealSelection);
@@ -60,6 +65,15 @@ bool RecordList::searching() const {
 
 qreal RecordList::progress() const {
     return m_log && m_log->total() > 0 ? static_cast<qreal>(m_shown.size()) / m_log->total() : 0;
+}
+
+double RecordList::segment() const {
+    if (!m_log || m_window.count() == 0) return -1;
+    return m_log->log().marks()[m_shown.recordAt(static_cast<std::size_t>(m_window.end() - 1))].segment;
+}
+
+int RecordList::rowsBefore(int record) const {
+    return static_cast<int>(m_shown.countBefore(std::min(m_shown.size(), static_cast<std::size_t>(record))));
 }
 
 void RecordList::cancel() {

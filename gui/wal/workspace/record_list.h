@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RecordList is the filtered list of records in the WAL workspace. The filter runs in the background, one batch at a
-// time, and continues with the records that a live node appends.
+// RecordList is the filtered list of records in the WAL workspace and panel. The filter runs in the background, one
+// batch at a time, and continues with the records that a live node appends.
 #pragma once
 
 #include "cluster/inspect/record_set.h"
@@ -52,6 +52,7 @@ class RecordList : public QObject {
     Q_PROPERTY(bool filtered READ filtered NOTIFY changed)
     Q_PROPERTY(bool searching READ searching NOTIFY changed)
     Q_PROPERTY(bool canceled READ canceled NOTIFY changed)
+    Q_PROPERTY(double segment READ segment NOTIFY scrolled)  // of the last visible row; -1 if there is none
     Q_PROPERTY(qreal progress READ progress NOTIFY changed)
 
 public:
@@ -70,10 +71,13 @@ public:
     bool searching() const;  // more than a few new records are left to check
     bool canceled() const { return m_canceled; }
     qreal progress() const;
+    double segment() const;
     const inspect::RecordSet& shown() const { return m_shown; }
 
     Q_INVOKABLE void cancel();  // the matches so far stay in the list
     Q_INVOKABLE void resume();
+    Q_INVOKABLE int rowsBefore(int record) const;
+    Q_INVOKABLE void reveal(int row) { m_window.reveal(row); }
     Q_INVOKABLE void step(int rows);          // moves the selection
     Q_INVOKABLE void selectNear(int record);  // selects the listed record that is closest to this one
     // Selects the entry, and clears a filter that hides it. Returns an error message, or an empty string.
@@ -82,6 +86,7 @@ public:
 signals:
     void logChanged();
     void changed();
+    void scrolled();
 
 private:
     void restart();

@@ -29,7 +29,11 @@ public:
     int end() const { return std::min(m_count, m_first + m_size); }
 
     void setFirst(int first) { update(m_count, first, m_size); }
-    void setSize(int size) { update(m_count, m_first, std::max(1, size)); }
+    void setSize(int size) {
+        const bool wasAtEnd = end() == m_count;
+        update(m_count, m_first, std::max(1, size));
+        emit resized(wasAtEnd);
+    }
     void setCount(int count, bool followEnd = false) {
         update(count, followEnd && end() == m_count ? count : m_first, m_size);
     }
@@ -41,6 +45,7 @@ public:
 
 signals:
     void changed();
+    void resized(bool wasAtEnd);
 
 private:
     void update(int count, int first, int size) {

@@ -39,6 +39,10 @@ Item {
             wal = createTemporaryObject(walComponent, root)
             log = createTemporaryObject(logComponent, root)
         }
+        function record(text) {
+            Find.finishLayout(wal)
+            return Find.first(wal, item => item.columns !== undefined && item.row?.line === text)
+        }
         function said(panel, part) {
             return Find.first(panel, item => item.lineCount !== undefined && String(item.text).includes(part))
         }
@@ -46,24 +50,24 @@ Item {
         function test_1_anEntryAndItsRecord() {
             bench.session.actions.put("course/room", "H-106")
             const text = "put course/room = H-106"
-            tryVerify(() => Find.label(log, text) !== null && Find.label(wal, text) !== null, patience)
+            tryVerify(() => Find.label(log, text) !== null && record(text) !== null, patience)
             mouseClick(Find.label(log, text))
             tryVerify(() => Find.beginning(wal, "Record ") !== null, patience, "its record is chosen")
             tryVerify(() => said(wal, "value H-106") !== null, patience, "with its bytes")
-            verify(Find.label(wal, "CRC chain valid") !== null)
+            verify(Find.label(wal, "valid") !== null)
             tryVerify(() => said(log, "In n1’s WAL: segment 0, byte ") !== null, patience)
             // The other way round.
             bench.session.selection.clear()
             tryVerify(() => Find.beginning(wal, "Record ") === null)
-            mouseClick(Find.label(wal, text))
+            mouseClick(record(text))
             tryVerify(() => said(log, "committed and stored on disk by 1 of 1") !== null, patience)
             // By keyboard: to the record before and back, and through the bytes.
-            const records = Find.first(wal, item => item.objectName === "records")
-            const number = records.model.chosen
+            const records = findChild(wal, "recordList")
+            const number = records.log.chosen
             keyClick(Qt.Key_Up)
-            compare(records.model.chosen, number - 1)
+            compare(records.log.chosen, number - 1)
             keyClick(Qt.Key_Down)
-            compare(records.model.chosen, number)
+            compare(records.log.chosen, number)
             tryVerify(() => said(wal, "value H-106") !== null, patience)
             const bytes = Find.first(wal, item => item.objectName === "bytes")
             mouseClick(bytes, bytes.placeWidth + bytes.cell / 2, bytes.rowHeight / 2)
@@ -71,7 +75,7 @@ Item {
             keyClick(Qt.Key_Down)
             keyClick(Qt.Key_Right)
             compare(bytes.held, 9)
-            verify(said(wal, "type 2, entry") !== null)
+            verify(said(wal, "type 2 entryType") !== null)
             compare(bytes.bytes.fieldBegin, 8)
         }
         function test_2_killedAndDamaged() {
@@ -86,11 +90,11 @@ Item {
             bench.session.selection.clear()
             tryVerify(() => Find.beginning(wal, "Record ") === null)
             bench.session.actions.put("last", "1")
-            tryVerify(() => Find.label(wal, "put last = 1") !== null, patience)
+            tryVerify(() => record("put last = 1") !== null, patience)
             bench.session.actions.node(Actions.Kill, "n1")
             tryVerify(() => Find.beginning(wal, "on disk when killed") !== null, patience)
             // The store has applied this entry long ago.
-            mouseClick(Find.label(wal, "put course/room = H-106"))
+            mouseClick(record("put course/room = H-106"))
             tryVerify(() => said(wal, "value H-106") !== null, patience)
             const bytes = Find.first(wal, item => item.objectName === "bytes")
             mouseClick(bytes, bytes.placeWidth + 7.5 * bytes.cell, bytes.rowHeight * 3.5)
