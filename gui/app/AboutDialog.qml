@@ -12,12 +12,12 @@ Dialog {
 
     readonly property AboutInfo info: AboutInfo {}
 
-    component Paragraph: TextLabel {
+    component WrappedLabel: TextLabel {
         width: parent ? parent.width : 0
         wrapMode: Text.Wrap
         elide: Text.ElideNone
     }
-    component Location: Paragraph {
+    component Location: WrappedLabel {
         isData: true
         fixed: true
         font.pixelSize: Theme.smallSize
@@ -27,20 +27,20 @@ Dialog {
     body: qsTr("Version %1").arg(info.version)
     cancelText: qsTr("Close")
 
-    Paragraph {
+    WrappedLabel {
         text: qsTr("Copyright © The Raftarium authors. Licensed under the Apache License, Version 2.0.")
     }
-    Paragraph {
+    WrappedLabel {
         text: qsTr("Raftarium uses Qt %1 under the GNU Lesser General Public License (LGPL), version 3.")
             .arg(root.info.qtVersion)
     }
-    Paragraph {
+    WrappedLabel {
         text: qsTr("Qt is copyright © The Qt Company Ltd. and other contributors. Its source code is available at:")
     }
     Location {
         text: "https://download.qt.io/archive/qt/"
     }
-    Paragraph {
+    WrappedLabel {
         text: root.info.licenseFolder.length > 0
             ? qsTr("The license texts of the bundled third-party libraries are in:")
             : qsTr("In a Raftarium package, the license texts of the bundled third-party libraries are in:")

@@ -28,7 +28,6 @@ Rectangle {
             running: root.visible
         }
         WrappedLabel {
-            width: parent.width
             horizontalAlignment: Text.AlignHCenter
             text: root.lessons?.state === LessonPlayer.Resuming ? qsTr("Replaying the lesson up to this step…")
                                                                 : qsTr("Preparing the cluster…")

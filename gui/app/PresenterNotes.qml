@@ -52,8 +52,9 @@ Card {
             PushButton { text: qsTr("End"); hint: qsTr("Close the audience window (F5)"); onClicked: root.ended() }
         }
     }
-    LessonScroll {
+    ScrollPane {
         id: room
+        keyboard: true
         anchors { left: parent.left; right: parent.right; top: head.bottom; bottom: parent.bottom; margins: Theme.gapLarge; topMargin: Theme.gap }
         anchors.rightMargin: 0
         contentHeight: page.height

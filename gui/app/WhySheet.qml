@@ -29,12 +29,9 @@ Card {
         hint: qsTr("Hide the causes")
         onClicked: root.session.why.close()
     }
-    Flickable {
+    ScrollPane {
         anchors { left: parent.left; right: parent.right; top: answer.bottom; bottom: parent.bottom; margins: Theme.gap }
         contentHeight: steps.height
-        clip: true
-        interactive: contentHeight > height
-        boundsBehavior: Flickable.StopAtBounds
         WhySteps { id: steps; width: parent.width; session: root.session; letters: Theme.titleSize }
     }
 }

@@ -19,7 +19,7 @@ Card {
 
     onItemChanged: page.contentY = 0
 
-    BrowserFlickable {
+    ScrollPane {
         id: page
         anchors.fill: parent
         anchors.margins: Theme.gapLarge

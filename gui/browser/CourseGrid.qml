@@ -8,7 +8,7 @@ import QtQuick
 import Raftarium.Browser
 import Raftarium.Theme
 
-BrowserFlickable {
+ScrollPane {
     id: root
 
     required property var sections  // see CourseSection

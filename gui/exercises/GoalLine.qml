@@ -51,7 +51,7 @@ T.AbstractButton {
             source: root.row.text
             commandsShown: false
         }
-        Paragraph {
+        WrappedLabel {
             text: qsTr("%n points", "", root.row.points) + (root.note.length > 0 ? " · " + root.note : "")
             quiet: true
             font.pixelSize: Theme.smallSize

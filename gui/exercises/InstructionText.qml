@@ -30,7 +30,7 @@ Column {
     width: parent ? parent.width : 0
     spacing: Theme.gap
 
-    Paragraph {
+    WrappedLabel {
         text: root.parts.map((part, index) => root.markup(part, index % 2 === 1)).join("")
         textFormat: Text.RichText
         isData: true
@@ -40,9 +40,11 @@ Column {
     Repeater {
         model: root.commands
 
-        CopyBox {
+        CommandBox {
             required property string modelData
 
+            width: parent?.width ?? 0
+            framed: true
             command: modelData
         }
     }

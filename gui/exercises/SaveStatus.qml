@@ -6,7 +6,7 @@ import QtQuick
 import Raftarium.Exercises
 import Raftarium.Theme
 
-Paragraph {
+WrappedLabel {
     required property FileSaver saver
     readonly property bool failed: saver.error.length > 0
 

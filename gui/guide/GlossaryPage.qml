@@ -166,13 +166,11 @@ T.Popup {
             wrapMode: Text.Wrap
             elide: Text.ElideNone
         }
-        Flickable {
+        ScrollPane {
             id: page
             anchors { left: list.right; leftMargin: 2 * Theme.gapLarge; right: parent.right; top: list.top; bottom: parent.bottom }
             visible: !root.mistakes && root.shown.length > 0
             contentHeight: words.height
-            boundsBehavior: Flickable.StopAtBounds
-            clip: true
             Column {
                 id: words
                 width: page.width

@@ -8,7 +8,7 @@ import QtQuick
 import Raftarium.Laboratory
 import Raftarium.Theme
 
-Flickable {
+ScrollPane {
     id: root
 
     required property Laboratory laboratory
@@ -18,9 +18,6 @@ Flickable {
     readonly property real between: low ? Theme.gapSmall : Theme.gap
 
     contentHeight: page.height
-    clip: true
-    interactive: contentHeight > height
-    boundsBehavior: Flickable.StopAtBounds
 
     component Sign: Rectangle {
         id: badge
@@ -32,7 +29,7 @@ Flickable {
         color: ink
         TextLabel { anchors.centerIn: parent; text: badge.text; isData: true; color: Theme.color.panel; font.weight: Font.Bold }
     }
-    component Paragraph: TextLabel {
+    component WrappedLabel: TextLabel {
         font.pixelSize: root.low ? Theme.bodySize : Theme.titleSize
         wrapMode: Text.Wrap
         elide: Text.ElideNone
@@ -58,7 +55,7 @@ Flickable {
                     width: parent.width
                     spacing: Theme.gap
                     Sign { id: sign; text: root.laboratory.light.length > 0 ? "✕" : "✓"; ink: root.laboratory.light.length > 0 ? Theme.color.danger : Theme.color.accent }
-                    Paragraph {
+                    WrappedLabel {
                         objectName: "laboratoryLight"
                         width: parent.width - sign.width - parent.spacing
                         text: root.laboratory.light.length > 0 ? qsTr("%1 is violated").arg(root.laboratory.light) : qsTr("All safety checks pass")
@@ -74,8 +71,8 @@ Flickable {
                         required property factRow modelData
                         width: red.width
                         spacing: Theme.gap
-                        Paragraph { id: number; text: fact.index + 1; isData: true; font.weight: Font.Bold }
-                        Paragraph { width: parent.width - number.width - go.width - 2 * parent.spacing; text: fact.modelData.text }
+                        WrappedLabel { id: number; text: fact.index + 1; isData: true; font.weight: Font.Bold }
+                        WrappedLabel { width: parent.width - number.width - go.width - 2 * parent.spacing; text: fact.modelData.text }
                         PushButton {
                             id: go
                             small: true
@@ -101,12 +98,12 @@ Flickable {
                 y: root.inset
                 width: parent.width - 2 * root.inset
                 spacing: root.between
-                Paragraph {
+                WrappedLabel {
                     width: book.width
                     text: root.spoke ? qsTr("%1 skipped this rule at step %2").arg(root.laboratory.objection.member).arg(root.laboratory.objection.step) : qsTr("This rule is disabled")
                     color: Theme.color.danger
                 }
-                Paragraph {
+                WrappedLabel {
                     objectName: "laboratoryRule"
                     width: book.width
                     text: root.laboratory.rule
@@ -114,9 +111,9 @@ Flickable {
                     font.weight: Font.DemiBold
                     font.strikeout: true
                 }
-                Paragraph { width: book.width; visible: text.length > 0; text: root.spoke ? root.laboratory.objection.values : root.laboratory.without }
-                Paragraph { objectName: "laboratoryObjection"; width: book.width; visible: root.spoke; text: qsTr("The rule would say: “%1”").arg(root.laboratory.objection.says) }
-                Paragraph { width: book.width; visible: root.spoke; text: qsTr("What happened instead: %1").arg(root.laboratory.objection.done); color: Theme.color.danger; font.weight: Font.DemiBold }
+                WrappedLabel { width: book.width; visible: text.length > 0; text: root.spoke ? root.laboratory.objection.values : root.laboratory.without }
+                WrappedLabel { objectName: "laboratoryObjection"; width: book.width; visible: root.spoke; text: qsTr("The rule would say: “%1”").arg(root.laboratory.objection.says) }
+                WrappedLabel { width: book.width; visible: root.spoke; text: qsTr("What happened instead: %1").arg(root.laboratory.objection.done); color: Theme.color.danger; font.weight: Font.DemiBold }
             }
         }
     }

@@ -27,11 +27,9 @@ Row {
         width: root.width - verdict.width - root.spacing
 
         WrappedLabel {
-            width: parent.width
             text: root.modelData.question
         }
         WrappedLabel {
-            width: parent.width
             text: {
                 const result = root.modelData
                 if (result.correct)

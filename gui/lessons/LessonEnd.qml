@@ -20,8 +20,9 @@ Card {
     readonly property var misconceptions: Array.from(lessons.lesson.misconceptions)
     readonly property lessonRow nextLesson: lessons.catalog.lessonAfter(lessons.name)
 
-    LessonScroll {
+    ScrollPane {
         id: scroll
+        keyboard: true
         x: Theme.gapLarge
         y: Theme.gapLarge
         width: root.width - x
@@ -35,14 +36,12 @@ Card {
 
             WrappedLabel {
                 objectName: "lessonEnd"
-                width: parent.width
                 text: root.answeredCount === 0 ? qsTr("Lesson complete")
                     : qsTr("%1 of %2 correct").arg(root.correctCount).arg(root.answeredCount)
                 font.pixelSize: Theme.headingSize
                 font.weight: Font.DemiBold
             }
             WrappedLabel {
-                width: parent.width
                 visible: root.answeredCount > 0
                 text: root.correctCount < root.results.length
                       ? qsTr("The questions you missed or skipped are worth a second look. Press ← to go back to them.")
@@ -85,7 +84,6 @@ Card {
         spacing: Theme.gap
 
         WrappedLabel {
-            width: parent.width
             visible: root.savedPath.length > 0
             text: qsTr("Saved as %1").arg(root.savedPath)
             quiet: true

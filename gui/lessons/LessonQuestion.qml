@@ -80,8 +80,9 @@ Card {
         quiet: true
         font.pixelSize: Theme.smallSize
     }
-    LessonScroll {
+    ScrollPane {
         id: scroll
+        keyboard: true
         x: Theme.gapLarge
         y: badge.y + badge.height + Theme.gap
         width: root.width - x
@@ -97,7 +98,6 @@ Card {
 
             WrappedLabel {
                 objectName: "lessonQuestion"
-                width: parent.width
                 text: root.question.text
                 font.pixelSize: Math.round(root.questionSizes[root.density])
                 font.weight: Font.DemiBold

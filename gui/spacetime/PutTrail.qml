@@ -9,7 +9,7 @@ import QtQuick
 import Raftarium.SpaceTime
 import Raftarium.Theme
 
-Flickable {
+ScrollPane {
     id: root
 
     required property TrailView trail
@@ -21,8 +21,6 @@ Flickable {
     readonly property real timeWidth: 78 * Theme.u
 
     contentHeight: column.height
-    clip: true
-    boundsBehavior: Flickable.StopAtBounds
 
     component Bar: Column {
         id: bar

@@ -31,7 +31,7 @@ ListView {
     reuseItems: true
     model: bytes
     boundsBehavior: Flickable.StopAtBounds
-    C.ScrollBar.vertical: C.ScrollBar {}
+    C.ScrollBar.vertical: ThinScrollBar { overlay: true }
     activeFocusOnTab: true
     Accessible.role: Accessible.List
     Accessible.name: qsTr("Record bytes")

@@ -6,7 +6,6 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Controls.Basic as C
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Wal
@@ -134,14 +133,11 @@ Item {
                 wal.choose(-1)
             }
         }
-        Flickable {
+        ScrollPane {
             id: detail
             anchors { left: parent.left; right: parent.right; top: table.bottom; topMargin: Theme.gap; bottom: parent.bottom }
             visible: root.detailed
             contentHeight: record.implicitHeight
-            boundsBehavior: Flickable.StopAtBounds
-            clip: true
-            C.ScrollBar.vertical: C.ScrollBar {}
             function showTold() { contentY = Math.max(contentY, record.toldBottom - height) }
 
             RecordDetail {

@@ -40,7 +40,7 @@ Rectangle {
         width: parent.width - 3 * Theme.gap
         spacing: Theme.gapSmall
 
-        Paragraph {
+        WrappedLabel {
             id: heading
             text: root.passed ? qsTr("✓ Exercise complete")
                 : root.violated ? qsTr("A rule was broken") : qsTr("The attempt was stopped")
@@ -53,11 +53,11 @@ Rectangle {
             source: root.runner.task.violation
             commandsShown: false
         }
-        Paragraph {
+        WrappedLabel {
             text: root.nextStep()
             font.pixelSize: Theme.smallSize
         }
-        Paragraph {
+        WrappedLabel {
             visible: root.runner.external
             text: qsTr("Submit this file: %1").arg(root.runner.task.recording)
             font.pixelSize: Theme.smallSize

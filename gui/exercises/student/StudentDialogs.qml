@@ -41,7 +41,7 @@ Item {
         title: qsTr("The exercise could not be run")
         cancelText: qsTr("Close")
 
-        Paragraph {
+        WrappedLabel {
             id: reason
             isData: true
             maximumLineCount: 12

@@ -5,11 +5,10 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Controls.Basic as C
 import Raftarium.Exercises
 import Raftarium.Theme
 
-Flickable {
+ScrollPane {
     id: root
 
     required property ExerciseRunner runner
@@ -42,22 +41,14 @@ Flickable {
         revealTerminal.ask()
     }
 
-    clip: true
     contentHeight: column.height
-    boundsBehavior: Flickable.StopAtBounds
-    activeFocusOnTab: contentHeight > height
+    keyboard: true
     onWorkingChanged: {
         contentY = 0
         attempts += working ? 1 : 0
     }
-    Keys.onUpPressed: scrollBar.decrease()
-    Keys.onDownPressed: scrollBar.increase()
     Accessible.role: Accessible.Pane
     Accessible.name: qsTr("Task")
-    C.ScrollBar.vertical: C.ScrollBar {
-        id: scrollBar
-        policy: root.contentHeight > root.height + 1 ? C.ScrollBar.AlwaysOn : C.ScrollBar.AlwaysOff
-    }
 
     Later {
         id: revealHint
@@ -102,7 +93,7 @@ Flickable {
                 onClicked: root.nameChangeRequested()
             }
         }
-        Paragraph {
+        WrappedLabel {
             visible: root.connectionChanged && root.working
             text: qsTr("This attempt has a new cluster. If you use a shell, paste the export command below again.")
             color: Theme.color.warning
@@ -131,7 +122,7 @@ Flickable {
             spacing: Theme.gapSmall
 
             SectionTitle { text: qsTr("Not allowed") }
-            Paragraph {
+            WrappedLabel {
                 text: root.task.forbidden.split(", ").map(verb => root.verbDescriptions[verb] ?? verb).join(", ")
                 isData: true
                 color: Theme.color.warning
@@ -168,11 +159,13 @@ Flickable {
             spacing: Theme.gapSmall
 
             SectionTitle { text: qsTr("To use etcdctl, paste this into a shell") }
-            CopyBox {
+            CommandBox {
+                width: parent?.width ?? 0
+                framed: true
                 command: root.task.connection
                 copyBelow: true
             }
-            Paragraph {
+            WrappedLabel {
                 id: terminalMissing
                 visible: false
                 text: qsTr("No terminal program could be started, so this command was copied to the clipboard.")
@@ -180,7 +173,7 @@ Flickable {
                 font.pixelSize: Theme.smallSize
             }
         }
-        Paragraph {
+        WrappedLabel {
             text: qsTr("Your attempt is kept automatically in %1").arg(root.task.recording)
             quiet: true
             font.pixelSize: Theme.smallSize

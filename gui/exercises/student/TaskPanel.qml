@@ -70,7 +70,7 @@ Card {
                 text: root.preparing ? qsTr("Exercise")
                       : qsTr("Exercise · %1 of %n points", "", root.task.pointsMax).arg(root.task.points)
             }
-            Paragraph {
+            WrappedLabel {
                 text: root.task.title
                 isData: true
                 maximumLineCount: 3
@@ -84,7 +84,7 @@ Card {
                 fraction: root.task.points / Math.max(1, root.task.pointsMax)
                 Accessible.name: qsTr("Points")
             }
-            Paragraph {
+            WrappedLabel {
                 visible: root.preparing
                 text: qsTr("The task appears here as soon as your cluster is ready.")
                 quiet: true

@@ -90,9 +90,7 @@ Card {
             if (event.accepted)
                 currentIndex = Math.max(0, Math.min(count - 1, currentIndex + step[event.key]))
         }
-        C.ScrollBar.vertical: C.ScrollBar {
-            policy: list.contentHeight > list.height ? C.ScrollBar.AlwaysOn : C.ScrollBar.AlwaysOff
-        }
+        C.ScrollBar.vertical: ThinScrollBar {}
         delegate: GradeLine {
             width: head.width
             places: head.places

@@ -46,7 +46,7 @@ Card {
             SectionTitle {
                 text: qsTr("Submission · %1 of %n points", "", root.submission.pointsMax).arg(root.submission.points)
             }
-            Paragraph {
+            WrappedLabel {
                 text: root.submission.student
                 isData: true
                 maximumLineCount: 3
@@ -54,20 +54,20 @@ Card {
                 font.pixelSize: Theme.headingSize
                 font.weight: Font.DemiBold
             }
-            Paragraph {
+            WrappedLabel {
                 text: root.submission.file
                 isData: true
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
-            Paragraph {
+            WrappedLabel {
                 visible: root.submission.copyOf.length > 0
                 text: qsTr("Same recorded events as %1").arg(root.submission.copyOf)
                 color: Theme.color.warning
                 font.pixelSize: Theme.smallSize
             }
         }
-        Paragraph {
+        WrappedLabel {
             text: root.book.replayedGoal < 0
                   ? qsTr("The recording opens at the start of the attempt.")
                   : qsTr("The recording opens at the moment goal %1 was reached.").arg(root.book.replayedGoal + 1)

@@ -81,7 +81,7 @@ Rectangle {
         anchors { left: numbers.right; right: parent.right; top: parent.top; bottom: parent.bottom; margins: 2 }
         clip: true
         boundsBehavior: Flickable.StopAtBounds
-        C.ScrollBar.vertical: C.ScrollBar {}
+        C.ScrollBar.vertical: ThinScrollBar { overlay: true }
         T.TextArea.flickable: T.TextArea {
             id: area
             implicitHeight: contentHeight + topPadding + bottomPadding

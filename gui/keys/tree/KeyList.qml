@@ -105,7 +105,7 @@ FocusScope {
         highlightFollowsCurrentItem: false
         keyNavigationEnabled: false
         activeFocusOnTab: true
-        C.ScrollBar.vertical: C.ScrollBar {}
+        C.ScrollBar.vertical: ThinScrollBar { overlay: true }
         onContentYChanged: moved.ask()
         onCountChanged: moved.ask()
         onHeightChanged: moved.ask()

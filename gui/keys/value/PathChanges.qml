@@ -19,7 +19,7 @@ ListView {
     spacing: Theme.gapSmall
     model: lines.paths
     boundsBehavior: Flickable.StopAtBounds
-    C.ScrollBar.vertical: C.ScrollBar {}
+    C.ScrollBar.vertical: ThinScrollBar { overlay: true }
 
     component Part: TextLabel {
         required property real room

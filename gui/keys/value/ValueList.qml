@@ -66,7 +66,7 @@ ListView {
     activeFocusOnTab: true
     Accessible.role: Accessible.List
     Accessible.name: qsTr("Value")
-    C.ScrollBar.vertical: C.ScrollBar {}
+    C.ScrollBar.vertical: ThinScrollBar { overlay: true }
     Keys.onPressed: event => {
         const distance = {[Qt.Key_PageUp]: lineHeight - height, [Qt.Key_PageDown]: height - lineHeight,
                           [Qt.Key_Home]: -contentHeight, [Qt.Key_End]: contentHeight}[event.key]

@@ -113,7 +113,7 @@ FocusScope {
             keyNavigationEnabled: false
             activeFocusOnTab: true
             boundsBehavior: Flickable.StopAtBounds
-            C.ScrollBar.vertical: C.ScrollBar {}
+            C.ScrollBar.vertical: ThinScrollBar { overlay: true }
             Accessible.role: Accessible.List
             Accessible.name: qsTr("History of %1").arg(root.history.shortText)
             Keys.onUpPressed: event => root.step(1, event.modifiers)

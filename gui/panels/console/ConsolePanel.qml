@@ -62,7 +62,7 @@ Item {
         clip: true
         cacheBuffer: 0  // see WatchesPanel
         boundsBehavior: Flickable.StopAtBounds
-        C.ScrollBar.vertical: C.ScrollBar {}
+        C.ScrollBar.vertical: ThinScrollBar { overlay: true }
         property bool atEnd: true
         onMovementEnded: atEnd = atYEnd
         onContentHeightChanged: if (atEnd) toEnd.restart()

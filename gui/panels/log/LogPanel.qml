@@ -98,7 +98,7 @@ Item {
             reuseItems: true
             model: log
             boundsBehavior: Flickable.StopAtBounds
-            C.ScrollBar.vertical: C.ScrollBar {}
+            C.ScrollBar.vertical: ThinScrollBar { overlay: true }
             activeFocusOnTab: true
             Accessible.role: Accessible.List
             Accessible.name: qsTr("Log entries")

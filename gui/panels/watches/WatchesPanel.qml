@@ -96,7 +96,7 @@ Item {
         model: service.events
         cacheBuffer: 0  // rows made ahead would be asked for when the list has already become shorter
         boundsBehavior: Flickable.StopAtBounds
-        C.ScrollBar.vertical: C.ScrollBar {}
+        C.ScrollBar.vertical: ThinScrollBar { overlay: true }
 
         delegate: Item {
             id: event

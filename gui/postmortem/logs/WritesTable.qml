@@ -68,9 +68,9 @@ Item {
         Keys.onDownPressed: root.postMortem.selectWrite(selected + 1)
         Keys.onReturnPressed: root.postMortem.openMember("wal")
         Keys.onEnterPressed: root.postMortem.openMember("wal")
-        C.ScrollBar.vertical: ThinScrollBar {}
+        C.ScrollBar.vertical: ThinScrollBar { overlay: true }
 
-        delegate: RowHighlight {
+        delegate: SelectableRow {
             id: line
 
             required property int index

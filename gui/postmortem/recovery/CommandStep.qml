@@ -25,9 +25,11 @@ Column {
     Repeater {
         model: root.step.commands.length
 
-        CopyableCommand {
+        CommandBox {
             required property int index
             x: heading.leftPadding
+            objectName: "command"
+            compact: true
             width: root.width - x
             command: root.step.commands[index]?.text ?? ""
             brief: root.step.commands[index]?.brief ?? ""

@@ -47,7 +47,7 @@ Column {
     Repeater {
         model: root.postMortem.options
 
-        RowHighlight {
+        SelectableRow {
             id: option
 
             required property int index

@@ -6,7 +6,7 @@ import QtQuick
 import Raftarium.PostMortem
 import Raftarium.Theme
 
-RowHighlight {
+SelectableRow {
     id: root
 
     required property reportMemberRow row

@@ -16,14 +16,14 @@ Item {
 
     clip: true
 
-    WalText {
+    SmallText {
         id: title
         width: place.x - Theme.gapSmall
         height: 24 * Theme.u
         text: root.details.pointed >= 0 ? qsTr("Byte under pointer") : qsTr("Byte at cursor")
         font.weight: Font.DemiBold
     }
-    WalText {
+    SmallText {
         id: place
         x: root.width - width
         height: title.height
@@ -63,7 +63,7 @@ Item {
                             radius: 4 * Theme.u
                             color: Qt.alpha(group.ink, 0.18)
 
-                            WalText {
+                            SmallText {
                                 anchors.centerIn: parent
                                 text: bit.modelData
                                 isData: true
@@ -81,7 +81,7 @@ Item {
                 Repeater {
                     model: [group.row.title, group.row.detail]
 
-                    WalText {
+                    SmallText {
                         required property int index
                         required property string modelData
 
@@ -100,7 +100,7 @@ Item {
             }
         }
     }
-    WalText {
+    SmallText {
         y: groups.y + (root.details.bits.count > 0 ? 70 * Theme.u : 0)
         width: root.width
         height: root.height - y

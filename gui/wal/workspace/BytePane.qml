@@ -20,7 +20,7 @@ FocusScope {
     function moveCursor(bytes) { tree.selectByte(tree.cursor < 0 ? 0 : tree.cursor + bytes) }
 
     Card { anchors.fill: parent }
-    WalText {
+    SmallText {
         id: title
         x: root.margin
         y: 5 * Theme.u
@@ -29,7 +29,7 @@ FocusScope {
         color: scroller.activeFocus ? Theme.color.accent : Theme.color.text
         font.weight: Font.DemiBold
     }
-    WalText {
+    SmallText {
         id: path
         x: title.x + title.width + Theme.gap
         y: title.y
@@ -40,7 +40,7 @@ FocusScope {
         quiet: true
         elide: Text.ElideLeft
     }
-    WalText {
+    SmallText {
         id: field
         x: path.x + path.width
         y: title.y
@@ -51,7 +51,7 @@ FocusScope {
         color: Theme.color.accent
         font.weight: Font.DemiBold
     }
-    WalText {
+    SmallText {
         id: range
         x: divider.x - width - root.margin
         y: title.y

@@ -24,14 +24,14 @@ Column {
         height: 1
         color: Theme.color.line
     }
-    WalText {
+    SmallText {
         x: root.margin
         width: root.width - 2 * x
         height: (root.brief ? 26 : 31) * Theme.u
         text: qsTr("CRC chain")
         font.weight: Font.DemiBold
 
-        WalText {
+        SmallText {
             anchors.right: parent.right
             height: parent.height
             visible: root.details.chain.count > 0
@@ -69,14 +69,14 @@ Column {
                         x: root.margin / 2
                         spacing: Theme.gap
 
-                        WalText {
+                        SmallText {
                             height: link.height
                             text: link.row.number
                             isData: true
                             fixed: true
                             quiet: !link.row.own
                         }
-                        WalText {
+                        SmallText {
                             height: link.height
                             text: link.row.crc
                             isData: true
@@ -84,7 +84,7 @@ Column {
                             color: !link.row.valid ? Theme.color.danger
                                  : link.row.own ? Theme.color.vote : Theme.color.text
                         }
-                        WalText {
+                        SmallText {
                             width: mark.x - x - Theme.gap
                             height: link.height
                             text: link.row.text
@@ -92,7 +92,7 @@ Column {
                             quiet: !link.row.own
                         }
                     }
-                    WalText {
+                    SmallText {
                         id: mark
                         x: link.width - width - root.margin / 2
                         height: link.height
@@ -104,7 +104,7 @@ Column {
             }
         }
     }
-    WalText {
+    SmallText {
         x: root.margin
         width: root.width - 2 * x
         height: 24 * Theme.u

@@ -29,7 +29,7 @@ T.Button {
         border.color: root.visualFocus ? Theme.color.accent : Theme.color.strongLine
     }
 
-    WalText {
+    SmallText {
         id: name
         x: 10 * Theme.u
         width: Math.min(implicitWidth, arrow.x - x)
@@ -38,7 +38,7 @@ T.Button {
         isData: true
         font.weight: Font.DemiBold
     }
-    WalText {
+    SmallText {
         x: name.x + name.width + Theme.gap
         width: arrow.x - x + (arrow.visible ? -Theme.gapSmall : 10 * Theme.u)
         height: root.height

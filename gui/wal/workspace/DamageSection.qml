@@ -22,7 +22,7 @@ Column {
         height: 1
         color: Theme.color.line
     }
-    WalText {
+    SmallText {
         width: root.width
         height: close.height
         text: qsTr("Damage a copy")
@@ -37,12 +37,10 @@ Column {
             onClicked: root.closeRequested()
         }
     }
-    Flickable {
+    ScrollPane {
         width: root.width
         height: Math.min(contentHeight, root.maximumHeight)
         contentHeight: Math.ceil(box.height) + 1
-        boundsBehavior: Flickable.StopAtBounds
-        clip: true
 
         DamageBox {
             id: box

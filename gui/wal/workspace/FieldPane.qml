@@ -36,7 +36,7 @@ FocusScope {
         Accessible.role: Accessible.Heading
         Accessible.name: text
     }
-    WalText {
+    SmallText {
         anchors.baseline: title.baseline
         x: title.x + title.width + Theme.gap
         width: copy.x - x - Theme.gapSmall
@@ -57,19 +57,19 @@ FocusScope {
         width: rows.width
         height: 22 * Theme.u
 
-        WalText {
+        SmallText {
             x: 6 * Theme.u
             height: heading.height
             text: qsTr("Field")
             quiet: true
         }
-        WalText {
+        SmallText {
             x: 0.39 * heading.width
             height: heading.height
             text: qsTr("Value")
             quiet: true
         }
-        WalText {
+        SmallText {
             x: heading.width - width - Theme.gap
             height: heading.height
             visible: !root.compact

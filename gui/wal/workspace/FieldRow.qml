@@ -46,7 +46,7 @@ SelectableRow {
             onPressed: root.toggled()
         }
     }
-    WalText {
+    SmallText {
         id: name
         x: arrow.x + 17 * Theme.u
         width: Math.min(implicitWidth, (root.row.value.length > 0 ? 0.72 : 0.9) * root.width - x)
@@ -72,7 +72,7 @@ SelectableRow {
         radius: 4 * Theme.u
         color: Theme.color.selection
 
-        WalText {
+        SmallText {
             id: badge
             height: parent.height
             leftPadding: Theme.gap
@@ -82,7 +82,7 @@ SelectableRow {
             color: Theme.color.accent
         }
     }
-    WalText {
+    SmallText {
         id: size
         x: root.width - width - Theme.gap
         height: root.height

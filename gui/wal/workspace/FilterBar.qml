@@ -74,7 +74,7 @@ Item {
             height: filter.height - 2 * y
             spacing: Theme.gapSmall
 
-            WalText {
+            SmallText {
                 readonly property string matches: qsTr("%Ln matches", "", root.list.window.count)
 
                 height: parent.height
@@ -107,7 +107,7 @@ Item {
         text: root.narrow ? qsTr("Hide HardState") : qsTr("Hide HardState (%L1)").arg(root.status.hardStates)
         checked: root.list.hideHardStates
         onToggled: root.list.hideHardStates = checked
-        contentItem: WalText {
+        contentItem: SmallText {
             text: hide.text
             rightPadding: hide.indicator.width + Theme.gap
         }
@@ -151,7 +151,7 @@ Item {
                         goTo.close()
                 }
             }
-            WalText {
+            SmallText {
                 id: problem
                 width: form.width
                 visible: text.length > 0

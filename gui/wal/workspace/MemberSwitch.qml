@@ -65,7 +65,7 @@ Rectangle {
                         height: 10 * Theme.u
                         visible: button.modelData === root.leader
                     }
-                    WalText {
+                    SmallText {
                         width: Math.min(implicitWidth, button.width - x - Theme.gapSmall)
                         text: button.modelData
                         isData: true

@@ -22,7 +22,7 @@ Item {
     height: Math.max(message.height, buttons.height) + Theme.gapSmall
     visible: log.total > 0 && (count > 0 || log.error.length > 0)
 
-    WalText {
+    SmallText {
         id: message
         y: (root.height - Theme.gapSmall - height) / 2
         width: buttons.x - Theme.gap

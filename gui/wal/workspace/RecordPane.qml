@@ -76,7 +76,7 @@ FocusScope {
                 { text: qsTr("CRC"), right: layout.width - Theme.gap }
             ]
 
-            WalText {
+            SmallText {
                 required property var modelData
                 x: modelData.left ?? modelData.right - width
                 height: heading.height
@@ -84,7 +84,7 @@ FocusScope {
                 quiet: true
             }
         }
-        WalText {
+        SmallText {
             id: error
             x: Theme.gap
             width: heading.width - x
@@ -157,7 +157,7 @@ FocusScope {
                 }
             }
         }
-        WalText {
+        SmallText {
             anchors.centerIn: parent
             visible: root.list.window.count === 0
             text: root.list.searching || root.log.reading ? qsTr("No matches so far")
@@ -181,7 +181,7 @@ FocusScope {
         Repeater {
             model: root.moment.memory
 
-            WalText {
+            SmallText {
                 required property string modelData
                 width: rows.width
                 height: root.rowHeight

@@ -14,7 +14,7 @@ SelectableRow {
 
     Accessible.name: `${row.number} ${row.line}`
 
-    WalText {
+    SmallText {
         width: root.columns.offset
         height: root.height
         visible: width > 0
@@ -24,7 +24,7 @@ SelectableRow {
         quiet: true
         horizontalAlignment: Text.AlignRight
     }
-    WalText {
+    SmallText {
         x: root.columns.offset
         width: root.columns.term - x - 2 * root.columns.letter
         height: root.height
@@ -46,7 +46,7 @@ SelectableRow {
         color: Theme.termFill(root.row.term)
         border.color: Theme.termEdge(root.row.term)
     }
-    WalText {
+    SmallText {
         x: dot.x + 15 * Theme.u
         width: root.columns.index - x + root.columns.letter
         height: root.height
@@ -55,7 +55,7 @@ SelectableRow {
         isData: true
         fixed: true
     }
-    WalText {
+    SmallText {
         x: root.columns.index
         width: root.columns.type - x - 1.9 * root.columns.letter
         height: root.height
@@ -64,7 +64,7 @@ SelectableRow {
         fixed: true
         horizontalAlignment: Text.AlignRight
     }
-    WalText {
+    SmallText {
         x: root.columns.type
         width: root.columns.summary - x - Theme.gapSmall
         height: root.height
@@ -93,7 +93,7 @@ SelectableRow {
             shown: hover.hovered && text.length > 0
         }
     }
-    WalText {
+    SmallText {
         x: root.width - width - Theme.gap
         height: root.height
         text: root.row.crcOk ? "✓" : "✗"

@@ -3,7 +3,6 @@
 
 // RowScroller scrolls a RowWindow with the wheel and a scroll bar, and turns the navigation keys into steps.
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.Theme
 import Raftarium.Wal
 
@@ -63,22 +62,15 @@ Item {
             root.rows.first += whole
         }
     }
-    T.ScrollBar {
+    ThinScrollBar {
         id: bar
         x: root.width - width
         z: 1
-        width: 10 * Theme.u
         height: root.height
-        padding: 3 * Theme.u
         visible: root.count > root.rows.size
         orientation: Qt.Vertical
         size: root.rows.size / Math.max(1, root.count)
-        minimumSize: 0.08
         onPositionChanged: if (pressed) root.rows.first = Math.round(position * root.count)
-        contentItem: Rectangle {
-            radius: width / 2
-            color: bar.pressed ? Theme.color.accent : Theme.color.strongLine
-        }
 
         Binding on position {
             when: !bar.pressed

@@ -36,7 +36,7 @@ Item {
         Repeater {
             model: root.spans.length
 
-            WalText {
+            SmallText {
                 required property int index
                 readonly property string look: root.spans[index]?.style ?? ""
                 readonly property real room: index !== root.firstKey ? root.width - x

@@ -116,7 +116,7 @@ Card {
             x: root.width - width - root.margin
             spacing: Theme.gap
 
-            WalText {
+            SmallText {
                 height: 22 * Theme.u
                 visible: root.log.reading
                 text: (root.log.canceled ? qsTr("Stopped at %1%") : qsTr("Reading… %1%"))
@@ -129,7 +129,7 @@ Card {
                 text: root.log.canceled ? qsTr("Resume") : qsTr("Cancel")
                 onClicked: root.log.canceled = !root.log.canceled
             }
-            WalText {
+            SmallText {
                 height: 22 * Theme.u
                 leftPadding: 10 * Theme.u
                 rightPadding: leftPadding

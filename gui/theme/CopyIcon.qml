@@ -3,7 +3,6 @@
 
 // CopyIcon turns into a check mark for a moment after something was copied.
 import QtQuick
-import Raftarium.PostMortem
 import Raftarium.Theme
 
 ReportIcon {

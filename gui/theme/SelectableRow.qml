@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// SelectableRow is the background of a row in the record list, the field tree or the CRC chain.
+// SelectableRow is the background of a table row that can be selected.
 import QtQuick
 import Raftarium.Theme
 
@@ -9,23 +9,30 @@ Rectangle {
     id: root
 
     property bool selected: false
-    property bool focused: false  // its pane has the keyboard focus
+    property bool focused: false
+    property string hint
 
     signal clicked()
     signal doubleClicked()
 
     radius: Theme.radiusSmall
-    color: selected ? Theme.color.selection : area.containsMouse ? Theme.color.hover : "transparent"
+    color: selected ? Theme.color.selection : mouse.containsMouse ? Theme.color.hover : "transparent"
     border.width: !selected ? 0 : focused ? 2 : 1
     border.color: Theme.color.accent
     Accessible.role: Accessible.ListItem
     Accessible.selected: selected
+    Accessible.onPressAction: clicked()
 
     MouseArea {
-        id: area
+        id: mouse
         anchors.fill: parent
         hoverEnabled: true
         onPressed: root.clicked()
         onDoubleClicked: root.doubleClicked()
+    }
+    Hint {
+        text: root.hint
+        isData: true
+        shown: mouse.containsMouse && root.hint.length > 0
     }
 }

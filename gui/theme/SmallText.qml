@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// WalText is a line of text at the size that the WAL workspace uses.
+// SmallText is a label in the size of tables and notes.
 import QtQuick
 import Raftarium.Theme
 

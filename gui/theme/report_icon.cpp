@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/postmortem/parts/report_icon.h"
+#include "gui/theme/report_icon.h"
 
 #include "gui/theme/theme.h"
 
