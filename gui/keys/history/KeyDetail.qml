@@ -20,9 +20,6 @@ Item {
     property bool held: false
     readonly property alias shownValue: value.value
     readonly property bool writes: session.phase !== Session.Replay
-    // The version that would come back: A, or B where that is an old one.
-    readonly property real restorable: history.a > 0 && history.a !== history.newest ? history.a
-        : history.b !== history.newest ? history.b : 0
     signal moved(real revision)
     signal edit()
 
@@ -135,34 +132,12 @@ Item {
         visible: root.writes && root.history.written
         height: visible ? implicitHeight : 0
         spacing: Theme.gapSmall
-        Row {
-            width: parent.width
-            spacing: Theme.gap
-            visible: root.restorable > 0
-            WriteButton {
-                id: restore
-                session: root.session
-                text: qsTr("Restore %1").arg(root.restorable)
-                available: root.source.ready
-                onClicked: {
-                    // What a compaction kept is found at its revision.
-                    root.acts.restore(root.history.key, Math.max(root.restorable, root.history.compactRevision),
-                        root.history.lastChange)
-                    root.acts.act()
-                }
-            }
-            TextLabel {
-                width: parent.width - restore.width - Theme.gap
-                anchors.verticalCenter: parent.verticalCenter
-                text: root.history.newest > 0
-                    ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.")
-                        .arg(String(root.restorable)).arg(String(root.history.lastChange))
-                    : qsTr("Recreates the key with the value from revision %1, "
-                           + "unless another client has already recreated the key.").arg(String(root.restorable))
-                quiet: true
-                wrapMode: Text.Wrap
-                font.pixelSize: Theme.smallSize
-            }
+        WriteButton {
+            session: root.session
+            visible: restoreDialog.available
+            text: restoreDialog.buttonText
+            available: root.source.ready
+            onClicked: restoreDialog.ask()
         }
         KeepVersions {  // in a low window the value has its room
             width: parent.width
@@ -194,6 +169,11 @@ Item {
         onAgain: root.history.refresh()
     }
 
+    RestoreKeyDialog {
+        id: restoreDialog
+        history: root.history
+        acts: root.acts
+    }
     DeleteKeyDialog {
         id: deleteDialog
         session: root.session

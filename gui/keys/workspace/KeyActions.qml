@@ -14,8 +14,6 @@ Row {
     required property ValueLines lines
     readonly property KeyHistory history: browser.history
     readonly property KeyActs acts: browser.acts
-    readonly property bool canRestoreA: history.a > 0 && history.a !== history.newest
-    readonly property bool canRestoreB: history.b > 0 && history.b !== history.newest
     signal editRequested()
 
     spacing: Theme.gap
@@ -37,9 +35,8 @@ Row {
     }
     LockableButton {
         source: root.browser.source
-        text: root.canRestoreA === root.canRestoreB ? qsTr("Restore…")
-                                                    : qsTr("Restore %1…").arg(root.canRestoreA ? "A" : "B")
-        available: root.canRestoreA || root.canRestoreB
+        text: restoreDialog.buttonText
+        available: restoreDialog.available
         onClicked: restoreDialog.ask()
     }
     LockableButton {
@@ -55,50 +52,10 @@ Row {
         session: root.browser.session
         history: root.history
     }
-    Dialog {
+    RestoreKeyDialog {
         id: restoreDialog
-
-        // These are fixed when the dialog opens, so a write in the meantime makes the restore fail.
-        property real a: 0
-        property real b: 0
-        property var key  // bytes, for which QML has no type
-        property real lastChange: 0
-        property bool exists: false
-
-        function ask() {
-            a = root.canRestoreA ? root.history.a : 0
-            b = root.canRestoreB ? root.history.b : 0
-            key = root.history.key
-            lastChange = root.history.lastChange
-            exists = root.history.newest > 0
-            title = qsTr("Restore %1?").arg(root.history.shortText)
-            choose(b > 0 ? 1 : 0)
-            open()
-        }
-        function choose(index: int) {
-            const revision = index === 0 ? a : b
-            side.current = index
-            body = exists
-                ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.")
-                    .arg(String(revision)).arg(String(lastChange))
-                : qsTr("Recreates the key with the value from revision %1, "
-                       + "unless another client has already recreated the key.").arg(String(revision))
-            // The version that compaction kept can be read only at the compaction's revision.
-            command = root.acts.restore(key, Math.max(revision, root.history.compactRevision), lastChange)
-        }
-
-        yes: qsTr("Restore")
-        danger: true
-        onAccepted: root.acts.act()
-
-        Segments {
-            id: side
-            width: parent.width
-            visible: restoreDialog.a > 0 && restoreDialog.b > 0
-            isData: true
-            choices: [`A ${restoreDialog.a}`, `B ${restoreDialog.b}`]
-            onChosen: index => restoreDialog.choose(index)
-        }
+        history: root.history
+        acts: root.acts
     }
     Dialog {
         id: exportDialog

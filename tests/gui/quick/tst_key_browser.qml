@@ -127,7 +127,8 @@ Item {
             tryVerify(() => Find.label(panel, "/dark") !== null, patience, "the change by path")
             compare(mark(first).side, "A")
 
-            press("Restore " + first)
+            press("Restore A…")
+            answer("Restore app/theme", "Restore")
             tryVerify(() => valueOf("app/theme").includes("false"), patience)
             tryVerify(() => Find.beginning(panel, "Now: version 3") !== null, patience)
         }
@@ -440,7 +441,8 @@ Item {
             answer("Delete twice?", "Delete")
             tryVerify(() => row("twice") === null, patience)
             tryVerify(() => Find.beginning(panel, "Deleted at revision") !== null, patience)
-            press("Restore " + (bench.session.summary.newestRevision - 1))
+            press("Restore B…")
+            answer("Restore twice", "Restore")
             tryVerify(() => valueOf("twice") === "1", patience)
             tryVerify(() => Find.beginning(panel, "generation 2 · from") !== null, patience)
             verify(Find.beginning(panel, "generation 1 · ").text.includes(" to "))
