@@ -62,38 +62,36 @@ QString standingOf(const Session& session) {
 
 }  // namespace
 
-void Caption::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
+void Caption::followSession() {
     m_seen = 0;
-    m_replay.setSession(session);
-    if (m_session) {
-        connect(m_session, &Session::frameAdvanced, this, &Caption::refresh);
-        connect(m_session, &Session::phaseChanged, this, &Caption::refresh);
+    m_replay.setSession(session());
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &Caption::refresh);
+        connect(session(), &Session::phaseChanged, this, &Caption::refresh);
     }
-    emit sessionChanged();
     refresh();
 }
 
 observe::TimeNs Caption::here() const {
-    return m_replay.active() && m_toldNs != 0 ? m_toldNs : m_session->player()->atNs();
+    return m_replay.running() && m_toldNs != 0 ? m_toldNs : session()->player()->atNs();
 }
 
 // -1: none is shown, its moment is over.
 int Caption::shownRow() const {
-    const int row = m_session->feed()->rowAt(here(), true);
+    const int row = session()->feed()->rowAt(here(), true);
     if (row < 0) return -1;
-    const observe::TimeNs atNs = m_session->feed()->timeOf(row);
-    return atNs >= m_session->player()->beginNs() && here() - atNs <= kMomentNs ? row : -1;
+    const observe::TimeNs atNs = session()->feed()->timeOf(row);
+    return atNs >= session()->player()->beginNs() && here() - atNs <= kMomentNs ? row : -1;
 }
 
 int Caption::rowBefore() const {
     const int row = shownRow();
-    return m_session->feed()->rowAt(row < 0 ? here() : m_session->feed()->timeOf(row) - 1, true);
+    return session()->feed()->rowAt(row < 0 ? here() : session()->feed()->timeOf(row) - 1, true);
 }
 
 void Caption::tellRow(int row, double speed) {
     constexpr observe::TimeNs kStoryNs = 2'500'000'000;
-    const FeedModel* feed = m_session->feed();
+    const FeedModel* feed = session()->feed();
     const observe::TimeNs end = feed->timeOf(row), before = feed->timeOf(feed->rowAt(end - 1, true));
     m_toldNs = end;
     m_replay.start(std::max(before + 1, end - kStoryNs), end, speed);
@@ -107,40 +105,40 @@ void Caption::tell(double fromNs, double toNs) {
 
 // The first row after `time` that is worth a sentence here; -1: there is none.
 int Caption::rowAfter(observe::TimeNs time) const {
-    const FeedModel* feed = m_session->feed();
+    const FeedModel* feed = session()->feed();
     for (int row = feed->rowAt(time) + 1; row < feed->count(); ++row)
         if (feed->rowAt(feed->timeOf(row), true) >= row) return row;
     return -1;
 }
 
 void Caption::goBack() {
-    const int row = m_session ? rowBefore() : -1;
+    const int row = session() ? rowBefore() : -1;
     if (row < 0) return;
-    m_session->player()->pause();
-    m_session->player()->seek(m_session->feed()->timeOf(row));
+    session()->player()->pause();
+    session()->player()->seek(session()->feed()->timeOf(row));
 }
 
 void Caption::goOn() {
-    if (!m_session) return;
-    if (const int row = rowAfter(here()); row >= 0 && !m_session->player()->following())
+    if (!session()) return;
+    if (const int row = rowAfter(here()); row >= 0 && !session()->player()->following())
         tellRow(row, 1);
     else
-        m_session->player()->follow();
+        session()->player()->follow();
 }
 
 void Caption::again() {
-    if (!m_session) return;
+    if (!session()) return;
     const int shown = shownRow(), row = shown < 0 ? rowBefore() : shown;
     if (row >= 0) tellRow(row, kSlowly);
 }
 
 void Caption::refresh() {
-    if (!m_session) return;
-    const bool shown = m_session->phase() == Session::Live || m_session->phase() == Session::Replay;
+    if (!session()) return;
+    const bool shown = session()->phase() == Session::Live || session()->phase() == Session::Replay;
     const int row = shown ? shownRow() : -1;
     const QString event = row < 0                                  ? QString()
-                          : row == m_session->feed()->currentRow() ? m_session->feed()->caption()
-                                                                   : m_session->feed()->textOf(row);
+                          : row == session()->feed()->currentRow() ? session()->feed()->caption()
+                                                                   : session()->feed()->textOf(row);
     QString standing = m_standing, leader = m_leader;
     std::uint64_t term = m_term;
     bool leaderKnown = m_leaderKnown;
@@ -149,15 +147,15 @@ void Caption::refresh() {
         leader.clear();
         term = 0;
         m_seen = 0;
-    } else if (m_seen != m_session->viewCount()) {
-        m_seen = m_session->viewCount();
-        standing = standingOf(*m_session);
-        const Leadership who = leadershipOf(m_session->view());
-        leader = m_session->roster()->nameOf(who.leader);
+    } else if (m_seen != session()->viewCount()) {
+        m_seen = session()->viewCount();
+        standing = standingOf(*session());
+        const Leadership who = leadershipOf(session()->view());
+        leader = session()->roster()->nameOf(who.leader);
         term = who.term;
         leaderKnown = who.known;
     }
-    const Player* player = m_session->player();
+    const Player* player = session()->player();
     const bool canGoBack = shown && rowBefore() >= 0;
     const bool canGoOn = shown && (player->past() || rowAfter(here()) >= 0);
     if (event == m_event && standing == m_standing && leader == m_leader && term == m_term &&

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "gui/app/caption_replay.h"
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QString>
@@ -15,10 +15,9 @@
 
 namespace raftarium::gui {
 
-class Caption : public QObject {
+class Caption : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     Q_PROPERTY(QString event READ eventText NOTIFY changed)  // empty once its moment is over
     Q_PROPERTY(
         QString standing READ standing NOTIFY changed)  // "n2 leads in term 4. 4 of 5 members run; 3 are needed."
@@ -34,12 +33,10 @@ class Caption : public QObject {
 public:
     static constexpr observe::TimeNs kMomentNs = 7'000'000'000;  // of the cluster's time, however slowly it is shown
 
-    explicit Caption(QObject* parent = nullptr) : QObject(parent) {
+    explicit Caption(QObject* parent = nullptr) : SessionModel(parent) {
         connect(&m_replay, &CaptionReplay::changed, this, &Caption::tellingChanged);
     }
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     QString eventText() const { return m_event; }
     QString standing() const { return m_standing; }
     QString leader() const { return m_leader; }
@@ -54,11 +51,11 @@ public:
     bool slowly() const { return m_replay.slowly(); }
 
 signals:
-    void sessionChanged();
     void changed();
     void tellingChanged();
 
 private:
+    void followSession() override;
     void refresh();
     observe::TimeNs here() const;
     int shownRow() const;
@@ -66,7 +63,6 @@ private:
     int rowAfter(observe::TimeNs time) const;
     void tellRow(int row, double speed);
 
-    FollowedSession m_session;
     std::uint64_t m_seen = 0;  // Session::viewCount() of m_standing
     QString m_event, m_standing, m_leader;
     std::uint64_t m_term = 0;

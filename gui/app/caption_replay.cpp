@@ -10,18 +10,17 @@
 
 namespace raftarium::gui {
 
-CaptionReplay::CaptionReplay(QObject* parent) : QObject(parent) {
+CaptionReplay::CaptionReplay(QObject* parent) : SessionModel(parent) {
     m_reading.setSingleShot(true);
     m_reading.setInterval(kReadMs);
     connect(&m_reading, &QTimer::timeout, this, &CaptionReplay::play);
 }
 
-void CaptionReplay::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (!m_session) return;
-    connect(m_session, &Session::frameAdvanced, this, &CaptionReplay::followPlayhead);
-    connect(m_session, &Session::phaseChanged, this, &CaptionReplay::stop);
-    connect(m_session->player(), &Player::jumped, this, [this] {
+void CaptionReplay::followSession() {
+    if (!session()) return;
+    connect(session(), &Session::frameAdvanced, this, &CaptionReplay::followPlayhead);
+    connect(session(), &Session::phaseChanged, this, &CaptionReplay::stop);
+    connect(session()->player(), &Player::jumped, this, [this] {
         if (!m_moving) stop();  // the user moved the playhead
     });
 }
@@ -29,7 +28,7 @@ void CaptionReplay::setSession(Session* session) {
 // Finds the periods that contain visible activity.
 void CaptionReplay::findBusyPeriods(observe::TimeNs fromNs, observe::TimeNs toNs) {
     constexpr observe::TimeNs kBefore = 100'000'000, kAfter = 250'000'000;
-    const observe::History& history = m_session->history();
+    const observe::History& history = session()->history();
     std::vector<Period> parts;
     for (const observe::Flight& flight : history.flights(fromNs, toNs)) {
         if (!changesSomething(flight.message)) continue;
@@ -50,12 +49,12 @@ void CaptionReplay::findBusyPeriods(observe::TimeNs fromNs, observe::TimeNs toNs
 }
 
 void CaptionReplay::start(observe::TimeNs fromNs, observe::TimeNs toNs, double speed) {
-    if (!m_session) return;
+    if (!session()) return;
     findBusyPeriods(fromNs, toNs);
     m_toNs = toNs;
     m_speed = speed;
     m_moving = true;
-    Player* player = m_session->player();
+    Player* player = session()->player();
     player->pause();
     player->seek(m_busy.empty() ? fromNs : std::clamp(m_busy.front().fromNs, fromNs, toNs));
     m_moving = false;
@@ -64,14 +63,14 @@ void CaptionReplay::start(observe::TimeNs fromNs, observe::TimeNs toNs, double s
 }
 
 void CaptionReplay::play() {
-    if (!active() || !m_session) return;
-    if (m_session->player()->mode() == Player::Paused) m_session->player()->togglePlay();
+    if (!running() || !session()) return;
+    if (session()->player()->mode() == Player::Paused) session()->player()->togglePlay();
     followPlayhead();
 }
 
 void CaptionReplay::followPlayhead() {
-    if (!active() || m_reading.isActive()) return;
-    Player* player = m_session->player();
+    if (!running() || m_reading.isActive()) return;
+    Player* player = session()->player();
     const observe::TimeNs at = player->atNs();
     if (at < m_toNs) {
         const bool busy = std::any_of(m_busy.begin(), m_busy.end(),
@@ -87,10 +86,10 @@ void CaptionReplay::followPlayhead() {
 }
 
 void CaptionReplay::stop() {
-    if (!active()) return;
+    if (!running()) return;
     m_toNs = 0;
     m_reading.stop();
-    if (m_session && m_session->player()->mode() != Player::Following) m_session->player()->setSpeed(1);
+    if (session() && session()->player()->mode() != Player::Following) session()->player()->setSpeed(1);
     emit changed();
 }
 

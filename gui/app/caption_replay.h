@@ -6,7 +6,7 @@
 // at the end. The cluster keeps running. Use it on the GUI thread.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QTimer>
@@ -15,22 +15,22 @@
 
 namespace raftarium::gui {
 
-class CaptionReplay : public QObject {
+class CaptionReplay : public raftarium::gui::SessionModel {
     Q_OBJECT
 
 public:
     static constexpr int kReadMs = 1200;
 
     explicit CaptionReplay(QObject* parent = nullptr);
-    void setSession(Session* session);
     void start(observe::TimeNs fromNs, observe::TimeNs toNs, double speed);
-    bool active() const { return m_toNs != 0; }
-    bool slowly() const { return active() && m_speed < 1; }
+    bool running() const { return m_toNs != 0; }
+    bool slowly() const { return running() && m_speed < 1; }
 
 signals:
     void changed();
 
 private:
+    void followSession() override;
     struct Period {
         observe::TimeNs fromNs = 0, toNs = 0;
     };
@@ -39,7 +39,6 @@ private:
     void followPlayhead();
     void stop();
 
-    FollowedSession m_session;
     QTimer m_reading;
     std::vector<Period> m_busy;  // in chronological order
     observe::TimeNs m_toNs = 0;  // 0: no replay is running

@@ -31,7 +31,7 @@ bool approach(double& value, double wanted, qreal share, double near) {
 
 }  // namespace
 
-MatrixItem::MatrixItem(QQuickItem* parent) : ShapeItem(parent) {
+MatrixItem::MatrixItem(QQuickItem* parent) : SessionItem(parent) {
     const auto refresh = [this] {
         m_stale = true;
         frame();
@@ -41,19 +41,17 @@ MatrixItem::MatrixItem(QQuickItem* parent) : ShapeItem(parent) {
     connect(this, &MatrixItem::reserveChanged, this, refresh, Qt::QueuedConnection);
 }
 
-void MatrixItem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (m_session) {
+void MatrixItem::followSession() {
+    if (session()) {
         const auto refresh = [this] {
             m_stale = true;
             frame();
         };
-        connect(m_session, &Session::frameAdvanced, this, &MatrixItem::frame);
-        connect(m_session, &Session::phaseChanged, this, refresh);  // another cluster: what is shown is gone
-        connect(m_session->roster(), &Roster::selectionChanged, this, refresh);
-        connect(m_session->selection(), &Selection::changed, this, refresh);
+        connect(session(), &Session::frameAdvanced, this, &MatrixItem::frame);
+        connect(session(), &Session::phaseChanged, this, refresh);  // another cluster: what is shown is gone
+        connect(session()->roster(), &Roster::selectionChanged, this, refresh);
+        connect(session()->selection(), &Selection::changed, this, refresh);
     }
-    emit sessionChanged();
     frame();
 }
 
@@ -70,11 +68,11 @@ IndexRange MatrixItem::wantedRange() const {
 }
 
 void MatrixItem::frame() {
-    if (!m_session || width() <= 0 || height() <= 0) return;
-    const bool jumped = m_jumps != m_session->player()->jumpCount();
-    if (m_seen == m_session->viewCount() && !jumped && !m_moving && !m_stale) return;
-    m_seen = m_session->viewCount();
-    m_jumps = m_session->player()->jumpCount();
+    if (!session() || width() <= 0 || height() <= 0) return;
+    const bool jumped = m_jumps != session()->player()->jumpCount();
+    if (m_seen == session()->viewCount() && !jumped && !m_moving && !m_stale) return;
+    m_seen = session()->viewCount();
+    m_jumps = session()->player()->jumpCount();
     m_stale = false;
     // Between frames that come for other reasons nothing was on its way.
     const qreal seconds = m_moving ? static_cast<qreal>(m_sinceFrame.elapsed()) / 1000 : kFrameS;
@@ -85,8 +83,8 @@ void MatrixItem::frame() {
 void MatrixItem::arrange(qreal seconds, bool jumped) {
     const Theme& theme = *Theme::instance();
     const MatrixView before = std::exchange(m_frame.view, {});
-    ViewInput input = viewInputOf(*m_session, size());
-    input.selectedNode = m_session->roster()->markedId();
+    ViewInput input = viewInputOf(*session(), size());
+    input.selectedNode = session()->roster()->markedId();
     m_frame.read(input, {.unit = theme.u(),
                          .body = qreal(theme.bodySize()),
                          .small = qreal(theme.smallSize()),
@@ -105,7 +103,7 @@ void MatrixItem::arrange(qreal seconds, bool jumped) {
     else if (!m_frame.columns.empty() && m_frame.cuts.advance(before, m_frame.view, m_frame.columns.front().index,
                                                               m_frame.columns.back().index, seconds))
         m_moving = true;
-    if (m_moving) m_session->keepMoving(kMoveTimeS);
+    if (m_moving) session()->keepMoving(kMoveTimeS);
     std::vector<AccessibleRow> rows;
     for (std::size_t row = 0; row < m_frame.view.rows.size(); ++row)
         rows.push_back({m_frame.rowRect(row), rowDescription(m_frame.view, m_frame.view.rows[row])});
@@ -167,7 +165,7 @@ void MatrixItem::hover(qreal x, qreal y) {
 }
 
 void MatrixItem::press(qreal x, qreal y) {
-    if (!m_session) return;
+    if (!session()) return;
     const int row = m_frame.layout.rowAt(y);
     if (row < 0 || row >= static_cast<int>(m_frame.view.rows.size())) return;
     const MatrixRow& pressed = m_frame.view.rows[static_cast<std::size_t>(row)];
@@ -176,8 +174,8 @@ void MatrixItem::press(qreal x, qreal y) {
     for (const MatrixColumn& column : m_frame.columns)
         if (pressed.node && x >= column.left && x < column.right()) found = pressed.node->log.find(column.index);
     const observe::EntryRef entry = found ? observe::EntryRef{found->index, found->term} : observe::EntryRef();
-    m_session->roster()->select(name);
-    if (entry.index != 0) m_session->selection()->select(entry);
+    session()->roster()->select(name);
+    if (entry.index != 0) session()->selection()->select(entry);
 }
 
 void MatrixItem::scrollBy(qreal columns) {
@@ -200,7 +198,7 @@ void MatrixItem::followNewest() {
 }
 
 void MatrixItem::moveBy(int columns) {
-    if (!m_session || m_frame.view.rows.empty()) return;
+    if (!session() || m_frame.view.rows.empty()) return;
     const MatrixRow& row =
         m_frame.view.rows[m_frame.selectedRow < 0 ? 0 : static_cast<std::size_t>(m_frame.selectedRow)];
     if (!row.node) return;
@@ -208,7 +206,7 @@ void MatrixItem::moveBy(int columns) {
     const observe::LogEntry* entry =
         row.node->log.find(static_cast<std::uint64_t>(std::max<std::int64_t>(1, from + columns)));
     if (!entry) return;
-    m_session->selection()->select(observe::EntryRef{entry->index, entry->term});
+    session()->selection()->select(observe::EntryRef{entry->index, entry->term});
     const auto index = static_cast<double>(entry->index);
     if (index < m_wanted) scrollBy(index - m_wanted);
     if (index > m_wanted + m_frame.layout.count - 1) scrollBy(index - m_wanted - m_frame.layout.count + 1);

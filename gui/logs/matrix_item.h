@@ -7,7 +7,7 @@
 
 #include "gui/logs/accessible_rows.h"
 #include "gui/logs/matrix_frame.h"
-#include "gui/models/followed_session.h"
+#include "gui/models/session_item.h"
 #include "gui/theme/shape_item.h"
 
 #include <QElapsedTimer>
@@ -18,10 +18,9 @@
 namespace raftarium::gui {
 
 // The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
-class MatrixItem : public raftarium::gui::ShapeItem {
+class MatrixItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(raftarium::gui::AccessibleRows* members READ members CONSTANT)
     Q_PROPERTY(qreal topReserve MEMBER m_top NOTIFY reserveChanged)
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottom NOTIFY reserveChanged)
@@ -37,8 +36,6 @@ class MatrixItem : public raftarium::gui::ShapeItem {
 public:
     explicit MatrixItem(QQuickItem* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     AccessibleRows* members() { return &m_members; }
     bool following() const { return m_following; }
     bool scrollable() const;
@@ -58,7 +55,6 @@ public:
     Q_INVOKABLE void moveBy(int columns);
 
 signals:
-    void sessionChanged();
     void reserveChanged();
     void changed();
     void signsChanged();
@@ -68,6 +64,7 @@ protected:
     void geometryChange(const QRectF& now, const QRectF& before) override;
 
 private:
+    void followSession() override;
     void frame();
     void arrange(qreal seconds, bool jumped);
     void placeRows(qreal share);
@@ -76,7 +73,6 @@ private:
     IndexRange wantedRange() const;
     QStringList signsInView() const;
 
-    FollowedSession m_session;
     AccessibleRows m_members;
     QStringList m_signs;
     MatrixFrame m_frame;

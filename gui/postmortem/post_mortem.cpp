@@ -32,32 +32,29 @@ base::Result<control::ClusterSpec> createRecoveredCluster(const inspect::Recover
 
 }  // namespace
 
-PostMortem::PostMortem(QObject* parent) : QObject(parent) { QCoreApplication::instance()->installEventFilter(this); }
+PostMortem::PostMortem(QObject* parent) : SessionModel(parent, false) {
+    QCoreApplication::instance()->installEventFilter(this);
+}
 
 bool PostMortem::eventFilter(QObject* object, QEvent* event) {
     if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance()) showReport();
     return false;
 }
 
-void PostMortem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        connect(session->offline(), &OfflineSource::pathsChanged, this, &PostMortem::invalidate);
-        connect(session->offline(), &OfflineSource::selected, this, &PostMortem::followOpenMember);
-        connect(session->selection(), &Selection::changed, this, [this] {
-            if (m_active) emit entrySelected();
+void PostMortem::followSession() {
+    if (session()) {
+        connect(session()->offline(), &OfflineSource::pathsChanged, this, &PostMortem::invalidate);
+        connect(session()->offline(), &OfflineSource::selected, this, &PostMortem::followOpenMember);
+        connect(session()->selection(), &Selection::changed, this, [this] {
+            if (active()) emit entrySelected();
         });
     }
     invalidate();
-    emit sessionChanged();
 }
 
-void PostMortem::setActive(bool active) {
-    if (active == m_active) return;
-    m_active = active;
-    if (active && m_outdated) examine();
-    if (active) emit entrySelected();
-    emit activeChanged();
+void PostMortem::followActive() {
+    if (active() && m_outdated) examine();
+    if (active()) emit entrySelected();
 }
 
 void PostMortem::invalidate() {
@@ -65,16 +62,16 @@ void PostMortem::invalidate() {
     m_clusterCopy.reset();
     setReport(nullptr);
     m_outdated = true;
-    if (m_active) examine();
+    if (active()) examine();
 }
 
 void PostMortem::examine(const QString& backup) {
-    if (!m_session || m_session->offline()->paths().isEmpty()) return;
+    if (!session() || session()->offline()->paths().isEmpty()) return;
     m_outdated = false;
     m_clusterCopy.reset();
     setReport(nullptr);
     std::vector<std::string> paths;
-    for (const QString& path : m_session->offline()->paths()) paths.push_back(path.toStdString());
+    for (const QString& path : session()->offline()->paths()) paths.push_back(path.toStdString());
     m_examination.start(
         [paths, file = backup.toStdString()](const inspect::ProgressCallback& progress) {
             return inspect::examineCluster(paths, progress, file);
@@ -157,7 +154,7 @@ void PostMortem::selectMember(int position) {
 }
 
 void PostMortem::followOpenMember() {
-    const QString path = m_session->offline()->path();
+    const QString path = session()->offline()->path();
     const auto& rows = m_members.rows();
     selectMember(static_cast<int>(std::ranges::find(rows, path, &ReportMemberRow::directory) - rows.begin()));
 }
@@ -181,7 +178,7 @@ RecoveryPlan PostMortem::plan() const {
 }
 
 observe::EntryRef PostMortem::selectedEntry() const {
-    const auto* entry = m_session ? std::get_if<observe::EntryRef>(&m_session->selection()->subject()) : nullptr;
+    const auto* entry = session() ? std::get_if<observe::EntryRef>(&session()->selection()->subject()) : nullptr;
     return entry ? *entry : observe::EntryRef();
 }
 
@@ -196,9 +193,9 @@ int PostMortem::selectedWrite() const {
 }
 
 bool PostMortem::selectEntry(std::uint64_t index) {
-    if (!m_report || !m_session) return false;
+    if (!m_report || !session()) return false;
     const std::uint64_t term = m_report->members[static_cast<std::size_t>(m_selectedMember)].termAt(index);
-    if (term != 0) m_session->selection()->select(observe::EntryRef{index, term});
+    if (term != 0) session()->selection()->select(observe::EntryRef{index, term});
     return term != 0;
 }
 
@@ -216,19 +213,19 @@ QString PostMortem::reportText() const {
 }
 
 void PostMortem::openMember(const QString& workspace) {
-    if (!m_report || !m_session) return;
+    if (!m_report || !session()) return;
     // Opening another member may clear the selection.
     const observe::EntryRef entry = selectedEntry();
     const auto* option =
         m_report->options.empty() ? nullptr : &m_report->options[static_cast<std::size_t>(m_selectedOption)];
     if (workspace == u"keys" && option && option->rebuilds() &&
         std::cmp_equal(option->members.front(), m_selectedMember)) {
-        m_session->offline()->selectAs(QString::fromStdString(option->path), option->source);
+        session()->offline()->selectAs(QString::fromStdString(option->path), option->source);
     } else {
-        m_session->offline()->selectAs(member().directory, {});
+        session()->offline()->selectAs(member().directory, {});
     }
-    if (entry.index != 0 && !selectEntry(entry.index)) m_session->selection()->clear();
-    m_session->selection()->openWorkspace(workspace);
+    if (entry.index != 0 && !selectEntry(entry.index)) session()->selection()->clear();
+    session()->selection()->openWorkspace(workspace);
 }
 
 void PostMortem::createCluster() {

@@ -5,8 +5,8 @@
 // holds the selected member and recovery option, and creates a cluster from a copy of the recovered data.
 #pragma once
 
-#include "gui/models/followed_session.h"
 #include "gui/models/row_model.h"
+#include "gui/models/session_model.h"
 #include "gui/postmortem/progress_task.h"
 #include "gui/postmortem/recovery/recovery_rows.h"
 #include "gui/postmortem/report/diagnosis_rows.h"
@@ -14,11 +14,9 @@
 
 namespace raftarium::gui {
 
-class PostMortem : public QObject {
+class PostMortem : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
-    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // an examination starts only if set
     Q_PROPERTY(raftarium::gui::ProgressTask* examination READ examination CONSTANT)
     Q_PROPERTY(raftarium::gui::ProgressTask* clusterCopy READ clusterCopy CONSTANT)
     Q_PROPERTY(bool ready READ ready NOTIFY reportChanged)
@@ -45,10 +43,6 @@ class PostMortem : public QObject {
 public:
     explicit PostMortem(QObject* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
-    bool active() const { return m_active; }
-    void setActive(bool active);
     ProgressTask* examination() { return &m_examination; }
     ProgressTask* clusterCopy() { return &m_clusterCopy; }
 
@@ -85,8 +79,6 @@ public:
     Q_INVOKABLE void createCluster();                       // from the selected option
 
 signals:
-    void sessionChanged();
-    void activeChanged();
     void reportChanged();
     void memberSelected();
     void optionSelected();
@@ -97,13 +89,14 @@ protected:
     bool eventFilter(QObject* object, QEvent* event) override;
 
 private:
+    void followSession() override;
+    void followActive() override;
     void invalidate();
     void setReport(std::shared_ptr<const inspect::PostMortemReport> report);
     void showReport();
     void followOpenMember();
 
-    FollowedSession m_session;
-    bool m_active = false, m_outdated = false;
+    bool m_outdated = false;
     std::shared_ptr<const inspect::PostMortemReport> m_report;
     int m_selectedMember = 0, m_selectedOption = 0;
     ProgressTask m_examination{this}, m_clusterCopy{this};

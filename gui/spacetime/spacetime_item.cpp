@@ -19,24 +19,22 @@ constexpr TimeNs kFoldShownNs = 200'000'000;  // how old the length of the last 
 
 }  // namespace
 
-SpaceTimeItem::SpaceTimeItem(QQuickItem* parent) : ShapeItem(parent) {
+SpaceTimeItem::SpaceTimeItem(QQuickItem* parent) : SessionItem(parent) {
     setClip(true);
     connect(Theme::instance(), &Theme::changed, this, &SpaceTimeItem::frame);
     connect(this, &QQuickItem::widthChanged, this, &SpaceTimeItem::frame);
     connect(this, &QQuickItem::heightChanged, this, &SpaceTimeItem::frame);
 }
 
-void SpaceTimeItem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (m_session) {
-        connect(m_session, &Session::frameAdvanced, this, &SpaceTimeItem::frame);
-        connect(m_session->selection(), &Selection::changed, this, [this] {
+void SpaceTimeItem::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &SpaceTimeItem::frame);
+        connect(session()->selection(), &Selection::changed, this, [this] {
             if (m_held) return;
             findCauses();
             frame();
         });
     }
-    emit sessionChanged();
     findCauses();
     frame();
 }
@@ -52,7 +50,7 @@ void SpaceTimeItem::setTrail(TrailView* trail) {
         });
         m_fitted = false;  // it may know already what was selected
     }
-    emit sessionChanged();
+    emit trailChanged();
 }
 
 void SpaceTimeItem::setHeld(bool held) {
@@ -71,14 +69,14 @@ void SpaceTimeItem::setNsPerPixel(qreal value) {
 
 void SpaceTimeItem::layOut() {
     const Theme& theme = *Theme::instance();
-    m_layout = layOutSpaceTime(viewInputOf(*m_session, size()),
+    m_layout = layOutSpaceTime(viewInputOf(*session(), size()),
                                {.unit = theme.u(), .labelPixels = theme.smallSize(), .namePixels = theme.titleSize()});
     m_layout.applyTo(m_view);
 }
 
 // Where the playhead stands in the picture. It leads the view, until somebody looks elsewhere.
 void SpaceTimeItem::move() {
-    const Player& player = *m_session->player();
+    const Player& player = *session()->player();
     const TimeNs playhead = player.atNs();
     const bool jumped = m_jumps != player.jumpCount();
     m_jumps = player.jumpCount();
@@ -100,16 +98,16 @@ void SpaceTimeItem::move() {
 
 // Idle time is folded, so that following a cluster at rest changes nothing but the length of the fold.
 bool SpaceTimeItem::standsStill() const {
-    const TimeNs playhead = m_session->player()->atNs();
-    if (m_session->player()->mode() != Player::Following || m_away || m_busy.spans().empty()) return false;
+    const TimeNs playhead = session()->player()->atNs();
+    if (session()->player()->mode() != Player::Following || m_away || m_busy.spans().empty()) return false;
     const auto idle = static_cast<double>(playhead - m_busy.spans().back().toNs) / m_view.nsPerPixel;
     return m_busy.spans().size() == m_spansDrawn && idle > m_view.leastFold && playhead > m_drawnNs &&
            playhead - m_drawnNs < kFoldShownNs;
 }
 
 void SpaceTimeItem::frame() {
-    if (!m_session || width() <= 0 || m_session->history().size() == 0) return;
-    const observe::History& history = m_session->history();
+    if (!session() || width() <= 0 || session()->history().size() == 0) return;
+    const observe::History& history = session()->history();
     if (m_readFrom != &history) {
         m_readFrom = &history;
         m_busy.clear();
@@ -123,21 +121,21 @@ void SpaceTimeItem::frame() {
     if (!m_zoomed && !m_held && std::abs(m_view.width - m_fittedWidth) > 0.25 * m_fittedWidth) m_fitted = false;
     if (!m_fitted) {
         m_fitted = true;
-        m_view.anchorNs = m_session->player()->atNs();
+        m_view.anchorNs = session()->player()->atNs();
         fit();
         return;
     }
-    if (m_jumps == m_session->player()->jumpCount() && sender() == m_session && standsStill()) return;
+    if (m_jumps == session()->player()->jumpCount() && sender() == session() && standsStill()) return;
     move();
     refresh();
 }
 
 void SpaceTimeItem::refresh() {
-    const Player& player = *m_session->player();
+    const Player& player = *session()->player();
     m_spansDrawn = m_busy.spans().size();
     m_drawnNs = player.atNs();
     m_scale.set(m_view, m_busy, player.beginNs(), player.edgeNs(), m_opened);
-    m_scene = collectScene(m_session->history(), m_scale.from(), m_scale.to());
+    m_scene = collectScene(session()->history(), m_scale.from(), m_scale.to());
     refreshKinds();
     drawAll();
     redraw();
@@ -150,9 +148,9 @@ void SpaceTimeItem::drawAll() {
     m_drawing.folds.clear();
     static const std::vector<observe::TrailInstant> none;
     const TimeNs hitNs = m_hit < 0 ? 0 : m_hits[static_cast<std::size_t>(m_hit)].atNs;
-    const ViewInput input = viewInputOf(*m_session, size());
+    const ViewInput input = viewInputOf(*session(), size());
     const SpaceTimeFrame frame{input,
-                               m_session->player()->edgeNs(),
+                               session()->player()->edgeNs(),
                                m_layout,
                                m_scale,
                                m_scene,
@@ -165,17 +163,17 @@ void SpaceTimeItem::drawAll() {
 }
 
 void SpaceTimeItem::findCauses(bool again) {
-    if (!again && m_session) m_causesNearNs = m_session->player()->atNs();
+    if (!again && session()) m_causesNearNs = session()->player()->atNs();
     const std::size_t before = m_causality.events.size();
-    const observe::Subject subject = m_session ? m_session->selection()->subject() : observe::Subject();
+    const observe::Subject subject = session() ? session()->selection()->subject() : observe::Subject();
     m_causality = {};
-    if (m_session && subject.index() != 0)
+    if (session() && subject.index() != 0)
         m_causality =
-            observe::causalityOf(m_session->history(), subject, m_causesNearNs, m_session->view().configuration.voters);
+            observe::causalityOf(session()->history(), subject, m_causesNearNs, session()->view().configuration.voters);
     // What comes of it may still come: looked for again after 0.25, 0.5, 1 ... s.
     const bool same = again && m_causality.events.size() == before;
     m_causesStepNs = same && m_causesStepNs != 0 ? 2 * m_causesStepNs : 250'000'000;
-    m_causesAgainNs = m_session ? m_session->history().endNs() + m_causesStepNs : 0;
+    m_causesAgainNs = session() ? session()->history().endNs() + m_causesStepNs : 0;
     emit causesChanged();
 }
 
@@ -194,7 +192,7 @@ void SpaceTimeItem::fitTo(const DiagramRange& range) {
 }
 
 void SpaceTimeItem::fit() {
-    if (!m_session || width() <= 0) return;
+    if (!session() || width() <= 0) return;
     m_zoomed = false;
     if (m_trail && m_trail->known()) {
         const auto& instants = m_trail->instants();
@@ -202,10 +200,10 @@ void SpaceTimeItem::fit() {
         return fitTo({instants.front().atNs(), instants.back().atNs()});
     }
     if (m_busy.spans().empty()) return refresh();
-    const TimeNs playhead = m_session->player()->atNs();
-    fitTo(latestActivity(m_session->history(), m_busy, playhead));
+    const TimeNs playhead = session()->player()->atNs();
+    fitTo(latestActivity(session()->history(), m_busy, playhead));
     // The playhead stays in sight where it moves.
-    if (m_session->player()->mode() != Player::Paused) {
+    if (session()->player()->mode() != Player::Paused) {
         m_view.anchorNs = playhead;
         m_view.anchorX = 0.86 * m_view.width;
         refresh();

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/observe/busy_times.h"
-#include "gui/models/followed_session.h"
+#include "gui/models/session_item.h"
 #include "gui/spacetime/diagram_fit.h"
 #include "gui/spacetime/draw_spacetime.h"
 #include "gui/spacetime/event_search.h"
@@ -20,11 +20,10 @@
 namespace raftarium::gui {
 
 // The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
-class SpaceTimeItem : public raftarium::gui::ShapeItem {
+class SpaceTimeItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
-    Q_PROPERTY(raftarium::gui::TrailView* trail READ trail WRITE setTrail NOTIFY sessionChanged)
+    Q_PROPERTY(raftarium::gui::TrailView* trail READ trail WRITE setTrail NOTIFY trailChanged)
     // Keeps what it shows, whatever is selected: the other half of a comparison.
     Q_PROPERTY(bool held READ held WRITE setHeld NOTIFY heldChanged)
     Q_PROPERTY(qreal nsPerPixel READ nsPerPixel WRITE setNsPerPixel NOTIFY viewChanged)
@@ -38,8 +37,6 @@ class SpaceTimeItem : public raftarium::gui::ShapeItem {
 public:
     explicit SpaceTimeItem(QQuickItem* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     TrailView* trail() const { return m_trail; }
     void setTrail(TrailView* trail);
     bool held() const { return m_held; }
@@ -68,7 +65,7 @@ public:
     Q_INVOKABLE void copyFrom(raftarium::gui::SpaceTimeItem* other);
 
 signals:
-    void sessionChanged();
+    void trailChanged();
     void heldChanged();
     void viewChanged();
     void kindsChanged();
@@ -80,6 +77,7 @@ protected:
     void draw(ShapeList& shapes) override { shapes = m_drawn; }
 
 private:
+    void followSession() override;
     void frame();
     void layOut();
     void move();
@@ -91,7 +89,6 @@ private:
     void drawAll();
     bool standsStill() const;
 
-    FollowedSession m_session;
     QPointer<TrailView> m_trail;
     observe::BusyTimes m_busy;
     const observe::History* m_readFrom = nullptr;

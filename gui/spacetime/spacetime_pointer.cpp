@@ -53,9 +53,9 @@ const char* signOf(MessageKind kind) {
 void SpaceTimeItem::zoomBy(qreal factor, qreal x) {
     if (m_scale.pieces().empty()) return;
     // Where the playhead leads the view, it is the fixed point.
-    const bool led = !m_away && m_session->player()->mode() != Player::Paused;
+    const bool led = !m_away && session()->player()->mode() != Player::Paused;
     const double place = std::clamp(x - m_layout.left, 0.0, m_view.width);
-    const TimeNs held = led ? m_session->player()->atNs() : m_scale.at(place);
+    const TimeNs held = led ? session()->player()->atNs() : m_scale.at(place);
     m_view.anchorX = led ? m_scale.x(held) : place;
     m_view.anchorNs = held;
     m_view.nsPerPixel = std::clamp(m_view.nsPerPixel * factor, kMinNsPerPixel, kMaxNsPerPixel);
@@ -69,7 +69,7 @@ void SpaceTimeItem::panBy(qreal pixels) {
     // The instant in the middle is held, so that a view can be moved on and on over folds.
     const double middle = m_view.width / 2;
     m_view.anchorNs =
-        std::clamp(m_scale.at(middle + pixels), m_session->player()->beginNs(), m_session->player()->edgeNs());
+        std::clamp(m_scale.at(middle + pixels), session()->player()->beginNs(), session()->player()->edgeNs());
     m_view.anchorX = middle;
     m_away = true;
     refresh();
@@ -89,7 +89,7 @@ const DiagramTarget* SpaceTimeItem::targetAt(qreal x, qreal y) const {
 }
 
 void SpaceTimeItem::scrubTo(qreal x) {
-    if (!m_scale.pieces().empty()) m_session->player()->seek(m_scale.at(x - m_layout.left));
+    if (!m_scale.pieces().empty()) session()->player()->seek(m_scale.at(x - m_layout.left));
 }
 
 void SpaceTimeItem::press(qreal x, qreal y) {
@@ -105,23 +105,23 @@ void SpaceTimeItem::press(qreal x, qreal y) {
         return refresh();
     }
     if (const DiagramTarget* target = targetAt(x, y))
-        m_session->selection()->select(target->subject);
+        session()->selection()->select(target->subject);
     else
-        m_session->selection()->clear();
+        session()->selection()->clear();
 }
 
 QString SpaceTimeItem::textAt(qreal x, qreal y) const {
-    const DiagramTarget* target = m_session ? targetAt(x, y) : nullptr;
-    return target ? diagramTooltip(*target, m_layout, m_session->player()->beginNs()) : QString();
+    const DiagramTarget* target = session() ? targetAt(x, y) : nullptr;
+    return target ? diagramTooltip(*target, m_layout, session()->player()->beginNs()) : QString();
 }
 
 void SpaceTimeItem::find(const QString& text) {
     m_hits.clear();
     m_hit = -1;
-    if (m_session) m_hits = searchEvents(m_session->history(), *m_session->feed(), text.trimmed());
+    if (session()) m_hits = searchEvents(session()->history(), *session()->feed(), text.trimmed());
     if (!m_hits.empty()) {
         // The first one at or after the playhead, else the last.
-        const auto found = std::lower_bound(m_hits.begin(), m_hits.end(), m_session->player()->atNs(),
+        const auto found = std::lower_bound(m_hits.begin(), m_hits.end(), session()->player()->atNs(),
                                             [](const SearchHit& hit, TimeNs time) { return hit.atNs < time; });
         m_hit = static_cast<int>(found == m_hits.end() ? m_hits.size() - 1 : found - m_hits.begin());
     }
@@ -148,7 +148,7 @@ void SpaceTimeItem::toHit(int by) {
         }
     }
     emit hitChanged();
-    if (m_session && !m_scale.pieces().empty()) refresh();
+    if (session() && !m_scale.pieces().empty()) refresh();
 }
 
 void SpaceTimeItem::refreshKinds() {

@@ -22,25 +22,23 @@ constexpr int kSteps = 6;
 
 }  // namespace
 
-void TrailView::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (m_session) {
-        connect(m_session->links(), &CrossLinks::changed, this, [this] {
+void TrailView::followSession() {
+    if (session()) {
+        connect(session()->links(), &CrossLinks::changed, this, [this] {
             if (!m_held) find();
         });
     }
-    emit sessionChanged();
     find();
 }
 
 void TrailView::find() {
     m_write.reset();
     m_election.reset();
-    if (m_session) {
-        m_write = m_session->links()->write();
+    if (session()) {
+        m_write = session()->links()->write();
         if (!m_write)
-            m_election = observe::electionTrail(m_session->history(), m_session->selection()->subject(),
-                                                m_session->player()->atNs());
+            m_election = observe::electionTrail(session()->history(), session()->selection()->subject(),
+                                                session()->player()->atNs());
     }
     m_hovered = -1;
     emit changed();
@@ -65,7 +63,7 @@ TimeNs TrailView::wholeNs() const {
     return instants().size() < 2 ? 0 : instants().back().atNs() - instants().front().atNs();
 }
 
-QString TrailView::nameOf(observe::NodeId id) const { return m_session ? m_session->roster()->nameOf(id) : QString(); }
+QString TrailView::nameOf(observe::NodeId id) const { return session() ? session()->roster()->nameOf(id) : QString(); }
 
 QString TrailView::heading() const {
     return m_election ? tr("One election in six stages") : tr("One write in six stages");
@@ -192,7 +190,7 @@ QString TrailView::way() const {
 
 void TrailView::go(int row) {
     if (const TrailInstant* instant = observe::instantAt(instants(), static_cast<std::uint8_t>(row)))
-        m_session->player()->seek(instant->atNs());
+        session()->player()->seek(instant->atNs());
 }
 
 }  // namespace raftarium::gui

@@ -7,7 +7,7 @@
 
 #include "cluster/observe/causes/election_trail.h"
 #include "cluster/observe/causes/put_trail.h"
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QVariantList>
@@ -17,10 +17,9 @@
 
 namespace raftarium::gui {
 
-class TrailView : public QObject {
+class TrailView : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(bool held MEMBER m_held NOTIFY heldChanged)  // keeps what it shows when the selection changes
     Q_PROPERTY(bool known READ known NOTIFY changed)        // the selection is a write or an election, or a step of one
     Q_PROPERTY(QString heading READ heading NOTIFY changed)
@@ -35,10 +34,8 @@ class TrailView : public QObject {
     Q_PROPERTY(int hovered MEMBER m_hovered NOTIFY hoveredChanged)  // the row under the pointer, in list or picture; -1
 
 public:
-    using QObject::QObject;
+    using SessionModel::SessionModel;
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     bool known() const { return m_write || m_election; }
     bool isWrite() const { return m_write.has_value(); }
     const std::vector<observe::TrailInstant>& instants() const;  // in the order of time
@@ -54,12 +51,12 @@ public:
     Q_INVOKABLE void take(raftarium::gui::TrailView* other);  // shows the same, from now on whatever is selected
 
 signals:
-    void sessionChanged();
     void heldChanged();
     void changed();
     void hoveredChanged();
 
 private:
+    void followSession() override;
     void find();
     observe::TimeNs wholeNs() const;
     QString nameOfStep(int row) const;
@@ -68,7 +65,6 @@ private:
     QString electionText(const observe::TrailInstant& instant) const;
     QString nameOf(observe::NodeId id) const;
 
-    FollowedSession m_session;
     std::optional<observe::PutTrail> m_write;
     std::optional<observe::ElectionTrail> m_election;
     bool m_held = false;

@@ -16,13 +16,11 @@
 
 namespace raftarium::gui {
 
-void PastMessageItem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        connect(session, &Session::frameAdvanced, this, &PastMessageItem::frame);
-        connect(session->links(), &CrossLinks::changed, this, &PastMessageItem::frame);
+void PastMessageItem::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &PastMessageItem::frame);
+        connect(session()->links(), &CrossLinks::changed, this, &PastMessageItem::frame);
     }
-    emit sessionChanged();
     frame();
 }
 
@@ -36,7 +34,7 @@ void PastMessageItem::setScene(StageItem* scene) {
 }
 
 int PastMessageItem::placeOf(observe::NodeId id) const {
-    const auto& nodes = m_session->roster()->nodes();
+    const auto& nodes = session()->roster()->nodes();
     for (std::size_t place = 0; place < nodes.size(); ++place)
         if (nodes[place].id == id) return static_cast<int>(place);
     return -1;
@@ -44,8 +42,8 @@ int PastMessageItem::placeOf(observe::NodeId id) const {
 
 void PastMessageItem::frame() {
     std::optional<observe::Flight> flight;
-    if (m_session && m_scene && isVisible() && m_session->selection()->any()) flight = m_session->links()->message();
-    const observe::TimeNs now = m_session ? m_session->player()->atNs() : 0;
+    if (session() && m_scene && isVisible() && session()->selection()->any()) flight = session()->links()->message();
+    const observe::TimeNs now = session() ? session()->player()->atNs() : 0;
     if (flight && flight->sentNs <= now && (flight->endNs == 0 || now <= flight->endNs)) flight.reset();
     const int from = flight ? placeOf(flight->message.from) : -1, to = flight ? placeOf(flight->message.to) : -1;
     const StageLayout* layout = m_scene ? &m_scene->layout() : nullptr;
@@ -81,7 +79,7 @@ void PastMessageItem::frame() {
 
 QString PastMessageItem::say(const observe::Flight& flight) const {
     const observe::Message& message = flight.message;
-    const QString when = timeText(flight.sentNs - m_session->player()->beginNs(), 3);
+    const QString when = timeText(flight.sentNs - session()->player()->beginNs(), 3);
     if (message.entryCount == 0) return tr("%1, %2").arg(when, messageTitle(message.kind));
     if (message.entryCount == 1) return tr("%1, entry %2").arg(when).arg(message.firstEntry);
     return tr("%1, entries %2 to %3")

@@ -5,7 +5,7 @@
 // sent. While it flies, the stage itself shows it.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_item.h"
 #include "gui/stage/stage_item.h"
 #include "gui/theme/shape_item.h"
 
@@ -13,25 +13,21 @@
 
 namespace raftarium::gui {
 
-class PastMessageItem : public raftarium::gui::ShapeItem {
+class PastMessageItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(raftarium::gui::StageItem* scene READ scene WRITE setScene NOTIFY sceneChanged REQUIRED)
     Q_PROPERTY(QString text READ text NOTIFY told)  // empty: nothing is drawn
     Q_PROPERTY(QRectF textPlace READ textPlace NOTIFY told)
 
 public:
-    using ShapeItem::ShapeItem;
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
+    using SessionItem::SessionItem;
     StageItem* scene() const { return m_scene; }
     void setScene(StageItem* scene);
     QString text() const { return m_text; }
     QRectF textPlace() const { return m_textPlace; }
 
 signals:
-    void sessionChanged();
     void sceneChanged();
     void told();
 
@@ -39,11 +35,11 @@ protected:
     void draw(ShapeList& shapes) override;
 
 private:
+    void followSession() override;
     void frame();
     QString say(const observe::Flight& flight) const;
     int placeOf(observe::NodeId id) const;
 
-    FollowedSession m_session;
     QPointer<StageItem> m_scene;
     std::optional<observe::Flight> m_flight;  // that is drawn
     QPointF m_from, m_to;

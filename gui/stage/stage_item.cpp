@@ -12,7 +12,7 @@
 
 namespace raftarium::gui {
 
-StageItem::StageItem(QQuickItem* parent) : ShapeItem(parent), m_labels(this) {
+StageItem::StageItem(QQuickItem* parent) : SessionItem(parent), m_labels(this) {
     connect(Theme::instance(), &Theme::changed, this, [this] {
         m_notes.forget();
         m_card.forget();
@@ -21,22 +21,20 @@ StageItem::StageItem(QQuickItem* parent) : ShapeItem(parent), m_labels(this) {
     connect(this, &StageItem::roomChanged, this, &StageItem::requestFrame);
 }
 
-void StageItem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
+void StageItem::followSession() {
     m_scene.frame().ids.clear();
     m_scene.frame().state = nullptr;
-    if (m_session) {
-        connect(m_session, &Session::frameAdvanced, this, &StageItem::frame);
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &StageItem::frame);
         // What is shown of another cluster is gone by now.
-        connect(m_session, &Session::phaseChanged, this, [this] {
+        connect(session(), &Session::phaseChanged, this, [this] {
             m_scene.frame().state = nullptr;
             frame();
         });
-        connect(m_session->selection(), &Selection::changed, this, &StageItem::frame);
-        connect(m_session->roster(), &Roster::selectionChanged, this, &StageItem::frame);
-        connect(m_session->views(), &ViewControl::optionsChanged, this, &StageItem::frame);
+        connect(session()->selection(), &Selection::changed, this, &StageItem::frame);
+        connect(session()->roster(), &Roster::selectionChanged, this, &StageItem::frame);
+        connect(session()->views(), &ViewControl::optionsChanged, this, &StageItem::frame);
     }
-    emit sessionChanged();
     frame();
 }
 
@@ -108,7 +106,7 @@ void StageItem::updateScene(const ViewInput& input) {
     }
     if (m_glide.moving()) {
         m_shown = m_glide.advance(layout(), ids, 1 / 60.0);
-        m_session->keepMoving(0.1);
+        session()->keepMoving(0.1);
     }
     m_scene.frame().leaving = m_glide.leaving();
     m_scene.updateFrame(input, m_style, m_shown);
@@ -117,26 +115,26 @@ void StageItem::updateScene(const ViewInput& input) {
 
 void StageItem::frame() {
     m_frameRequested = false;
-    if (!m_session || width() <= 0 || height() <= 0 || !isVisible()) {
+    if (!session() || width() <= 0 || height() <= 0 || !isVisible()) {
         // The frame points into the session's state, which moves on. Qt redraws even a hidden item when it is resized.
         m_scene.frame().state = nullptr;
         return;
     }
-    ViewInput input = viewInputOf(*m_session, size());
-    input.selectedNode = m_session->roster()->markedId();
+    ViewInput input = viewInputOf(*session(), size());
+    input.selectedNode = session()->roster()->markedId();
     input.corner = m_corner;
-    input.options = m_session->views()->optionsOf("ring");
+    input.options = session()->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
     const bool wasDivided = divided();
-    m_scene.frame().canAct = m_session->controllable();
+    m_scene.frame().canAct = session()->controllable();
     updateScene(input);
     const StageFrame& current = m_scene.frame();
-    if (current.hasMovingWatchEvents()) m_session->keepMoving(0.1);
+    if (current.hasMovingWatchEvents()) session()->keepMoving(0.1);
     updateSlowMotion();
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
-    m_labels.refresh(*m_session, m_shown, *current.palette, current.looks);
-    if (m_card.refresh(current, *m_session, m_notes.places())) emit cardChanged();
+    m_labels.refresh(*session(), m_shown, *current.palette, current.looks);
+    if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
     if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
     redraw();
     if (const bool polled = isPolledCluster(*input.state); polled != m_polled) {

@@ -5,7 +5,7 @@
 // nodes that glide into place, hovering, drawing a partition, cards, notes and the model of the QML labels.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_item.h"
 #include "gui/stage/glide.h"
 #include "gui/stage/ring_scene.h"
 #include "gui/stage/seen_signs.h"
@@ -22,10 +22,9 @@
 namespace raftarium::gui {
 
 // The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
-class StageItem : public raftarium::gui::ShapeItem {
+class StageItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(raftarium::gui::StageModel* labels READ labels CONSTANT)
     Q_PROPERTY(qreal discRadius READ discRadius NOTIFY layoutChanged)
     Q_PROPERTY(qreal ringRadius READ ringRadius NOTIFY layoutChanged)
@@ -53,8 +52,6 @@ public:
 
     explicit StageItem(QQuickItem* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     StageModel* labels() { return &m_labels; }
     qreal discRadius() const { return layout().discRadius; }
     qreal ringRadius() const { return layout().ringRadius; }
@@ -77,7 +74,7 @@ public:
     Q_INVOKABLE QVariantMap at(qreal x, qreal y);
     Q_INVOKABLE void hover(qreal x, qreal y);
     Q_INVOKABLE void select(qreal x, qreal y);  // the message or entry there; nothing there: nothing is selected
-    Q_INVOKABLE void resolve(const QString& how) { m_card.resolve(how, *m_session); }  // deliver, drop, duplicate
+    Q_INVOKABLE void resolve(const QString& how) { m_card.resolve(how, *session()); }  // deliver, drop, duplicate
     Q_INVOKABLE void stroke(qreal x, qreal y);  // one more point of the wall being drawn
     Q_INVOKABLE QVariantList endStroke();       // groups of names; empty if it separates nothing
     Q_INVOKABLE QPointF centreOf(const QString& name);
@@ -87,7 +84,6 @@ public:
     Q_INVOKABLE bool canPartition() const;
 
 signals:
-    void sessionChanged();
     void layoutChanged();
     void roomChanged();
     void messageFocusChanged();
@@ -106,6 +102,7 @@ protected:
     void itemChange(ItemChange change, const ItemChangeData& data) override;
 
 private:
+    void followSession() override;
     void frame();
     void requestFrame();
     void updateScene(const ViewInput& input);
@@ -119,7 +116,6 @@ private:
     QVariantMap linkAt(QPointF point) const;
     QString nameAt(std::size_t place) const;
 
-    FollowedSession m_session;
     StageModel m_labels;
     RingScene m_scene;
     RingStyle m_style;

@@ -15,7 +15,7 @@
 
 namespace raftarium::gui {
 
-QString StageItem::nameAt(std::size_t place) const { return m_session->roster()->nodes()[place].name; }
+QString StageItem::nameAt(std::size_t place) const { return session()->roster()->nodes()[place].name; }
 
 StageItem::Hit StageItem::hitAt(QPointF point) const {
     struct Layer {
@@ -99,9 +99,9 @@ void StageItem::hover(qreal x, qreal y) {
 void StageItem::select(qreal x, qreal y) {
     const observe::Subject subject = hasFrame() ? hitAt({x, y}).area.subject : observe::Subject();
     if (!std::holds_alternative<std::monostate>(subject))
-        m_session->selection()->select(subject);
+        session()->selection()->select(subject);
     else
-        m_session->selection()->clear();
+        session()->selection()->clear();
 }
 
 void StageItem::stroke(qreal x, qreal y) {
@@ -126,7 +126,7 @@ QVariantList StageItem::endStroke() {
 }
 
 QVariantMap StageItem::linksOf(const QString& name) const {
-    const int place = m_scene.frame().placeOf(m_session->roster()->idOf(name));
+    const int place = m_scene.frame().placeOf(session()->roster()->idOf(name));
     int all = 0, cut = 0, faulty = 0;
     for (const StageLink& link : m_scene.frame().links) {
         if (place != static_cast<int>(link.a) && place != static_cast<int>(link.b)) continue;
@@ -138,8 +138,8 @@ QVariantMap StageItem::linksOf(const QString& name) const {
 }
 
 bool StageItem::can(const QString& name, Capability capability) const {
-    if (!m_session) return false;
-    const control::Capabilities& capabilities = m_session->roster()->capabilitiesOf(name);
+    if (!session()) return false;
+    const control::Capabilities& capabilities = session()->roster()->capabilitiesOf(name);
     switch (capability) {
         case LocalProcess:
             return capabilities.localProcess;
@@ -160,7 +160,7 @@ bool StageItem::canPartition() const {
 
 QPointF StageItem::centreOf(const QString& name) {
     if (m_frameRequested) frame();
-    for (std::size_t i = 0; i < m_shown.places.size() && i < m_session->roster()->nodes().size(); ++i)
+    for (std::size_t i = 0; i < m_shown.places.size() && i < session()->roster()->nodes().size(); ++i)
         if (nameAt(i) == name) return m_shown.places[i].centre;
     return m_shown.middle;
 }

@@ -33,7 +33,7 @@ qreal textHeight() { return std::ceil(Theme::instance()->smallSize() * 1.35); }
 
 }  // namespace
 
-TimelineItem::TimelineItem(QQuickItem* parent) : ShapeItem(parent) {
+TimelineItem::TimelineItem(QQuickItem* parent) : SessionItem(parent) {
     setClip(true);
     connect(Theme::instance(), &Theme::changed, this, [this] {
         emit layoutChanged();
@@ -44,13 +44,11 @@ TimelineItem::TimelineItem(QQuickItem* parent) : ShapeItem(parent) {
     connect(this, &TimelineItem::hitsChanged, this, &TimelineItem::redraw);
 }
 
-void TimelineItem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (m_session) {
-        connect(m_session, &Session::frameAdvanced, this, &TimelineItem::frame);
-        connect(m_session->roster(), &Roster::changed, this, &TimelineItem::layoutChanged);
+void TimelineItem::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &TimelineItem::frame);
+        connect(session()->roster(), &Roster::changed, this, &TimelineItem::layoutChanged);
     }
-    emit sessionChanged();
 }
 
 void TimelineItem::setThin(bool thin) {
@@ -77,30 +75,30 @@ qreal TimelineItem::mapTop() const { return height() - 9 * Theme::instance()->u(
 qreal TimelineItem::timesTop() const { return mapTop() - textHeight(); }
 
 qreal TimelineItem::laneHeight() const {
-    const std::size_t lanes = m_session ? std::max<std::size_t>(1, m_session->roster()->lanes().size()) : 1;
+    const std::size_t lanes = session() ? std::max<std::size_t>(1, session()->roster()->lanes().size()) : 1;
     const qreal room = timesTop() - lanesTop() - 4 * Theme::instance()->u();
     return std::clamp(std::floor(room / (static_cast<qreal>(lanes) + kClientLanes)), 6.0,
                       22.0 * Theme::instance()->u());
 }
 
 qreal TimelineItem::clientsTop() const {
-    const std::size_t lanes = m_session ? m_session->roster()->lanes().size() : 0;
+    const std::size_t lanes = session() ? session()->roster()->lanes().size() : 0;
     return lanesTop() + laneHeight() * static_cast<qreal>(lanes) + 3 * Theme::instance()->u();
 }
 
-qreal TimelineItem::playheadX() const { return m_session ? xOf(m_session->player()->atNs()) : 0; }
+qreal TimelineItem::playheadX() const { return session() ? xOf(session()->player()->atNs()) : 0; }
 
 void TimelineItem::frame() {
-    if (!m_session || width() <= 0) return;
-    const Player& player = *m_session->player();
-    m_axis.update(static_cast<TimeAxis::Kind>(m_kind), m_session->timeline().activity(), player.beginNs(),
+    if (!session() || width() <= 0) return;
+    const Player& player = *session()->player();
+    m_axis.update(static_cast<TimeAxis::Kind>(m_kind), session()->timeline().activity(), player.beginNs(),
                   player.edgeNs());
     m_scale.setWidth(width());
     m_scale.setRange(m_axis.place(player.beginNs()), m_axis.place(player.edgeNs()));
     const bool jumped = m_jumps != player.jumpCount();
     m_jumps = player.jumpCount();
     const TimeNs head = m_axis.place(player.atNs());
-    m_scale.keep(head, movesOf(*m_session), jumped);
+    m_scale.keep(head, movesOf(*session()), jumped);
     if (const int side = m_scale.side(head); side != m_side) {
         m_side = side;
         emit playheadSideChanged();
@@ -112,14 +110,14 @@ void TimelineItem::frame() {
 }
 
 TimelineFrame TimelineItem::frameNow() const {
-    const Player& player = *m_session->player();
+    const Player& player = *session()->player();
     const Theme& theme = *Theme::instance();
-    return {m_session->timeline(), m_axis,          m_scale, theme.color(), theme.dark(), player.atNs(),
+    return {session()->timeline(), m_axis,          m_scale, theme.color(), theme.dark(), player.atNs(),
             player.beginNs(),      player.edgeNs(), size(),  theme.u(),     tapeTop(),    m_tapeHeight};
 }
 
 void TimelineItem::draw(ShapeList& shapes) {
-    if (!m_session) return;
+    if (!session()) return;
     const TimelineFrame frame = frameNow();
     const qreal notes = textHeight();
     drawTape(shapes, frame);
@@ -130,14 +128,14 @@ void TimelineItem::draw(ShapeList& shapes) {
     } else {
         drawFull(shapes, frame);
     }
-    for (const Marks::Mark& mark : m_session->marks()->all()) {
+    for (const Marks::Mark& mark : session()->marks()->all()) {
         const qreal x = std::round(frame.x(mark.atNs));
         if (x >= 0 && x <= width())
             shapes.rect({x, tapeTop(), 1.5 * frame.unit, notesTop() + notes - tapeTop()}, frame.palette.accent);
     }
     drawHits(shapes, frame);
     drawActions(shapes, frame);
-    drawPlayhead(shapes, frame, m_thin ? height() : timesTop(), m_session->player()->past());
+    drawPlayhead(shapes, frame, m_thin ? height() : timesTop(), session()->player()->past());
 }
 
 // Those that fall on one pixel are one cross.
@@ -159,7 +157,7 @@ void TimelineItem::drawFull(ShapeList& shapes, const TimelineFrame& frame) {
     const qreal bar = std::round(std::clamp(lane * 0.5, 4.0, 12.0));
     drawTroubles(shapes, frame, lanesTop(), clientsTop() + clients);
     qreal y = lanesTop();
-    for (const Roster::Lane& member : m_session->roster()->lanes()) {
+    for (const Roster::Lane& member : session()->roster()->lanes()) {
         for (const observe::NodeId id : member.ids) drawLane(shapes, frame, id, std::round(y + (lane - bar) / 2), bar);
         y += lane;
     }
@@ -170,10 +168,10 @@ void TimelineItem::drawFull(ShapeList& shapes, const TimelineFrame& frame) {
 }
 
 void TimelineItem::scrubTo(qreal x) {
-    if (!m_session) return;
-    const TimeNs time = std::clamp(timeAt(x), m_session->player()->beginNs(), m_session->player()->edgeNs());
+    if (!session()) return;
+    const TimeNs time = std::clamp(timeAt(x), session()->player()->beginNs(), session()->player()->edgeNs());
     m_scale.unpin();
-    m_session->player()->seek(time);
+    session()->player()->seek(time);
 }
 
 void TimelineItem::zoomBy(qreal factor, qreal x) {
@@ -187,9 +185,9 @@ void TimelineItem::panBy(qreal pixels) {
 }
 
 void TimelineItem::mapTo(qreal x) {
-    if (!m_session) return;
-    const TimeNs begin = m_axis.place(m_session->player()->beginNs());
-    const TimeNs whole = m_axis.place(m_session->player()->edgeNs()) - begin;
+    if (!session()) return;
+    const TimeNs begin = m_axis.place(session()->player()->beginNs());
+    const TimeNs whole = m_axis.place(session()->player()->edgeNs()) - begin;
     const TimeNs middle = begin + static_cast<TimeNs>(x / std::max(1.0, width()) * static_cast<double>(whole));
     m_scale.pan(middle - (m_scale.from() + m_scale.span() / 2));
     frame();
@@ -201,8 +199,8 @@ void TimelineItem::showAll() {
 }
 
 void TimelineItem::showPlayhead() {
-    if (!m_session) return;
-    m_scale.keep(m_axis.place(m_session->player()->atNs()), movesOf(*m_session), true);
+    if (!session()) return;
+    m_scale.keep(m_axis.place(session()->player()->atNs()), movesOf(*session()), true);
     frame();
 }
 

@@ -5,7 +5,7 @@
 // recording. Thin it is the tape and its notes alone.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_item.h"
 #include "gui/theme/shape_item.h"
 #include "gui/timeline/label_model.h"
 #include "gui/timeline/time_axis.h"
@@ -16,10 +16,9 @@ namespace raftarium::gui {
 struct TimelineFrame;
 
 // The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
-class TimelineItem : public raftarium::gui::ShapeItem {
+class TimelineItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(bool thin READ thin WRITE setThin NOTIFY layoutChanged)
     Q_PROPERTY(Axis axis READ axis WRITE setAxis NOTIFY axisChanged)
     Q_PROPERTY(QString foldedText READ foldedText NOTIFY foldedTextChanged)  // how much idle time is left out
@@ -43,8 +42,6 @@ public:
 
     explicit TimelineItem(QQuickItem* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     bool thin() const { return m_thin; }
     void setThin(bool thin);
     Axis axis() const { return m_kind; }
@@ -76,7 +73,6 @@ public:
     Q_INVOKABLE QString textAt(qreal x, qreal y) const;
 
 signals:
-    void sessionChanged();
     void axisChanged();
     void foldedTextChanged();
     void layoutChanged();
@@ -87,6 +83,7 @@ protected:
     void draw(ShapeList& shapes) override;
 
 private:
+    void followSession() override;
     void frame();
     observe::TimeNs timeAt(qreal x) const { return m_axis.time(m_scale.at(x)); }
     qreal xOf(observe::TimeNs time) const { return m_scale.x(m_axis.place(time)); }
@@ -101,7 +98,6 @@ private:
     QString clientsText(observe::TimeNs time) const;
     qreal mapTop() const;
 
-    FollowedSession m_session;
     TimeScale m_scale;
     TimeAxis m_axis;
     Axis m_kind = Time;

@@ -51,15 +51,15 @@ QStringList TimelineItem::fittingNames(const QStringList& names, qreal pixels, q
 
 void TimelineItem::refreshTerms() {
     std::vector<LabelModel::Label> labels;
-    const auto& terms = m_session->timeline().terms();
-    const QStringList names = m_session->roster()->laneNames();
+    const auto& terms = session()->timeline().terms();
+    const QStringList names = session()->roster()->laneNames();
     const QStringList shortened = fittingNames(names, 10, 100);  // about 16 characters
     const TimeNs last = timeAt(width());
     for (auto span = firstVisible(terms, timeAt(0)); span != terms.end() && span->fromNs < last; ++span) {
         const qreal left = std::max(0.0, xOf(span->fromNs));
-        const qreal right = std::min(width(), xOf(span->toNs > 0 ? span->toNs : m_session->player()->edgeNs()));
+        const qreal right = std::min(width(), xOf(span->toNs > 0 ? span->toNs : session()->player()->edgeNs()));
         if (right - left < 18 * Theme::instance()->u()) continue;
-        const QString leader = m_session->roster()->nameOf(span->leader);
+        const QString leader = session()->roster()->nameOf(span->leader);
         labels.push_back(
             {left, right - left, shortened.value(names.indexOf(leader), leader), static_cast<double>(span->term)});
     }
@@ -71,7 +71,7 @@ void TimelineItem::refreshTimes() {
     if (!m_thin) {
         const qreal wanted = 110 * Theme::instance()->u();
         const double least = wanted / width() * static_cast<double>(m_scale.span());
-        const TimeNs begin = m_session->player()->beginNs(), edge = m_session->player()->edgeNs();
+        const TimeNs begin = session()->player()->beginNs(), edge = session()->player()->edgeNs();
         if (m_kind == Index) {
             const auto step = static_cast<std::uint64_t>(
                 roundStep(std::max(1.0, least / static_cast<double>(TimeAxis::kEntryPlace)), false));
@@ -113,8 +113,8 @@ void TimelineItem::refreshNotes() {
         if (left < 0 || left + room > width() || std::any_of(notes.begin(), notes.end(), meets)) return;
         notes.push_back({left, room, text, 0, kind, atNs});
     };
-    const Player& player = *m_session->player();
-    for (const Marks::Mark& mark : m_session->marks()->all())
+    const Player& player = *session()->player();
+    for (const Marks::Mark& mark : session()->marks()->all())
         if (const qreal x = xOf(mark.atNs); x >= 0 && x < width()) {
             const qreal room = std::ceil(metrics.horizontalAdvance(mark.name)) + gap;
             put(std::min(x, width() - room), mark.name, QStringLiteral("mark"), mark.atNs);
@@ -141,7 +141,7 @@ void TimelineItem::refreshNotes() {
 const observe::ActionMark* TimelineItem::actionAt(qreal x) const {
     const observe::ActionMark* nearest = nullptr;
     qreal distance = (kActionHalfWidth + 2) * Theme::instance()->u();
-    for (const observe::ActionMark& mark : m_session->timeline().actions()) {
+    for (const observe::ActionMark& mark : session()->timeline().actions()) {
         const qreal away = std::abs(xOf(mark.atNs) - x);
         if (away > distance) continue;
         distance = away;
@@ -154,13 +154,13 @@ QString TimelineItem::memberText(const Roster::Lane& member, qreal x) const {
     const RoleSpan* shown = nullptr;  // of the latest of the members that share the lane
     const TimeNs time = timeAt(x);
     for (const observe::NodeId id : member.ids) {
-        const auto ticks = m_session->timeline().ticks().find(id);
-        if (ticks != m_session->timeline().ticks().end())
+        const auto ticks = session()->timeline().ticks().find(id);
+        if (ticks != session()->timeline().ticks().end())
             for (const observe::Tick& tick : ticks->second)
                 if (tick.kind == observe::TickKind::lost && std::abs(xOf(tick.atNs) - x) < 3)
                     return tr("%1: some telemetry was lost at this point").arg(member.name);
-        const auto lane = m_session->timeline().lanes().find(id);
-        if (lane == m_session->timeline().lanes().end() || lane->second.empty()) continue;
+        const auto lane = session()->timeline().lanes().find(id);
+        if (lane == session()->timeline().lanes().end() || lane->second.empty()) continue;
         const auto span = firstVisible(lane->second, time);
         if (span->fromNs <= time && (!shown || span->fromNs > shown->fromNs)) shown = &*span;
     }
@@ -172,8 +172,8 @@ QString TimelineItem::memberText(const Roster::Lane& member, qreal x) const {
 }
 
 QString TimelineItem::clientsText(TimeNs time) const {
-    if (!m_session->history().live().has(observe::Facet::requests)) return tr("client requests are not visible");
-    const observe::ClientLane& lane = m_session->timeline().clients();
+    if (!session()->history().live().has(observe::Facet::requests)) return tr("client requests are not visible");
+    const observe::ClientLane& lane = session()->timeline().clients();
     const TimeNs slot = time < lane.beginNs() ? -1 : (time - lane.beginNs()) / lane.widthNs();
     if (slot < 0 || slot >= static_cast<TimeNs>(lane.columns().size())) return tr("no client requests");
     const observe::ClientLane::Slot& shown = lane.columns()[static_cast<std::size_t>(slot)];
@@ -185,16 +185,16 @@ QString TimelineItem::clientsText(TimeNs time) const {
 }
 
 QString TimelineItem::textAt(qreal x, qreal y) const {
-    if (!m_session) return {};
-    const TimeNs time = timeAt(x), begin = m_session->player()->beginNs();
-    if (begin == 0 || time < begin || time > m_session->player()->edgeNs()) return {};
+    if (!session()) return {};
+    const TimeNs time = timeAt(x), begin = session()->player()->beginNs();
+    if (begin == 0 || time < begin || time > session()->player()->edgeNs()) return {};
     const QString clock = timeText(time - begin, 3);
     QString more;
     if (y <= tapeTop() + m_tapeHeight) {
         if (const observe::ActionMark* mark = actionAt(x)) more = QString::fromStdString(mark->line);
     } else if (!m_thin && y > lanesTop() && y < clientsTop()) {
         const auto number = static_cast<std::size_t>((y - lanesTop()) / laneHeight());
-        const auto& lanes = m_session->roster()->lanes();
+        const auto& lanes = session()->roster()->lanes();
         if (number < lanes.size()) more = memberText(lanes[number], x);
     } else if (!m_thin && y >= clientsTop() && y < timesTop()) {
         more = clientsText(time);

@@ -19,20 +19,19 @@ bool hasSubject(const HitArea& area) { return !std::holds_alternative<std::monos
 
 }  // namespace
 
-ViewItem::ViewItem(QQuickItem* parent) : ShapeItem(parent) {
+ViewItem::ViewItem(QQuickItem* parent) : SessionItem(parent) {
     connect(Theme::instance(), &Theme::changed, this, &ViewItem::invalidate);
     connect(this, &ViewItem::optionsChanged, this, &ViewItem::invalidate);
 }
 
-void ViewItem::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        connect(session, &Session::frameAdvanced, this, &ViewItem::onFrame);
-        connect(session, &Session::phaseChanged, this, &ViewItem::recreate);  // the caches may be of another history
-        connect(session->player(), &Player::changed, this, &ViewItem::invalidate);
-        connect(session->roster(), &Roster::selectionChanged, this, &ViewItem::invalidate);
-        connect(session->links(), &CrossLinks::changed, this, &ViewItem::invalidate);
-        connect(session->views(), &ViewControl::optionsChanged, this, &ViewItem::invalidate);
+void ViewItem::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &ViewItem::onFrame);
+        connect(session(), &Session::phaseChanged, this, &ViewItem::recreate);  // the caches may be of another history
+        connect(session()->player(), &Player::changed, this, &ViewItem::invalidate);
+        connect(session()->roster(), &Roster::selectionChanged, this, &ViewItem::invalidate);
+        connect(session()->links(), &CrossLinks::changed, this, &ViewItem::invalidate);
+        connect(session()->views(), &ViewControl::optionsChanged, this, &ViewItem::invalidate);
     }
     recreate();
     emit inputChanged();
@@ -59,7 +58,7 @@ void ViewItem::invalidate() {
 }
 
 void ViewItem::onFrame() {
-    if (m_output.moving || m_drawnCount != m_session->viewCount() || m_drawnNs != m_session->player()->atNs())
+    if (m_output.moving || m_drawnCount != session()->viewCount() || m_drawnNs != session()->player()->atNs())
         invalidate();
 }
 
@@ -69,20 +68,20 @@ void ViewItem::itemChange(ItemChange change, const ItemChangeData& data) {
 }
 
 void ViewItem::draw(ShapeList& shapes) {
-    if (!m_session || !m_view || !isVisible()) return;
-    ViewInput input = viewInputOf(*m_session, size());
+    if (!session() || !m_view || !isVisible()) return;
+    ViewInput input = viewInputOf(*session(), size());
     input.corner = m_corner;
-    input.options = m_session->views()->optionsOf(m_name.toStdString());
+    input.options = session()->views()->optionsOf(m_name.toStdString());
     input.options.values = m_values;
     m_output = m_view->draw(input, shapes);
-    m_drawnCount = m_session->viewCount();
+    m_drawnCount = session()->viewCount();
     m_drawnNs = input.now;
     m_focus.update(m_output.hitAreas);
-    const bool animating = m_output.moving && m_session->player()->moving();
+    const bool animating = m_output.moving && session()->player()->moving();
     if (!animating && current() == m_published) return;
     // Bindings must not run while the window polishes its items.
     runLater(*this, [this, animating] {
-        if (animating && m_session) m_session->keepMoving(kKeepMovingSeconds);
+        if (animating && session()) session()->keepMoving(kKeepMovingSeconds);
         publish();
     });
 }
@@ -119,34 +118,34 @@ void ViewItem::leave() {
 }
 
 void ViewItem::activate(const HitArea& area) {
-    if (!m_session) return;
+    if (!session()) return;
     const HitArea target = area;  // a receiver of the signals below may replace the output
-    if (target.node != 0) m_session->roster()->select(m_session->roster()->nameOf(target.node));
-    if (hasSubject(target)) m_session->selection()->select(target.subject);
-    if (!target.fold.empty()) m_session->views()->toggleFold(m_name.toStdString(), target.fold);
+    if (target.node != 0) session()->roster()->select(session()->roster()->nameOf(target.node));
+    if (hasSubject(target)) session()->selection()->select(target.subject);
+    if (!target.fold.empty()) session()->views()->toggleFold(m_name.toStdString(), target.fold);
 }
 
 void ViewItem::closeFolds() {
-    if (!m_session) return;
+    if (!session()) return;
     const std::string name = m_name.toStdString();
-    const ViewOptions options = m_session->views()->optionsOf(name);
-    for (const std::string& fold : options.unfolded) m_session->views()->toggleFold(name, fold);
+    const ViewOptions options = session()->views()->optionsOf(name);
+    for (const std::string& fold : options.unfolded) session()->views()->toggleFold(name, fold);
 }
 
 void ViewItem::click(qreal x, qreal y) {
     if (const HitArea* area = m_output.hitAt({x, y}))
         activate(*area);
-    else if (m_session)
-        m_session->selection()->clear();
+    else if (session())
+        session()->selection()->clear();
 }
 
 void ViewItem::explain(qreal x, qreal y) {
     const HitArea* area = m_output.hitAt({x, y});
-    if (!m_session || !area) return;
+    if (!session() || !area) return;
     if (hasSubject(*area))
-        m_session->why()->ask(observe::Subject(area->subject));
+        session()->why()->ask(observe::Subject(area->subject));
     else if (area->node != 0)
-        m_session->why()->askNode(m_session->roster()->nameOf(area->node));
+        session()->why()->askNode(session()->roster()->nameOf(area->node));
 }
 
 void ViewItem::moveFocus(int steps) {

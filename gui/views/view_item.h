@@ -5,7 +5,7 @@
 // ViewPane.qml delivers the input and shows the tooltip and the focus frame.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_item.h"
 #include "gui/theme/shape_item.h"
 #include "gui/views/hit_focus.h"
 
@@ -15,10 +15,9 @@
 namespace raftarium::gui {
 
 // The base class is qualified because the QML tools do not search namespaces.
-class ViewItem : public raftarium::gui::ShapeItem {
+class ViewItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY inputChanged REQUIRED)
     Q_PROPERTY(QString view READ view WRITE setView NOTIFY inputChanged)  // a name from the registry
     Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY optionsChanged)       // see ViewInput
     Q_PROPERTY(bool values MEMBER m_values NOTIFY optionsChanged)         // see ViewOptions
@@ -32,8 +31,6 @@ class ViewItem : public raftarium::gui::ShapeItem {
 public:
     explicit ViewItem(QQuickItem* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     QString view() const { return m_name; }
     void setView(const QString& name);
     const ViewOutput& output() const { return m_output; }  // of the latest frame
@@ -64,6 +61,7 @@ protected:
     void itemChange(ItemChange change, const ItemChangeData& data) override;
 
 private:
+    void followSession() override;
     struct Published {
         QString description, tooltip;
         QRectF tooltipRect, focusRect;
@@ -77,7 +75,6 @@ private:
     Published current() const;
     void publish();
 
-    FollowedSession m_session;
     QString m_name;
     QSizeF m_corner{0, 0};
     bool m_values = false;

@@ -22,8 +22,9 @@ void DiskMoment::setLog(WalModel* log) {
     if (m_log) m_log->disconnect(this);
     m_log = log;
     if (log) {
-        for (const auto signal :
-             {&WalModel::sessionChanged, &WalModel::activeChanged, &WalModel::sourceChanged, &WalModel::stateChanged})
+        connect(log, &WalModel::sessionChanged, this, &DiskMoment::followLog);
+        connect(log, &WalModel::activeChanged, this, &DiskMoment::followLog);
+        for (const auto signal : {&WalModel::sourceChanged, &WalModel::stateChanged})
             connect(log, signal, this, &DiskMoment::followLog);
     }
     emit logChanged();

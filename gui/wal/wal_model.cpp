@@ -17,20 +17,20 @@ namespace raftarium::gui {
 using inspect::WalMark;
 using inspect::WalRecordKind;
 
-WalModel::WalModel(QObject* parent) : QObject(parent) {
+WalModel::WalModel(QObject* parent) : SessionModel(parent) {
     useLog({});
     QCoreApplication::instance()->installEventFilter(this);
 }
 
 WalModel::~WalModel() {
-    if (m_active) m_log->addReaders(-1);
+    if (active()) m_log->addReaders(-1);
 }
 
 void WalModel::useLog(const QString& folder) {
     if (m_log) {
         m_log->disconnect(this);
         m_log->summaries().disconnect(this);
-        if (m_active) m_log->addReaders(-1);
+        if (active()) m_log->addReaders(-1);
     }
     if (m_outcomes) m_outcomes->disconnect(this);
     m_outcomes = nullptr;
@@ -38,32 +38,30 @@ void WalModel::useLog(const QString& folder) {
     connect(m_log.get(), &WalLog::restarted, this, &WalModel::restart);
     connect(m_log.get(), &WalLog::grown, this, &WalModel::grow);
     connect(m_log.get(), &WalLog::changed, this, [this] {
-        if (m_active) publishState();
+        if (active()) publishState();
     });
     connect(&m_log->summaries(), &WalSummaries::loaded, this, &WalModel::detailsChanged);
-    if (m_active) m_log->addReaders(1);
+    if (active()) m_log->addReaders(1);
     restart();
 }
 
 void WalModel::updateOutcomes() {
-    if (!m_replays || !m_active || !m_session || m_log->marks().empty()) return;
+    if (!m_replays || !active() || !session() || m_log->marks().empty()) return;
     if (!m_outcomes) {
-        m_outcomes = EntryOutcomes::of(m_session->offline(), m_log->folder());
+        m_outcomes = EntryOutcomes::of(session()->offline(), m_log->folder());
         connect(m_outcomes, &EntryOutcomes::changed, this, &WalModel::detailsChanged);
     }
     m_outcomes->update();
 }
 
-void WalModel::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        connect(session->links(), &CrossLinks::changed, this, &WalModel::follow);
-        connect(session->roster(), &Roster::selectionChanged, this, &WalModel::findSource);
-        connect(session->offline(), &OfflineSource::selected, this, &WalModel::findSource);
-        connect(session, &Session::phaseChanged, this, &WalModel::findSource);
-        connect(session, &Session::frameAdvanced, this, &WalModel::frame);
+void WalModel::followSession() {
+    if (session()) {
+        connect(session()->links(), &CrossLinks::changed, this, &WalModel::follow);
+        connect(session()->roster(), &Roster::selectionChanged, this, &WalModel::findSource);
+        connect(session()->offline(), &OfflineSource::selected, this, &WalModel::findSource);
+        connect(session(), &Session::phaseChanged, this, &WalModel::findSource);
+        connect(session(), &Session::frameAdvanced, this, &WalModel::frame);
     }
-    emit sessionChanged();
     findSource();
 }
 
@@ -75,21 +73,21 @@ void WalModel::setFolder(const QString& folder) {
 
 // A member may have come or gone.
 void WalModel::frame() {
-    if (!m_active || m_seen == m_session->viewCount()) return;
-    m_seen = m_session->viewCount();
+    if (!active() || m_seen == session()->viewCount()) return;
+    m_seen = session()->viewCount();
     findSource();
 }
 
 void WalModel::findSource() {
     QString folder = m_folder, member;
     inspect::MemberNames names;
-    if (m_folder.isEmpty() && m_session && m_session->phase() == Session::Offline) {
-        const OfflineSource& offline = *m_session->offline();
+    if (m_folder.isEmpty() && session() && session()->phase() == Session::Offline) {
+        const OfflineSource& offline = *session()->offline();
         folder = offline.walFolder();
         if (folder.isEmpty() && QFileInfo(offline.path()).isDir()) folder = offline.path();
-    } else if (m_folder.isEmpty() && m_session) {
-        member = m_session->roster()->selected();
-        for (const Roster::Endpoint& each : m_session->roster()->endpoints()) {
+    } else if (m_folder.isEmpty() && session()) {
+        member = session()->roster()->selected();
+        for (const Roster::Endpoint& each : session()->roster()->endpoints()) {
             if (each.name == member) folder = each.dataDir;
             names[each.id] = each.name.toStdString();  // the segments that had the names may have been purged
         }
@@ -107,12 +105,9 @@ void WalModel::findSource() {
     publishState();
 }
 
-void WalModel::setActive(bool active) {
-    if (active == m_active) return;
-    m_active = active;
-    m_log->addReaders(active ? 1 : -1);
-    emit activeChanged();
-    if (!active) return;
+void WalModel::followActive() {
+    m_log->addReaders(active() ? 1 : -1);
+    if (!active()) return;
     findSource();
     grow();
     publishState();
@@ -127,7 +122,7 @@ void WalModel::restart() {
 }
 
 void WalModel::grow() {
-    if (!m_active) return;
+    if (!active()) return;
     updateOutcomes();
     if (std::exchange(m_knownRecords, m_log->marks().size()) == m_log->marks().size() || m_chosen >= 0) return;
     if (m_chosenAt.started) {
@@ -145,13 +140,13 @@ void WalModel::choose(double record) {
     if (!followsSession()) return;
     m_choosing = true;
     if (!there) {
-        m_session->selection()->clear();
+        session()->selection()->clear();
     } else if (const WalMark chosen = m_log->marks()[static_cast<std::size_t>(wanted)];
                chosen.kind == WalRecordKind::entry) {
-        m_session->selection()->select(observe::EntryRef{chosen.index, chosen.term});
+        session()->selection()->select(observe::EntryRef{chosen.index, chosen.term});
     } else {
-        m_session->selection()->select(
-            observe::WalRecordRef{m_session->roster()->idOf(m_member), chosen.segment, chosen.offset});
+        session()->selection()->select(
+            observe::WalRecordRef{session()->roster()->idOf(m_member), chosen.segment, chosen.offset});
     }
     m_choosing = false;
 }
@@ -174,11 +169,11 @@ void WalModel::preview(double record) {
 void WalModel::chooseEntry() { choose(static_cast<double>(m_log->lastEntry())); }
 
 void WalModel::follow() {
-    if (!followsSession() || m_choosing || !m_active) return;
-    const auto* own = std::get_if<observe::WalRecordRef>(&m_session->selection()->subject());
-    if (own && (!live() || own->node == m_session->roster()->idOf(m_member)))
+    if (!followsSession() || m_choosing || !active()) return;
+    const auto* own = std::get_if<observe::WalRecordRef>(&session()->selection()->subject());
+    if (own && (!live() || own->node == session()->roster()->idOf(m_member)))
         return mark(m_log->recordAt(own->segment, own->offset));
-    const auto entry = m_session->links()->entry();
+    const auto entry = session()->links()->entry();
     if (!entry) return mark(m_keepsSelection ? m_chosen : -1);
     // A WAL can hold the same entry twice, and then the user's choice between them stays.
     const WalMark chosen = m_chosen < 0 ? WalMark() : m_log->marks()[static_cast<std::size_t>(m_chosen)];
@@ -207,7 +202,7 @@ QString WalModel::missingEntryText(std::uint64_t index) const {
 
 bool WalModel::eventFilter(QObject* object, QEvent* event) {
     if (event->type() != QEvent::LanguageChange || object != QCoreApplication::instance()) return false;
-    if (m_active) publishState();
+    if (active()) publishState();
     emit detailsChanged();
     return false;
 }

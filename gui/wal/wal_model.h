@@ -5,8 +5,8 @@
 #pragma once
 
 #include "gui/models/entry_outcomes.h"
-#include "gui/models/followed_session.h"
 #include "gui/models/row_model.h"
+#include "gui/models/session_model.h"
 #include "gui/wal/record_rows.h"
 #include "gui/wal/wal_log.h"
 
@@ -17,16 +17,14 @@
 
 namespace raftarium::gui {
 
-class WalModel : public QObject {
+class WalModel : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     // A data directory, or that of the segments, apart from the cluster. Empty: the log is that of the selected member.
     Q_PROPERTY(QString folder READ folder WRITE setFolder NOTIFY sourceChanged)
-    Q_PROPERTY(QString member READ member NOTIFY sourceChanged)               // whose log this is; empty with a folder
-    Q_PROPERTY(bool any READ any NOTIFY sourceChanged)                        // there are files to read
-    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // reads on while true
-    Q_PROPERTY(QString directory READ directory NOTIFY stateChanged)          // of the segments
+    Q_PROPERTY(QString member READ member NOTIFY sourceChanged)       // whose log this is; empty with a folder
+    Q_PROPERTY(bool any READ any NOTIFY sourceChanged)                // there are files to read
+    Q_PROPERTY(QString directory READ directory NOTIFY stateChanged)  // of the segments
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
     Q_PROPERTY(bool reading READ reading NOTIFY stateChanged)  // there is more to read
     Q_PROPERTY(qreal progress READ progress NOTIFY stateChanged)
@@ -44,14 +42,10 @@ public:
     explicit WalModel(QObject* parent = nullptr);
     ~WalModel() override;
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     QString folder() const { return m_folder; }
     void setFolder(const QString& folder);
     QString member() const { return m_member; }
     bool any() const { return !m_log->folder().isEmpty(); }
-    bool active() const { return m_active; }
-    void setActive(bool active);
     QString directory() const { return QString::fromStdString(m_log->directory()); }
     QString error() const { return m_log->error(); }
     bool reading() const { return m_log->reading(); }
@@ -80,14 +74,14 @@ public:
 
 signals:
     void restarted();  // the records are gone, and will be read again
-    void sessionChanged();
     void sourceChanged();
-    void activeChanged();
     void stateChanged();
     void chosenChanged();
     void detailsChanged();  // summaries, outcomes or the language
 
 private:
+    void followSession() override;
+    void followActive() override;
     bool eventFilter(QObject* object, QEvent* event) override;
     void frame();
     void publishState();
@@ -95,12 +89,11 @@ private:
     void restart();
     void useLog(const QString& folder);
     void updateOutcomes();
-    bool followsSession() const { return m_session && m_folder.isEmpty() && any(); }
+    bool followsSession() const { return session() && m_folder.isEmpty() && any(); }
     void grow();
     void mark(qint64 record);
     void follow();  // the selection of the window
 
-    FollowedSession m_session;
     QString m_folder, m_member;
     std::shared_ptr<WalLog> m_log;
     QPointer<EntryOutcomes> m_outcomes;
@@ -109,8 +102,7 @@ private:
     qint64 m_chosen = -1;
     std::uint64_t m_seen = 0;         // the view count of the session when the source was looked for
     inspect::WalPosition m_chosenAt;  // to find it again when the log is read anew
-    bool m_active = true;
-    bool m_choosing = false;  // the selection changes because of choose()
+    bool m_choosing = false;          // the selection changes because of choose()
     bool m_keepsSelection = false, m_replays = false;
 };
 

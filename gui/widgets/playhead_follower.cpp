@@ -9,37 +9,30 @@ namespace {
 constexpr qint64 kPanelReadableMs = 100;
 }
 
-PlayheadFollower::PlayheadFollower(QObject* parent) : QObject(parent) {
+PlayheadFollower::PlayheadFollower(QObject* parent) : SessionModel(parent) {
     m_late.setSingleShot(true);
     connect(&m_late, &QTimer::timeout, this, &PlayheadFollower::frame);
 }
 
-void PlayheadFollower::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        connect(session, &Session::frameAdvanced, this, &PlayheadFollower::frame);
-        connect(session->roster(), &Roster::selectionChanged, this, &PlayheadFollower::refreshNow);
-        connect(session, &Session::phaseChanged, this, [this] {
-            opened(m_session);
+void PlayheadFollower::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &PlayheadFollower::frame);
+        connect(session()->roster(), &Roster::selectionChanged, this, &PlayheadFollower::refreshNow);
+        connect(session(), &Session::phaseChanged, this, [this] {
+            opened(session());
             refreshNow();
         });
     }
-    opened(session);
-    emit sessionChanged();
+    opened(session());
     refreshNow();
 }
 
-void PlayheadFollower::setActive(bool active) {
-    if (active == m_active) return;
-    m_active = active;
-    emit activeChanged();
-    refreshNow();
-}
+void PlayheadFollower::followActive() { refreshNow(); }
 
 void PlayheadFollower::frame() {
-    if (!m_session || !m_active) return;
-    if (m_seen == m_session->viewCount() && m_shownNs == m_session->player()->atNs()) return;
-    const bool jumped = m_jumps != m_session->player()->jumpCount();
+    if (!session() || !active()) return;
+    if (m_seen == session()->viewCount() && m_shownNs == session()->player()->atNs()) return;
+    const bool jumped = m_jumps != session()->player()->jumpCount();
     const qint64 early = m_shownAt.isValid() ? kPanelReadableMs - m_shownAt.elapsed() : 0;
     if (jumped || early <= 0)
         refreshNow();
@@ -48,14 +41,14 @@ void PlayheadFollower::frame() {
 }
 
 bool PlayheadFollower::showsNow() const {
-    return m_session && m_session->phase() == Session::Live && !m_session->player()->past();
+    return session() && session()->phase() == Session::Live && !session()->player()->past();
 }
 
 void PlayheadFollower::refreshNow() {
-    if (!m_session || !m_active) return;
-    m_seen = m_session->viewCount();
-    m_jumps = m_session->player()->jumpCount();
-    m_shownNs = m_session->player()->atNs();
+    if (!session() || !active()) return;
+    m_seen = session()->viewCount();
+    m_jumps = session()->player()->jumpCount();
+    m_shownNs = session()->player()->atNs();
     m_shownAt.start();
     refresh();
 }

@@ -6,7 +6,7 @@
 // jump in time they are refreshed at once.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -15,23 +15,12 @@
 
 namespace raftarium::gui {
 
-class PlayheadFollower : public QObject {
+class PlayheadFollower : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ANONYMOUS
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
-    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // a hidden panel does no work
 
 public:
     explicit PlayheadFollower(QObject* parent = nullptr);
-
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
-    bool active() const { return m_active; }
-    void setActive(bool active);
-
-signals:
-    void sessionChanged();
-    void activeChanged();
 
 protected:
     // Takes what is shown from the session, which there is then.
@@ -42,15 +31,15 @@ protected:
     bool showsNow() const;  // the cluster runs, and is shown as it is at this moment
 
 private:
+    void followSession() override;
+    void followActive() override;
     void frame();
 
-    FollowedSession m_session;
     std::uint64_t m_seen = 0;  // the session's view count that is shown
     std::uint64_t m_jumps = 0;
     observe::TimeNs m_shownNs = 0;  // where the playhead was
     QElapsedTimer m_shownAt;
     QTimer m_late;  // shows what came too soon after the last time, if nothing comes after it
-    bool m_active = true;
 };
 
 }  // namespace raftarium::gui

@@ -4,7 +4,7 @@
 // RemoteAccess controls writes to a remote cluster. The connection is read-only until the user allows writes.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>
@@ -13,37 +13,26 @@
 
 namespace raftarium::gui {
 
-class RemoteAccess : public QObject {
+class RemoteAccess : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY changed)
     Q_PROPERTY(bool guest READ guest NOTIFY changed)  // the cluster is remote
     Q_PROPERTY(bool writes READ writes WRITE setWrites NOTIFY changed)
 
 public:
-    using QObject::QObject;
+    using SessionModel::SessionModel;
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session) {
-        if (!m_session.follow(session, this)) return;
-        if (session) {
-            connect(session, &Session::phaseChanged, this, &RemoteAccess::changed);
-            connect(session->api(), &ClusterApi::endpointsChanged, this, &RemoteAccess::changed);
-            connect(session->roster(), &Roster::changed, this, &RemoteAccess::changed);
-        }
-        emit changed();
-    }
     bool guest() const {
-        if (!m_session || m_session->phase() != Session::Live) return false;
-        const auto& members = m_session->roster()->endpoints();
+        if (!session() || session()->phase() != Session::Live) return false;
+        const auto& members = session()->roster()->endpoints();
         return std::any_of(members.begin(), members.end(),
                            [](const auto& member) { return !member.can().localProcess; });
     }
-    bool writes() const { return guest() && !m_session->api()->readOnly(); }
+    bool writes() const { return guest() && !session()->api()->readOnly(); }
     void setWrites(bool writes) {
-        if (!guest() || writes == this->writes() || !m_session->controllable()) return;
-        m_session->actions()->cluster()->allowWrites(writes);
-        m_session->setEndpoints(m_session->roster()->endpoints());  // reconnects in the new mode
+        if (!guest() || writes == this->writes() || !session()->controllable()) return;
+        session()->actions()->cluster()->allowWrites(writes);
+        session()->setEndpoints(session()->roster()->endpoints());  // reconnects in the new mode
         emit changed();
     }
 
@@ -51,7 +40,14 @@ signals:
     void changed();
 
 private:
-    FollowedSession m_session;
+    void followSession() override {
+        if (session()) {
+            connect(session(), &Session::phaseChanged, this, &RemoteAccess::changed);
+            connect(session()->api(), &ClusterApi::endpointsChanged, this, &RemoteAccess::changed);
+            connect(session()->roster(), &Roster::changed, this, &RemoteAccess::changed);
+        }
+        emit changed();
+    }
 };
 
 }  // namespace raftarium::gui

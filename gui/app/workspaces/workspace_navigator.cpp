@@ -16,20 +16,18 @@ const QString kWalWorkspace = QStringLiteral("wal");
 
 QStringList WorkspaceNavigator::names() { return {kClusterWorkspace, kKeysWorkspace, kWalWorkspace}; }
 
-void WorkspaceNavigator::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        m_phase = session->phase();
-        connect(session, &Session::phaseChanged, this, &WorkspaceNavigator::checkPhase);
-        connect(session->offline(), &OfflineSource::pathsChanged, this, &WorkspaceNavigator::showOpenedFiles);
-        connect(session->selection(), &Selection::workspaceRequested, this,
+void WorkspaceNavigator::followSession() {
+    if (session()) {
+        m_phase = session()->phase();
+        connect(session(), &Session::phaseChanged, this, &WorkspaceNavigator::checkPhase);
+        connect(session()->offline(), &OfflineSource::pathsChanged, this, &WorkspaceNavigator::showOpenedFiles);
+        connect(session()->selection(), &Selection::workspaceRequested, this,
                 [this](const QString& name) { jump(name, position()); });
-        connect(session->selection(), &Selection::tabAsked, this, [this](const QString& tab) {
+        connect(session()->selection(), &Selection::tabAsked, this, [this](const QString& tab) {
             if (m_current != kClusterWorkspace) jump(names().contains(tab) ? tab : kClusterWorkspace, position());
         });
         showOpenedFiles();
     }
-    emit sessionChanged();
 }
 
 void WorkspaceNavigator::setLocked(bool locked) {
@@ -46,7 +44,7 @@ void WorkspaceNavigator::show(const QString& name) {
 }
 
 WorkspaceNavigator::Position WorkspaceNavigator::position() const {
-    return {m_current, m_session->selection()->subject(), m_session->roster()->marked()};
+    return {m_current, session()->selection()->subject(), session()->roster()->marked()};
 }
 
 void WorkspaceNavigator::jump(const QString& name, Position from) {
@@ -57,7 +55,7 @@ void WorkspaceNavigator::jump(const QString& name, Position from) {
 
 void WorkspaceNavigator::switchTo(const QString& name) {
     // Keys and WAL show one member of a post-mortem at a time.
-    OfflineSource* offline = m_session ? m_session->offline() : nullptr;
+    OfflineSource* offline = session() ? session()->offline() : nullptr;
     if (name != kClusterWorkspace && offline && offline->postMortem() && offline->path().isEmpty())
         offline->select(offline->paths().front());
     m_current = name;
@@ -65,28 +63,28 @@ void WorkspaceNavigator::switchTo(const QString& name) {
 }
 
 void WorkspaceNavigator::followLink(int link) {
-    if (!m_session || m_locked) return;
+    if (!session() || m_locked) return;
     // Files on disk have no Log tab, so the WAL workspace shows their entries.
     const bool inWal = link == CrossLinks::Record || (link == CrossLinks::Entry && m_phase == Session::Offline);
     const QString target = inWal ? kWalWorkspace : link == CrossLinks::Revision ? kKeysWorkspace : kClusterWorkspace;
     if (target == m_current) return;
     Position from = position();
-    if (!m_session->links()->select(link)) return;
+    if (!session()->links()->select(link)) return;
     jump(target, std::move(from));
-    if (target == kClusterWorkspace) m_session->links()->openTab(link);
+    if (target == kClusterWorkspace) session()->links()->openTab(link);
 }
 
 void WorkspaceNavigator::goBack() {
-    if (m_history.empty() || !m_session) return;
+    if (m_history.empty() || !session()) return;
     const Position previous = m_history.back();
     m_history.pop_back();
-    if (!previous.node.isEmpty()) m_session->roster()->select(previous.node);
-    m_session->selection()->select(previous.selection);
+    if (!previous.node.isEmpty()) session()->roster()->select(previous.node);
+    session()->selection()->select(previous.selection);
     switchTo(previous.workspace);
 }
 
 void WorkspaceNavigator::showOpenedFiles() {
-    const OfflineSource* offline = m_session->offline();
+    const OfflineSource* offline = session()->offline();
     if (offline->paths().isEmpty()) return;
     if (offline->postMortem()) return show(kClusterWorkspace);
     const bool wal = !offline->walFolder().isEmpty() && (m_current == kWalWorkspace || !offline->hasDatabase());
@@ -95,7 +93,7 @@ void WorkspaceNavigator::showOpenedFiles() {
 
 // Only the Cluster workspace explains why something could not be opened.
 void WorkspaceNavigator::checkPhase() {
-    const Session::Phase previous = std::exchange(m_phase, m_session->phase());
+    const Session::Phase previous = std::exchange(m_phase, session()->phase());
     if (previous == m_phase) return;
     show(previous == Session::Offline || m_phase == Session::Failed ? kClusterWorkspace : m_current);
 }

@@ -5,7 +5,7 @@
 // the way back.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>
@@ -14,21 +14,18 @@
 
 namespace raftarium::gui {
 
-class WorkspaceNavigator : public QObject {
+class WorkspaceNavigator : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     Q_PROPERTY(QString current READ current WRITE show NOTIFY changed)  // one of names()
     Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY changed)
     // Lessons and Break Raft keep the window in the Cluster workspace.
     Q_PROPERTY(bool locked READ locked WRITE setLocked NOTIFY lockedChanged)
 
 public:
-    using QObject::QObject;
+    using SessionModel::SessionModel;
     static QStringList names();
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     QString current() const { return m_current; }
     bool canGoBack() const { return !m_history.empty(); }
     bool locked() const { return m_locked; }
@@ -39,11 +36,11 @@ public:
     Q_INVOKABLE void goBack();              // restores the workspace and the selection
 
 signals:
-    void sessionChanged();
     void changed();
     void lockedChanged();
 
 private:
+    void followSession() override;
     struct Position {
         QString workspace;
         observe::Subject selection;
@@ -56,7 +53,6 @@ private:
     void showOpenedFiles();
     void checkPhase();
 
-    FollowedSession m_session;
     QString m_current = QStringLiteral("cluster");
     std::vector<Position> m_history;
     Session::Phase m_phase = Session::Empty;

@@ -9,10 +9,7 @@
 
 namespace raftarium::gui {
 
-void KeyDraft::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    emit changed();
-}
+void KeyDraft::followSession() { emit changed(); }
 
 void KeyDraft::setLease(const QString& lease) {
     m_lease = lease;
@@ -61,17 +58,17 @@ void KeyDraft::writeIfUnchanged(const Version& expected, const QByteArray& value
 }
 
 void KeyDraft::readKey(const Write& write, std::function<void(const client::KeyValue&)> done) {
-    if (!m_session) return;
+    if (!session()) return;
     using Response = base::Result<client::RangeResult>;
-    m_session->api()->run<Response>(
+    session()->api()->run<Response>(
         this,
         [key = write.expected.key.toStdString()](client::EtcdClient& client) {
             client::RangeOptions options;
             options.serializable = options.keysOnly = true;
             return client.range(key, options);
         },
-        [this, write, cluster = m_session->clusterName(), done = std::move(done)](const Response& response) {
-            if (!m_session || m_session->clusterName() != cluster) return;
+        [this, write, cluster = session()->clusterName(), done = std::move(done)](const Response& response) {
+            if (!session() || session()->clusterName() != cluster) return;
             if (response)
                 done(response->kvs.empty() ? client::KeyValue() : response->kvs.front());
             else
@@ -83,7 +80,7 @@ void KeyDraft::commit(const Write& write) {
     const std::string lease = write.lease.value_or(QStringLiteral("keep")).toStdString();
     control::EditKey action{lease.empty() ? "none" : lease, write.expected.key.toStdString(), write.value.toStdString(),
                             write.expected.modRevision};
-    m_session->actions()->act(std::move(action), [guard = QPointer<KeyDraft>(this), write](const auto& outcome) {
+    session()->actions()->act(std::move(action), [guard = QPointer<KeyDraft>(this), write](const auto& outcome) {
         if (!guard) return;
         // If the user has kept typing, the next write follows this one.
         if (outcome && write.expected.key == guard->m_key) guard->m_modRevision = outcome->revision;
@@ -112,7 +109,7 @@ void KeyDraft::reportConflict(const Write& write, std::int64_t actual) {
 
 void KeyDraft::reportFailure(const Write& write, const QString& text) {
     if (write.attempt != m_attempt) {
-        m_session->actions()->say(text, {}, true);
+        session()->actions()->say(text, {}, true);
         return;
     }
     m_refusal = text;

@@ -6,7 +6,7 @@
 // only overwrite() replaces the key. The key keeps its lease unless the user sets `lease`.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QByteArray>
 #include <QObject>
@@ -17,10 +17,9 @@
 
 namespace raftarium::gui {
 
-class KeyDraft : public QObject {
+class KeyDraft : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY changed)
     Q_PROPERTY(double modRevision READ modRevision NOTIFY changed)      // of the edited key; 0 when creating
     Q_PROPERTY(QString lease READ lease WRITE setLease NOTIFY changed)  // hex, as typed; empty: none
     Q_PROPERTY(QString refusal READ refusal NOTIFY changed)             // why the last write failed
@@ -28,9 +27,7 @@ class KeyDraft : public QObject {
         double conflict READ conflict NOTIFY changed)  // the key's actual mod revision; 0: deleted; -1: no conflict
 
 public:
-    using QObject::QObject;
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
+    using SessionModel::SessionModel;
     double modRevision() const { return static_cast<double>(m_modRevision); }
     QString lease() const { return m_lease; }
     void setLease(const QString& lease);
@@ -49,6 +46,7 @@ signals:
     void written(const QByteArray& key);
 
 private:
+    void followSession() override;
     struct Version {
         QByteArray key;
         std::int64_t modRevision = 0;
@@ -65,7 +63,6 @@ private:
     void reportConflict(const Write& write, std::int64_t actual);
     void reportFailure(const Write& write, const QString& text);
 
-    FollowedSession m_session;
     QByteArray m_key;  // empty when creating
     std::int64_t m_modRevision = 0;
     QString m_lease, m_refusal;

@@ -4,7 +4,7 @@
 // LeaseClock reports the remaining TTL of a lease at the playhead, according to the leader. It changes once a second.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QQmlEngine>
@@ -12,23 +12,15 @@
 
 namespace raftarium::gui {
 
-class LeaseClock : public QObject {
+class LeaseClock : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY changed)
     Q_PROPERTY(QString lease READ lease WRITE setLease NOTIFY changed)  // hex; empty: none
     Q_PROPERTY(double seconds READ seconds NOTIFY changed)              // -1: nobody says it
     Q_PROPERTY(double share READ share NOTIFY changed)                  // of the whole time
 
 public:
-    using QObject::QObject;
-    Session* session() const { return m_session; }
-    void setSession(Session* session) {
-        if (!m_session.follow(session, this)) return;
-        if (session) connect(session, &Session::frameAdvanced, this, &LeaseClock::read);
-        read();
-        emit changed();
-    }
+    using SessionModel::SessionModel;
     QString lease() const { return m_lease; }
     void setLease(const QString& lease) {
         if (lease == m_lease) return;
@@ -43,21 +35,26 @@ signals:
     void changed();
 
 private:
+    void followSession() override {
+        if (session()) connect(session(), &Session::frameAdvanced, this, &LeaseClock::read);
+        read();
+        emit changed();
+    }
     void read() {
         double seconds = -1;
         const std::int64_t id = m_lease.toLongLong(nullptr, 16);
-        if (m_session && id != 0) {
+        if (session() && id != 0) {
             // The leader counts; a member that led before may still have its own deadline.
             std::int64_t deadlineNs = 0;
-            for (const auto& [member, node] : m_session->view().nodes) {
+            for (const auto& [member, node] : session()->view().nodes) {
                 const auto found = node.leases.find(id);
                 if (found == node.leases.end() || found->second.deadlineNs == 0) continue;
-                if (deadlineNs != 0 && member != m_session->view().leader) continue;
+                if (deadlineNs != 0 && member != session()->view().leader) continue;
                 deadlineNs = found->second.deadlineNs;
                 m_whole = static_cast<double>(found->second.ttlSeconds);
             }
             if (deadlineNs != 0) {
-                const auto leftNs = deadlineNs - m_session->player()->atNs();
+                const auto leftNs = deadlineNs - session()->player()->atNs();
                 seconds = std::max<double>(0, static_cast<double>((leftNs + 999'999'999) / 1'000'000'000));
             }
         }
@@ -66,7 +63,6 @@ private:
         emit changed();
     }
 
-    FollowedSession m_session;
     QString m_lease;
     double m_seconds = -1, m_whole = 0;
 };

@@ -18,34 +18,34 @@ constexpr qint64 kIndexSliceMs = 6;
 constexpr std::size_t kEventsPerClockCheck = 256;
 }  // namespace
 
-KeySource::KeySource(QObject* parent) : QObject(parent) {}
+KeySource::KeySource(QObject* parent) : SessionModel(parent) {}
 
 KeySource::~KeySource() = default;
 
 double KeySource::offlineRevision() const {
-    return offline() && m_reader ? static_cast<double>(m_session->offline()->info().revision) : 0;
+    return offline() && m_reader ? static_cast<double>(session()->offline()->info().revision) : 0;
 }
 
 double KeySource::databaseRevision() const {
-    return offline() && m_reader ? static_cast<double>(m_session->offline()->info().databaseRevision) : 0;
+    return offline() && m_reader ? static_cast<double>(session()->offline()->info().databaseRevision) : 0;
 }
 
-bool KeySource::incomplete() const { return offline() && m_reader && m_session->offline()->info().incomplete; }
+bool KeySource::incomplete() const { return offline() && m_reader && session()->offline()->info().incomplete; }
 
 bool KeySource::remote() const {
-    return live() && std::ranges::any_of(m_session->roster()->endpoints(),
+    return live() && std::ranges::any_of(session()->roster()->endpoints(),
                                          [](const Roster::Endpoint& member) { return !member.can().localProcess; });
 }
 
 void KeySource::setKeyPrefix(const QString& prefix) {
     if (!live()) return;
-    std::vector<Roster::Endpoint> endpoints = m_session->roster()->endpoints();
+    std::vector<Roster::Endpoint> endpoints = session()->roster()->endpoints();
     for (Roster::Endpoint& endpoint : endpoints) endpoint.credentials.keyPrefix = prefix.toStdString();
-    m_session->setEndpoints(std::move(endpoints));
+    session()->setEndpoints(std::move(endpoints));
 }
 
 void KeySource::followEndpoints() {
-    if (m_session->api()->credentials().keyPrefix != m_keyPrefix) detectReplacement();
+    if (session()->api()->credentials().keyPrefix != m_keyPrefix) detectReplacement();
     emit changed();
 }
 
@@ -56,47 +56,46 @@ void KeySource::setPinnedRevision(double revision) {
 }
 
 void KeySource::updateCompactRevision() {
-    std::int64_t newest = offline() && m_reader ? m_session->offline()->info().compactRevision : 0;
+    std::int64_t newest = offline() && m_reader ? session()->offline()->info().compactRevision : 0;
     if (live())
-        for (const auto& [id, node] : m_session->history().live().nodes)
+        for (const auto& [id, node] : session()->history().live().nodes)
             newest = std::max(newest, node.compactRevision);
     if (std::exchange(m_compacted, newest) != newest) emit compacted();
 }
 
 // Returns the admin socket of the node that receives the reads, or nothing if that is not a Raftarium node.
 std::string KeySource::adminSocket() const {
-    for (const Roster::Endpoint& member : m_session->roster()->endpoints())
-        if (member.address == m_session->api()->endpoints().front() && member.can().storeInternals)
+    for (const Roster::Endpoint& member : session()->roster()->endpoints())
+        if (member.address == session()->api()->endpoints().front() && member.can().storeInternals)
             return member.adminSocket.toStdString();
     return {};
 }
 
-void KeySource::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
+void KeySource::followSession() {
     if (m_selection) m_selection->disconnect(this);
-    m_selection = session ? KeySelection::of(session) : nullptr;
-    if (session) {
-        connect(session, &Session::phaseChanged, this, &KeySource::openStore);
-        connect(session->offline(), &OfflineSource::storeChanged, this, &KeySource::openStore);
-        connect(session, &Session::recordingRead, this, &KeySource::indexRecording);
-        connect(session, &Session::frameAdvanced, this, &KeySource::updateCompactRevision);
-        connect(session->api(), &ClusterApi::endpointsChanged, this, &KeySource::followEndpoints);
-        connect(session->selection(), &Selection::changed, this, &KeySource::selected);
-        connect(session->links(), &CrossLinks::changed, this, &KeySource::selected);  // its revision may be found later
+    m_selection = session() ? KeySelection::of(session()) : nullptr;
+    if (session()) {
+        connect(session(), &Session::phaseChanged, this, &KeySource::openStore);
+        connect(session()->offline(), &OfflineSource::storeChanged, this, &KeySource::openStore);
+        connect(session(), &Session::recordingRead, this, &KeySource::indexRecording);
+        connect(session(), &Session::frameAdvanced, this, &KeySource::updateCompactRevision);
+        connect(session()->api(), &ClusterApi::endpointsChanged, this, &KeySource::followEndpoints);
+        connect(session()->selection(), &Selection::changed, this, &KeySource::selected);
+        connect(session()->links(), &CrossLinks::changed, this,
+                &KeySource::selected);  // its revision may be found later
         connect(m_selection, &KeySelection::pinnedRevisionChanged, this, &KeySource::pinnedRevisionChanged);
     }
     openStore();
     emit pinnedRevisionChanged();
-    emit sessionChanged();
 }
 
 void KeySource::openStore() {
     m_reader.reset();
     m_recording = recorded() ? std::make_shared<RecordedStore>() : nullptr;
     m_indexedEvents = 0;
-    const auto preview = offline() ? m_session->offline()->preview() : nullptr;
-    if (offline() && (preview || m_session->offline()->readable()))
-        m_reader = std::make_shared<OfflineReader>(preview ? preview : m_session->offline()->store());
+    const auto preview = offline() ? session()->offline()->preview() : nullptr;
+    if (offline() && (preview || session()->offline()->readable()))
+        m_reader = std::make_shared<OfflineReader>(preview ? preview : session()->offline()->store());
     if (std::exchange(m_previewing, preview != nullptr)) m_store.clear();  // what was read is incomplete
     detectReplacement();
     updateCompactRevision();
@@ -105,11 +104,11 @@ void KeySource::openStore() {
 }
 
 void KeySource::detectReplacement() {
-    m_keyPrefix = m_session ? m_session->api()->credentials().keyPrefix : std::string();
+    m_keyPrefix = session() ? session()->api()->credentials().keyPrefix : std::string();
     QString store;
-    if (m_session)
-        store = m_session->clusterName() + u'\n' + keyPrefixText() + u'\n' +
-                (recorded() ? QStringLiteral("recording") : m_session->offline()->path());
+    if (session())
+        store = session()->clusterName() + u'\n' + keyPrefixText() + u'\n' +
+                (recorded() ? QStringLiteral("recording") : session()->offline()->path());
     if (m_selection && m_selection->state.store != store) {
         m_selection->state = {};
         m_selection->state.store = store;
@@ -119,8 +118,8 @@ void KeySource::detectReplacement() {
 }
 
 void KeySource::indexRecording() {
-    if (!recorded() || !m_recording || m_session->readShare() < 1) return;
-    const observe::History& history = m_session->history();
+    if (!recorded() || !m_recording || session()->readShare() < 1) return;
+    const observe::History& history = session()->history();
     QElapsedTimer since;
     since.start();
     for (; m_indexedEvents < history.size(); ++m_indexedEvents) {

@@ -7,8 +7,8 @@
 
 #include "gui/keys/source/key_selection.h"
 #include "gui/keys/source/live_reader.h"
-#include "gui/models/followed_session.h"
 #include "gui/models/on_pool.h"
+#include "gui/models/session_model.h"
 
 #include <QObject>
 #include <QQmlEngine>
@@ -22,10 +22,9 @@ namespace raftarium::gui {
 
 class RecordedStore;
 
-class KeySource : public QObject {
+class KeySource : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     Q_PROPERTY(bool recorded READ recorded NOTIFY changed)
     Q_PROPERTY(bool offline READ offline NOTIFY changed)
     Q_PROPERTY(bool incomplete READ incomplete NOTIFY changed)  // the files have lost rows with damaged pages
@@ -45,13 +44,11 @@ public:
     explicit KeySource(QObject* parent = nullptr);
     ~KeySource() override;
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
-    bool recorded() const { return m_session && m_session->phase() == Session::Replay; }
-    bool offline() const { return m_session && m_session->phase() == Session::Offline; }
-    bool live() const { return m_session && !recorded() && !offline(); }
-    bool readOnly() const { return !live() || m_session->api()->readOnly(); }
-    bool ready() const { return live() ? m_session->api()->reachable() : m_session && m_reader; }
+    bool recorded() const { return session() && session()->phase() == Session::Replay; }
+    bool offline() const { return session() && session()->phase() == Session::Offline; }
+    bool live() const { return session() && !recorded() && !offline(); }
+    bool readOnly() const { return !live() || session()->api()->readOnly(); }
+    bool ready() const { return live() ? session()->api()->reachable() : session() && m_reader; }
     bool remote() const;
     bool incomplete() const;
     const std::string& keyPrefix() const { return m_keyPrefix; }
@@ -70,7 +67,7 @@ public:
     bool run(QObject* receiver, std::function<Result(const KeyReader&)> work, std::function<void(Result)> done) {
         if (!ready()) return false;
         if (live())
-            m_session->api()->run<Result>(
+            session()->api()->run<Result>(
                 receiver,
                 [work = std::move(work), socket = adminSocket(), prefix = m_keyPrefix](client::EtcdClient& client) {
                     return work(LiveReader(client, socket, prefix));
@@ -83,7 +80,6 @@ public:
     }
 
 signals:
-    void sessionChanged();
     void compacted();
     void pinnedRevisionChanged();
     void selected();  // the window's selection changed
@@ -91,6 +87,7 @@ signals:
     void changed();   // the source became ready or unavailable, or must be read again
 
 private:
+    void followSession() override;
     std::string adminSocket() const;
     void openStore();
     void detectReplacement();
@@ -98,7 +95,6 @@ private:
     void updateCompactRevision();
     void indexRecording();
 
-    FollowedSession m_session;
     QPointer<KeySelection> m_selection;
     QString m_store;                             // see KeySelection::State::store
     std::shared_ptr<const KeyReader> m_reader;   // of a recording or of files

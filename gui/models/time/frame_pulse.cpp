@@ -10,34 +10,32 @@ namespace {
 constexpr int kUnseenMs = 500;
 }  // namespace
 
-FramePulse::FramePulse(QObject* parent) : QObject(parent) {
+FramePulse::FramePulse(QObject* parent) : SessionModel(parent) {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &FramePulse::beat);
     m_since.start();
 }
 
-void FramePulse::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (m_session) {
-        connect(m_session, &Session::awakened, this, &FramePulse::plan);
+void FramePulse::followSession() {
+    if (session()) {
+        connect(session(), &Session::awakened, this, &FramePulse::plan);
         // The playhead begins to move now, not at the last beat, which may be long ago.
-        connect(m_session->player(), &Player::changed, this, [this] { m_since.start(); });
+        connect(session()->player(), &Player::changed, this, [this] { m_since.start(); });
     }
-    emit sessionChanged();
     plan();
 }
 
 void FramePulse::beat() {
-    if (!m_session) return;
+    if (!session()) return;
     const qreal seconds = static_cast<qreal>(m_since.nsecsElapsed()) / 1e9;
     m_since.start();
-    m_session->advance(seconds);
+    session()->advance(seconds);
     plan();
 }
 
 void FramePulse::plan() {
-    const int wait = m_session ? m_session->frameWaitMs() : kUnseenMs;
+    const int wait = session() ? session()->frameWaitMs() : kUnseenMs;
     // A timer that runs goes on: to start it anew with each call could put a beat off for ever.
     if (wait == 0 || !m_timer.isActive() || m_timer.remainingTime() > wait) m_timer.start(wait == 0 ? kUnseenMs : wait);
     const bool smooth = wait == 0;

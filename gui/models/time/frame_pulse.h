@@ -8,35 +8,31 @@
 //   FrameAnimation { running: pulse.smooth; onTriggered: pulse.beat() }
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
 
 namespace raftarium::gui {
 
-class FramePulse : public QObject {
+class FramePulse : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(bool smooth READ smooth NOTIFY smoothChanged)  // every refresh of the screen has to beat()
 
 public:
     explicit FramePulse(QObject* parent = nullptr);
 
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
     bool smooth() const { return m_smooth; }
     Q_INVOKABLE void beat();
 
 signals:
-    void sessionChanged();
     void smoothChanged();
 
 private:
+    void followSession() override;
     void plan();
 
-    FollowedSession m_session;
     QTimer m_timer;
     QElapsedTimer m_since;  // the last beat
     bool m_smooth = false;

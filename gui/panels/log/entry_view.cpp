@@ -38,26 +38,19 @@ QString progressText(const telemetry::Configuration& configuration, const std::v
 
 }  // namespace
 
-void EntryView::setSession(Session* session) {
-    if (!m_session.follow(session, this)) return;
-    if (session) {
-        connect(session, &Session::frameAdvanced, this, &EntryView::frame);
-        connect(session->links(), &CrossLinks::changed, this, &EntryView::follow);
+void EntryView::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &EntryView::frame);
+        connect(session()->links(), &CrossLinks::changed, this, &EntryView::follow);
     }
-    emit sessionChanged();
     follow();
 }
 
-void EntryView::setActive(bool active) {
-    if (active == m_active) return;
-    m_active = active;
-    emit activeChanged();
-    follow();
-}
+void EntryView::followActive() { follow(); }
 
 void EntryView::follow() {
-    if (!m_session || !m_active) return;
-    const auto entry = m_session->links()->entry();
+    if (!session() || !active()) return;
+    const auto entry = session()->links()->entry();
     if (entry == m_entry) return refresh();
     m_entry = entry;
     m_shown = {};
@@ -66,16 +59,16 @@ void EntryView::follow() {
 }
 
 void EntryView::frame() {
-    if (!m_entry || !m_active || m_seen == m_session->viewCount()) return;
-    if (!m_session->player()->past() && m_shownAt.isValid() && m_shownAt.elapsed() < kAnswerMs) return;
+    if (!m_entry || !active() || m_seen == session()->viewCount()) return;
+    if (!session()->player()->past() && m_shownAt.isValid() && m_shownAt.elapsed() < kAnswerMs) return;
     refresh();
 }
 
 void EntryView::refresh() {
     if (!m_entry) return;
-    m_seen = m_session->viewCount();
+    m_seen = session()->viewCount();
     m_shownAt.start();
-    Shown shown = shownAt(m_session->view());
+    Shown shown = shownAt(session()->view());
     if (shown == m_shown) return;
     m_shown = std::move(shown);
     emit changed();
@@ -89,7 +82,7 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
         const observe::LogEntry* entry = node.log.find(m_entry->index);
         if (!entry || (m_entry->term != 0 && entry->term != m_entry->term)) continue;
         known = true;
-        shown.text = withNames(QString::fromStdString(summaryOf(*entry->operation)), *m_session->roster());
+        shown.text = withNames(QString::fromStdString(summaryOf(*entry->operation)), *session()->roster());
         shown.bytes = entry->bytes;
         shown.committed = shown.committed || entry->index <= node.log.commitIndex;
         if (entry->index <= node.log.durableIndex) onDisk.push_back(id);
@@ -99,7 +92,7 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
         return shown;
     }
     const auto unknownDisks = std::ranges::count_if(view.configuration.voters, [&](observe::NodeId voter) {
-        return !providesFacet(*m_session->roster(), view, voter, observe::Facet::durableIndex);
+        return !providesFacet(*session()->roster(), view, voter, observe::Facet::durableIndex);
     });
     if (unknownDisks > 0) {
         const int count = static_cast<int>(unknownDisks);
@@ -110,7 +103,7 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
     }
     shown.progress = progressText(view.configuration, onDisk, shown.committed);
     if (shown.committed) return shown;
-    const observe::Why why = observe::whySubject(m_session->history(), *m_entry, m_session->player()->atNs());
+    const observe::Why why = observe::whySubject(session()->history(), *m_entry, session()->player()->atNs());
     if (*why.answer.pattern.source != '\0') shown.why = say(why.answer);
     return shown;
 }

@@ -4,7 +4,7 @@
 // The selected log entry in full: what it asks for, how far it has come, and why it is not committed. GUI thread.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/models/session_model.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -14,11 +14,9 @@
 
 namespace raftarium::gui {
 
-class EntryView : public QObject {
+class EntryView : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
-    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)
     Q_PROPERTY(bool any READ any NOTIFY changed)
     Q_PROPERTY(double index READ index NOTIFY changed)
     Q_PROPERTY(double term READ term NOTIFY changed)
@@ -29,11 +27,7 @@ class EntryView : public QObject {
     Q_PROPERTY(QString why READ why NOTIFY changed)            // it is not committed; empty if it is
 
 public:
-    using QObject::QObject;
-    Session* session() const { return m_session; }
-    void setSession(Session* session);
-    bool active() const { return m_active; }
-    void setActive(bool active);
+    using SessionModel::SessionModel;
     bool any() const { return m_entry.has_value(); }
     double index() const { return m_entry ? static_cast<double>(m_entry->index) : 0; }
     double term() const { return m_entry ? static_cast<double>(m_entry->term) : 0; }
@@ -44,11 +38,11 @@ public:
     QString why() const { return m_shown.why; }
 
 signals:
-    void sessionChanged();
-    void activeChanged();
     void changed();
 
 private:
+    void followSession() override;
+    void followActive() override;
     struct Shown {
         QString text, progress, why;
         double bytes = 0;
@@ -60,8 +54,6 @@ private:
     void refresh();
     Shown shownAt(const observe::ClusterState& view) const;
 
-    FollowedSession m_session;
-    bool m_active = true;
     std::optional<observe::EntryRef> m_entry;
     Shown m_shown;
     std::uint64_t m_seen = 0;
