@@ -47,6 +47,12 @@ public:
 
 signals:
     void countChanged();
+
+protected:
+    static constexpr int kWholeRow = Qt::UserRole;  // the roles of the properties follow, in order
+
+    static QHash<int, QByteArray> rolesOf(const QMetaObject& type);
+    static QList<int> changedRoles(const QMetaObject& type, const void* before, const void* after);
 };
 
 template <typename Row>
@@ -93,16 +99,9 @@ public:
         if (role <= kWholeRow) return {};
         return Row::staticMetaObject.property(role - kWholeRow - 1).readOnGadget(&row);
     }
-    QHash<int, QByteArray> roleNames() const override {
-        QHash<int, QByteArray> names{{kWholeRow, "row"}};
-        for (int i = 0; i < Row::staticMetaObject.propertyCount(); ++i)
-            names[kWholeRow + 1 + i] = Row::staticMetaObject.property(i).name();
-        return names;
-    }
+    QHash<int, QByteArray> roleNames() const override { return rolesOf(Row::staticMetaObject); }
 
 private:
-    static constexpr int kWholeRow = Qt::UserRole;  // the roles of the properties follow, in order
-
     static auto keysOf(const std::vector<Row>& rows) {
         if constexpr (RowWithKey<Row>) {
             std::vector<std::decay_t<decltype(rows.front().key())>> keys;
@@ -166,8 +165,8 @@ private:
             endMoveRows();
         }
         if (m_rows[at] == row) return;
-        m_rows[at] = std::move(row);
-        emit dataChanged(index(to), index(to));
+        std::swap(m_rows[at], row);
+        emit dataChanged(index(to), index(to), changedRoles(Row::staticMetaObject, &row, &m_rows[at]));
     }
 
     std::vector<Row> m_rows;

@@ -5,40 +5,29 @@
 // changed in place.
 #pragma once
 
-#include <QAbstractListModel>
-#include <QtQml/qqmlregistration.h>
-
-#include <vector>
+#include "gui/models/row_model.h"
 
 namespace raftarium::gui {
 
-class LabelModel : public QAbstractListModel {
-    Q_OBJECT
-    QML_ANONYMOUS
-
+struct TapeLabel {
+    Q_GADGET
+    QML_VALUE_TYPE(tapeLabel)
+    Q_PROPERTY(qreal place MEMBER place CONSTANT)
+    Q_PROPERTY(qreal room MEMBER room CONSTANT)
+    Q_PROPERTY(QString label MEMBER text CONSTANT)
+    Q_PROPERTY(double term MEMBER term CONSTANT)
+    Q_PROPERTY(QString kind MEMBER kind CONSTANT)
+    Q_PROPERTY(qint64 time MEMBER atNs CONSTANT)
 public:
-    enum Roles { PlaceRole = Qt::UserRole, RoomRole, TextRole, TermRole, KindRole, TimeRole };
-    struct Label {
-        qreal place = 0;  // left edge, pixels
-        qreal room = 0;   // width it may take, 0 = as it needs
-        QString text;     // of a term: the leader's name, if it has one
-        double term = 0;
-        QString kind = {};  // of a note: "mark", "behind", "fold"
-        qint64 atNs = 0;    // of a mark
-        friend bool operator==(const Label&, const Label&) = default;
-    };
-
-    using QAbstractListModel::QAbstractListModel;
-
-    int rowCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role) const override;
-    QHash<int, QByteArray> roleNames() const override;
-
-    void set(std::vector<Label> labels);
-    const std::vector<Label>& labels() const { return m_labels; }
-
-private:
-    std::vector<Label> m_labels;
+    qreal place = 0;  // left edge, pixels
+    qreal room = 0;   // width it may take, 0 = as it needs
+    QString text;     // of a term: the leader's name, if it has one
+    double term = 0;
+    QString kind = {};  // of a note: "mark", "behind", "fold"
+    qint64 atNs = 0;    // of a mark
+    friend bool operator==(const TapeLabel&, const TapeLabel&) = default;
 };
+
+using LabelModel = RowModel<TapeLabel>;
 
 }  // namespace raftarium::gui

@@ -162,7 +162,7 @@ void TimelineItem::drawFull(ShapeList& shapes, const TimelineFrame& frame) {
         y += lane;
     }
     drawClients(shapes, frame, std::round(clientsTop()), clients);
-    for (const LabelModel::Label& label : m_timeLabels.labels())
+    for (const TapeLabel& label : m_timeLabels.rows())
         shapes.rect({std::round(label.place), timesTop(), 1, 4 * frame.unit}, frame.palette.strongLine);
     drawMap(shapes, frame, mapTop(), 7 * frame.unit);
 }

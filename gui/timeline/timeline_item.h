@@ -32,9 +32,9 @@ class TimelineItem : public raftarium::gui::SessionItem {
     // -1: the playhead is left of what is shown, 1: right of it, 0: in view. See TimeScale for when it may be outside.
     Q_PROPERTY(int playheadSide READ playheadSide NOTIFY playheadSideChanged)
     Q_PROPERTY(QList<qreal> hits MEMBER m_hits NOTIFY hitsChanged)  // times of what a search found, marked by crosses
-    Q_PROPERTY(raftarium::gui::LabelModel* termLabels READ termLabels CONSTANT)
-    Q_PROPERTY(raftarium::gui::LabelModel* timeLabels READ timeLabels CONSTANT)
-    Q_PROPERTY(raftarium::gui::LabelModel* notes READ notes CONSTANT)  // marks, folds, how far behind live
+    Q_PROPERTY(raftarium::gui::Rows* termLabels READ termLabels CONSTANT)
+    Q_PROPERTY(raftarium::gui::Rows* timeLabels READ timeLabels CONSTANT)
+    Q_PROPERTY(raftarium::gui::Rows* notes READ notes CONSTANT)  // marks, folds, how far behind live
 
 public:
     enum Axis { Time, Folded, Index };  // seconds; without idle stretches; committed entries

@@ -50,7 +50,7 @@ QStringList TimelineItem::fittingNames(const QStringList& names, qreal pixels, q
 }
 
 void TimelineItem::refreshTerms() {
-    std::vector<LabelModel::Label> labels;
+    std::vector<TapeLabel> labels;
     const auto& terms = session()->timeline().terms();
     const QStringList names = session()->roster()->laneNames();
     const QStringList shortened = fittingNames(names, 10, 100);  // about 16 characters
@@ -63,11 +63,11 @@ void TimelineItem::refreshTerms() {
         labels.push_back(
             {left, right - left, shortened.value(names.indexOf(leader), leader), static_cast<double>(span->term)});
     }
-    m_termLabels.set(std::move(labels));
+    m_termLabels.show(std::move(labels));
 }
 
 void TimelineItem::refreshTimes() {
-    std::vector<LabelModel::Label> labels;
+    std::vector<TapeLabel> labels;
     if (!m_thin) {
         const qreal wanted = 110 * Theme::instance()->u();
         const double least = wanted / width() * static_cast<double>(m_scale.span());
@@ -95,7 +95,7 @@ void TimelineItem::refreshTimes() {
             }
         }
     }
-    m_timeLabels.set(std::move(labels));
+    m_timeLabels.show(std::move(labels));
 }
 
 // In one row, the more important first; what finds no room is left out.
@@ -104,10 +104,10 @@ void TimelineItem::refreshNotes() {
     font.setPixelSize(Theme::instance()->smallSize());
     const QFontMetricsF metrics(font);
     const qreal gap = Theme::instance()->gap();
-    std::vector<LabelModel::Label> notes;
+    std::vector<TapeLabel> notes;
     const auto put = [&](qreal left, const QString& text, const QString& kind, TimeNs atNs = 0) {
         const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
-        const auto meets = [&](const LabelModel::Label& other) {
+        const auto meets = [&](const TapeLabel& other) {
             return left < other.place + other.room + gap / 2 && other.place < left + room + gap / 2;
         };
         if (left < 0 || left + room > width() || std::any_of(notes.begin(), notes.end(), meets)) return;
@@ -131,7 +131,7 @@ void TimelineItem::refreshNotes() {
         const qreal middle = (xOf(fold.fromNs) + xOf(fold.toNs)) / 2;
         put(middle - (metrics.horizontalAdvance(text) + gap) / 2, text, QStringLiteral("fold"));
     }
-    m_notes.set(std::move(notes));
+    m_notes.show(std::move(notes));
     const QString folded = m_axis.foldedNs() > 0 ? durationText(m_axis.foldedNs()) : QString();
     if (folded == m_foldedText) return;
     m_foldedText = folded;

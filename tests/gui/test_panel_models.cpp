@@ -120,7 +120,7 @@ private slots:
         session.player()->pause();
         session.player()->seek(3 * second);
         RuleModel model;
-        QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        QAbstractItemModelTester tester(model.list(), QAbstractItemModelTester::FailureReportingMode::QtTest);
         session.roster()->select("n3");
         model.setSession(&session);
         const auto state = [&model](Rule rule) {
@@ -144,7 +144,7 @@ private slots:
         session.player()->seek(5 * second);
         QCOMPARE(state(Rule::electionTimeout), QString("passed"));
         QCOMPARE(state(Rule::logUpToDate), QString("before"));
-        for (int row = 0; row < model.rowCount(); ++row)
+        for (int row = 0; row < model.list()->count(); ++row)
             if (ruleBook()[static_cast<std::size_t>(row)].rule == Rule::logUpToDate) model.goTo(row);
         QCOMPARE(session.player()->atNs(), 2 * second);
         QCOMPARE(state(Rule::logUpToDate), QString("refused"));

@@ -191,7 +191,13 @@ void ValueLines::finish(Answer answer, quint64 round) {
     m_values = std::move(answer.values);
     m_shown = std::move(answer.shown);
     endResetModel();
-    m_paths.show(m_shown.paths);
+    std::vector<PathRow> paths;
+    paths.reserve(m_shown.paths.size());
+    for (const PathChange& change : m_shown.paths)
+        paths.push_back({QString(QLatin1Char(change.sign)).trimmed(),
+                         QString::fromStdString(change.path.empty() ? "/" : change.path),
+                         QString::fromStdString(change.before), QString::fromStdString(change.after)});
+    m_paths.show(std::move(paths));
     emit stateChanged();
     emit valueChanged();
 }

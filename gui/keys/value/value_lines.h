@@ -44,7 +44,7 @@ class ValueLines : public QAbstractListModel {
     Q_PROPERTY(bool json READ json NOTIFY stateChanged)                // the values are JSON
     Q_PROPERTY(bool text READ text NOTIFY stateChanged)                // they are text
     Q_PROPERTY(bool same READ same NOTIFY stateChanged)                // A and B have the same value
-    Q_PROPERTY(raftarium::gui::PathList* paths READ paths CONSTANT)    // with A, if both have fields
+    Q_PROPERTY(raftarium::gui::Rows* paths READ paths CONSTANT)        // with A, if both have fields
     Q_PROPERTY(int pathCount READ pathCount NOTIFY stateChanged)
     Q_PROPERTY(bool structured READ structured NOTIFY stateChanged)   // the values have fields
     Q_PROPERTY(int changeCount READ changeCount NOTIFY stateChanged)  // runs of changed lines outside of folds

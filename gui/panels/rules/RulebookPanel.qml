@@ -53,7 +53,7 @@ Item {
         objectName: "rules"
         anchors { left: parent.left; right: parent.right; top: heading.bottom; bottom: parent.bottom; topMargin: Theme.gapSmall }
         visible: rules.member.length > 0 && !rules.hidden
-        model: rules
+        model: rules.list
         clip: true
         cacheBuffer: 4000  // few rows; without it their heights are guessed
         boundsBehavior: Flickable.StopAtBounds
