@@ -3,7 +3,6 @@
 
 #include "gui/exercises/file_saver.h"
 
-#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/typed_path.h"
 
@@ -16,7 +15,7 @@ namespace raftarium::gui {
 
 void FileSaver::reset(const QString& fileName) {
     static const QRegularExpression kUnsafe(QStringLiteral(R"([\s/\\:*?"<>|]+)"));
-    ++m_generation;
+    m_save.cancel();
     m_path = offeredDocument(QString(fileName).replace(kUnsafe, QStringLiteral("_")));
     m_error.clear();
     m_busy = m_saved = false;
@@ -43,10 +42,9 @@ void FileSaver::save(const QString& path, bool replace) {
     m_saved = false;
     m_busy = true;
     emit changed();
-    onPool(
+    m_save.run(
         this, [content = m_snapshot(), path, replace] { return write(content, path, replace); },
-        [this, generation = m_generation](const Outcome& outcome) {
-            if (generation != m_generation) return;
+        [this](const Outcome& outcome) {
             m_busy = false;
             m_error = outcome.error;
             m_saved = !outcome.exists && m_error.isEmpty();

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "gui/models/latest_task.h"
 
 #include <QObject>
 #include <QString>
@@ -55,7 +56,7 @@ private:
     const std::function<Content()> m_snapshot;
     QString m_path, m_error;
     bool m_busy = false, m_saved = false;
-    int m_generation = 0;
+    LatestTask m_save;
 };
 
 }  // namespace raftarium::gui

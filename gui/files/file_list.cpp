@@ -3,7 +3,6 @@
 
 #include "gui/files/file_list.h"
 
-#include "gui/models/on_pool.h"
 #include "gui/models/text/typed_path.h"
 
 #include <QDir>
@@ -59,10 +58,9 @@ void FileList::setAll(bool all) {
 void FileList::look() {
     m_known = false;
     emit looked();
-    onPool(
+    m_listing.run(
         this, [path = whole(), all = m_all] { return find(path, all); },
-        [this, question = ++m_question](Found found) {
-            if (question != m_question) return;
+        [this](Found found) {
             m_found = std::move(found);
             m_known = true;
             m_rows.show(m_found.rows);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "gui/files/path_kind.h"
+#include "gui/models/latest_task.h"
 #include "gui/models/row_model.h"
 
 #include <QString>
@@ -13,7 +14,7 @@
 
 namespace raftarium::gui {
 
-struct PathRow {
+struct FileRow {
     Q_GADGET
     QML_VALUE_TYPE(pathRow)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
@@ -26,7 +27,7 @@ public:
     PathKind kind = PathKind::Other;
     bool folder = false;
     const QString& key() const { return place; }
-    friend bool operator==(const PathRow&, const PathRow&) = default;
+    friend bool operator==(const FileRow&, const FileRow&) = default;
 };
 
 class FileList : public QObject {
@@ -38,7 +39,7 @@ class FileList : public QObject {
     Q_PROPERTY(QString whole READ whole NOTIFY pathChanged)  // the path with "~" expanded
     Q_PROPERTY(QString above READ above NOTIFY pathChanged)
     Q_PROPERTY(QString home READ home CONSTANT)
-    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // PathRow items, folders first
+    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // FileRow items, folders first
     // The kind of the path itself. It is Missing until the check finishes.
     Q_PROPERTY(raftarium::gui::PathKinds::Kind kind READ kind NOTIFY looked)
     Q_PROPERTY(QString place READ place NOTIFY looked)  // see PathInfo
@@ -58,7 +59,7 @@ public:
     QString above() const;
     static QString home();
     Rows* rows() { return &m_rows; }
-    const std::vector<PathRow>& listed() const { return m_rows.rows(); }
+    const std::vector<FileRow>& listed() const { return m_rows.rows(); }
     PathKind kind() const { return m_known ? m_found.seen.kind : PathKind::Missing; }
     QString place() const { return m_known ? m_found.seen.place : QString(); }
     bool known() const { return m_known; }
@@ -71,7 +72,7 @@ signals:
 
 private:
     struct Found {
-        std::vector<PathRow> rows;
+        std::vector<FileRow> rows;
         PathInfo seen;
         int others = 0;
     };
@@ -79,9 +80,9 @@ private:
 
     QString m_path;
     bool m_all = false, m_known = false;
-    int m_question = 0;
+    LatestTask m_listing;
     Found m_found;
-    RowModel<PathRow> m_rows;
+    RowModel<FileRow> m_rows;
 };
 
 }  // namespace raftarium::gui

@@ -6,9 +6,8 @@
 #include "cluster/inspect/local_files.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/wal_files.h"
-#include "gui/models/load_monitor.h"
 #include "gui/models/offline_source.h"
-#include "gui/models/on_pool.h"
+#include "gui/models/progress_task.h"
 #include "gui/models/text/say.h"
 
 #include <QFileInfo>
@@ -37,18 +36,17 @@ struct EntryOutcomes::Job {
 
     const std::shared_ptr<inspect::OutcomeTable> table = std::make_shared<inspect::OutcomeTable>();
     inspect::OutcomeReplay replay;
-    LoadMonitor monitor;
 };
 
 struct EntryOutcomes::Data {
     OfflineSource* offline = nullptr;
     QString folder, error;
-    std::shared_ptr<Job> job;  // the results of any other job are ignored
-    bool requested = false;    // update() was called, and its work has not started
+    std::shared_ptr<Job> job;
+    bool requested = false;  // update() was called, and its work has not started
     bool running = false, replayed = false, canceled = false, limited = false;
     bool storeUnloaded = false;  // by replayWholeLog()
     QTimer pause;                // between two runs
-    QTimer progressTimer;
+    ProgressTask task;
 };
 
 EntryOutcomes* EntryOutcomes::of(OfflineSource* offline, const QString& folder) {
@@ -70,24 +68,27 @@ EntryOutcomes::EntryOutcomes(OfflineSource* offline, const QString& walFolder)
     m_data->job = std::make_shared<Job>(walFolder);
     m_data->pause.setSingleShot(true);
     m_data->pause.setInterval(100);
-    m_data->progressTimer.setInterval(200);
     const auto continueUpdate = [this] {
         if (m_data->requested) update();
     };
     connect(&m_data->pause, &QTimer::timeout, this, continueUpdate);
     connect(offline, &OfflineSource::stateChanged, this, continueUpdate, Qt::QueuedConnection);
-    connect(&m_data->progressTimer, &QTimer::timeout, this, &EntryOutcomes::changed);
+    connect(
+        &m_data->task, &ProgressTask::progressChanged, this,
+        [this] {
+            if (m_data->running && !m_data->replayed) emit changed();
+        },
+        Qt::QueuedConnection);
 }
 
-EntryOutcomes::~EntryOutcomes() { m_data->job->monitor.cancel(); }
+EntryOutcomes::~EntryOutcomes() = default;
 
 void EntryOutcomes::clear(bool notify) {
     Data& data = *m_data;
-    data.job->monitor.cancel();
+    data.task.reset();
     data.job = std::make_shared<Job>(data.folder);
     data.requested = data.running = data.replayed = data.canceled = data.limited = data.storeUnloaded = false;
     data.error.clear();
-    data.progressTimer.stop();
     if (notify) QMetaObject::invokeMethod(this, &EntryOutcomes::changed, Qt::QueuedConnection);
 }
 
@@ -95,12 +96,9 @@ template <typename Work>
 void EntryOutcomes::run(Work work) {
     m_data->requested = false;
     m_data->running = true;
-    if (!m_data->replayed) m_data->progressTimer.start();
-    onPool(
-        this, [job = m_data->job, work = std::move(work)] { return work(job->replay, job->monitor.callback()); },
-        [this, job = m_data->job](const base::Status& status) {
-            if (job == m_data->job) finish(status ? QString() : say(status.error()));
-        });
+    m_data->task.run([job = m_data->job, work = std::move(work)](
+                         const inspect::ProgressCallback& callback) { return work(job->replay, callback); },
+                     [this](const base::Status& status) { finish(status ? QString() : say(status.error())); });
 }
 
 void EntryOutcomes::finish(const QString& error) {
@@ -108,7 +106,6 @@ void EntryOutcomes::finish(const QString& error) {
     data.running = false;
     data.replayed = !data.canceled;
     data.error = error;
-    data.progressTimer.stop();
     data.pause.start(error.isEmpty() ? 100 : 2000);
     if (std::exchange(data.storeUnloaded, false)) data.offline->resume();
     emit changed();
@@ -183,7 +180,7 @@ void EntryOutcomes::cancel() {
     if (!loading()) return;
     m_data->canceled = true;
     m_data->requested = false;
-    m_data->job->monitor.cancel();
+    m_data->task.cancel();
     emit changed();
 }
 
@@ -236,7 +233,7 @@ bool EntryOutcomes::loading() const {
 
 bool EntryOutcomes::canceled() const { return m_data->canceled; }
 
-qreal EntryOutcomes::progress() const { return m_data->job->monitor.fraction(); }
+qreal EntryOutcomes::progress() const { return m_data->task.progress(); }
 
 bool EntryOutcomes::limited() const { return m_data->limited && m_data->replayed; }
 

@@ -6,16 +6,14 @@
 #include "cluster/inspect/local_files.h"
 #include "cluster/inspect/offline/member_files.h"
 #include "cluster/inspect/wal_files.h"
-#include "gui/models/load_monitor.h"
+#include "gui/models/latest_task.h"
 #include "gui/models/offline_paths.h"
-#include "gui/models/on_pool.h"
+#include "gui/models/progress_task.h"
 #include "gui/models/text/say.h"
 
 #include <QTimer>
 
 namespace raftarium::gui {
-
-struct OfflineSource::Load : LoadMonitor {};
 
 struct OfflineSource::Data {
     QStringList paths;
@@ -27,16 +25,15 @@ struct OfflineSource::Data {
     State state = Closed;
     std::shared_ptr<inspect::OfflineStore> store, preview;
     inspect::OfflineInfo info;
-    std::shared_ptr<Load> load;  // the results of any other load are ignored
-    QTimer progressTimer;
+    ProgressTask load;
+    LatestTask previewRead;
 };
 
 OfflineSource::OfflineSource(QObject* parent) : QObject(parent), m_data(std::make_unique<Data>()) {
-    m_data->progressTimer.setInterval(100);
-    connect(&m_data->progressTimer, &QTimer::timeout, this, &OfflineSource::progressChanged);
+    connect(&m_data->load, &ProgressTask::progressChanged, this, &OfflineSource::progressChanged);
 }
 
-OfflineSource::~OfflineSource() { cancel(); }
+OfflineSource::~OfflineSource() = default;
 
 void OfflineSource::open(const QStringList& paths) {
     close();
@@ -91,9 +88,7 @@ void OfflineSource::selectAs(const QString& path, const inspect::OfflineOptions&
     emit selected();
 }
 
-void OfflineSource::cancel() {
-    if (m_data->load) m_data->load->cancel();
-}
+void OfflineSource::cancel() { m_data->load.cancel(); }
 
 void OfflineSource::resume() {
     if (!hasStore() || (m_data->state != Canceled && m_data->state != Failed)) return;
@@ -102,7 +97,7 @@ void OfflineSource::resume() {
 }
 
 void OfflineSource::releaseStore() {
-    cancel();
+    m_data->previewRead.cancel();
     m_data->load.reset();
     if (!m_data->store) return;
     auto store = std::move(m_data->store);
@@ -131,32 +126,29 @@ void OfflineSource::unload() {
 }
 
 void OfflineSource::startLoad() {
-    const auto load = m_data->load = std::make_shared<Load>();
     setState(Loading);
-    if (m_data->store) return replay(load);
+    if (m_data->store) return replay();
     constexpr int kPreviewDelayMs = 100;  // most databases are open by then
-    QTimer::singleShot(kPreviewDelayMs, this, [this, load] { startPreview(load); });
-    onPool(
-        this,
-        [load, path = m_data->path.toStdString(), options = m_data->options] {
-            return inspect::OfflineStore::open(path, options, load->callback());
+    QTimer::singleShot(kPreviewDelayMs, this, &OfflineSource::startPreview);
+    m_data->load.run(
+        [path = m_data->path.toStdString(), options = m_data->options](const inspect::ProgressCallback& callback) {
+            return inspect::OfflineStore::open(path, options, callback);
         },
-        [this, load](base::Result<std::unique_ptr<inspect::OfflineStore>> opened) {
-            if (load != m_data->load) return;
+        [this](base::Result<std::unique_ptr<inspect::OfflineStore>> opened) {
             if (!opened) return finish(opened.error());
             m_data->store = std::move(*opened);
             m_data->preview.reset();
             m_data->info = m_data->store->info();
-            replay(load);
+            m_data->load.cancelRequested() ? setState(Canceled) : replay();
             emit storeChanged();
         });
 }
 
-void OfflineSource::startPreview(const std::shared_ptr<Load>& load) {
+void OfflineSource::startPreview() {
     constexpr std::int64_t kPreviewRevisions = 2000;
-    const auto isWanted = [this, load] { return load == m_data->load && m_data->state == Loading && !m_data->store; };
+    const auto isWanted = [this] { return m_data->state == Loading && !m_data->store; };
     if (!isWanted() || m_data->options != inspect::OfflineOptions()) return;
-    onPool(
+    m_data->previewRead.run(
         this, [path = m_data->path.toStdString()] { return inspect::OfflineStore::preview(path, kPreviewRevisions); },
         [this, isWanted](std::unique_ptr<inspect::OfflineStore> preview) {
             if (!preview || !isWanted()) return;
@@ -166,11 +158,10 @@ void OfflineSource::startPreview(const std::shared_ptr<Load>& load) {
         });
 }
 
-void OfflineSource::replay(const std::shared_ptr<Load>& load) {
-    onPool(
-        this, [load, store = m_data->store] { return store->replay(load->callback()); },
-        [this, load](const base::Status& status) {
-            if (load != m_data->load) return;
+void OfflineSource::replay() {
+    m_data->load.run(
+        [store = m_data->store](const inspect::ProgressCallback& callback) { return store->replay(callback); },
+        [this](const base::Status& status) {
             m_data->info = m_data->store->info();
             finish(status);
             emit storeChanged();
@@ -179,17 +170,13 @@ void OfflineSource::replay(const std::shared_ptr<Load>& load) {
 
 void OfflineSource::finish(const base::Status& status) {
     if (status) return setState(Loaded);
-    if (m_data->load->canceled()) return setState(Canceled);
+    if (m_data->load.cancelRequested()) return setState(Canceled);
     setState(Failed, status);
 }
 
 void OfflineSource::setState(State state, const base::Status& status) {
     m_data->state = state;
     m_data->status = status;
-    if (state == Loading)
-        m_data->progressTimer.start();
-    else
-        m_data->progressTimer.stop();
     if (state != Loading && std::exchange(m_data->preview, nullptr)) emit storeChanged();
     emit stateChanged();
     emit progressChanged();
@@ -217,12 +204,12 @@ OfflineSource::State OfflineSource::state() const { return m_data->state; }
 
 QString OfflineSource::error() const { return m_data->status ? QString() : say(m_data->status.error()); }
 
-qreal OfflineSource::progress() const { return m_data->load ? m_data->load->fraction() : 0; }
+qreal OfflineSource::progress() const { return m_data->load.progress(); }
 
 QString OfflineSource::progressText() const {
     if (m_data->state != Loading) return {};
     if (m_data->preview) return tr("Reading the database; only the latest changes are listed so far…");
-    switch (m_data->load->phase()) {
+    switch (m_data->load.phase()) {
         case inspect::LoadPhase::readingDatabase:
             return tr("Reading the database…");
         case inspect::LoadPhase::readingWal:

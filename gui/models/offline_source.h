@@ -82,14 +82,13 @@ signals:
     void progressChanged();
 
 private:
-    struct Load;
     struct Data;
 
     void unload();
     void releaseStore();
     void startLoad();
-    void startPreview(const std::shared_ptr<Load>& load);
-    void replay(const std::shared_ptr<Load>& load);
+    void startPreview();
+    void replay();
     void finish(const base::Status& status);
     void setState(State state, const base::Status& status = {});
 

@@ -5,9 +5,9 @@
 // holds the selected member and recovery option, and creates a cluster from a copy of the recovered data.
 #pragma once
 
+#include "gui/models/progress_task.h"
 #include "gui/models/row_model.h"
 #include "gui/models/session_model.h"
-#include "gui/postmortem/progress_task.h"
 #include "gui/postmortem/recovery/recovery_rows.h"
 #include "gui/postmortem/report/diagnosis_rows.h"
 #include "gui/postmortem/report/report_rows.h"

@@ -7,7 +7,6 @@
 #include "cluster/base/coding.h"
 #include "cluster/inspect/local_files.h"
 #include "cluster/inspect/wal_bits.h"
-#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
 #include <algorithm>
@@ -107,10 +106,10 @@ void RecordBytes::setRevealed(bool revealed) {
 }
 
 void RecordBytes::read(bool revealed) {
-    ++m_generation;
+    m_read.cancel();
     if (m_wanted < 0 || !m_log) return show(nullptr);
     const WalLog& log = m_log->log();
-    onPool(
+    m_read.run(
         this,
         [number = m_wanted, revealed, directory = log.directory(), names = log.names(),
          from = log.marks().positionAt(static_cast<std::size_t>(m_wanted))]() -> std::shared_ptr<const DecodedRecord> {
@@ -120,9 +119,7 @@ void RecordBytes::read(bool revealed) {
             return std::make_shared<const DecodedRecord>(
                 DecodedRecord{number, revealed, std::move(read->records.front()), std::move(tree)});
         },
-        [this, generation = m_generation](std::shared_ptr<const DecodedRecord> decoded) {
-            if (generation == m_generation) show(std::move(decoded));
-        });
+        [this](std::shared_ptr<const DecodedRecord> decoded) { show(std::move(decoded)); });
 }
 
 void RecordBytes::show(std::shared_ptr<const DecodedRecord> shown) {

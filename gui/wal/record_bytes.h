@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/wal_tree.h"
+#include "gui/models/latest_task.h"
 #include "gui/wal/wal_model.h"
 
 #include <QAbstractListModel>
@@ -89,7 +90,8 @@ private:
     QPointer<WalModel> m_log;
     std::shared_ptr<const DecodedRecord> m_shown;
     qint64 m_wanted = -1;
-    int m_pointed = -1, m_generation = 0;
+    int m_pointed = -1;
+    LatestTask m_read;
 };
 
 }  // namespace raftarium::gui

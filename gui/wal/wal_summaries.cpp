@@ -46,7 +46,7 @@ const inspect::WalSummary* WalSummaries::find(std::size_t record) {
 }
 
 void WalSummaries::clear() {
-    ++m_generation;
+    m_read.cancel();
     m_cache.clear();
     m_wanted.clear();
 }
@@ -68,10 +68,10 @@ void WalSummaries::read() {
             for (const SummaryRequest& request : requests) summaries[request.record] = readWalSummary(request, names);
             return summaries;
         },
-        [this, generation = m_generation](Summaries summaries) {
+        [this, ticket = m_read.ticket()](Summaries summaries) {
             m_reading = false;
             m_timer.start(0);
-            if (generation != m_generation) return;
+            if (ticket.expired()) return;
             const std::size_t first = summaries.begin()->first, last = summaries.rbegin()->first;
             if (m_cache.size() > kCachedMax) m_cache.clear();
             m_cache.merge(summaries);

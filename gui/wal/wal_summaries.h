@@ -6,6 +6,7 @@
 
 #include "cluster/inspect/wal_marks.h"
 #include "cluster/inspect/wal_summary.h"
+#include "gui/models/latest_task.h"
 
 #include <QObject>
 #include <QTimer>
@@ -47,7 +48,7 @@ private:
     const inspect::MemberNames& m_names;
     std::map<std::size_t, inspect::WalSummary> m_cache;
     std::vector<std::size_t> m_wanted;  // the newest request comes last
-    int m_generation = 0;
+    LatestTask m_read;
     bool m_reading = false;
     QTimer m_timer;  // collects the requests of one frame
 };

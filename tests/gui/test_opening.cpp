@@ -125,7 +125,7 @@ void TestOpening::aPathIsListedWhileItIsTyped() {
     FileList list;
     const auto names = [&] {
         QStringList all;
-        for (const PathRow& row : list.listed()) all << row.name;
+        for (const FileRow& row : list.listed()) all << row.name;
         return all;
     };
     list.setPath(m_folder.path() + "/");

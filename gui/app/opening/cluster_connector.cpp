@@ -22,11 +22,12 @@ control::ConnectResult connectForBrowsing(control::ConnectRequest request) {
 }
 
 void ClusterConnector::start(const control::ConnectRequest& request, std::function<void(control::ConnectResult)> done) {
+    cancel();
     m_pending = true;
     onPool(
         this, [request] { return connectForBrowsing(request); },
-        [this, attempt = ++m_attempts, done = std::move(done)](control::ConnectResult result) {
-            if (attempt != m_attempts) {
+        [this, ticket = m_attempt.ticket(), done = std::move(done)](control::ConnectResult result) {
+            if (ticket.expired()) {
                 // Closing a connection waits for its threads.
                 backgroundPool()->start([unwanted = std::shared_ptr<control::Cluster>(
                                              std::move(result.cluster))]() mutable { unwanted.reset(); });
@@ -38,7 +39,7 @@ void ClusterConnector::start(const control::ConnectRequest& request, std::functi
 }
 
 void ClusterConnector::cancel() {
-    ++m_attempts;
+    m_attempt.cancel();
     m_pending = false;
 }
 

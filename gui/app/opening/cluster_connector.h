@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/control/connect/connect.h"
+#include "gui/models/latest_task.h"
 
 #include <QObject>
 
@@ -27,7 +28,7 @@ public:
     bool pending() const { return m_pending; }
 
 private:
-    std::uint64_t m_attempts = 0;
+    LatestTask m_attempt;
     bool m_pending = false;
 };
 

@@ -218,10 +218,10 @@ base::Status Opening::openFiles(const QStringList& paths, const QString& workspa
 
 // This scans the whole file, so it runs in the background. The replay reports a damaged file.
 void Opening::loadCaptions(const QString& file) {
-    onPool(
+    m_captionRead.run(
         this, [path = file.toStdString()] { return observe::readCaptions(path); },
-        [this, number = ++m_recordingsOpened](base::Result<std::vector<observe::Caption>> captions) {
-            if (!captions || number != m_recordingsOpened || m_parts.session.phase() != Session::Replay) return;
+        [this](base::Result<std::vector<observe::Caption>> captions) {
+            if (!captions || m_parts.session.phase() != Session::Replay) return;
             m_parts.session.views()->setCaptions(std::move(*captions));
             m_parts.session.keepMoving(0);
         });

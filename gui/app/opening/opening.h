@@ -10,6 +10,7 @@
 #include "gui/app/cluster_visit.h"
 #include "gui/app/lesson_cluster.h"
 #include "gui/app/opening/cluster_connector.h"
+#include "gui/models/latest_task.h"
 #include "gui/models/settings.h"
 
 #include <QObject>
@@ -83,7 +84,7 @@ private:
     QTimer m_looks;                  // checks whether the beginning of the session is still available
     observe::TimeNs m_beginNs = 0;
     bool m_toldOfBeginning = false;
-    std::uint64_t m_recordingsOpened = 0;
+    LatestTask m_captionRead;
 };
 
 }  // namespace raftarium::gui

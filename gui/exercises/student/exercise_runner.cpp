@@ -141,10 +141,9 @@ void ExerciseRunner::follow(const std::string& cluster) {
 }
 
 void ExerciseRunner::poll() {
-    onPool(
+    m_progressRead.run(
         this, [cluster = m_followed] { return currentProgress(cluster); },
-        [this, generation = m_generation](base::Result<exercise::Progress> progress) {
-            if (generation != m_generation) return;
+        [this](base::Result<exercise::Progress> progress) {
             if (!progress) return onAttemptEnded(say(progress.error()));
             const bool finished = progress->phase == AttemptPhase::finished;
             update(std::move(*progress));
@@ -193,7 +192,7 @@ void ExerciseRunner::endAttempt() {
         attempt->disconnect(this);
         attempt->stop();
     }
-    ++m_generation;
+    m_progressRead.cancel();
     m_pollTimer.stop();
     m_followed.clear();
     m_exercise.reset();

@@ -9,6 +9,7 @@
 #include "gui/exercises/file_saver.h"
 #include "gui/exercises/student/exercise_task.h"
 #include "gui/exercises/student/student_profile.h"
+#include "gui/models/latest_task.h"
 
 #include <QObject>
 #include <QTimer>
@@ -106,7 +107,7 @@ private:
     QTimer m_pollTimer;
     bool m_active = false, m_clusterRunning = false;
     int m_savingPoints = 0, m_savedPoints = -1;
-    int m_generation = 0;  // changes with every attempt
+    LatestTask m_progressRead;
 };
 
 }  // namespace raftarium::gui

@@ -94,19 +94,18 @@ void GradeBook::cancel() {
 
 void GradeBook::replay(int number, int goal) {
     if (number < 0 || number >= std::ssize(*m_table.grades()) || m_table.rowOf(number).rejected) return;
-    const int generation = ++m_generation;
+    m_replayCopy.cancel();
     if (m_view == Replay && number == m_replayed)
         return showReplay(number, goal, m_replayFolder->filePath(kReplayCopy));
     // The recording may be inside a zip archive, so the window replays a copy.
     const auto folder = std::make_shared<QTemporaryDir>();
     if (!folder->isValid()) return reportError(folder->errorString());
-    onPool(
+    m_replayCopy.run(
         this,
         [folder, path = m_path.toStdString(), file = m_table.grades()->at(static_cast<std::size_t>(number)).file] {
             return exercise::copySubmission({path}, file, folder->filePath(kReplayCopy).toStdString());
         },
-        [this, folder, generation, number, goal](const base::Status& copied) {
-            if (generation != m_generation) return;
+        [this, folder, number, goal](const base::Status& copied) {
             if (!copied) return reportError(tr("The recording cannot be opened: %1").arg(say(copied.error())));
             m_replayFolder = folder;
             showReplay(number, goal, folder->filePath(kReplayCopy));
@@ -130,7 +129,7 @@ void GradeBook::showReplay(int number, int goal, const QString& recording) {
 void GradeBook::showTable() { reportError({}); }
 
 void GradeBook::reportError(const QString& error) {
-    ++m_generation;
+    m_replayCopy.cancel();
     m_error = error;
     m_view = Table;
     emit changed();
@@ -138,7 +137,7 @@ void GradeBook::reportError(const QString& error) {
 
 void GradeBook::close() {
     cancel();
-    ++m_generation;
+    m_replayCopy.cancel();
     m_view = Closed;
     emit changed();
     emit closed();

@@ -7,6 +7,7 @@
 
 #include "gui/exercises/file_saver.h"
 #include "gui/exercises/teacher/grade_table.h"
+#include "gui/models/latest_task.h"
 
 #include <QObject>
 #include <QTemporaryDir>
@@ -97,7 +98,7 @@ private:
     std::shared_ptr<QTemporaryDir> m_replayFolder;  // holds a copy of the replayed recording
     RowModel<GoalRow> m_replayedGoals;
     int m_replayed = -1, m_replayedGoal = -1;
-    int m_generation = 0;  // changes whenever a pending replay is no longer wanted
+    LatestTask m_replayCopy;
 };
 
 }  // namespace raftarium::gui

@@ -67,14 +67,14 @@ void KeyHistory::setActive(bool active) {
 }
 
 void KeyHistory::clear() {
-    ++m_findRound;
+    m_find.cancel();
     setKey({});
 }
 
 void KeyHistory::setKey(const QByteArray& key) {
     if (key == m_key) return;
-    ++m_keyRound;
-    ++m_findRound;
+    m_read.cancel();
+    m_find.cancel();
     m_key = key;
     m_past = {};
     m_known = false;
@@ -208,10 +208,10 @@ void KeyHistory::refresh() {
         [key = m_key.toStdString(), known, max = m_max, scanFrom = m_scanFrom](const KeyReader& reader) {
             return ask(reader, key, known.get(), max, scanFrom);
         },
-        [this, round = m_keyRound, reload](Answer answer) {
+        [this, ticket = m_read.ticket(), reload](Answer answer) {
             m_asking = false;
             const bool again = std::exchange(m_again, false);
-            if (round != m_keyRound) return refresh();
+            if (ticket.expired()) return refresh();
             if (reload) m_searching = false;
             m_accessDenied = !answer.past && isAccessError(answer.past.error());
             if (again && answer.past) m_soon.start();

@@ -9,6 +9,7 @@
 #include "gui/keys/history/key_axis.h"
 #include "gui/keys/source/key_source.h"
 #include "gui/keys/source/retry_timer.h"
+#include "gui/models/latest_task.h"
 
 #include <QByteArray>
 #include <QList>
@@ -203,8 +204,9 @@ private:
     double m_allowedFrom = 0;
     bool m_searching = false;
     bool m_accessDenied = false;
-    bool m_reload = false;                    // the next read must not build on `m_past`
-    quint64 m_keyRound = 0, m_findRound = 0;  // responses from earlier rounds are dropped
+    bool m_reload = false;  // the next read must not build on `m_past`
+    LatestTask m_read;
+    LatestTask m_find;
     int m_shift = 0, m_keepVersions = -1;
     bool m_active = false, m_asking = false, m_again = false, m_known = false, m_follows = true;
 };

@@ -127,7 +127,7 @@ void KeyHistory::followSelection() {
 
 void KeyHistory::findRevision(double revision) {
     const auto wanted = static_cast<std::int64_t>(revision);
-    ++m_findRound;
+    m_find.cancel();
     if (!m_source || wanted <= 0 || wanted == m_b) return;
     if (putAt(wanted)) {
         m_b = wanted;
@@ -137,8 +137,8 @@ void KeyHistory::findRevision(double revision) {
     }
     m_source->run<QByteArray>(
         this, [wanted](const KeyReader& reader) { return QByteArray::fromStdString(reader.keyChangedAt(wanted)); },
-        [this, wanted, round = m_findRound](QByteArray key) {
-            if (round != m_findRound) return;
+        [this, wanted, ticket = m_find.ticket()](QByteArray key) {
+            if (ticket.expired()) return;
             // A range request cannot find a deletion, but the telemetry may have reported it.
             if (const Session* session = m_source ? m_source->session() : nullptr; session && key.isEmpty())
                 key = QByteArray::fromStdString(

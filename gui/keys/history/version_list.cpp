@@ -42,7 +42,7 @@ int VersionList::rowOf(double revision) const {
 }
 
 void VersionList::reload() {
-    ++m_request;
+    m_read.cancel();
     m_details.clear();
     rebuild();
 }
@@ -114,9 +114,9 @@ void VersionList::readVisibleRows() {
         this,
         [key = m_history->key().toStdString(), wanted, boundary = m_history->past().compactRevision](
             const KeyReader& reader) { return readDetails(reader, key, wanted, boundary); },
-        [this, request = m_request](Details details) {
+        [this, ticket = m_read.ticket()](Details details) {
             m_reading = false;
-            if (request == m_request) m_details.merge(details);
+            if (!ticket.expired()) m_details.merge(details);
             rebuild();
         });
 }

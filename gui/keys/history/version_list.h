@@ -7,6 +7,7 @@
 
 #include "gui/keys/history/key_history.h"
 #include "gui/keys/history/version_rows.h"
+#include "gui/models/latest_task.h"
 
 #include <QPointer>
 
@@ -55,7 +56,7 @@ private:
     RowModel<VersionRow> m_rows;
     Details m_details;
     int m_first = 0, m_last = 20;
-    int m_request = 0;  // responses to earlier requests are dropped
+    LatestTask m_read;
     bool m_reading = false;
 };
 

@@ -130,7 +130,7 @@ void ValueLines::setColumns(int columns) {
 
 // Several properties change at a time, and one question is asked.
 void ValueLines::ask() {
-    ++m_round;
+    m_read.cancel();
     m_outdated = true;
     emit queryChanged();
     emit valueChanged();
@@ -154,7 +154,7 @@ void ValueLines::read() {
     m_waiting = false;
     if (m_asking || !m_active || !m_source) return;  // finish() starts the next read, so large values do not pile up
     if (m_key.isEmpty() || m_b == 0) {
-        finish({}, m_round);
+        finish({}, m_read.ticket());
         return;
     }
     // Values of a revision never change: they are read once.
@@ -178,13 +178,13 @@ void ValueLines::read() {
                 show(a == 0 ? nullptr : &answer.values->before, answer.values->after, form, columns, revealed);
             return answer;
         },
-        [this, round = m_round](Answer answer) { finish(std::move(answer), round); });
+        [this, ticket = m_read.ticket()](Answer answer) { finish(std::move(answer), ticket); });
     emit stateChanged();
 }
 
-void ValueLines::finish(Answer answer, quint64 round) {
+void ValueLines::finish(Answer answer, const LatestTask::Ticket& ticket) {
     m_asking = false;
-    if (round != m_round) return read();
+    if (ticket.expired()) return read();
     m_outdated = !answer.status;
     m_error = answer.status ? QString() : say(answer.status.error());
     beginResetModel();

@@ -10,6 +10,7 @@
 #include "gui/keys/value/diff_rows.h"
 #include "gui/keys/value/path_list.h"
 #include "gui/keys/value/text_lines.h"
+#include "gui/models/latest_task.h"
 
 #include <QAbstractListModel>
 #include <QByteArray>
@@ -156,7 +157,7 @@ private:
     void ask();
     void read();
     static base::Status readValues(const KeyReader& reader, std::int64_t oldest, Values& values);
-    void finish(Answer answer, quint64 round);
+    void finish(Answer answer, const LatestTask::Ticket& ticket);
 
     QPointer<KeySource> m_source;
     QByteArray m_key;
@@ -165,7 +166,7 @@ private:
     int m_columns = 80;
     bool m_active = false, m_asking = false, m_waiting = false, m_revealed = false;
     bool m_outdated = true;  // the lines do not match the properties yet
-    quint64 m_round = 0;
+    LatestTask m_read;
     QString m_error;
     std::shared_ptr<const Values> m_values;
     Shown m_shown;

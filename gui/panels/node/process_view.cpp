@@ -6,12 +6,12 @@
 #include "cluster/base/clock.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
+#include "gui/models/on_pool.h"
 #include "gui/models/text/size_text.h"
 #include "gui/models/text/time_text.h"
 #include "gui/panels/node/terminal.h"
 
 #include <QCoreApplication>
-#include <QThreadPool>
 
 namespace raftarium::gui {
 
@@ -65,16 +65,12 @@ void ProcessView::ask(int pid) {
     m_askedAt.start();
     const QString log = QString::fromStdString(
         control::logFile(control::clusterDirectory(session()->clusterName().toStdString()), m_member.toStdString()));
-    QThreadPool::globalInstance()->start(
-        [guard = QPointer<ProcessView>(this), member = m_member, dir = m_dataDir, log, pid] {
-            Answer answer{pid > 0 ? readProcess(pid) : std::nullopt, readMemberFiles(dir, log)};
-            QMetaObject::invokeMethod(
-                QCoreApplication::instance(),
-                [guard, member, pid, answer = std::move(answer)] {
-                    if (guard) guard->take(member, pid, answer);
-                },
-                Qt::QueuedConnection);
-        });
+    onPool(
+        this,
+        [dir = m_dataDir, log, pid] {
+            return Answer{pid > 0 ? readProcess(pid) : std::nullopt, readMemberFiles(dir, log)};
+        },
+        [this, member = m_member, pid](const Answer& answer) { take(member, pid, answer); });
 }
 
 void ProcessView::take(const QString& member, int pid, const Answer& answer) {

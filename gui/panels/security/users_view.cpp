@@ -7,7 +7,6 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/control/spec/login.h"
 #include "gui/models/node_knowledge.h"
-#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
 #include <algorithm>
@@ -105,7 +104,7 @@ void UsersView::opened(Session* session) {
     fill();
     m_reading = false;
     m_askedAt.invalidate();
-    ++m_question;
+    m_read.cancel();
     emit changed();
 }
 
@@ -128,11 +127,9 @@ void UsersView::readAgain() {
     m_reading = true;
     m_askedAt.start();
     emit changed();
-    onPool(
+    m_read.run(
         this, [options = std::move(options)] { return readUsers(options); },
-        [this, question = ++m_question](UsersReport report) {
-            if (question == m_question) show(std::move(report));
-        });
+        [this](UsersReport report) { show(std::move(report)); });
 }
 
 void UsersView::show(UsersReport report) {

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "cluster/client/users_client.h"
+#include "gui/models/latest_task.h"
 #include "gui/models/row_model.h"
 #include "gui/panels/security/user_rows.h"
 #include "gui/widgets/playhead_follower.h"
@@ -84,7 +85,7 @@ private:
 
     QString m_cluster;
     bool m_reading = false, m_remote = false;
-    quint64 m_question = 0;  // answers to earlier ones are not shown
+    LatestTask m_read;
     QElapsedTimer m_askedAt;
     std::optional<UsersReport> m_report;
     RowModel<UserLine> m_users;

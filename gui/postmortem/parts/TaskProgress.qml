@@ -3,7 +3,7 @@
 
 // TaskProgress shows how far a background task has come, and offers to cancel the task.
 import QtQuick
-import Raftarium.PostMortem
+import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Widgets
 

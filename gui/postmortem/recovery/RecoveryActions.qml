@@ -3,6 +3,7 @@
 
 // RecoveryActions has the buttons that open the selected member, and the button that starts a cluster from a copy.
 import QtQuick
+import Raftarium.Models
 import Raftarium.PostMortem
 import Raftarium.Theme
 import Raftarium.Widgets

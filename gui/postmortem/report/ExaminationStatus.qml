@@ -3,6 +3,7 @@
 
 // ExaminationStatus takes the place of the report while the examination runs, or if it was canceled or failed.
 import QtQuick
+import Raftarium.Models
 import Raftarium.PostMortem
 import Raftarium.Theme
 import Raftarium.Widgets

@@ -87,7 +87,7 @@ void RecordList::resume() {
 }
 
 void RecordList::restart() {
-    ++m_generation;
+    m_search.cancel();
     m_shown = {};
     m_canceled = false;
     m_revealPending = true;
@@ -126,9 +126,9 @@ void RecordList::searchBatch() {
             if (!inspect::walkWal(inspect::localFiles(), directory, from, count, visit)) matches.clear();
             return matches;
         },
-        [this, generation = m_generation](const std::vector<bool>& matches) {
+        [this, ticket = m_search.ticket()](const std::vector<bool>& matches) {
             m_busy = false;
-            if (m_log && generation == m_generation) {
+            if (m_log && !ticket.expired()) {
                 for (const bool match : matches) m_shown.append(match && !isHidden(m_shown.size()));
                 // The files could not be read, so the list says that the filter stopped early.
                 if (matches.empty()) m_canceled = true;

@@ -7,6 +7,7 @@
 
 #include "cluster/inspect/record_set.h"
 #include "cluster/inspect/wal_filter.h"
+#include "gui/models/latest_task.h"
 #include "gui/models/row_model.h"
 #include "gui/wal/wal_model.h"
 #include "gui/wal/workspace/row_window.h"
@@ -104,7 +105,7 @@ private:
     inspect::RecordSet m_shown;
     inspect::WalFilter m_filter;
     QString m_filterText, m_error;
-    int m_generation = 0;
+    LatestTask m_search;
     bool m_hideHardStates = true, m_busy = false, m_canceled = false;
     bool m_holdsPosition = false;  // the next new records must not scroll the selected record away
     bool m_revealPending = false;  // the filter has not reached the selected record yet

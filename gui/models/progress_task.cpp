@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/postmortem/progress_task.h"
+#include "gui/models/progress_task.h"
 
 #include "gui/models/text/say.h"
 

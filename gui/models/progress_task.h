@@ -19,7 +19,7 @@ namespace raftarium::gui {
 class ProgressTask : public QObject {
     Q_OBJECT
     QML_ELEMENT
-    QML_UNCREATABLE("belongs to a post-mortem")
+    QML_UNCREATABLE("belongs to a model")
     Q_PROPERTY(bool running READ running NOTIFY stateChanged)
     Q_PROPERTY(bool canceled READ canceled NOTIFY stateChanged)      // the last run stopped because of cancel()
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)         // of the last run
@@ -29,23 +29,32 @@ public:
     explicit ProgressTask(QObject* parent = nullptr);
     ~ProgressTask() override;
 
-    // `work` takes an inspect::ProgressCallback and returns a base::Result. `done` receives the value on success.
+    // `work` takes an inspect::ProgressCallback. `done` receives its result unless a later run or reset() has replaced
+    // this one, and can still ask cancelRequested().
+    template <typename Work, typename Done>
+    void run(Work work, Done done) {
+        const std::shared_ptr<LoadMonitor> monitor = begin();
+        onPool(
+            this, [monitor, work = std::move(work)] { return work(monitor->callback()); },
+            [this, monitor, done = std::move(done)](auto result) {
+                if (monitor == m_run) done(std::move(result));
+                if (monitor == m_run) reset();
+            });
+    }
+    // Like run(), for work that returns a base::Result. `done` receives the value, and a failure goes to error().
     template <typename Work, typename Done>
     void start(Work work, Done done) {
-        const std::shared_ptr<LoadMonitor> run = begin();
-        onPool(
-            this, [run, work = std::move(work)] { return work(run->callback()); },
-            [this, run, done = std::move(done)](auto result) {
-                if (run != m_run) return;
-                if (!result) return fail(result.error());
-                done(std::move(*result));
-                if (run == m_run) reset();
-            });
+        run(std::move(work), [this, done = std::move(done)](auto result) {
+            if (!result) return fail(result.error());
+            done(std::move(*result));
+        });
     }
     Q_INVOKABLE void cancel();
     void reset();  // cancels the work and forgets its outcome
 
     bool running() const { return m_run != nullptr; }
+    bool cancelRequested() const { return m_run && m_run->canceled(); }
+    inspect::LoadPhase phase() const { return m_run ? m_run->phase() : inspect::LoadPhase::readingDatabase; }
     bool canceled() const { return m_canceled; }
     QString error() const { return m_error; }
     qreal progress() const { return m_run ? m_run->fraction() : 0; }
