@@ -71,6 +71,7 @@ private slots:
     void keysSelectAndKill();
     void keysChangeTheLook();
     void draggingDividesTheCluster();
+    void clicksKillAndHold();
     void tapeScrubs();
     void bothThemesAndSizesLoad_data();
     void bothThemesAndSizesLoad();
@@ -163,6 +164,25 @@ void TestWindow::draggingDividesTheCluster() {
     QCOMPARE(m_cluster->done().size(), std::size_t{1});
     const std::string done = m_cluster->done().front();
     QVERIFY2(done == "partition n2,n3 n1,n4,n5" || done == "partition n1,n4,n5 n2,n3", done.c_str());
+}
+
+void TestWindow::clicksKillAndHold() {
+    auto* stage = findItem<StageItem>(window()->contentItem());
+    const auto choose = [&](QPointF place, const QString& text) {
+        QTest::mouseClick(window(), Qt::LeftButton, {}, stage->mapToScene(place).toPoint());
+        frame();
+        QPointer<QQuickItem> entry;
+        forEachShown(window()->contentItem(), [&](QQuickItem* item) {
+            if (item->inherits("QQuickMenuItem") && item->property("text") == text) entry = item;
+        });
+        QVERIFY2(entry, qPrintable(text));
+        QTest::mouseClick(window(), Qt::LeftButton, {}, inScene(entry).center().toPoint());
+        QTRY_VERIFY_WITH_TIMEOUT(!entry || !entry->isVisible(), kWithinMs);
+    };
+    choose(0.6 * stage->centreOf("n1") + 0.4 * stage->centreOf("n3"), "Hold messages n1 → n3");
+    QTRY_COMPARE_WITH_TIMEOUT(m_cluster->done().size(), 1U, kWithinMs);
+    choose(stage->centreOf("n2"), "Kill (SIGKILL)");
+    QTRY_COMPARE_WITH_TIMEOUT(m_cluster->done(), (std::vector<std::string>{"hold n1 n3", "kill n2"}), kWithinMs);
 }
 
 void TestWindow::tapeScrubs() {
