@@ -4,7 +4,6 @@
 // Pictures shows one of the registered stage views, with the switch between them. All views share the selection and the
 // playhead, and a hidden view does no work.
 import QtQuick
-import Raftarium.Logs
 import Raftarium.Models
 import Raftarium.SpaceTime
 import Raftarium.Stage
@@ -63,17 +62,6 @@ Item {
         clip: true
 
         Loader {
-            id: logs
-
-            anchors.fill: parent
-            active: root.name === "logs"
-            sourceComponent: LogMatrix {
-                session: root.session
-                teaching: root.teaching
-                corner: root.corner
-            }
-        }
-        Loader {
             id: spaceTime
 
             anchors.fill: parent
@@ -91,10 +79,11 @@ Item {
 
             objectName: "viewPane"
             anchors.fill: parent
-            visible: root.name !== "ring" && !logs.active && !spaceTime.active
+            visible: root.name !== "ring" && !spaceTime.active
             session: root.session
             view: visible ? root.name : ""
             corner: root.corner
+            teaching: root.teaching
             values: ring.looks.includes("values")
             bare: root.bare
         }

@@ -1,3 +1,1 @@
-raftarium_gui_area(logs MODULE Raftarium.Logs
-  IMPORTS Raftarium.Glyphs Raftarium.Models Raftarium.Theme
-  DEPS raftarium_gui_glyphs raftarium_gui_models raftarium_gui_theme raftarium_gui_view)
+raftarium_gui_library(logs DEPS raftarium_gui_models raftarium_gui_view)

@@ -35,7 +35,8 @@ void MatrixFrame::read(const ViewInput& input, const MatrixMetrics& metrics) {
     shortenRowNames(view, layout);
     for (std::size_t row = 0; row < view.rows.size(); ++row) {
         rowTops.push_back(layout.rowTop(row));
-        if (view.rows[row].id == input.selectedNode) selectedRow = static_cast<int>(row);
+        if (view.rows[row].id == (input.host ? input.host->markedNode : input.selectedNode))
+            selectedRow = static_cast<int>(row);
     }
 }
 

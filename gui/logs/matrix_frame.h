@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// MatrixFrame holds everything that one frame of the Logs view is drawn from. The stage view draws it at rest, and the
-// window's MatrixItem scrolls and animates it first.
+// MatrixFrame holds everything that one frame of the Logs view is drawn from.
 #pragma once
 
 #include "gui/logs/matrix_cuts.h"

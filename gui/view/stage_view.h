@@ -18,8 +18,10 @@
 #include <QRectF>
 #include <QSizeF>
 #include <QString>
+#include <QStringList>
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +46,17 @@ struct ViewOptions {
     friend bool operator==(const ViewOptions&, const ViewOptions&) = default;
 };
 
+// ViewHost describes the window around an interactive view. The window draws the legend and the scroll bar.
+struct ViewHost {
+    std::optional<QPointF> pointer;
+    std::optional<double> scroll;  // the first column; without it, the view follows the newest
+    qreal elapsedSeconds = 0;      // since the last frame, for transitions; 0 completes them
+    qreal footerHeight = 0;        // kept free if the view has a legend
+    int smallPixels = 13, titlePixels = 17;
+    observe::NodeId markedNode = 0;  // the selected node, if the user chose it
+    bool needsTooltips = false;
+};
+
 struct ViewInput {
     observe::History* history = nullptr;  // not const because seek() keeps a cursor; a view never appends
     const observe::TimelineView* timeline = nullptr;
@@ -58,6 +71,7 @@ struct ViewInput {
     // The selection under each of its names, such as a log entry, its WAL record and its revision.
     std::vector<observe::Subject> selection;
     ViewOptions options;
+    std::optional<ViewHost> host;  // nullopt in a document and in the HTML player
 
     QSizeF size{0, 0};
     QSizeF corner{0, 0};  // at the top left, kept free for the view switch
@@ -79,10 +93,24 @@ struct HitArea {
     QString tooltip{};
 };
 
+// ViewScroll counts columns. `position` is the first visible one, from `min` to `max`.
+struct ViewScroll {
+    double min = 0, max = 0, position = 0, visible = 1;
+    friend bool operator==(const ViewScroll&, const ViewScroll&) = default;
+};
+
 struct ViewOutput {
     std::vector<HitArea> hitAreas;  // later areas lie on top
     bool moving = false;            // the next frame will differ even if no event arrives
     QString description;            // a sentence or two for screen readers
+
+    // The rest is for a ViewHost.
+    bool settling = false;  // a transition is running, even if the playhead is not
+    bool timeless = false;  // the picture changes only with the state
+    ViewScroll scroll;
+    QStringList legend;  // see Legend.qml
+    std::uint64_t legendTerm = 1;
+    observe::Subject previous, next;  // the neighbors of the selection
 
     const HitArea* hitAt(QPointF point) const {
         const auto found = std::find_if(hitAreas.rbegin(), hitAreas.rend(),
@@ -98,7 +126,7 @@ public:
     StageView& operator=(const StageView&) = delete;
     virtual ~StageView() = default;
 
-    // Appends to `shapes`. The result depends only on `input`; a view may keep caches, but no other state.
+    // Appends to `shapes`. Except for transitions (see ViewHost), the result depends only on `input`.
     virtual ViewOutput draw(const ViewInput& input, ShapeList& shapes) = 0;
 };
 

@@ -3,6 +3,7 @@
 
 // ViewPane shows a registered stage view and makes its hit areas usable with the pointer and the keyboard.
 import QtQuick
+import Raftarium.Glyphs
 import Raftarium.Theme
 import Raftarium.Views
 
@@ -10,8 +11,10 @@ ViewItem {
     id: root
 
     property bool bare: false  // hides the tooltip and the focus frame, for exports
+    property bool teaching: false  // shortens the legend
     readonly property int allAreas: 1000000  // a step that reaches the first or the last hit area
 
+    footerHeight: legendRow.height + 2 * Theme.gap + 14 * Theme.u
     activeFocusOnTab: true
     Accessible.role: Accessible.Graphic
     Accessible.name: ViewList.titles[ViewList.indexOf(root.view)] ?? ""
@@ -22,6 +25,8 @@ ViewItem {
         else
             root.clearAreaFocus()
     }
+    Keys.enabled: activeFocus
+    Keys.forwardTo: [pointer]
     Keys.onLeftPressed: root.moveFocus(-1)
     Keys.onRightPressed: root.moveFocus(1)
     Keys.onUpPressed: root.moveFocusVertically(-1)
@@ -36,19 +41,61 @@ ViewItem {
         event.accepted = true
     }
 
+    SpokenAreas { model: root.nodeAreas }
     MouseArea {
+        id: pointer
+
+        property real wheelRest: 0  // the part of a column that a touchpad has scrolled
+
         anchors.fill: parent
         hoverEnabled: true
         acceptedButtons: Qt.LeftButton | Qt.RightButton
         cursorShape: root.clickable ? Qt.PointingHandCursor : Qt.ArrowCursor
         onPositionChanged: mouse => root.hover(mouse.x, mouse.y)
         onExited: root.leave()
+        onPressed: if (legendRow.visible) forceActiveFocus()
+        onWheel: wheel => {
+            const delta = wheel.angleDelta
+            wheelRest -= (Math.abs(delta.x) > Math.abs(delta.y) ? delta.x : delta.y) / 40
+            root.scrollBy(Math.trunc(wheelRest))
+            wheelRest %= 1
+        }
+        Keys.onPressed: event => {
+            if (event.modifiers & Qt.ControlModifier && (event.key === Qt.Key_Left || event.key === Qt.Key_Right))
+                root.selectNeighbor(event.key === Qt.Key_Left ? -1 : 1)
+            else if (root.scrollSize < 1 && (event.key === Qt.Key_PageUp || event.key === Qt.Key_PageDown))
+                root.scrollBy(event.key === Qt.Key_PageUp ? -8 : 8)
+            else if (root.scrollSize < 1 && (event.key === Qt.Key_Home || event.key === Qt.Key_End))
+                root.scrollTo(event.key === Qt.Key_Home ? 0 : 1)
+            else
+                return
+            event.accepted = true
+        }
         onClicked: mouse => {
             if (mouse.button === Qt.RightButton)
                 root.explain(mouse.x, mouse.y)
             else
                 root.click(mouse.x, mouse.y)
         }
+    }
+    ThinScrollBar {
+        x: legendRow.x
+        y: legendRow.y - Theme.gap - 16 * Theme.u
+        width: legendRow.width
+        orientation: Qt.Horizontal
+        size: root.scrollSize
+        position: root.scrollPosition
+        onPositionChanged: if (pressed) root.scrollTo(position)
+    }
+    Legend {
+        id: legendRow
+        x: Theme.gapLarge
+        y: root.height - height - Theme.gap
+        width: root.width - 2 * x
+        visible: root.legend.length > 0
+        kinds: root.legend
+        few: root.teaching
+        term: root.legendTerm
     }
     // It surrounds the whole view while the view has no hit areas.
     Rectangle {

@@ -48,6 +48,8 @@ void ViewItem::recreate() {
     const ViewEntry* entry = findView(m_name.toStdString());
     m_view = entry ? entry->create() : nullptr;
     m_output = {};
+    m_scroll.reset();
+    m_sinceFrame.invalidate();
     m_focus.clear();
     publish();
     invalidate();
@@ -58,7 +60,8 @@ void ViewItem::invalidate() {
 }
 
 void ViewItem::onFrame() {
-    if (m_output.moving || m_drawnCount != session()->viewCount() || m_drawnNs != session()->player()->atNs())
+    if (m_output.moving || m_output.settling || m_drawnCount != session()->viewCount() ||
+        (!m_output.timeless && m_drawnNs != session()->player()->atNs()))
         invalidate();
 }
 
@@ -67,9 +70,28 @@ void ViewItem::itemChange(ItemChange change, const ItemChangeData& data) {
     if (change == ItemVisibleHasChanged) invalidate();
 }
 
+ViewHost ViewItem::nextFrame() {
+    const Theme& theme = *Theme::instance();
+    const std::uint64_t jumps = session()->player()->jumpCount();
+    const bool still = std::exchange(m_drawnJumps, jumps) != jumps || !m_sinceFrame.isValid() || theme.reducedMotion();
+    const qreal seconds = still               ? 0
+                          : m_output.settling ? static_cast<qreal>(m_sinceFrame.nsecsElapsed()) / 1e9
+                                              : 1.0 / 60;
+    m_sinceFrame.start();
+    return {.pointer = m_pointer,
+            .scroll = m_scroll,
+            .elapsedSeconds = seconds,
+            .footerHeight = m_footerHeight,
+            .smallPixels = theme.smallSize(),
+            .titlePixels = theme.titleSize(),
+            .markedNode = session()->roster()->markedId(),
+            .needsTooltips = m_pointer || m_focus.area()};
+}
+
 void ViewItem::draw(ShapeList& shapes) {
     if (!session() || !m_view || !isVisible()) return;
     ViewInput input = viewInputOf(*session(), size());
+    input.host = nextFrame();
     input.corner = m_corner;
     input.options = session()->views()->optionsOf(m_name.toStdString());
     input.options.values = m_values;
@@ -77,7 +99,7 @@ void ViewItem::draw(ShapeList& shapes) {
     m_drawnCount = session()->viewCount();
     m_drawnNs = input.now;
     m_focus.update(m_output.hitAreas);
-    const bool animating = m_output.moving && session()->player()->moving();
+    const bool animating = m_output.settling || (m_output.moving && session()->player()->moving());
     if (!animating && current() == m_published) return;
     // Bindings must not run while the window polishes its items.
     runLater(*this, [this, animating] {
@@ -89,6 +111,12 @@ void ViewItem::draw(ShapeList& shapes) {
 ViewItem::Published ViewItem::current() const {
     Published now;
     now.description = m_output.description;
+    now.scroll = m_output.scroll;
+    now.legend = m_output.legend;
+    now.legendTerm = m_output.legendTerm;
+    for (const HitArea& area : m_output.hitAreas)
+        if (area.node != 0 && !hasSubject(area) && !area.tooltip.isEmpty())
+            now.nodeAreas.push_back({area.rect, area.tooltip});
     const HitArea* hovered = m_pointer ? m_output.hitAt(*m_pointer) : nullptr;
     const std::optional<HitArea>& focused = m_focus.area();
     now.clickable = hovered && (hovered->node != 0 || hasSubject(*hovered) || !hovered->fold.empty());
@@ -103,17 +131,21 @@ ViewItem::Published ViewItem::current() const {
 void ViewItem::publish() {
     Published now = current();
     if (now == m_published) return;
-    m_published = std::move(now);
+    std::swap(m_published, now);
+    m_nodeAreas.show(m_published.nodeAreas);
+    if (now.legend != m_published.legend) emit legendChanged();
     emit outputChanged();
 }
 
 void ViewItem::hover(qreal x, qreal y) {
     m_pointer = QPointF(x, y);
+    invalidate();
     publish();
 }
 
 void ViewItem::leave() {
     m_pointer.reset();
+    invalidate();
     publish();
 }
 
@@ -165,6 +197,27 @@ void ViewItem::clearAreaFocus() {
 
 void ViewItem::activateFocused() {
     if (const std::optional<HitArea>& area = m_focus.area()) activate(*area);
+}
+
+void ViewItem::scrollBy(double columns) {
+    const ViewScroll& range = m_output.scroll;
+    const double first = std::max(range.min, std::round(m_scroll.value_or(range.max) + columns));
+    m_scroll = first < range.max ? std::optional(first) : std::nullopt;
+    emit optionsChanged();
+}
+
+void ViewItem::scrollTo(double position) {
+    m_scroll = m_output.scroll.min;
+    scrollBy(position * columnCount());
+}
+
+void ViewItem::selectNeighbor(int direction) {
+    const observe::Subject subject = direction < 0 ? m_output.previous : m_output.next;
+    if (!session() || subject == observe::Subject()) return;
+    session()->selection()->select(subject);
+    const auto* entry = std::get_if<observe::EntryRef>(&subject);
+    const double offset = entry ? static_cast<double>(entry->index) - m_scroll.value_or(m_output.scroll.max) : 0;
+    scrollBy(offset - std::clamp(offset, 0.0, m_output.scroll.visible - 1));
 }
 
 }  // namespace raftarium::gui

@@ -6,8 +6,11 @@
 #pragma once
 
 #include "gui/models/session_item.h"
+#include "gui/models/spoken_area.h"
 #include "gui/theme/shape_item.h"
 #include "gui/views/hit_focus.h"
+
+#include <QElapsedTimer>
 
 #include <memory>
 #include <optional>
@@ -18,9 +21,17 @@ namespace raftarium::gui {
 class ViewItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(QString view READ view WRITE setView NOTIFY inputChanged)  // a name from the registry
-    Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY optionsChanged)       // see ViewInput
-    Q_PROPERTY(bool values MEMBER m_values NOTIFY optionsChanged)         // see ViewOptions
+    Q_PROPERTY(QString view READ view WRITE setView NOTIFY inputChanged)        // a name from the registry
+    Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY optionsChanged)             // see ViewInput
+    Q_PROPERTY(bool values MEMBER m_values NOTIFY optionsChanged)               // see ViewOptions
+    Q_PROPERTY(qreal footerHeight MEMBER m_footerHeight NOTIFY optionsChanged)  // see ViewHost
+    Q_PROPERTY(QStringList legend READ legend NOTIFY legendChanged)
+    Q_PROPERTY(double legendTerm READ legendTerm NOTIFY outputChanged)
+    // These are shares of all columns, as in a ScrollBar.
+    Q_PROPERTY(double scrollPosition READ scrollPosition NOTIFY outputChanged)
+    Q_PROPERTY(double scrollSize READ scrollSize NOTIFY outputChanged)
+    Q_PROPERTY(bool following READ following NOTIFY optionsChanged)  // the newest column stays visible
+    Q_PROPERTY(raftarium::gui::Rows* nodeAreas READ nodeAreas CONSTANT)
     Q_PROPERTY(QString description READ description NOTIFY outputChanged)
     // These describe the hit area under the pointer, or else the one with the keyboard focus.
     Q_PROPERTY(QString tooltip READ tooltip NOTIFY outputChanged)
@@ -35,6 +46,12 @@ public:
     void setView(const QString& name);
     const ViewOutput& output() const { return m_output; }  // of the latest frame
 
+    QStringList legend() const { return m_published.legend; }
+    double legendTerm() const { return static_cast<double>(m_published.legendTerm); }
+    double scrollPosition() const { return (m_published.scroll.position - m_published.scroll.min) / columnCount(); }
+    double scrollSize() const { return m_published.scroll.visible / columnCount(); }
+    bool following() const { return !m_scroll; }
+    Rows* nodeAreas() { return &m_nodeAreas; }
     QString description() const { return m_published.description; }
     QString tooltip() const { return m_published.tooltip; }
     QRectF tooltipRect() const { return m_published.tooltipRect; }
@@ -50,11 +67,15 @@ public:
     Q_INVOKABLE void clearAreaFocus();
     Q_INVOKABLE void activateFocused();
     Q_INVOKABLE void closeFolds();
+    Q_INVOKABLE void scrollBy(double columns);
+    Q_INVOKABLE void scrollTo(double position);  // see scrollPosition
+    Q_INVOKABLE void selectNeighbor(int direction);
 
 signals:
     void inputChanged();
     void optionsChanged();
     void outputChanged();
+    void legendChanged();
 
 protected:
     void draw(ShapeList& shapes) override;
@@ -66,8 +87,16 @@ private:
         QString description, tooltip;
         QRectF tooltipRect, focusRect;
         bool clickable = false;
+        ViewScroll scroll;
+        QStringList legend;
+        std::uint64_t legendTerm = 1;
+        std::vector<SpokenArea> nodeAreas;
         friend bool operator==(const Published&, const Published&) = default;
     };
+    double columnCount() const {
+        return std::max(1.0, m_published.scroll.max - m_published.scroll.min + m_published.scroll.visible);
+    }
+    ViewHost nextFrame();
     void recreate();
     void invalidate();
     void onFrame();
@@ -83,6 +112,11 @@ private:
     std::uint64_t m_drawnCount = 0;  // Session::viewCount() of the latest frame
     observe::TimeNs m_drawnNs = 0;
     std::optional<QPointF> m_pointer;
+    std::optional<double> m_scroll;
+    qreal m_footerHeight = 0;
+    QElapsedTimer m_sinceFrame;
+    std::uint64_t m_drawnJumps = 0;
+    RowModel<SpokenArea> m_nodeAreas{this};
     HitFocus m_focus;
     Published m_published;
 };

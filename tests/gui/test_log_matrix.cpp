@@ -3,7 +3,8 @@
 
 // The picture of the logs: what it says of a state, and where it puts it.
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/logs/matrix_item.h"
+#include "gui/logs/matrix_frame.h"
+#include "gui/views/view_item.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -140,31 +141,26 @@ private slots:
         session.startReplay("made up", testing::synthesize(options));
         session.player()->pause();
         session.player()->seek(options.startNs + options.durationNs);
-        MatrixItem item;
+        ViewItem item;
         item.setSize({1134, 704});
+        item.setView("logs");
         item.setSession(&session);
-        const std::uint64_t last = item.shown().view.lastIndex;
-        QVERIFY(last > 100);
-        QVERIFY(item.following() && item.scrollable());
-        QVERIFY(item.shown().column(last));
-        QCOMPARE(item.shown().atHand, last);
+        item.ensurePolished();
+        const ViewScroll scroll = item.output().scroll;
+        QVERIFY(item.following() && scroll.max > 80 && scroll.position == scroll.max);
         item.scrollBy(-30);
         QVERIFY(!item.following());
-        item.followNewest();
+        item.scrollBy(30);
         QVERIFY(item.following());
 
         // A click selects the entry for the whole window, and the member.
-        const MatrixColumn* column = item.shown().column(last - 3);
-        QVERIFY(column);
-        const QRectF cell = item.shown().cell(1, *column);
-        item.press(cell.center().x(), cell.center().y());
-        const auto* entry = std::get_if<EntryRef>(&session.selection()->subject());
-        QVERIFY(entry);
-        QCOMPARE(entry->index, last - 3);
-        QCOMPARE(session.roster()->selected(), item.shown().view.rows[1].name);
-        QCOMPARE(item.shown().atHand, last - 3);
-        item.moveBy(-1);
-        QCOMPARE(std::get<EntryRef>(session.selection()->subject()).index, last - 4);
+        const HitArea cell = item.output().hitAreas.at(1);
+        item.click(cell.rect.center().x(), cell.rect.center().y());
+        QVERIFY(session.selection()->subject() == cell.subject && session.roster()->selectedId() == cell.node);
+        item.ensurePolished();
+        item.selectNeighbor(-1);
+        QCOMPARE(std::get<EntryRef>(session.selection()->subject()).index, std::get<EntryRef>(cell.subject).index - 1);
+        QVERIFY(!item.following());  // the neighbor was out of view
     }
 };
 

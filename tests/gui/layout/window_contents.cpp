@@ -48,7 +48,8 @@ std::optional<TextBox> qmlTextBox(const QQuickItem& item) {
 
 int minPixelsIn(const QQuickItem& drawing) {
     if (drawing.inherits("raftarium::gui::StageItem")) return gui::Theme::instance()->bodySize();
-    if (!drawing.inherits("raftarium::gui::ViewItem")) return gui::Theme::instance()->smallSize();
+    if (!drawing.inherits("raftarium::gui::ViewItem") || drawing.property("view") == "logs")
+        return gui::Theme::instance()->smallSize();
     gui::ViewInput input;
     input.size = drawing.size();
     return gui::minTextPixels(input);

@@ -3,8 +3,8 @@
 
 import QtQuick
 import QtTest
-import Raftarium.Logs
 import Raftarium.Models
+import Raftarium.Views
 import "find.js" as Find
 
 Item {
@@ -14,7 +14,7 @@ Item {
 
     Component {
         id: matrixComponent
-        LogMatrix { width: 1000; height: 700; session: bench.session }
+        ViewPane { view: "logs"; corner: Qt.size(0, 52); width: 1000; height: 700; session: bench.session }
     }
 
     TestCase {
@@ -22,17 +22,15 @@ Item {
         when: windowShown
 
         property Item logs
-        property Item matrix
 
         function cleanup() { Find.reportFailure(this) }
         function init() {
             bench.model(10.5)
             logs = createTemporaryObject(matrixComponent, root)
-            matrix = Find.first(logs, item => item.rangeText !== undefined)
-            verify(matrix !== null)
+            tryVerify(() => logs.nodeAreas.count === 5)
         }
 
-        function isDrawn(text: string): bool { return bench.drawnText(matrix, text).width > 0 }
+        function isDrawn(text: string): bool { return bench.drawnText(logs, text).width > 0 }
 
         function test_rowsSayWhoAndWhat() {
             for (const name of ["n1", "n2", "n3", "n4", "n5"])
@@ -69,16 +67,16 @@ Item {
 
         function test_keysAndWheelScroll() {
             logs.forceActiveFocus()
-            if (!matrix.scrollable)
+            if (logs.scrollSize === 1)
                 skip("all entries are in view")
-            verify(matrix.following)
+            verify(logs.following)
             mouseWheel(logs, 500, 300, 0, 120)
-            verify(!matrix.following)
+            verify(!logs.following)
             keyClick(Qt.Key_End)
-            verify(matrix.following)
+            verify(logs.following)
             keyClick(Qt.Key_Home)
-            verify(!matrix.following)
-            compare(matrix.shareFrom < 0.5, true)
+            verify(!logs.following)
+            tryVerify(() => logs.scrollPosition < 0.5)
         }
     }
 }
