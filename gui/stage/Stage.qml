@@ -38,7 +38,7 @@ Rectangle {
         menu.popup(stage, right + menu.implicitWidth < stage.width ? right : Math.max(0, x - reach - Theme.gap - menu.implicitWidth), y)
     }
     function openNodeMenu(name: string) {
-        const row = stage.labels.named(name), links = stage.linksOf(name), place = stage.centreOf(name)
+        const row = stage.statusOf(name), links = stage.linksOf(name), place = stage.centreOf(name)
         nodeMenu.process = row.process ?? NodeProcess.Running
         nodeMenu.role = row.role ?? ""
         nodeMenu.line = row.line ?? ""
@@ -60,10 +60,7 @@ Rectangle {
         corner: root.sheet ? Qt.size(0, 0) : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize), root.teaching ? switches.y : switches.y + switches.height + Theme.gap)
         bottomReserve: root.sheet ? 0 : stage.height - legend.y + Theme.gapSmall
 
-        Repeater {
-            model: stage.labels
-            NodeLabel { scene: stage }
-        }
+        SpokenAreas { model: stage.nodeAreas }
         Repeater {
             model: stage.notes
             Rectangle {  // in the stage's colour, so that no link runs through the text

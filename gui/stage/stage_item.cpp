@@ -5,14 +5,16 @@
 
 #include "gui/glyphs/node_knowledge.h"
 #include "gui/models/view_input.h"
+#include "gui/stage/ring_labels.h"
 #include "gui/theme/theme.h"
+#include "gui/view/view_metrics.h"
 
 #include <algorithm>
 #include <cmath>
 
 namespace raftarium::gui {
 
-StageItem::StageItem(QQuickItem* parent) : SessionItem(parent), m_labels(this) {
+StageItem::StageItem(QQuickItem* parent) : SessionItem(parent) {
     connect(Theme::instance(), &Theme::changed, this, [this] {
         m_notes.forget();
         m_card.forget();
@@ -133,15 +135,29 @@ void StageItem::frame() {
     updateSlowMotion();
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
-    m_labels.refresh(*session(), m_shown, *current.palette, current.looks);
+    describeNodes();
     if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
     if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
     redraw();
     if (const bool polled = isPolledCluster(*input.state); polled != m_polled) {
         m_polled = polled;
         emit polledChanged();
-        emit looksChanged();
     }
+}
+
+void StageItem::describeNodes() {
+    const StageFrame& current = m_scene.frame();
+    std::vector<SpokenArea> areas;
+    for (std::size_t place = 0; place < current.ids.size(); ++place) {
+        const RingLabel label = ringLabel(*current.state, current.ids[place], m_shown, *current.palette, current.looks);
+        const observe::NodeState* node = current.node(place);
+        QStringList parts{nameAt(place), label.status, label.termText, label.stopReason,
+                          node ? inferredNodeDetails(*node, *current.state) : QString()};
+        parts.removeAll(QString());
+        areas.push_back(
+            {centeredRect(m_shown.places[place].centre, 2 * discRadius(), 2 * discRadius()), parts.join(tr(", "))});
+    }
+    m_nodeAreas.show(std::move(areas));
 }
 
 void StageItem::updateSlowMotion() {
@@ -174,6 +190,7 @@ void StageItem::draw(ShapeList& shapes) {
         shapes.line(from, nearest, 1.4 * m_shown.unit, palette.warning);
     }
     m_scene.drawForeground(shapes);
+    drawRingLabels(shapes, m_scene.frame());
     if (m_stroke.size() > 1) {
         shapes.polyline(m_stroke, 10 * m_shown.unit, withAlpha(palette.danger, 0.25F));
         // It divides the whole stage: that shows while it is drawn.

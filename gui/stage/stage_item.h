@@ -2,15 +2,15 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // StageItem shows the ring in the app. RingScene builds and draws the picture. This class adds the interactive parts:
-// nodes that glide into place, hovering, drawing a partition, cards, notes and the model of the QML labels.
+// nodes that glide into place, hovering, drawing a partition, cards and notes.
 #pragma once
 
 #include "gui/models/session_item.h"
+#include "gui/models/spoken_area.h"
 #include "gui/stage/glide.h"
 #include "gui/stage/ring_scene.h"
 #include "gui/stage/seen_signs.h"
 #include "gui/stage/stage_card.h"
-#include "gui/stage/stage_model.h"
 #include "gui/stage/stage_notes.h"
 #include "gui/theme/shape_item.h"
 
@@ -25,7 +25,7 @@ namespace raftarium::gui {
 class StageItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::StageModel* labels READ labels CONSTANT)
+    Q_PROPERTY(raftarium::gui::Rows* nodeAreas READ nodeAreas CONSTANT)
     Q_PROPERTY(qreal discRadius READ discRadius NOTIFY layoutChanged)
     Q_PROPERTY(qreal ringRadius READ ringRadius NOTIFY layoutChanged)
     // Kept free: at the top left for the switches, at the foot for the legend.
@@ -35,7 +35,6 @@ class StageItem : public raftarium::gui::SessionItem {
     // What the picture leaves out or adds: "values" in the cells and on messages, the "value" in the discs, a "sheet"
     // without anything beside it, "quiet": no election rings, "lesson": a client stays after its response.
     Q_PROPERTY(QStringList looks READ looks WRITE setLooks NOTIFY looksChanged)
-    Q_PROPERTY(bool valueShown READ valueShown NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
     // The cluster is only polled, so neither messages nor log entries are visible.
@@ -52,14 +51,13 @@ public:
 
     explicit StageItem(QQuickItem* parent = nullptr);
 
-    StageModel* labels() { return &m_labels; }
+    Rows* nodeAreas() { return &m_nodeAreas; }
     qreal discRadius() const { return layout().discRadius; }
     qreal ringRadius() const { return layout().ringRadius; }
     int messageFocus() const { return static_cast<int>(m_style.focus); }
     void setMessageFocus(int focus);
     const QStringList& looks() const { return m_looks; }
     void setLooks(const QStringList& looks);
-    bool valueShown() const { return m_style.looks.discValue && !m_polled; }
     int textSize() const { return layout().text; }
     bool divided() const { return !m_scene.frame().walls.empty(); }
     bool polled() const { return m_polled; }
@@ -80,6 +78,7 @@ public:
     Q_INVOKABLE QPointF centreOf(const QString& name);
     // {cutOff: no message from or to it passes, faulty: something is done to one of its links}
     Q_INVOKABLE QVariantMap linksOf(const QString& name) const;
+    Q_INVOKABLE QVariantMap statusOf(const QString& name) const;  // {process, role, line}, for its menu
     Q_INVOKABLE bool can(const QString& name, Capability capability) const;
     Q_INVOKABLE bool canPartition() const;
 
@@ -107,6 +106,7 @@ private:
     void requestFrame();
     void updateScene(const ViewInput& input);
     void updateSlowMotion();
+    void describeNodes();
     bool hasFrame() const;
     struct Hit {
         QString kind;  // empty if nothing was hit
@@ -116,7 +116,7 @@ private:
     QVariantMap linkAt(QPointF point) const;
     QString nameAt(std::size_t place) const;
 
-    StageModel m_labels;
+    RowModel<SpokenArea> m_nodeAreas{this};
     RingScene m_scene;
     RingStyle m_style;
     StageLayout m_shown;  // the scene's layout, with gliding nodes at their current positions

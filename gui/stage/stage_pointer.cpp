@@ -3,8 +3,12 @@
 
 // The part of StageItem that answers the pointer: what is under it, what it selects, the wall it draws.
 #include "gui/glyphs/node_disc.h"
+#include "gui/glyphs/node_knowledge.h"
+#include "gui/models/node_process.h"
+#include "gui/models/text/role_text.h"
 #include "gui/stage/partition_shape.h"
 #include "gui/stage/ring_hit_areas.h"
+#include "gui/stage/ring_labels.h"
 #include "gui/stage/stage_item.h"
 #include "gui/theme/distance.h"
 
@@ -125,7 +129,7 @@ QVariantList StageItem::endStroke() {
     return named;
 }
 
-QVariantMap StageItem::linksOf(const QString& name) const {
+QVariant StageItem::linksOf(const QString& name) const {
     const int place = m_scene.frame().placeOf(session()->roster()->idOf(name));
     int all = 0, cut = 0, faulty = 0;
     for (const StageLink& link : m_scene.frame().links) {
@@ -134,7 +138,19 @@ QVariantMap StageItem::linksOf(const QString& name) const {
         cut += link.forth == LaneKind::cut && link.back == LaneKind::cut;
         faulty += !link.isPlain();
     }
-    return {{QStringLiteral("cutOff"), all > 0 && cut == all}, {QStringLiteral("faulty"), faulty > 0}};
+    return QVariantMap{{QStringLiteral("cutOff"), all > 0 && cut == all}, {QStringLiteral("faulty"), faulty > 0}};
+}
+
+QVariant StageItem::statusOf(const QString& name) const {
+    if (!hasFrame()) return QVariantMap();
+    const StageFrame& current = m_scene.frame();
+    const observe::NodeId id = session()->roster()->idOf(name);
+    const observe::NodeState* node = current.state->node(id);
+    return QVariantMap{
+        {QStringLiteral("process"), static_cast<int>(node ? NodeProcess::of(node->process) : NodeProcess::Stopped)},
+        {QStringLiteral("role"),
+         node ? roleWord(isNamedLeader(node, *current.state) ? observe::Role::leader : node->role) : QString()},
+        {QStringLiteral("line"), ringLabel(*current.state, id, m_shown, *current.palette, current.looks).status}};
 }
 
 bool StageItem::can(const QString& name, Capability capability) const {

@@ -5,15 +5,16 @@
 #include "cluster/base/clock.h"
 #include "cluster/telemetry/old_summaries.h"
 #include "gui/glyphs/node_disc.h"
+#include "gui/models/node_process.h"
 #include "gui/stage/flight_path.h"
 #include "gui/stage/glide.h"
 #include "gui/stage/layout_plan.h"
 #include "gui/stage/layout_search.h"
 #include "gui/stage/link_state.h"
 #include "gui/stage/partition_shape.h"
+#include "gui/stage/ring_labels.h"
 #include "gui/stage/shown_calls.h"
 #include "gui/stage/stage_item.h"
-#include "gui/stage/stage_model.h"
 #include "gui/stage/stage_notes.h"
 #include "gui/theme/palette.h"
 #include "gui/theme/shape_list.h"
@@ -410,22 +411,20 @@ void TestStage::labelsFollowTheCluster() {
     Session session([] { return TimeNs{0}; });
     const testing::SyntheticOptions options;
     session.startReplay(QStringLiteral("model"), testing::synthesize(options));
-    StageModel labels;
-    const QAbstractItemModelTester tester(&labels, QAbstractItemModelTester::FailureReportingMode::QtTest);
-    const StageLayout layout = layOut({900, 700}, 5, {});
+    StageItem stage;
+    stage.setSize({900, 700});
+    stage.setSession(&session);
+    const auto count = [&](const char* field, const QVariant& value) {
+        return std::ranges::count_if(session.roster()->names(), [&](const QString& name) {
+            return stage.statusOf(name).toMap().value(field) == value;
+        });
+    };
     session.player()->seek(options.startNs + 5 * kSecond);
-    labels.refresh(session, layout, Palette::night());
-    QCOMPARE(labels.rowCount(), 5);
-    int leaders = 0;
-    for (const StageModel::Row& row : labels.rows()) {
-        if (row.role == QLatin1String("leader")) ++leaders;
-        QVERIFY(!row.line.isEmpty());
-    }
-    QCOMPARE(leaders, 1);
+    QCOMPARE(stage.nodeAreas()->count(), 5);
+    QCOMPARE(count("line", QString()), 0);
+    QCOMPARE(count("role", "leader"), 1);
     session.player()->seek(options.startNs + options.killLeaderNs + kSecond / 2);
-    labels.refresh(session, layout, Palette::night());
-    QVERIFY(std::any_of(labels.rows().begin(), labels.rows().end(),
-                        [](const auto& row) { return row.process == NodeProcess::Stopped; }));
+    QCOMPARE(count("process", static_cast<int>(NodeProcess::Stopped)), 1);
 }
 
 void TestStage::gesturesFollowCapabilities() {
@@ -464,11 +463,10 @@ void TestStage::aFullStoreIsMarked() {
     Session session([] { return TimeNs{0}; });
     session.startReplay(QStringLiteral("model"), std::move(events));
     session.player()->seek(options.startNs + 5 * kSecond);
-    StageModel labels;
-    labels.refresh(session, layOut({900, 700}, 5, {}), Palette::night());
     int full = 0;
-    for (const StageModel::Row& row : labels.rows()) {
-        QCOMPARE(row.line.contains(QLatin1String("store full")), row.alarmed);
+    for (const auto& [id, node] : session.view().nodes) {
+        const RingLabel row = ringLabel(session.view(), id, layOut({900, 700}, 5, {}), Palette::night(), {});
+        QCOMPARE(row.status.contains(QLatin1String("store full")), row.alarmed);
         full += row.alarmed;
     }
     QCOMPARE(full, 1);

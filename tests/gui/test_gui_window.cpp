@@ -99,7 +99,7 @@ private:
 void TestWindow::showsTheCluster() {
     auto* stage = findItem<StageItem>(window()->contentItem());
     QVERIFY(stage);
-    QCOMPARE(stage->labels()->rowCount(), 5);
+    QCOMPARE(stage->nodeAreas()->rowCount(), 5);
     QVERIFY(!m_session->summary()->leaderName().isEmpty());
     QVERIFY(m_session->feed()->count() > 5);
     const QImage image = window()->grabWindow();

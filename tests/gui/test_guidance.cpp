@@ -193,8 +193,7 @@ void TestGuidance::paletteFindsEverything() {
     for (const char* title : {"Ring", "Logs", "Space-time", "Storage", "Console", "Select n5", "quorum",
                               "Theme: Projector", "简体中文", "Cut n1 → n2", "Hold messages n2 → n1", "Recording…"})
         QVERIFY2(there.contains(QString::fromUtf8(title)), title);
-    for (const LessonRow& lesson : m_lessons->catalog()->lessons())
-        QVERIFY2(there.contains(lesson.title), "lessons");
+    for (const LessonRow& lesson : m_lessons->catalog()->lessons()) QVERIFY2(there.contains(lesson.title), "lessons");
     // A key that stands beside an entry is one of the window.
     QSet<QString> keys;
     for (const QObject* one : window()->findChildren<QObject*>())
@@ -293,7 +292,7 @@ void TestGuidance::theClassHasItsWindow() {
     }
     auto* stage = findItem<StageItem>(shown->contentItem());
     QVERIFY(stage);
-    QCOMPARE(stage->labels()->rowCount(), 5);
+    QCOMPARE(stage->nodeAreas()->rowCount(), 5);
     QVERIFY(!shown->findChild<QObject*>(QStringLiteral("presentedCaption"))->property("text").toString().isEmpty());
     // A click there does nothing.
     const QPoint n1 = stage->mapToScene(stage->centreOf(QStringLiteral("n1"))).toPoint();

@@ -52,10 +52,10 @@ Item {
         }
 
         function test_namesAndRoles() {
-            compare(drawing.labels.rowCount(), 5)
+            compare(drawing.nodeAreas.count, 5)
             for (const name of ["n1", "n2", "n3", "n4", "n5"])
-                verify(Find.label(stage, name) !== null, name)
-            verify(Find.label(stage, "Leader") !== null)
+                verify(bench.drawnText(drawing, name).width > 0, name)
+            verify(bench.drawnText(drawing, "Leader").width > 0)
         }
 
         function test_nodeMenu_data() {
@@ -82,11 +82,7 @@ Item {
 
         function test_stoppedNodeCanBeStarted() {
             bench.model(8)
-            let stopped = ""
-            const labels = drawing.labels
-            for (let row = 0; row < labels.rowCount(); ++row)
-                if (labels.named(labels.data(labels.index(row, 0), Qt.UserRole)).process === NodeProcess.Stopped)
-                    stopped = labels.data(labels.index(row, 0), Qt.UserRole)
+            const stopped = bench.session.roster.names.find(name => drawing.statusOf(name).process === NodeProcess.Stopped)
             verify(stopped.length > 0, "the model's leader is down at 8 s")
             clickNode(stopped)
             tryVerify(() => entry("Start") !== null)
