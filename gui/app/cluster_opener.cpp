@@ -8,8 +8,8 @@
 #include "gui/models/offline_paths.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
-#include "gui/models/text/size_text.h"
 #include "gui/models/text/typed_path.h"
+#include "gui/view/size_text.h"
 
 #include <QDir>
 #include <QFileInfo>

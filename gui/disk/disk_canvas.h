@@ -5,8 +5,7 @@
 // boxes are disjoint cannot overlap at any size or in any language.
 #pragma once
 
-#include "gui/view/view_metrics.h"
-#include "gui/view/view_shapes.h"
+#include "gui/view/view_canvas.h"
 
 #include <initializer_list>
 
@@ -27,16 +26,11 @@ struct TextStyle {
     bool fixed = false;
 };
 
-struct Canvas {
-    const ViewInput& input;
-    const Palette& palette;
-    ShapeList& shapes;
-    ViewOutput& output;
+struct Canvas : ViewCanvas {
     qreal minPixels = 0;
     Layers layers{};
 
     bool isLessonStep() const { return !input.options.layers.empty(); }
-    bool accents(std::string_view layer) const { return input.options.accent == layer; }
     // The accent color if the caption is about `layer`, and otherwise the text color.
     QColor inkOf(std::string_view layer) const { return accents(layer) ? palette.accent : palette.text; }
     // The fill that means "on disk". Palette::sunken is too close to the stage's color in the night theme.
@@ -54,9 +48,6 @@ struct Canvas {
     void arrow(std::initializer_list<QPointF> path, const QColor& color, qreal progress = 1) const;
     // `radius` is that of the corners of `rect`, if they are very round.
     void selectionFrame(const QRectF& rect, qreal radius = 0) const;
-    qreal animate(observe::TimeNs atNs, int durationMs, int delayMs = 0) const {
-        return runAnimation(input, output, atNs, durationMs, delayMs);
-    }
 };
 
 // The horizontal strip of `rect` between two shares of its height.

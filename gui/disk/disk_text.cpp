@@ -3,6 +3,7 @@
 
 #include "gui/disk/disk_text.h"
 
+#include "cluster/base/coding.h"
 #include "cluster/telemetry/hanging_disk.h"
 #include "cluster/telemetry/operation_text.h"
 #include "gui/view/view_metrics.h"
@@ -31,17 +32,7 @@ QString assignmentLabel(const Canvas& canvas, std::string_view key, std::string_
 }  // namespace
 
 QString clippedLabel(const Canvas& canvas, std::string text, qreal width) {
-    QString label = QString::fromStdString(text);
-    while (!text.empty()) {
-        const qreal needed = canvas.widthOf(label, {.color = {}, .bold = true});
-        if (needed <= width) break;
-        auto size = static_cast<std::size_t>(static_cast<qreal>(text.size()) * std::max<qreal>(0, width) / needed);
-        size = std::min(size, text.size() - 1);
-        while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80) --size;
-        text.resize(size);
-        label = QString::fromStdString(text + "…");
-    }
-    return label;
+    return elidedLabel(std::move(text), smallestBold(canvas), width);
 }
 
 QString changeLabel(const Canvas& canvas, const observe::KeyChanged& change, qreal width) {
@@ -58,16 +49,8 @@ QString operationLabel(const Canvas& canvas, const observe::Operation& operation
     return clippedLabel(canvas, observe::summaryOf(operation), width);
 }
 
-QString rangeText(std::uint64_t first, std::uint64_t last) {
-    return QString::fromStdString(first == last ? std::to_string(first)
-                                                : std::to_string(first) + "–" + std::to_string(last));
-}
-
 QString hexText(std::uint64_t value, std::size_t digits) {
-    std::string text(digits, '0');
-    for (auto digit = text.rbegin(); digit != text.rend(); ++digit, value /= 16)
-        *digit = "0123456789abcdef"[value % 16];
-    return QString::fromStdString(text);
+    return QString::fromStdString(base::hexDigits(value, static_cast<int>(digits)));
 }
 
 QString nodeName(const Canvas& canvas, observe::NodeId id) { return nameInSentence(canvas.input, id); }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "gui/disk/disk_moment.h"
+#include "gui/view/size_text.h"
 
 #include <QCoreApplication>
 
@@ -16,7 +17,6 @@ QString changeLabel(const Canvas& canvas, const observe::KeyChanged& change, qre
 // "x = 5" for a put, and the summary for other operations.
 QString operationLabel(const Canvas& canvas, const observe::Operation& operation, qreal width);
 
-QString rangeText(std::uint64_t first, std::uint64_t last);  // "12–410", or "12"
 QString hexText(std::uint64_t value, std::size_t digits);
 QString nodeName(const Canvas& canvas, observe::NodeId id);
 QString notRecordedText();

@@ -85,7 +85,7 @@ class DiskView final : public StageView {
 public:
     ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
         ViewOutput output;
-        Canvas canvas{input, *input.palette, shapes, output, static_cast<qreal>(minTextPixels(input))};
+        Canvas canvas{{input, *input.palette, shapes, output}, static_cast<qreal>(minTextPixels(input))};
         const QRectF body = drawNodeStrip(input, durableStat, shapes, output);
         if (body.isEmpty()) return output;
         const observe::NodeState* node = shownNode(input);

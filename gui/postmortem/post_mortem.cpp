@@ -132,10 +132,10 @@ ReportMemberRow PostMortem::longestMember() const {
 
 QString PostMortem::writesTitle() const {
     if (!m_report || m_report->walOnlyWrites.empty()) return tr("Writes found only in the WAL");
-    const QString total = groupedCount(m_report->walOnlyWriteCount);
+    const QString total = countText(m_report->walOnlyWriteCount);
     if (m_report->walOnlyWriteCount == m_report->walOnlyWrites.size())
         return tr("Writes found only in the WAL (%1)").arg(total);
-    return tr("Writes found only in the WAL (last %1 of %2)").arg(groupedCount(m_report->walOnlyWrites.size()), total);
+    return tr("Writes found only in the WAL (last %1 of %2)").arg(countText(m_report->walOnlyWrites.size()), total);
 }
 
 ReportTermRow PostMortem::termTotals() const {

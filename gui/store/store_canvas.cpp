@@ -32,23 +32,7 @@ void Canvas::elidedText(const QRectF& box, const QString& whole, const Lettering
     if (text(box, {whole}, look) > 0 || whole.isEmpty()) return;
     Lettering small = look;
     small.pixels = std::max(minTextPixels(input), look.pixels * 7 / 10);
-    std::string bytes = whole.toStdString();
-    while (!bytes.empty()) {
-        const qreal share = box.width() / textWidth(QString::fromStdString(bytes + "…"), small);
-        if (share >= 1) break;
-        auto end = static_cast<std::size_t>(std::max<qreal>(0, share) * static_cast<qreal>(bytes.size()));
-        while (end > 0 && (static_cast<unsigned char>(bytes[end]) & 0xc0U) == 0x80) --end;  // inside a UTF-8 sequence
-        bytes.resize(end);
-    }
-    text(box, {QString::fromStdString(bytes + "…")}, small);
-}
-
-void Canvas::addHitArea(HitArea area) const {
-    if (area.subject.index() != 0 && input.isSelected(area.subject)) {
-        const qreal gap = 0.2 * em;
-        shapes.roundFrame(area.rect.adjusted(-gap, -gap, gap, gap), 0.5 * em, 0.16 * em, palette.text);
-    }
-    output.hitAreas.push_back(std::move(area));
+    text(box, {elidedLabel(whole.toStdString(), small, box.width())}, small);
 }
 
 void Canvas::panel(const QRectF& rect, bool accented) const {

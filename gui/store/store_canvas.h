@@ -5,8 +5,7 @@
 #pragma once
 
 #include "cluster/observe/storage/store_model.h"
-#include "gui/view/view_metrics.h"
-#include "gui/view/view_shapes.h"
+#include "gui/view/view_canvas.h"
 
 #include <QCoreApplication>
 
@@ -16,15 +15,10 @@ namespace raftarium::gui::storeview {
 
 inline constexpr qreal kLarge = 1.3;  // the size of a cell's first line, in em
 
-struct Canvas {
-    const ViewInput& input;
-    const Palette& palette;
-    ShapeList& shapes;
-    ViewOutput& output;
+struct Canvas : ViewCanvas {
     qreal em;  // the size of ordinary text in pixels, and the unit of all distances
 
-    Canvas scaled(qreal factor) const { return {input, palette, shapes, output, em * factor}; }
-    bool accents(std::string_view layer) const { return input.options.accent == layer; }
+    Canvas scaled(qreal factor) const { return {*this, em * factor}; }
 
     // `label` is for translated text, and `data` and `code` are for keys, values and commands.
     Lettering label(const QColor& color, qreal size = 1, int weight = QFont::Normal) const;
@@ -35,11 +29,8 @@ struct Canvas {
     qreal text(const QRectF& box, std::initializer_list<QString> choices, const Lettering& look) const;
     // Draws `text`, and shortens it with an ellipsis if it does not fit.
     void elidedText(const QRectF& box, const QString& text, const Lettering& look) const;
-    qreal progress(observe::TimeNs atNs, int durationMs, int delayMs = 0) const {
-        return runAnimation(input, output, atNs, durationMs, delayMs);
-    }
     // Adds a hit area, and outlines it if its subject is selected.
-    void addHitArea(HitArea area) const;
+    void addHitArea(HitArea area) const { ViewCanvas::addHitArea(std::move(area), em); }
     // Draws the background of the key index or the backend.
     void panel(const QRectF& rect, bool accented) const;
     void heading(const QRectF& box, const QString& title, const QString& note) const;

@@ -203,7 +203,7 @@ void drawCards(const Canvas& canvas, const std::vector<Card>& cards, const QRect
         const QColor color = card.icon == Card::Icon::cross ? palette.danger : accented ? palette.accent : palette.text;
         const BoxStyle style{palette.sunken, accented ? color : palette.line, 0.1 * em, 0.5 * em};
         drawBox(canvas.shapes, rect, style);
-        if (const qreal flash = 1 - canvas.progress(card.changedNs, 600); flash > 0)
+        if (const qreal flash = 1 - canvas.animate(card.changedNs, 600); flash > 0)
             canvas.shapes.roundRect(rect, style.radius, withAlpha(color, 0.3F * static_cast<float>(flash)));
         drawCardIcon(canvas, card, {rect.left() + 0.52 * kCardInset * em, rect.center().y()}, color);
         const qreal height = (1.8 + 1.35 * static_cast<qreal>(card.lines.size())) * em;

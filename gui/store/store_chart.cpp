@@ -16,7 +16,7 @@ qreal gridTop(const Layout& layout) { return layout.chart.top() + kHeaderHeight 
 qreal boundaryPosition(const Canvas& canvas, const Scene& scene, const Layout& layout) {
     const observe::CompactionProgress& compaction = scene.model.compaction;
     const qreal from = layout.leftOf(std::min(compaction.previous, scene.compacted));
-    return mix(from, layout.leftOf(scene.compacted), eased(canvas.progress(compaction.scheduledNs, 600)));
+    return mix(from, layout.leftOf(scene.compacted), eased(canvas.animate(compaction.scheduledNs, 600)));
 }
 
 const Column* columnRead(const Scene& scene, const Layout& layout) {

@@ -132,7 +132,7 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
     const bool quotaFits = backend.quota > 0 && backend.quota / 20 <= largest;
     const qreal perByte =
         (area.width() - 0.2 * em) / static_cast<qreal>(std::max(largest, quotaFits ? backend.quota : 0));
-    const qreal share = sizes.previousSize == 0 ? 1 : eased(canvas.progress(sizes.changedNs, 600));
+    const qreal share = sizes.previousSize == 0 ? 1 : eased(canvas.animate(sizes.changedNs, 600));
     const QRectF track(area.left(), area.top() + 2.1 * em, area.width() - 0.2 * em, area.height() - 3.8 * em);
     const auto bar = [&](std::uint64_t before, std::uint64_t now) {
         const qreal bytes = mix(static_cast<qreal>(before), static_cast<qreal>(now), share);

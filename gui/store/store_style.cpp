@@ -10,7 +10,7 @@ namespace {
 
 bool isRemoved(const Canvas& canvas, const Scene& scene, const observe::StoreRow& row) {
     // The rows go after the boundary has finished sliding.
-    return row.removed && canvas.progress(scene.model.compaction.finishedNs, 1, 700) >= 1;
+    return row.removed && canvas.animate(scene.model.compaction.finishedNs, 1, 700) >= 1;
 }
 
 }  // namespace
@@ -63,14 +63,14 @@ QString gapText(std::string_view key, const Cell& cell) {
 
 qreal readBeat(const Canvas& canvas, const Scene& scene, int beat) {
     constexpr int kBeatMs = 600;
-    return scene.read ? canvas.progress(scene.model.readNs, kBeatMs, beat * kBeatMs) : 0;
+    return scene.read ? canvas.animate(scene.model.readNs, kBeatMs, beat * kBeatMs) : 0;
 }
 
 qreal writeProgress(const Canvas& canvas, const Scene& scene) {
     constexpr int kWriteMs = 400;
     const observe::StoreModel& model = scene.model;
     const qreal sincePreviousMs = static_cast<qreal>(model.writtenNs - model.previousWriteNs) / 1e6;
-    return sincePreviousMs < kWriteMs * canvas.input.speed ? 1 : eased(canvas.progress(model.writtenNs, kWriteMs));
+    return sincePreviousMs < kWriteMs * canvas.input.speed ? 1 : eased(canvas.animate(model.writtenNs, kWriteMs));
 }
 
 }  // namespace raftarium::gui::storeview

@@ -41,21 +41,6 @@ QString rowTooltip(const observe::StoreRow& row) {
     return QCoreApplication::translate("StoreView", "Revision %1 wrote %2").arg(revision, assignmentText(row));
 }
 
-QString countText(std::uint64_t count) {
-    std::string digits = std::to_string(count);
-    for (std::size_t end = digits.size(); end > 3; end -= 3) digits.insert(end - 3, ",");
-    return QString::fromStdString(digits);
-}
-
-QString sizeText(std::uint64_t bytes) {
-    if (bytes < 1024) return QStringLiteral("%1 B").arg(bytes);
-    qreal value = static_cast<qreal>(bytes) / 1024;
-    if (value < 1024) return QStringLiteral("%1 KiB").arg(qRound(value));
-    value /= 1024;
-    if (value < 1024) return QStringLiteral("%1 MiB").arg(QString::number(value, 'f', 1));
-    return QStringLiteral("%1 GiB").arg(QString::number(value / 1024, 'f', 1));
-}
-
 // The leases of one node start with the same digits, so the end tells them apart.
 QString leaseName(std::int64_t id) {
     const std::string hex = QString::number(static_cast<quint64>(id), 16).toStdString();

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "gui/store/store_canvas.h"
+#include "gui/view/size_text.h"
 
 namespace raftarium::gui::storeview {
 
@@ -14,8 +15,6 @@ QString valueText(std::string_view value, std::uint32_t size);
 QString assignmentText(const observe::StoreRow& row);  // "x = a"
 QString revisionText(observe::RevisionRef revision);   // "5.1"
 QString rowTooltip(const observe::StoreRow& row);
-QString countText(std::uint64_t count);  // "1,878"
-QString sizeText(std::uint64_t bytes);
 QString leaseName(std::int64_t id);
 
 QString readRequestText(const observe::KeyRead& read);

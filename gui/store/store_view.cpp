@@ -50,7 +50,7 @@ QString describe(const ViewInput& input, const Scene& scene) {
 
 void drawWide(const Canvas& smallest, const Scene& scene, const QRectF& body) {
     const Layout layout = layOut(smallest, scene, body);
-    const Canvas canvas{smallest.input, smallest.palette, smallest.shapes, smallest.output, layout.em};
+    const Canvas canvas{smallest, layout.em};
     ReadStops stops;
     if (layout.layers.chart) drawChart(canvas, scene, layout);
     canvas.shapes.beginPart();
@@ -70,7 +70,7 @@ public:
         ViewOutput output;
         QRectF body = drawNodeStrip(input, revisionStat, shapes, output);
         if (body.isEmpty()) return output;
-        const Canvas canvas{input, *input.palette, shapes, output, static_cast<qreal>(minTextPixels(input))};
+        const Canvas canvas{{input, *input.palette, shapes, output}, static_cast<qreal>(minTextPixels(input))};
         const observe::NodeState* node = shownNode(input);
         if (const QString notice = node ? unknownStoreNotice(input, *node) : QString(); !notice.isEmpty()) {
             drawViewNotice(input, body, notice, shapes, output);

@@ -71,6 +71,20 @@ qreal textWidthInEm(const QString& text, bool fixed) {
     return textWidth(text, {.color = {}, .pixels = kPixels, .weight = QFont::Bold, .fixed = fixed}) / kPixels;
 }
 
+QString elidedLabel(std::string text, const Lettering& look, qreal width) {
+    QString label = QString::fromStdString(text);
+    while (!text.empty()) {
+        const qreal needed = textWidth(label, look);
+        if (needed <= width) break;
+        auto size = static_cast<std::size_t>(static_cast<qreal>(text.size()) * std::max<qreal>(0, width) / needed);
+        size = std::min(size, text.size() - 1);
+        while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80) --size;
+        text.resize(size);
+        label = QString::fromStdString(text + "…");
+    }
+    return label;
+}
+
 QString keyLabel(std::string_view key, const Lettering& look, qreal maxWidth) {
     return shortenedLabel(key, look, maxWidth, base::byteTextEnds);
 }

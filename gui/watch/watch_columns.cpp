@@ -61,7 +61,7 @@ std::vector<Column> streamColumns(const Scene& scene, const Plan& plan, const La
     std::vector<Column> columns;
     for (auto edge = edges.begin(); *edge != firstOpen; ++edge) {
         const std::int64_t last = *std::next(edge) - 1;
-        const Label label = nameLabel(revisionRange(*edge, last).toStdString());
+        const Label label = nameLabel(rangeText(*edge, last).toStdString());
         const qreal em = plan.foldLabels ? std::max(label.em + 0.5, 2.6) : 2.6;
         columns.push_back({*edge, last, nullptr, label, 0, em * layout.size});
     }

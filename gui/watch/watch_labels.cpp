@@ -36,10 +36,6 @@ qreal widestEm(std::span<const Label> labels) {
     return widest;
 }
 
-QString revisionRange(std::int64_t first, std::int64_t last) {
-    return first == last ? QString::number(first) : QStringLiteral("%1–%2").arg(first).arg(last);
-}
-
 Label clientLabel(std::uint32_t number) { return nameLabel(observe::watchClientName(number)); }
 
 Label shortKeyLabel(std::string_view key, qreal maxEm) {
@@ -48,7 +44,8 @@ Label shortKeyLabel(std::string_view key, qreal maxEm) {
 
 Label changeValueLabel(const observe::StreamChange& change, qreal maxEm) {
     if (change.deleted) return proseLabel(QCoreApplication::translate("WatchStage", "deleted"));
-    if (change.value.empty() && change.valueSize > 0) return codeLabel(QStringLiteral("(%1 B)").arg(change.valueSize));
+    if (change.value.empty() && change.valueSize > 0)
+        return codeLabel(QStringLiteral("(%1)").arg(sizeText(change.valueSize)));
     if (change.value.empty()) return codeLabel(QStringLiteral("= \"\""));
     return codeLabel(QStringLiteral("= ") + valueLabel(change.value.view(), measuringLook(), maxEm * kMeasuringPixels));
 }

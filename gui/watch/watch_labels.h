@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/observe/storage/watch_model.h"
+#include "gui/view/size_text.h"
 
 #include <QString>
 
@@ -27,8 +28,6 @@ Label codeLabel(const QString& text);
 Label numberLabel(std::int64_t number);
 qreal widestEm(std::span<const Label> labels);
 
-// "5" or "5–9".
-QString revisionRange(std::int64_t first, std::int64_t last);
 // A, B, … Z, A2, B2 and so on.
 Label clientLabel(std::uint32_t number);
 

@@ -36,7 +36,7 @@ Message batchMessage(const ViewInput& input, const Scene& scene, const Lane& lan
         const int events = static_cast<int>(std::min<std::uint32_t>(batch.events, std::numeric_limits<int>::max()));
         message.lines = {proseLabel(QCoreApplication::translate("WatchStage", "%n events", nullptr, events)),
                          proseLabel(QCoreApplication::translate("WatchStage", "rev. %1")
-                                        .arg(revisionRange(batch.firstRevision, batch.lastRevision)))};
+                                        .arg(rangeText(batch.firstRevision, batch.lastRevision)))};
     }
     message.subject = observe::WatchEventRef{scene.node->id, lane.name.stream, lane.name.id, last};
     if (!batch.catchUp)

@@ -33,9 +33,7 @@ void Painter::lines(QPointF center, std::span<const Label> labels, const TextSty
 }
 
 void Painter::target(const QRectF& rect, const observe::Subject& subject, const QString& tooltip) const {
-    if (subject != observe::Subject{} && input.isSelected(subject))
-        drawBox(shapes, rect.adjusted(-4, -4, 4, 4), {.edge = palette.text, .edgeWidth = 3, .radius = 10});
-    output.hitAreas.push_back({.rect = rect, .subject = subject, .tooltip = tooltip});
+    addHitArea({.rect = rect, .subject = subject, .tooltip = tooltip}, minTextPixels(input));
 }
 
 QColor Painter::groupColor(Group group) const {

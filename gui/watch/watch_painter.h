@@ -5,7 +5,7 @@
 // font size that a symbol goes with.
 #pragma once
 
-#include "gui/view/view_shapes.h"
+#include "gui/view/view_canvas.h"
 #include "gui/watch/watch_layout.h"
 
 namespace raftarium::gui::watchview {
@@ -17,12 +17,8 @@ struct TextStyle {
     Qt::AlignmentFlag align = Qt::AlignHCenter;
 };
 
-struct Painter {
-    const ViewInput& input;
+struct Painter : ViewCanvas {
     const Scene& scene;
-    const Palette& palette;
-    ShapeList& shapes;
-    ViewOutput& output;
 
     // `at` is the middle of the text's height, and its left end, center or right end.
     void text(QPointF at, const Label& label, const TextStyle& style) const;

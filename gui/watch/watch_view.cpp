@@ -69,7 +69,7 @@ public:
             return output;
         }
         const Scene scene = node ? buildScene(input, *node) : Scene{};
-        const Painter painter{input, scene, *input.palette, shapes, output};
+        const Painter painter{{input, *input.palette, shapes, output}, scene};
         const int minPixels = minTextPixels(input);
         if (!node) {
             output.description = QCoreApplication::translate("WatchStage", "No node has reported yet.");

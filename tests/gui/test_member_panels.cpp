@@ -5,7 +5,6 @@
 // what a terminal gets, which certificate ends soon.
 #include "cluster/telemetry/old_summaries.h"
 #include "gui/models/text/language.h"
-#include "gui/models/text/size_text.h"
 #include "gui/panels/members/member_words.h"
 #include "gui/panels/members/membership.h"
 #include "gui/panels/members/security_view.h"
@@ -13,6 +12,7 @@
 #include "gui/panels/node/node_facts.h"
 #include "gui/panels/node/process_figures.h"
 #include "gui/panels/node/terminal.h"
+#include "gui/view/size_text.h"
 #include "tests/runner/test_class.h"
 
 #include <QDateTime>

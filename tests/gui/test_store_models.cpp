@@ -89,8 +89,8 @@ private slots:
         QCOMPARE(barOf(figures).used(), 14 * kMib);
         QCOMPARE(barOf(figures).size(), 16 * kMib);
         QCOMPARE(barOf({}).size(), 0U);
-        QCOMPARE(sizeText(std::uint64_t{16'714'301}), QString("15.94 MiB"));
-        QCOMPARE(sizeText(std::uint64_t{0}), QString("0 B"));
+        QCOMPARE(preciseSizeText(std::uint64_t{16'714'301}), QString("15.94 MiB"));
+        QCOMPARE(preciseSizeText(std::uint64_t{0}), QString("0 bytes"));
     }
 
     // Two members with a quota of 16 MiB, from the alarm to its end; n2 is defragmented last.

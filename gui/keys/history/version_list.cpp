@@ -4,7 +4,7 @@
 #include "gui/keys/history/version_list.h"
 
 #include "gui/keys/value/change_summary.h"
-#include "gui/models/text/size_text.h"
+#include "gui/view/size_text.h"
 
 #include <algorithm>
 

@@ -7,9 +7,9 @@
 #include "gui/models/node_knowledge.h"
 #include "gui/models/text/role_text.h"
 #include "gui/models/text/say.h"
-#include "gui/models/text/size_text.h"
 #include "gui/panels/members/member_words.h"
 #include "gui/panels/node/node_facts.h"
+#include "gui/view/size_text.h"
 
 #include <algorithm>
 

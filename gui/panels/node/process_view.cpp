@@ -7,9 +7,9 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
 #include "gui/models/on_pool.h"
-#include "gui/models/text/size_text.h"
 #include "gui/models/text/time_text.h"
 #include "gui/panels/node/terminal.h"
+#include "gui/view/size_text.h"
 
 #include <QCoreApplication>
 

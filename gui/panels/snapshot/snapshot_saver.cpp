@@ -7,8 +7,8 @@
 #include "gui/files/private_file.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
-#include "gui/models/text/size_text.h"
 #include "gui/models/text/typed_path.h"
+#include "gui/view/size_text.h"
 
 #include <QCryptographicHash>
 #include <QDate>

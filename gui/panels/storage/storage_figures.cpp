@@ -59,17 +59,4 @@ StorageStep nextStep(const StorageBar& bar, std::uint64_t quota, bool alarm) {
     return alarm && static_cast<double>(bar.size()) < (1 - kWorthIt) * whole ? StorageStep::disarm : StorageStep::none;
 }
 
-QString sizeText(std::uint64_t bytes) {
-    constexpr double kKib = 1024, kMib = kKib * 1024, kGib = kMib * 1024;
-    const auto value = static_cast<double>(bytes);
-    const auto text = [&](double unit, const char* name) {
-        const double number = value / unit;
-        return QString::number(number, 'f', number < 100 ? 2 : 0) + QLatin1Char(' ') + QLatin1String(name);
-    };
-    if (value >= kGib) return text(kGib, "GiB");
-    if (value >= kMib / 10) return text(kMib, "MiB");
-    if (value >= kKib) return QString::number(value / kKib, 'f', 0) + QStringLiteral(" KiB");
-    return QString::number(bytes) + QStringLiteral(" B");
-}
-
 }  // namespace raftarium::gui

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/client/store_reader.h"
+#include "gui/view/size_text.h"
 
 #include <QString>
 
@@ -32,7 +33,5 @@ enum class StorageStep : std::uint8_t { none, compact, defragment, disarm };
 // What to do next for writes to be taken again: the alarm is ended last, when there is room. None: no need, or none of
 // these steps makes room.
 StorageStep nextStep(const StorageBar& bar, std::uint64_t quota, bool alarm);
-
-QString sizeText(std::uint64_t bytes);  // "15.94 MiB", "312 KiB", "80 B"
 
 }  // namespace raftarium::gui

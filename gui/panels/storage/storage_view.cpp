@@ -159,9 +159,10 @@ void StorageView::take(StorePoll poll) {
     }
     // The backend's pages become free with its next commit, some time after the compaction.
     if (comparable && m_usedBefore > bar.used())
-        m_compactionBrought = tr("in use: %1 → %2").arg(sizeText(m_usedBefore), sizeText(bar.used()));
+        m_compactionBrought = tr("in use: %1 → %2").arg(preciseSizeText(m_usedBefore), preciseSizeText(bar.used()));
     if (comparable && poll.figures.size < m_poll.figures.size)
-        m_defragmentationBrought = tr("size: %1 → %2").arg(sizeText(m_poll.figures.size), sizeText(poll.figures.size));
+        m_defragmentationBrought =
+            tr("size: %1 → %2").arg(preciseSizeText(m_poll.figures.size), preciseSizeText(poll.figures.size));
     m_poll = std::move(poll);
     m_bar = bar;
     listStores();

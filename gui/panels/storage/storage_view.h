@@ -96,7 +96,7 @@ public:
     Q_INVOKABLE void compact(double revision);
     Q_INVOKABLE void defragment(const QString& member);
     Q_INVOKABLE void disarm();
-    Q_INVOKABLE static QString size(double bytes) { return sizeText(static_cast<std::uint64_t>(bytes)); }
+    Q_INVOKABLE static QString size(double bytes) { return preciseSizeText(static_cast<std::uint64_t>(bytes)); }
     // A bar that has one part alone: newest, old, other or free.
     Q_INVOKABLE static raftarium::gui::StoreUsage sample(int part);
     void take(StorePoll poll);

@@ -40,7 +40,7 @@ qreal roomPerEntry(const std::vector<inspect::IndexRange>& columns, qreal room) 
 }  // namespace
 
 QString foldText(const inspect::IndexRange& fold) {
-    return QCoreApplication::translate("LogChart", "%1 more").arg(groupedCount(fold.size()));
+    return QCoreApplication::translate("LogChart", "%1 more").arg(countText(fold.size()));
 }
 
 qreal logTextWidth(const QString& text, bool fixed) {

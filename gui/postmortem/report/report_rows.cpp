@@ -8,7 +8,7 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/say.h"
-#include "gui/models/text/size_text.h"
+#include "gui/view/size_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -107,8 +107,6 @@ ReportTermRow termRow(const inspect::PostMortemReport& report, const inspect::Te
 }
 
 }  // namespace
-
-QString groupedCount(std::uint64_t count) { return QLocale(QLocale::English).toString(static_cast<qulonglong>(count)); }
 
 QString shortMemberName(const inspect::PostMortemReport& report, const std::string& name) {
     constexpr qsizetype kLengthMax = 16;

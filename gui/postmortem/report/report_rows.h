@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/postmortem/report.h"
+#include "gui/view/size_text.h"
 
 #include <QList>
 #include <QObject>
@@ -127,6 +128,5 @@ std::vector<ReportTermRow> reportTermRows(const inspect::PostMortemReport& repor
 QString shortMemberName(const inspect::PostMortemReport& report, const std::string& name);
 // Returns "a’s log ends" for the members whose log ends at `index`, or an empty string if there are none.
 QString logEndText(const inspect::PostMortemReport& report, std::uint64_t index);
-QString groupedCount(std::uint64_t count);  // "1,503"
 
 }  // namespace raftarium::gui

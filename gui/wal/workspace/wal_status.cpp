@@ -4,7 +4,7 @@
 #include "gui/wal/workspace/wal_status.h"
 
 #include "gui/models/text/say.h"
-#include "gui/models/text/size_text.h"
+#include "gui/view/size_text.h"
 
 namespace raftarium::gui {
 

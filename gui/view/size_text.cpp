@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/models/text/size_text.h"
+#include "gui/view/size_text.h"
 
 #include <QCoreApplication>
 
 namespace raftarium::gui {
 
-QString sizeText(std::int64_t bytes) {
+QString sizeText(std::int64_t bytes, bool precise) {
     // lupdate overlooks a text of translate() whose number is an expression.
     const int few = static_cast<int>(bytes);
     if (bytes < 1024) return QCoreApplication::translate("Size", "%n bytes", nullptr, few);
@@ -20,7 +20,17 @@ QString sizeText(std::int64_t bytes) {
         number /= 1024;
         ++unit;
     }
-    return QCoreApplication::translate("Size", kUnits[unit]).arg(QString::number(number, 'f', number < 9.95 ? 1 : 0));
+    return QCoreApplication::translate("Size", kUnits[unit])
+        .arg(QString::number(number, 'f',
+                             precise && unit > 0 && number < 100 ? 2
+                             : number < 9.95                     ? 1
+                                                                 : 0));
+}
+
+QString countText(std::uint64_t count) {
+    std::string digits = std::to_string(count);
+    for (std::size_t end = digits.size(); end > 3; end -= 3) digits.insert(end - 3, ",");
+    return QString::fromStdString(digits);
 }
 
 }  // namespace raftarium::gui
