@@ -82,13 +82,13 @@ Application::Application(Options options, Language& language)
       m_second(m_session, machineNow, m_historyFolder),
       m_lessons(m_session, machineNow, store()),
       m_laboratory(m_session, machineNow),
-      m_lessonCluster(m_lessons, m_laboratory, m_link, m_session, requestFrom(m_options, m_settings)) {
+      m_lessonCluster(m_lessons, m_laboratory, m_content, m_session) {
     useLanguage(m_options.language.isEmpty() ? m_settings.language() : m_options.language);
     connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
     bindTheme(m_options, m_settings);
     m_session.setHistoryFolder(m_historyFolder);
     m_session.views()->setPinned(m_options.viewPinned);
-    m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_link, m_visit, m_lessonCluster},
+    m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_content, m_visit},
                       requestFrom(m_options, m_settings), store());
     connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
     m_lessonCluster.setSecondCluster(m_second);
@@ -154,7 +154,11 @@ void Application::preparePicture() {
     connect(&m_exercises.grades(), &GradeBook::graded, picture, &PictureRun::begin);
 }
 
-OpenRequest Application::homeRequest() const { return requestFrom(m_options, m_settings); }
+OpenRequest Application::homeRequest() const {
+    OpenRequest home = requestFrom(m_options, m_settings);
+    if (ExerciseRunner::isExerciseCluster(home.name)) home.name = m_settings.cluster().toStdString();
+    return home;
+}
 
 base::Status Application::openExercises() {
     if (m_options.submissions.isEmpty()) {
@@ -232,10 +236,10 @@ base::Status Application::openRecording() {
 }
 
 base::Status Application::close() {
-    (void)m_lessonCluster.end();
-    m_second.close();
     m_link.close();
     m_exercises.runner().shutDown();
+    m_content.replace(WindowContent::Kind::none);
+    m_second.close();
     if (m_stats) {
         window()->hide();  // makes the render thread stop using it
         if (auto written = m_stats->write(m_options.frameStats); !written) return written;

@@ -53,13 +53,14 @@ private:
     Session m_session;
     ClusterOpener m_opener;
     ClusterLink m_link;
+    WindowContent m_content{m_link, homeRequest()};
     SecondCluster m_second;
     LessonPlayer m_lessons;
     Laboratory m_laboratory;
     LessonCluster m_lessonCluster;
     ClusterVisit m_visit;
     BrowserState m_browserState{startScreen(), store()};
-    ExerciseHost m_exercises{{m_session, m_opener, m_link, m_lessonCluster}, homeRequest(), store()};
+    ExerciseHost m_exercises{m_session, m_content, store()};
     // These are created once the language and theme are known, and destroyed before the models they show.
     std::optional<Opening> m_opening;
     std::unique_ptr<MainWindow> m_window;

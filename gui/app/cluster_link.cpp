@@ -94,6 +94,7 @@ void ClusterLink::close() {
     const bool visiting = m_visiting.exchange(false);
     if (visiting && m_cluster) (void)m_cluster->apply(control::StopAll{});
     if (m_request.remote && m_cluster) control::Logins::set(m_cluster->status().spec.name, {});  // forgets the password
+    m_request.remote.reset();
     m_cluster.reset();
     if (!visiting) return;
     if (const base::Status left = control::leave(m_request.name); !left)
@@ -114,19 +115,6 @@ void ClusterLink::open(const OpenRequest& request, std::shared_ptr<control::Clus
 
 void ClusterLink::setKeyPrefix(const std::string& prefix) {
     if (m_request.remote) m_request.remote->credentials.keyPrefix = prefix;
-}
-
-void ClusterLink::suspend(OpenRequest own) {
-    close();
-    m_request = std::move(own);
-}
-
-void ClusterLink::joinTemporary(const std::string& name) {
-    OpenRequest own = m_request, temporary;
-    temporary.name = name;
-    temporary.mustExist = true;
-    open(temporary);
-    m_request = std::move(own);
 }
 
 void ClusterLink::say(const std::string& name, const QString& text) {

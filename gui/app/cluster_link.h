@@ -45,10 +45,6 @@ public:
     // Closes what is open. `connected` is the connection for `request.remote`, or null to make a new one.
     void open(const OpenRequest& request, std::shared_ptr<control::Cluster> connected = nullptr);
     void close();
-    // Closes what is open, and makes `own` the request() that a lesson or exercise returns to.
-    void suspend(OpenRequest own);
-    // Shows a temporary cluster that has its own supervisor. request() keeps naming the user's own cluster.
-    void joinTemporary(const std::string& name);
     const OpenRequest& request() const { return m_request; }
     void setKeyPrefix(const std::string& prefix);  // changes request(), if it names a remote cluster
     // What is open belongs to others: a learner of ours is in it, and leaves when it is closed.

@@ -23,27 +23,17 @@ OpenRequest requestForNewCluster(control::CreateOptions cluster) {
 
 }  // namespace
 
-LessonCluster::LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, ClusterLink& link, Session& session,
-                             OpenRequest home, QObject* parent)
-    : QObject(parent),
-      m_lessons(lessons),
-      m_laboratory(laboratory),
-      m_link(link),
-      m_session(session),
-      m_home(std::move(home)) {
+LessonCluster::LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, WindowContent& content, Session& session,
+                             QObject* parent)
+    : QObject(parent), m_lessons(lessons), m_laboratory(laboratory), m_content(content), m_session(session) {
     connect(&m_lessons, &LessonPlayer::clusterRequested, this,
             [this](control::CreateOptions cluster) { open(Guest::lesson, std::move(cluster)); });
     connect(&m_laboratory, &Laboratory::clusterAsked, this,
             [this](control::CreateOptions cluster) { open(Guest::laboratory, std::move(cluster)); });
-    connect(&m_link, &ClusterLink::opened, this, [this] {
-        if (m_name.empty()) return;
-        if (m_session.clusterName().toStdString() == m_name) {
-            start();
-        } else {  // something else was opened in its place
-            drop();
-            removeBeside();
-            destroy();
-        }
+    connect(&content.link(), &ClusterLink::opened, this, &LessonCluster::start);
+    connect(&content, &WindowContent::closed, this, [this](WindowContent::Kind previous, WindowContent::Kind next) {
+        if (next != WindowContent::Kind::lesson) drop();
+        if (previous == WindowContent::Kind::lesson) takeAway();
     });
     connect(&m_lessons, &LessonPlayer::left, this, &LessonCluster::leave);
     connect(&m_laboratory, &Laboratory::left, this, &LessonCluster::leave);
@@ -63,8 +53,7 @@ void LessonCluster::setSecondCluster(SecondCluster& second) {
 
 void LessonCluster::leave() {
     m_guest = Guest::none;
-    takeAway();
-    m_link.open(m_home);
+    m_content.returnHome();
 }
 
 void LessonCluster::start() {
@@ -95,23 +84,11 @@ void LessonCluster::drop() {
     if (guest == Guest::laboratory) m_laboratory.drop();
 }
 
-OpenRequest LessonCluster::end() {
-    if (m_name.empty()) return m_link.request();
-    drop();
-    takeAway();
-    return m_home;
-}
-
 void LessonCluster::takeAway() {
     removeBeside();
-    m_link.close();
     if (const auto cluster = control::joinCluster(m_name)) control::killNodes(**cluster);
     // The session holds it, too. Its nodes end when nobody does any more.
     m_session.opening({}, tr("Shutting down the lesson’s cluster"));
-    destroy();
-}
-
-void LessonCluster::destroy() {
     if (const base::Status gone = control::destroyCluster(std::exchange(m_name, {})); !gone)
         m_session.actions()->say(say(gone.error()), {}, true);
 }
@@ -119,21 +96,9 @@ void LessonCluster::destroy() {
 void LessonCluster::open(Guest guest, control::CreateOptions cluster) {
     if (guest != m_guest) drop();
     m_guest = guest;
-    QString recordFile;
-    if (!m_name.empty()) {
-        takeAway();
-    } else if (!m_link.request().name.empty()) {
-        if (!m_link.visiting()) m_home = m_link.request();  // a joined cluster cannot be reopened
-        m_home.recordFile.clear();                          // a second recording would take the place of the first
-        m_link.close();
-    } else {
-        recordFile = std::exchange(m_home.recordFile, {});
-    }
+    m_content.replace(WindowContent::Kind::lesson);
     m_name = cluster.name;
-    OpenRequest request = requestForNewCluster(std::move(cluster));
-    request.recordFile = recordFile;
-    request.recordValues = m_home.recordValues;
-    m_link.open(request);
+    m_content.link().open(m_content.withRecording(requestForNewCluster(std::move(cluster))));
 }
 
 }  // namespace raftarium::gui

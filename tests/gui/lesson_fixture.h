@@ -56,15 +56,16 @@ protected:
         QVERIFY(m_window->window());
         m_lessons = std::make_unique<LessonPlayer>(*m_session, clock, store());
         m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
-        m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_link, *m_session, home);
+        m_content = std::make_unique<WindowContent>(*m_link, home);
+        m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_content, *m_session);
         m_window->window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
         QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
     }
     void closeWindow() {
-        (void)m_clusters->end();
-        m_link->close();
+        m_content->replace(WindowContent::Kind::none);
         m_window.reset();
         m_clusters.reset();
+        m_content.reset();
         m_laboratory.reset();
         m_lessons.reset();
         m_link.reset();
@@ -101,6 +102,7 @@ protected:
     std::unique_ptr<MainWindow> m_window;
     std::unique_ptr<LessonPlayer> m_lessons;
     std::unique_ptr<Laboratory> m_laboratory;
+    std::unique_ptr<WindowContent> m_content;
     std::unique_ptr<LessonCluster> m_clusters;
 };
 

@@ -6,6 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/exercise/attempt.h"
 #include "gui/app/exercise_host.h"
+#include "gui/app/lesson_cluster.h"
 #include "gui/app/opening/opening.h"
 #include "gui/app/window.h"
 #include "tests/exercise/released_recordings.h"
@@ -44,8 +45,7 @@ struct App {
         return request;
     }
     explicit App(const QString& settings)
-        : host({session, opener, link, lessonCluster}, home(),
-               std::make_unique<QSettings>(settings, QSettings::IniFormat)) {
+        : host(session, content, std::make_unique<QSettings>(settings, QSettings::IniFormat)) {
         QObject::connect(&opening, &Opening::exerciseClusterRequested, &runner, &ExerciseRunner::follow);
         window.window()->setProperty("exercises", QVariant::fromValue(&runner));
         window.window()->setProperty("grades", QVariant::fromValue(&book));
@@ -64,10 +64,11 @@ struct App {
     ClusterLink link{&session};
     LessonPlayer lessons{session, now};
     Laboratory laboratory{session, now};
-    LessonCluster lessonCluster{lessons, laboratory, link, session, home()};
+    WindowContent content{link, home()};
+    LessonCluster lessonCluster{lessons, laboratory, content, session};
     ClusterVisit visit;
     ExerciseHost host;
-    Opening opening{{session, *session.settings(), opener, link, visit, lessonCluster}, home(), nullptr};
+    Opening opening{{session, *session.settings(), opener, content, visit}, home(), nullptr};
     MainWindow window{&session, &opener, QSize(1280, 720)};
     ExerciseRunner& runner = host.runner();
     GradeBook& book = host.grades();

@@ -142,9 +142,8 @@ void TestWorkspaces::filesReplaceTheClusterAndStayUnchanged() {
     {
         ClusterLink link(m_session.get());
         ClusterVisit visit;
-        Laboratory laboratory(*m_session, [this] { return m_now; });
-        LessonCluster lessons(*m_lessons, laboratory, link, *m_session, {});
-        const Opening opening({*m_session, *m_session->settings(), *m_opener, link, visit, lessons}, {}, nullptr);
+        WindowContent content(link, {});
+        const Opening opening({*m_session, *m_session->settings(), *m_opener, content, visit}, {}, nullptr);
         m_opener->openPath(path("data"));
         QTRY_VERIFY(m_opener->error().contains(path("data")));
         QCOMPARE(m_session->phase(), Session::Live);

@@ -100,11 +100,10 @@ void Opening::listen() {
     connect(opener, &ClusterOpener::filesRequested, this, [this](const QStringList& paths, const QString& workspace) {
         if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
     });
-    connect(&m_parts.link, &ClusterLink::opened, this, [this] {
+    connect(&m_parts.content.link(), &ClusterLink::opened, this, [this] {
         const QString name = m_parts.session.clusterName();
-        if (m_parts.lessons.teaches(name) || m_parts.link.request().remote) return;
-        if (name.toStdString() != m_parts.link.request().name) return;  // a temporary cluster
-        if (m_parts.link.visiting()) return remember(m_visited);
+        if (m_parts.content.kind() == WindowContent::Kind::learner) remember(m_visited);
+        if (m_parts.content.kind() != WindowContent::Kind::local) return;
         m_parts.settings.setCluster(name);
         remember({PathKind::Cluster, name, {}});
     });
@@ -131,27 +130,16 @@ void Opening::remember(const RecentItem& item) {
     m_parts.opener.showOpened(recentItems(m_opened));
 }
 
-void Opening::leave() {
-    cancelConnecting();
-    const bool remote = m_parts.lessons.end().remote.has_value() || m_parts.link.visiting();
-    m_parts.link.close();
-    if (!remote) return;
-    // Forget the credentials, so that the end of a later lesson returns to the user's own cluster.
-    OpenRequest own = m_asked;
-    own.recordFile.clear();
-    m_parts.link.suspend(std::move(own));
-}
-
 void Opening::openCluster(const OpenRequest& request) {
     if (ExerciseRunner::isExerciseCluster(request.name)) {
+        m_parts.content.replace(WindowContent::Kind::none);
         emit m_parts.opener.done();
         emit exerciseClusterRequested(request.name);
         return;
     }
     m_again = [this, request] { openCluster(request); };
-    leave();
     m_parts.opener.say({}, {});
-    m_parts.link.open(request);
+    m_parts.content.openCluster(request);
     emit m_parts.opener.done();
 }
 
@@ -185,7 +173,7 @@ base::Status Opening::openRecording(const QString& file) {
     auto trace = observe::TraceReader::open(file.toStdString());
     if (!trace) return trace.error();
     m_again = again;
-    leave();
+    m_parts.content.replace(WindowContent::Kind::recording);
     m_parts.opener.say({}, {});
     m_parts.session.startReplay(QFileInfo(file).completeBaseName(), std::move(*trace));
     loadCaptions(file);
@@ -202,7 +190,7 @@ base::Status Opening::openFiles(const QStringList& paths, const QString& workspa
     const auto found = resolveOfflinePaths(paths);
     if (!found) return found.error();
     m_again = again;
-    leave();
+    m_parts.content.replace(WindowContent::Kind::files);
     m_parts.opener.say({}, {});
     const bool postMortem = found->size() > 1;
     QStringList places;

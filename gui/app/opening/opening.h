@@ -5,11 +5,10 @@
 // closed and any lesson ends. A remote cluster is contacted first, and nothing is closed until it responds.
 #pragma once
 
-#include "gui/app/cluster_link.h"
 #include "gui/app/cluster_opener.h"
 #include "gui/app/cluster_visit.h"
-#include "gui/app/lesson_cluster.h"
 #include "gui/app/opening/cluster_connector.h"
+#include "gui/app/window_content.h"
 #include "gui/models/latest_task.h"
 #include "gui/models/settings.h"
 
@@ -31,9 +30,8 @@ public:
         Session& session;
         Settings& settings;
         ClusterOpener& opener;
-        ClusterLink& link;
+        WindowContent& content;
         ClusterVisit& visit;
-        LessonCluster& lessons;
     };
     static constexpr int kRemembered = 8;
 
@@ -67,7 +65,6 @@ private:
     void openFolder(const QString& folder);
     void loadCaptions(const QString& file);
     bool somethingIsOpen() const;
-    void leave();
     void fail(const QString& text);
     void remember(const RecentItem& item);
     void checkHistoryStart();
@@ -80,8 +77,7 @@ private:
     bool m_quietly = false;         // the window keeps its content while the remote cluster is contacted
     RecentItem m_visited;
     ClusterConnector m_connector;
-    QString m_shownWhileConnecting;  // the session's cluster name when the attempt began
-    QTimer m_looks;                  // checks whether the beginning of the session is still available
+    QTimer m_looks;  // checks whether the beginning of the session is still available
     observe::TimeNs m_beginNs = 0;
     bool m_toldOfBeginning = false;
     LatestTask m_captionRead;

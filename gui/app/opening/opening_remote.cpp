@@ -20,13 +20,10 @@ void Opening::listenToRemoteForm() {
             [this, opener] { startConnecting(opener->remoteForm()->connectRequest()); });
     connect(opener, &ClusterOpener::cancelRequested, this, &Opening::cancelConnecting);
     connect(opener, &ClusterOpener::disconnectRequested, this, [this] {
-        leave();
+        m_parts.content.replace(WindowContent::Kind::none);
         m_parts.session.close();
     });
-    // A lesson or an exercise has taken over the window.
-    connect(&m_parts.session, &Session::phaseChanged, this, [this] {
-        if (m_parts.session.clusterName() != m_shownWhileConnecting) cancelConnecting();
-    });
+    connect(&m_parts.content, &WindowContent::closed, this, &Opening::cancelConnecting);
     connect(m_parts.session.api(), &ClusterApi::endpointsChanged, this, &Opening::rememberKeyPrefix);
 }
 
@@ -41,7 +38,6 @@ void Opening::connectTo(const control::ConnectRequest& request) {
 }
 
 void Opening::startConnecting(const control::ConnectRequest& request) {
-    m_shownWhileConnecting = m_parts.session.clusterName();
     m_connector.start(request, [this, request](control::ConnectResult result) {
         ClusterOpener& opener = m_parts.opener;
         opener.setConnecting(false);
@@ -65,21 +61,20 @@ void Opening::cancelConnecting() {
 void Opening::showConnected(const control::ConnectRequest& remote, std::shared_ptr<control::Cluster> cluster) {
     OpenRequest request = remoteRequest(QString::fromStdString(cluster->status().spec.name));
     request.remote = remote;
-    leave();
     const RecentItem item = recentItemOf(remote);
     m_again = [this, item] { m_parts.opener.openThing(item); };
     remember(item);
     m_parts.opener.say({}, {});
-    m_parts.link.open(request, std::move(cluster));
+    m_parts.content.openCluster(request, std::move(cluster));
     emit m_parts.opener.done();
     m_parts.opener.remoteForm()->clearPassword();
 }
 
 // The user can change the key prefix while connected, and the next connection starts with that prefix.
 void Opening::rememberKeyPrefix() {
-    if (!m_parts.link.request().remote || !m_parts.session.api()->reachable()) return;
-    m_parts.link.setKeyPrefix(m_parts.session.api()->credentials().keyPrefix);
-    const RecentItem item = recentItemOf(*m_parts.link.request().remote);
+    if (!m_parts.content.link().request().remote || !m_parts.session.api()->reachable()) return;
+    m_parts.content.link().setKeyPrefix(m_parts.session.api()->credentials().keyPrefix);
+    const RecentItem item = recentItemOf(*m_parts.content.link().request().remote);
     if (m_opened.value(0) != item.key()) remember(item);
 }
 
@@ -87,9 +82,7 @@ OpenRequest Opening::remoteRequest(const QString& name) const {
     OpenRequest request = m_asked;
     request.name = name.toStdString();
     request.firstWrites = false;
-    if (!m_parts.link.request().name.empty())
-        request.recordFile.clear();  // do not overwrite the previous session's recording
-    return request;
+    return m_parts.content.withRecording(request);
 }
 
 void Opening::join(std::vector<control::JoinRequest> requests, bool agreed) {
@@ -109,7 +102,7 @@ void Opening::listenToVisit() {
     });
     connect(&m_parts.visit, &ClusterVisit::failed, this, [this](const QString& text) {
         fail(text);
-        emit m_parts.link.failed(text);
+        emit m_parts.content.link().failed(text);
     });
     connect(&m_parts.visit, &ClusterVisit::left, this, [this] {
         m_parts.opener.say({}, {});
