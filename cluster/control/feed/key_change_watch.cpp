@@ -16,7 +16,6 @@
 namespace raftarium::control {
 namespace {
 
-constexpr std::size_t kMaxWatchEventsPerSecond = 2000, kMaxWatchBytesPerSecond = 4 << 20;
 constexpr std::chrono::milliseconds kFirstWatchRetry{1000}, kMaxWatchRetry{30'000};
 constexpr std::chrono::milliseconds kCredentialsCheckInterval{1000};
 
@@ -114,17 +113,6 @@ void KeyChangeWatch::watch(std::unique_lock<std::mutex>& lock, const client::Cli
     if (m_state != State::watching) m_recent.complete = false;
 }
 
-bool KeyChangeWatch::exceedsBudget(const client::WatchUpdate& update) {
-    const auto now = std::chrono::steady_clock::now();
-    if (now - m_budgetStart >= std::chrono::seconds(1)) {
-        m_budgetStart = now;
-        m_budgetEvents = m_budgetBytes = 0;
-    }
-    m_budgetEvents += update.events.size();
-    for (const client::WatchEvent& event : update.events) m_budgetBytes += event.kv.key.size() + event.kv.value.size();
-    return m_budgetEvents > kMaxWatchEventsPerSecond || m_budgetBytes > kMaxWatchBytesPerSecond;
-}
-
 void KeyChangeWatch::onUpdate(const client::WatchUpdate& update) {
     const std::lock_guard lock(m_mutex);
     if (update.canceled || update.header.clusterId != m_clusterId) return;
@@ -146,7 +134,7 @@ void KeyChangeWatch::onUpdate(const client::WatchUpdate& update) {
         if (changes.size() >= telemetry::kMaxRecentChanges) changes.pop_front();
         changes.push_back(keyChangeOf(event, sub));
     }
-    if (!exceedsBudget(update)) return;
+    if (m_budget.spend(update.events)) return;
     m_state = State::overloaded;
     m_changed.notify_all();
 }

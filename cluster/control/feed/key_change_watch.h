@@ -5,7 +5,7 @@
 // cluster is too busy, it cancels the watch for a while instead of downloading every change.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
+#include "cluster/client/watch_budget.h"
 #include "cluster/observe/event.h"
 
 #include <chrono>
@@ -45,7 +45,6 @@ private:
     void watch(std::unique_lock<std::mutex>& lock, const client::ClientOptions& options, bool resume);
     bool isOutdated(const client::ClientOptions& options) const;
     void onUpdate(const client::WatchUpdate& update);
-    bool exceedsBudget(const client::WatchUpdate& update);
 
     const std::uint64_t m_clusterId;
     const std::function<client::Credentials()> m_credentials;
@@ -54,8 +53,7 @@ private:
     std::vector<std::string> m_endpoints;
     RecentKeyChanges m_recent;
     State m_state = State::creating;
-    std::chrono::steady_clock::time_point m_budgetStart;
-    std::size_t m_budgetEvents = 0, m_budgetBytes = 0;
+    client::WatchBudget m_budget{2000, 4 << 20};
     bool m_watchesAllKeys = false, m_stop = false;
     std::thread m_thread;
 };

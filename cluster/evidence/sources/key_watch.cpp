@@ -64,7 +64,7 @@ void KeyWatch::onUpdate(client::WatchUpdate update) {
     m_compactRevision = std::max(m_compactRevision, update.compactRevision);
     if (!m_running || update.canceled) return;
     std::vector<client::WatchEvent>& events = update.events;
-    if (!fitsBudget(events)) {
+    if (!m_budget.spend(events)) {
         // If the history alone is too large, the next attempt does without it.
         m_readsHistory = !m_starting;
         return stop({false, m_starting ? 0 : events.size()}, kWatchRetryPause);
@@ -86,19 +86,6 @@ void KeyWatch::onEnd(const base::Error& error) {
     const std::lock_guard lock(m_mutex);
     const bool compacted = error.code == base::Errc::outOfRange;
     if (m_running) stop({!compacted && isRefusal(error)}, compacted ? Clock::duration() : kWatchRetryPause);
-}
-
-bool KeyWatch::fitsBudget(const std::vector<client::WatchEvent>& events) {
-    constexpr std::size_t kBytesPerChange = 16 << 10;  // a large value counts as several changes
-    if (const auto now = Clock::now(); now >= m_budgetEnd) {
-        m_budgetEnd = now + std::chrono::seconds(1);
-        m_budget = kChangesPerSecondMax;
-    }
-    std::size_t cost = 0;
-    for (const client::WatchEvent& event : events) cost += 1 + event.kv.value.size() / kBytesPerChange;
-    if (cost > m_budget) return false;
-    m_budget -= cost;
-    return true;
 }
 
 void KeyWatch::stop(const WatchStop& reason, Clock::duration pause) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/client/etcd_client.h"
+#include "cluster/client/watch_budget.h"
 #include "cluster/evidence/core/inputs.h"
 
 #include <chrono>
@@ -37,7 +38,6 @@ private:
     void start();
     void onUpdate(client::WatchUpdate update);
     void onEnd(const base::Error& error);
-    bool fitsBudget(const std::vector<client::WatchEvent>& events);
     void stop(const WatchStop& reason, Clock::duration pause);
 
     client::EtcdClient& m_client;
@@ -50,8 +50,8 @@ private:
     std::optional<WatchStart> m_starting;  // set until the watch is created and the history has arrived
     std::int64_t m_compactRevision = 0;
     bool m_readsHistory = true, m_awaitsHistory = false;
-    Clock::time_point m_retryAt, m_budgetEnd;
-    std::size_t m_budget = 0;
+    Clock::time_point m_retryAt;
+    client::WatchBudget m_budget{kChangesPerSecondMax, 16 << 20};
 
     std::unique_ptr<client::WatchHandle> m_watch;  // last, so that its thread ends first
 };

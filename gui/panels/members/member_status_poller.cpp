@@ -10,25 +10,12 @@
 
 namespace raftarium::gui {
 
-namespace {
-constexpr std::int64_t kStatusTimeoutMs = 1000;
-}  // namespace
-
-MemberStatusPoller::Statuses MemberStatusPoller::read(Clients& clients, const std::vector<Roster::Endpoint>& members) {
+MemberStatusPoller::Statuses MemberStatusPoller::read(StatusReader& clients,
+                                                      const std::vector<Roster::Endpoint>& members) {
     Statuses statuses;
     for (const Roster::Endpoint& member : members) {
         if (member.address.isEmpty()) continue;
-        Connection& connection = clients[member.address];
-        if (!connection.client || connection.credentials != member.credentials) {
-            client::ClientOptions options;
-            options.endpoints = {member.address.toStdString()};
-            options.credentials = member.credentials;
-            options.dialTimeoutMs = options.requestTimeoutMs = kStatusTimeoutMs;
-            connection = {client::EtcdClient::create(options), member.credentials};
-        }
-        if (connection.denied) continue;
-        const auto status = connection.client->status();
-        connection.denied = !status && isAccessError(status.error());
+        const auto status = clients.read(member);
         if (status)
             statuses[member.name] = {QString::fromStdString(status->version), status->dbSize, status->raftIndex};
     }
@@ -37,7 +24,7 @@ MemberStatusPoller::Statuses MemberStatusPoller::read(Clients& clients, const st
 
 void MemberStatusPoller::clear() {
     m_statuses.clear();
-    m_clients = std::make_shared<Clients>();
+    m_clients = std::make_shared<StatusReader>();
     m_sincePoll.invalidate();
 }
 

@@ -5,8 +5,7 @@
 // lives on the GUI thread and runs one poll at a time on a pool thread.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
-#include "gui/models/roster.h"
+#include "gui/panels/status_reader.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -40,16 +39,10 @@ signals:
     void changed();
 
 private:
-    struct Connection {
-        std::unique_ptr<client::EtcdClient> client;
-        client::Credentials credentials;
-        bool denied = false;  // with these credentials
-    };
-    using Clients = std::map<QString, Connection>;  // by address
     using Statuses = std::map<QString, Status>;
-    static Statuses read(Clients& clients, const std::vector<Roster::Endpoint>& members);
+    static Statuses read(StatusReader& clients, const std::vector<Roster::Endpoint>& members);
 
-    std::shared_ptr<Clients> m_clients = std::make_shared<Clients>();  // used by one poll at a time
+    std::shared_ptr<StatusReader> m_clients = std::make_shared<StatusReader>();  // used by one poll at a time
     Statuses m_statuses;
     QElapsedTimer m_sincePoll;
     bool m_polling = false;

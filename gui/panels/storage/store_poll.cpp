@@ -5,12 +5,13 @@
 
 #include "cluster/client/etcd_client.h"
 #include "gui/models/node_knowledge.h"
+#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
+#include "gui/panels/status_reader.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <map>
@@ -20,7 +21,6 @@ namespace raftarium::gui {
 
 namespace {
 constexpr std::uint32_t kPartsShown = 8;
-constexpr std::int64_t kSizeWithinMs = 1000;
 
 std::uint64_t storeFileBytes(const Roster::Endpoint& member) {  // 0: there is none
     if (!member.can().localProcess) return 0;
@@ -42,21 +42,9 @@ std::vector<client::AlarmInfo> alarmsAmong(const std::vector<std::string>& error
 }  // namespace
 
 struct StorePoller::Clients {
-    std::map<QString, std::unique_ptr<client::EtcdClient>> api;       // by address
+    StatusReader statuses;
     std::map<QString, std::unique_ptr<client::StoreReader>> readers;  // by socket
-    client::Credentials credentials;                                  // of `api`
 
-    client::EtcdClient& apiOf(const Roster::Endpoint& member) {
-        auto& client = api[member.address];
-        if (!client) {
-            client::ClientOptions options;
-            options.endpoints = {member.address.toStdString()};
-            options.credentials = member.credentials;
-            options.dialTimeoutMs = options.requestTimeoutMs = kSizeWithinMs;
-            client = client::EtcdClient::create(options);
-        }
-        return *client;
-    }
     client::StoreReader& readerOf(const Roster::Endpoint& member) {
         auto& reader = readers[member.adminSocket];
         if (!reader) reader = client::StoreReader::create("unix:" + member.adminSocket.toStdString());
@@ -66,15 +54,13 @@ struct StorePoller::Clients {
     StorePoll poll(const QString& chosen, const std::vector<Roster::Endpoint>& members) {
         StorePoll out;
         out.member = chosen;
-        if (!members.empty() && std::exchange(credentials, members.front().credentials) != members.front().credentials)
-            api.clear();
         for (const Roster::Endpoint& member : members) {
             if (member.address.isEmpty()) {
                 out.sizes.push_back({member.name, 0, 0});
                 out.unreachable = out.unreachable || member.name == chosen;
                 continue;
             }
-            const auto status = apiOf(member).status();
+            const auto status = statuses.read(member);
             out.sizes.push_back({member.name, status ? status->dbSize : 0, status ? status->dbSizeInUse : 0});
             if (member.name != chosen) continue;
             if (member.can().storeInternals) {
@@ -106,26 +92,18 @@ struct StorePoller::Clients {
 };
 
 StorePoller::StorePoller(std::function<void(StorePoll)> taken)
-    : m_taken(std::make_shared<std::function<void(StorePoll)>>(std::move(taken))),
-      m_clients(std::make_shared<Clients>()) {}
-
-StorePoller::~StorePoller() = default;
+    : m_taken(std::move(taken)), m_clients(std::make_shared<Clients>()) {}
 
 void StorePoller::ask(const QString& member, const std::vector<Roster::Endpoint>& members) {
     if (m_asking) return;
     m_asking = true;
-    QThreadPool::globalInstance()->start([this, member, members, clients = m_clients, taken = std::weak_ptr(m_taken)] {
-        auto answer = std::make_shared<StorePoll>(clients->poll(member, members));
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [this, answer, taken] {
-                const auto call = taken.lock();
-                if (!call) return;
-                m_asking = false;
-                (*call)(std::move(*answer));
-            },
-            Qt::QueuedConnection);
-    });
+    onPool(
+        this, [member, members, clients = m_clients] { return clients->poll(member, members); },
+        [this](StorePoll poll) {
+            m_asking = false;
+            if (poll.denied) m_clients = std::make_shared<Clients>();  // the user may try again
+            m_taken(std::move(poll));
+        });
 }
 
 }  // namespace raftarium::gui

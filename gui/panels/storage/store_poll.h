@@ -33,11 +33,10 @@ struct StorePoll {
     std::vector<StoreSize> sizes;           // of all members
 };
 
-class StorePoller {
+class StorePoller : public QObject {
 public:
     // `taken` gets each answer, on the GUI thread, unless this is gone by then.
     explicit StorePoller(std::function<void(StorePoll)> taken);
-    ~StorePoller();
 
     bool asking() const { return m_asking; }
     void ask(const QString& member, const std::vector<Roster::Endpoint>& members);
@@ -45,8 +44,8 @@ public:
 private:
     struct Clients;
 
-    std::shared_ptr<std::function<void(StorePoll)>> m_taken;  // answers hold it weakly
-    std::shared_ptr<Clients> m_clients;                       // used by one question at a time
+    std::function<void(StorePoll)> m_taken;
+    std::shared_ptr<Clients> m_clients;  // used by one question at a time
     bool m_asking = false;
 };
 
