@@ -3,11 +3,11 @@
 
 // These tests cover what the Keys workspace says about versions: summaries, diffs, and reading them from files.
 #include "cluster/base/clock.h"
+#include "cluster/keys/offline_reader.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/app/cluster_link.h"
 #include "gui/keys/edit/key_acts.h"
 #include "gui/keys/history/version_list.h"
-#include "gui/keys/source/offline_reader.h"
 #include "gui/keys/tree/key_tree.h"
 #include "gui/keys/value/change_summary.h"
 #include "gui/keys/value/value_lines.h"
@@ -68,7 +68,7 @@ class TestKeyVersions : public QObject {
         return path;
     }
     // Returns the results of the reads that the models make.
-    static QStringList readEverything(const KeyReader& reader) {
+    static QStringList readEverything(const keys::KeyReader& reader) {
         QStringList results;
         const std::string all(1, '\0');
         for (const std::int64_t revision : {0, 2, 4, 7, 9}) {
@@ -111,7 +111,7 @@ private slots:
     void aSecretStaysHiddenUntilRevealed() {
         const std::string before = secret("b2xk"), after = secret("bmV3");
         QCOMPARE(summarizeChange(before, after), QString("data.password changed"));
-        QCOMPARE(objectLabel(after).value_or(""), std::string("Secret (v1)"));
+        QCOMPARE(keys::objectLabel(after).value_or(""), std::string("Secret (v1)"));
         for (const auto form : {ValueLines::Automatic, ValueLines::Text, ValueLines::Json, ValueLines::Hex}) {
             const ValueLines::Shown shown = ValueLines::show(&before, after, form, 80);
             QCOMPARE(shown.concealed, form != ValueLines::Automatic);
@@ -190,7 +190,7 @@ private slots:
             for (const char* pair : {"a1", "a2", "b1", "a3", "c1", "a", "a4", "d1"})  // revisions 2 to 9
                 QVERIFY(pair[1] ? client->put({pair[0]}, pair + 1).ok() : client->remove(pair).ok());
             QVERIFY(client->compact(4, true).ok());
-            live = readEverything(LiveReader(*client));
+            live = readEverything(keys::LiveReader(*client));
         }
         session.startOffline("files", {QString::fromStdString(spec->nodes.front().dataDir)});
         KeySource source;
@@ -199,7 +199,7 @@ private slots:
         tree.setSource(&source);
         tree.setActive(true);
         QTRY_COMPARE_WITH_TIMEOUT(session.offline()->state(), OfflineSource::Loaded, kWithinMs);
-        QCOMPARE(readEverything(OfflineReader(session.offline()->store())), live);
+        QCOMPARE(readEverything(keys::OfflineReader(session.offline()->store())), live);
         QVERIFY(source.readOnly());
         QTRY_COMPARE_WITH_TIMEOUT(tree.totalKeys(), 4.0, kWithinMs);
 
@@ -227,9 +227,9 @@ private slots:
         QCOMPARE(firstCount, -1.0);
         QCOMPARE(tree.item(0)->keys, std::int64_t{99});
 
-        const OfflineReader reader(session.offline()->store());
+        const keys::OfflineReader reader(session.offline()->store());
         QCOMPARE(reader.changedSince({{"big/", true}, {"other/", true}}, 102),
-                 std::vector({LaterChange::changed, LaterChange::none}));
+                 std::vector({keys::LaterChange::changed, keys::LaterChange::none}));
     }
 
     void anExportIsPrivateAndNeverEmpty() {

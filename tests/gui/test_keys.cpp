@@ -5,9 +5,9 @@
 // values as lines. The store is one that a recording would know.
 #include "cluster/base/rng.h"
 #include "cluster/client/etcd_client.h"
+#include "cluster/keys/recorded_store.h"
 #include "gui/keys/history/key_axis.h"
 #include "gui/keys/history/key_history.h"
-#include "gui/keys/source/recorded_store.h"
 #include "gui/keys/tree/key_rows.h"
 #include "gui/keys/value/value_lines.h"
 #include "tests/runner/test_class.h"
@@ -31,7 +31,7 @@ class TestStore {
 public:
     client::KeyValue put(const std::string& key, const std::string& value = "v") { return write(key, value, false); }
     client::KeyValue remove(const std::string& key) { return write(key, {}, true); }
-    RangeCall range() {
+    keys::RangeCall range() {
         return [this](const std::string& key, const client::RangeOptions& options) {
             ++calls;
             auto answer = m_store.range(key, options);
@@ -64,7 +64,7 @@ private:
         return now;
     }
 
-    RecordedStore m_store;
+    keys::RecordedStore m_store;
     std::map<std::string, client::KeyValue> m_now;
     std::int64_t m_revision = 1;
 };
@@ -76,19 +76,19 @@ QStringList texts(const KeyRows& rows, int role = KeyRows::NameRole) {
 }
 
 // Reads a level to its end.
-void readLevel(KeyRows& rows, const RangeCall& range, const std::string& level, std::size_t itemsMax = 400) {
-    KeyPageQuery query;
+void readLevel(KeyRows& rows, const keys::RangeCall& range, const std::string& level, std::size_t itemsMax = 400) {
+    keys::KeyPageQuery query;
     query.prefix = level;
     query.itemsMax = itemsMax;
     do {
-        const auto page = readKeyPage(range, query);
+        const auto page = keys::readKeyPage(range, query);
         QVERIFY(page.ok());
         rows.take(level, *page);
         query.from = page->next;
     } while (!query.from.empty());
 }
 
-void openBranch(KeyRows& rows, const RangeCall& range, const std::string& branch) {
+void openBranch(KeyRows& rows, const keys::RangeCall& range, const std::string& branch) {
     const int row = rows.branchRow(branch);
     QVERIFY2(row >= 0, branch.c_str());
     rows.open(row);
@@ -116,11 +116,11 @@ private slots:
         TestStore store;
         for (int i = 0; i < 30'000; ++i) store.put("big/" + std::to_string(100'000 + i));
         for (const char* key : {"a", "big", "small/1", "small/2", "z"}) store.put(key);
-        KeyPageQuery query;
-        const auto page = readKeyPage(store.range(), query);
+        keys::KeyPageQuery query;
+        const auto page = keys::readKeyPage(store.range(), query);
         QVERIFY(page.ok());
         std::vector<std::string> names;
-        for (const KeyItem& item : page->items) names.push_back(item.key + "=" + std::to_string(item.keys));
+        for (const keys::KeyItem& item : page->items) names.push_back(item.key + "=" + std::to_string(item.keys));
         QCOMPARE(names, (std::vector<std::string>{"a=1", "big=1", "big/=30000", "small/=2", "z=1"}));
         QCOMPARE(page->keys, std::int64_t{30'005});
         QVERIFY(page->next.empty());
@@ -131,11 +131,11 @@ private slots:
         TestStore store;
         for (const std::string branch : {"a/", "b/", "c/"})
             for (int i = 0; i < 100 + branch[0] - 'a'; ++i) store.put(branch + std::to_string(i));
-        KeyPageQuery query;
+        keys::KeyPageQuery query;
         query.timeLimit = {};
         KeyRows rows;
         for (int pages = 1; pages <= 3; ++pages) {
-            const KeyPage page = readKeyPage(store.range(), query).value();
+            const keys::KeyPage page = keys::readKeyPage(store.range(), query).value();
             rows.take({}, page);
             QCOMPARE(page.items.size(), std::size_t{1});
             QCOMPARE(page.next.empty(), pages == 3);
@@ -143,7 +143,7 @@ private slots:
         }
         QCOMPARE(texts(rows, KeyRows::KeysRole), QStringList({"100", "101", "102"}));
         query.itemsMin = 2;
-        QCOMPARE(readKeyPage(store.range(), query)->items.size(), std::size_t{2});
+        QCOMPARE(keys::readKeyPage(store.range(), query)->items.size(), std::size_t{2});
     }
 
     // Page by page the same rows come as at once, in the order of the store.
@@ -230,13 +230,13 @@ private slots:
         for (int i = 10; i < 30; ++i) store.put("k" + std::to_string(i));
         KeyRows rows;
         rows.begin({});
-        KeyPageQuery query;
+        keys::KeyPageQuery query;
         query.itemsMax = 10;
-        rows.take({}, *readKeyPage(store.range(), query));
+        rows.take({}, *keys::readKeyPage(store.range(), query));
         QCOMPARE(rows.rowCount(), 11);
         QCOMPARE(rows.kind(10), KeyRows::More);
         query.from = rows.unreadFrom({});
-        const KeyPage page = *readKeyPage(store.range(), query);
+        const keys::KeyPage page = *keys::readKeyPage(store.range(), query);
         const client::KeyValue made = store.put("k205"), gone = store.remove("k21");
         rows.change(made, false);  // not read yet: no row
         rows.change(gone, true);
@@ -300,12 +300,12 @@ private slots:
     void searchGoesPageByPage() {
         TestStore store;
         for (int i = 0; i < 45'000; ++i) store.put("n/" + std::to_string(100'000 + i));
-        KeySearch search;
+        keys::KeySearch search;
         search.needle = "99";
         std::size_t found = 0;
         int pages = 0;
         do {
-            const auto matches = searchKeys(store.range(), search);
+            const auto matches = keys::searchKeys(store.range(), search);
             QVERIFY(matches.ok());
             found += matches->items.size();
             search = matches->next;
@@ -324,13 +324,13 @@ private slots:
         for (int i = 0; i < 1000; ++i) store.put("k" + std::to_string(10'000 + i), "value " + std::to_string(i));
         for (int i = 0; i < 300; ++i)
             store.put("large" + std::to_string(100 + i), std::string(128 << 10, 'x') + "value 7");
-        KeySearch search;
+        keys::KeySearch search;
         search.needle = "value 7";
         search.values = true;
         std::size_t found = 0;
         std::int64_t most = 0, last = 0;
         do {
-            const auto matches = searchKeys(store.range(), search);
+            const auto matches = keys::searchKeys(store.range(), search);
             QVERIFY(matches.ok());
             found += matches->items.size();
             most = std::max(most, matches->searched);
@@ -343,7 +343,7 @@ private slots:
     }
 
     void deletedKeysOfARecording() {
-        RecordedStore store;
+        keys::RecordedStore store;
         const auto add = [&](const char* key, std::int64_t revision, bool deleted) {
             observe::KeyChanged change;
             change.main = revision;
@@ -357,7 +357,7 @@ private slots:
         add("a", 4, true);
         add("a", 5, false);
         add("b", 6, true);
-        const KeyChanges changes = store.changesUpTo(5);
+        const keys::KeyChanges changes = store.changesUpTo(5);
         QCOMPARE(store.changesUpTo(0).to, std::int64_t{6});
         QVERIFY(!changes.hasOlder);
         QStringList all;
@@ -367,7 +367,7 @@ private slots:
     }
 
     void aRecordingHasTheBeginningOfAValue() {
-        RecordedStore store;
+        keys::RecordedStore store;
         observe::KeyChanged change;
         change.main = 2;
         change.version = 1;
@@ -393,13 +393,13 @@ private slots:
         store.put("a");
         store.remove("b");
         store.put("d");
-        QCOMPARE(countChangedSince(store.range(), {}, then), std::int64_t{3});
-        KeyPageQuery query;
+        QCOMPARE(keys::countChangedSince(store.range(), {}, then), std::int64_t{3});
+        keys::KeyPageQuery query;
         query.revision = then;
-        const auto page = readKeyPage(store.range(), query);
+        const auto page = keys::readKeyPage(store.range(), query);
         QStringList later;
-        for (const KeyItem& item : page->items)
-            if (changeSince(store.range(), item, then) == LaterChange::changed)
+        for (const keys::KeyItem& item : page->items)
+            if (keys::changeSince(store.range(), item, then) == keys::LaterChange::changed)
                 later << QString::fromStdString(item.key);
         QCOMPARE(later, QStringList({"a", "b"}));
     }
@@ -410,15 +410,17 @@ private slots:
         const std::int64_t then = store.revision();
         store.put("edited/1");
         store.remove("shrunk/2");
-        const RangeCall failing = [](const auto&, const auto&) { return base::Error{base::Errc::timeout, "timeout"}; };
-        const RangeCall tooLarge = [&](const std::string& key, const client::RangeOptions& options) {
+        const keys::RangeCall failing = [](const auto&, const auto&) {
+            return base::Error{base::Errc::timeout, "timeout"};
+        };
+        const keys::RangeCall tooLarge = [&](const std::string& key, const client::RangeOptions& options) {
             return options.minModRevision == 0 ? store.range()(key, options) : failing(key, options);
         };
-        QCOMPARE(changeSince(tooLarge, {"edited/", true, 1}, then), LaterChange::unknown);
-        QCOMPARE(changeSince(tooLarge, {"shrunk/", true, 2}, then), LaterChange::changed);
-        QCOMPARE(changeSince(failing, {"same/", true, 1}, then), LaterChange::unknown);
-        QCOMPARE(changeSince(failing, {"same/1"}, then), LaterChange::unknown);
-        QCOMPARE(changeSince(store.range(), {"same/", true, kUncounted}, then), LaterChange::none);
+        QCOMPARE(keys::changeSince(tooLarge, {"edited/", true, 1}, then), keys::LaterChange::unknown);
+        QCOMPARE(keys::changeSince(tooLarge, {"shrunk/", true, 2}, then), keys::LaterChange::changed);
+        QCOMPARE(keys::changeSince(failing, {"same/", true, 1}, then), keys::LaterChange::unknown);
+        QCOMPARE(keys::changeSince(failing, {"same/1"}, then), keys::LaterChange::unknown);
+        QCOMPARE(keys::changeSince(store.range(), {"same/", true, keys::kUncounted}, then), keys::LaterChange::none);
     }
 
     // Two generations, a compaction that kept one version of the first, a lease on the last.

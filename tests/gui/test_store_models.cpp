@@ -3,7 +3,7 @@
 
 // The models of the Watches, Leases and Storage tabs, on recordings of a few events.
 #include "cluster/base/clock.h"
-#include "gui/keys/source/lagging_read.h"
+#include "cluster/keys/lagging_read.h"
 #include "gui/models/app_watch_id.h"
 #include "gui/panels/storage/key_rows_view.h"
 #include "gui/panels/storage/storage_figures.h"
@@ -53,15 +53,15 @@ class TestStoreModels : public QObject {
 private slots:
     void aReadWaitsForALaggingNode() {
         base::ApiError localError = base::ApiError::futureRevision;
-        const RangeCall node = [&](const std::string&, const client::RangeOptions& options) {
+        const keys::RangeCall node = [&](const std::string&, const client::RangeOptions& options) {
             using Result = base::Result<client::RangeResult>;
             return options.serializable ? Result(base::makeError(localError)) : Result(client::RangeResult());
         };
         client::RangeOptions options;
         options.serializable = true;
-        QVERIFY(readAfterCatchUp(node, "x", options).ok());
+        QVERIFY(keys::readAfterCatchUp(node, "x", options).ok());
         localError = base::ApiError::compacted;
-        QVERIFY(!readAfterCatchUp(node, "x", options).ok());
+        QVERIFY(!keys::readAfterCatchUp(node, "x", options).ok());
     }
 
     void stepsBackToWork() {

@@ -52,12 +52,12 @@ struct KeyActs::Export {
     std::int64_t revision = 0, limit = kKeysExportedMost, keys = 0;
 
     // The next page. At the end `span` is behind the last one.
-    base::Status writeOn(const RangeCall& range);
+    base::Status writeOn(const keys::RangeCall& range);
 };
 
 KeyActs::~KeyActs() = default;
 
-base::Status KeyActs::Export::writeOn(const RangeCall& range) {
+base::Status KeyActs::Export::writeOn(const keys::RangeCall& range) {
     const client::KeySpan& one = spans[span];
     client::RangeOptions options;
     options.rangeEnd = one.rangeEnd;
@@ -93,7 +93,7 @@ void KeyActs::exportChosen(KeyTree* tree, double revision, const QString& file) 
 
 void KeyActs::exportKey(const QByteArray& key, ExportScope scope, double revision, const QString& file) {
     const QByteArray start = scope == OneKey     ? key
-                             : scope == Siblings ? key.left(key.lastIndexOf(kKeySeparator) + 1)
+                             : scope == Siblings ? key.left(key.lastIndexOf(keys::kKeySeparator) + 1)
                                                  : QByteArray();
     exportSets({{start.toStdString(), scope != OneKey}}, revision, file);
 }
@@ -137,15 +137,16 @@ void KeyActs::beginExport(const std::vector<control::KeySet>& sets, double revis
 void KeyActs::exportOn() {
     emit progressed();
     const bool asked =
-        m_source && m_source->run<base::Status>(
-                        this, [job = m_export](const KeyReader& reader) { return job->writeOn(reader.rangeCall()); },
-                        [this, job = m_export](const base::Status& status) {
-                            if (job != m_export) return;  // cancelled
-                            if (status && job->span < job->spans.size())
-                                exportOn();
-                            else
-                                finishExport(status);
-                        });
+        m_source &&
+        m_source->run<base::Status>(
+            this, [job = m_export](const keys::KeyReader& reader) { return job->writeOn(reader.rangeCall()); },
+            [this, job = m_export](const base::Status& status) {
+                if (job != m_export) return;  // cancelled
+                if (status && job->span < job->spans.size())
+                    exportOn();
+                else
+                    finishExport(status);
+            });
     if (!asked) finishExport(base::Error{base::Errc::unavailable, tr("No node is reachable.").toStdString()});
 }
 

@@ -103,12 +103,12 @@ QString KeyHistory::shortText() const {
 }
 
 QString KeyHistory::prefixText() const {
-    const QByteArray prefix = m_key.left(m_key.lastIndexOf(kKeySeparator) + 1);
+    const QByteArray prefix = m_key.left(m_key.lastIndexOf(keys::kKeySeparator) + 1);
     return QString::fromStdString(base::byteTextEnds(prefix.toStdString(), kKeyHeadingBytes));
 }
 
 QString KeyHistory::nameText() const {
-    const QByteArray name = m_key.mid(m_key.lastIndexOf(kKeySeparator) + 1);
+    const QByteArray name = m_key.mid(m_key.lastIndexOf(keys::kKeySeparator) + 1);
     return QString::fromStdString(base::byteTextEnds(name.toStdString(), kKeyHeadingBytes));
 }
 
@@ -158,7 +158,7 @@ QString KeyHistory::lease() const {
     return id == 0 ? QString() : QString::fromStdString(base::leaseIdText(id));
 }
 
-KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known,
+KeyHistory::Answer KeyHistory::ask(const keys::KeyReader& reader, const std::string& key, const client::KeyPast* known,
                                    std::size_t max, std::int64_t scanFrom) {
     Answer answer;
     client::RangeOptions now;
@@ -205,7 +205,7 @@ void KeyHistory::refresh() {
     const auto known = m_known && !compacted && !reload ? std::make_shared<client::KeyPast>(m_past) : nullptr;
     m_asking = m_source->run<Answer>(
         this,
-        [key = m_key.toStdString(), known, max = m_max, scanFrom = m_scanFrom](const KeyReader& reader) {
+        [key = m_key.toStdString(), known, max = m_max, scanFrom = m_scanFrom](const keys::KeyReader& reader) {
             return ask(reader, key, known.get(), max, scanFrom);
         },
         [this, ticket = m_read.ticket(), reload](Answer answer) {

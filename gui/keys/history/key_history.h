@@ -174,8 +174,8 @@ private:
         bool same = false;  // nothing has changed since the last one
         std::int64_t revision = 0, keepVersions = -1;
     };
-    static Answer ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known, std::size_t max,
-                      std::int64_t scanFrom);
+    static Answer ask(const keys::KeyReader& reader, const std::string& key, const client::KeyPast* known,
+                      std::size_t max, std::int64_t scanFrom);
     const client::KeyValue* shown() const;  // at `asOf`; null: it was not there
     const client::KeyValue* putAt(std::int64_t revision) const;
     std::int64_t neighborOf(std::int64_t revision, int direction) const;  // the next put; 0 if there is none

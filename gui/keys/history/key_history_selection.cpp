@@ -136,7 +136,8 @@ void KeyHistory::findRevision(double revision) {
         return;
     }
     m_source->run<QByteArray>(
-        this, [wanted](const KeyReader& reader) { return QByteArray::fromStdString(reader.keyChangedAt(wanted)); },
+        this,
+        [wanted](const keys::KeyReader& reader) { return QByteArray::fromStdString(reader.keyChangedAt(wanted)); },
         [this, wanted, ticket = m_find.ticket()](QByteArray key) {
             if (ticket.expired()) return;
             // A range request cannot find a deletion, but the telemetry may have reported it.

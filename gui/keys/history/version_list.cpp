@@ -69,10 +69,10 @@ void VersionList::rebuild() {
     readVisibleRows();
 }
 
-VersionList::Details VersionList::readDetails(const KeyReader& reader, const std::string& key,
+VersionList::Details VersionList::readDetails(const keys::KeyReader& reader, const std::string& key,
                                               std::vector<VersionRow> rows, std::int64_t compactRevision) {
-    std::map<double, base::Result<StoredValue>> values;  // neighboring rows need the same values
-    const auto valueAt = [&](double revision) -> const base::Result<StoredValue>& {
+    std::map<double, base::Result<keys::StoredValue>> values;  // neighboring rows need the same values
+    const auto valueAt = [&](double revision) -> const base::Result<keys::StoredValue>& {
         if (!values.contains(revision))
             values.emplace(revision, reader.value(key, static_cast<std::int64_t>(revision), compactRevision));
         return values.at(revision);
@@ -89,7 +89,7 @@ VersionList::Details VersionList::readDetails(const KeyReader& reader, const std
         if (!value || (row.previous > 0 && !valueAt(row.previous))) {
             row.summary = tr("The value could not be read.");
         } else if (row.previous > 0) {
-            const StoredValue& before = *valueAt(row.previous);
+            const keys::StoredValue& before = *valueAt(row.previous);
             const bool partial = before.bytes.size() < before.size || value->bytes.size() < value->size;
             row.summary = partial ? tr("Only the beginning was recorded") : summarizeChange(before.bytes, value->bytes);
         }
@@ -113,7 +113,7 @@ void VersionList::readVisibleRows() {
     m_reading = m_history->source()->run<Details>(
         this,
         [key = m_history->key().toStdString(), wanted, boundary = m_history->past().compactRevision](
-            const KeyReader& reader) { return readDetails(reader, key, wanted, boundary); },
+            const keys::KeyReader& reader) { return readDetails(reader, key, wanted, boundary); },
         [this, ticket = m_read.ticket()](Details details) {
             m_reading = false;
             if (!ticket.expired()) m_details.merge(details);

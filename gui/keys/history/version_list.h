@@ -46,7 +46,7 @@ signals:
 
 private:
     using Details = std::map<double, VersionRow>;  // by revision
-    static Details readDetails(const KeyReader& reader, const std::string& key, std::vector<VersionRow> rows,
+    static Details readDetails(const keys::KeyReader& reader, const std::string& key, std::vector<VersionRow> rows,
                                std::int64_t compactRevision);
     int countOf(Kind kind) const;
     void rebuild();

@@ -3,7 +3,7 @@
 
 #include "gui/keys/source/key_feed.h"
 
-#include "gui/keys/source/key_page.h"
+#include "cluster/keys/key_page.h"
 
 #include <QCoreApplication>
 #include <QPointer>
@@ -50,7 +50,7 @@ void KeyFeed::start(ClusterApi& api, const std::string& prefix, std::int64_t fro
     client::WatchOptions options;
     options.startRevision = fromRevision;
     client::RangeOptions range;
-    const std::string key = beginRange(prefix, range);
+    const std::string key = keys::beginRange(prefix, range);
     options.rangeEnd = range.rangeEnd;
     m_handle = api.watch(
         key, options,
@@ -60,10 +60,10 @@ void KeyFeed::start(ClusterApi& api, const std::string& prefix, std::int64_t fro
                 if (waiting->events.size() >= kWaitingMax) waiting->lost = true;
                 if (waiting->lost) break;
                 if (event.kv.value.find(valueFilter) == std::string::npos) event.deleted = true;
-                if (auto label = objectLabel(event.kv.value)) event.kv.value = std::move(*label);
-                if (event.kv.value.size() > kBeginningMax) {
+                if (auto label = keys::objectLabel(event.kv.value)) event.kv.value = std::move(*label);
+                if (event.kv.value.size() > keys::kBeginningMax) {
                     // One more than is shown, so that it is known to be longer.
-                    event.kv.value.resize(kBeginningMax + 1);
+                    event.kv.value.resize(keys::kBeginningMax + 1);
                     event.kv.value.shrink_to_fit();
                 }
                 waiting->events.push_back(std::move(event));

@@ -3,8 +3,8 @@
 
 #include "gui/keys/source/key_source.h"
 
-#include "gui/keys/source/offline_reader.h"
-#include "gui/keys/source/recorded_reader.h"
+#include "cluster/keys/offline_reader.h"
+#include "cluster/keys/recorded_reader.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -91,11 +91,11 @@ void KeySource::followSession() {
 
 void KeySource::openStore() {
     m_reader.reset();
-    m_recording = recorded() ? std::make_shared<RecordedStore>() : nullptr;
+    m_recording = recorded() ? std::make_shared<keys::RecordedStore>() : nullptr;
     m_indexedEvents = 0;
     const auto preview = offline() ? session()->offline()->preview() : nullptr;
     if (offline() && (preview || session()->offline()->readable()))
-        m_reader = std::make_shared<OfflineReader>(preview ? preview : session()->offline()->store());
+        m_reader = std::make_shared<keys::OfflineReader>(preview ? preview : session()->offline()->store());
     if (std::exchange(m_previewing, preview != nullptr)) m_store.clear();  // what was read is incomplete
     detectReplacement();
     updateCompactRevision();
@@ -132,7 +132,7 @@ void KeySource::indexRecording() {
         if (const auto* compacted = std::get_if<observe::Compacted>(&event.kind))
             m_recording->compacted(compacted->revision);
     }
-    m_reader = std::make_shared<RecordedReader>(std::exchange(m_recording, nullptr));
+    m_reader = std::make_shared<keys::RecordedReader>(std::exchange(m_recording, nullptr));
     emit changed();
 }
 

@@ -5,8 +5,9 @@
 // call blocks the GUI thread.
 #pragma once
 
+#include "cluster/keys/live_reader.h"
+#include "cluster/keys/recorded_store.h"
 #include "gui/keys/source/key_selection.h"
-#include "gui/keys/source/live_reader.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/session_model.h"
 
@@ -19,8 +20,6 @@
 #include <utility>
 
 namespace raftarium::gui {
-
-class RecordedStore;
 
 class KeySource : public raftarium::gui::SessionModel {
     Q_OBJECT
@@ -64,13 +63,13 @@ public:
     // Runs `work` on a pool thread and then `done` on the GUI thread, unless `receiver` is gone by then. Returns false
     // and calls neither if the source is not ready.
     template <typename Result>
-    bool run(QObject* receiver, std::function<Result(const KeyReader&)> work, std::function<void(Result)> done) {
+    bool run(QObject* receiver, std::function<Result(const keys::KeyReader&)> work, std::function<void(Result)> done) {
         if (!ready()) return false;
         if (live())
             session()->api()->run<Result>(
                 receiver,
                 [work = std::move(work), socket = adminSocket(), prefix = m_keyPrefix](client::EtcdClient& client) {
-                    return work(LiveReader(client, socket, prefix));
+                    return work(keys::LiveReader(client, socket, prefix));
                 },
                 std::move(done));
         else
@@ -96,9 +95,9 @@ private:
     void indexRecording();
 
     QPointer<KeySelection> m_selection;
-    QString m_store;                             // see KeySelection::State::store
-    std::shared_ptr<const KeyReader> m_reader;   // of a recording or of files
-    std::shared_ptr<RecordedStore> m_recording;  // while the recording is being indexed
+    QString m_store;                                   // see KeySelection::State::store
+    std::shared_ptr<const keys::KeyReader> m_reader;   // of a recording or of files
+    std::shared_ptr<keys::RecordedStore> m_recording;  // while the recording is being indexed
     std::string m_keyPrefix;
     std::size_t m_indexedEvents = 0;
     std::int64_t m_compacted = 0;

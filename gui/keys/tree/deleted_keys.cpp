@@ -5,7 +5,7 @@
 
 namespace raftarium::gui {
 
-void DeletedKeys::addOlder(const KeyChanges& window) {
+void DeletedKeys::addOlder(const keys::KeyChanges& window) {
     for (auto change = window.changes.rbegin(); change != window.changes.rend(); ++change)
         if (!m_seen.contains(change->key)) addNewer(change->key, change->modRevision, change->version == 0);
     m_searchedFrom = window.from;

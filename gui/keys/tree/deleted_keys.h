@@ -5,7 +5,7 @@
 // of revisions at a time, while new changes keep arriving.
 #pragma once
 
-#include "gui/keys/source/key_search.h"
+#include "cluster/keys/key_search.h"
 
 #include <map>
 #include <string>
@@ -18,17 +18,17 @@ public:
     // Only keys that contain `needle` are collected.
     explicit DeletedKeys(std::string needle = {}) : m_needle(std::move(needle)) {}
 
-    void addOlder(const KeyChanges& window);
+    void addOlder(const keys::KeyChanges& window);
     void addNewer(const std::string& key, std::int64_t revision, bool deleted);
 
-    const std::map<std::string, KeyItem>& keys() const { return m_deleted; }
+    const std::map<std::string, keys::KeyItem>& keys() const { return m_deleted; }
     std::int64_t searchedFrom() const { return m_searchedFrom; }  // 0 before the first window
     bool hasOlder() const { return m_hasOlder; }
     bool confirmed() const { return m_confirmed; }
 
 private:
     std::string m_needle;
-    std::map<std::string, KeyItem> m_deleted;
+    std::map<std::string, keys::KeyItem> m_deleted;
     std::unordered_set<std::string> m_seen;  // older changes of these keys do not matter
     std::int64_t m_searchedFrom = 0;
     bool m_hasOlder = true, m_confirmed = true;

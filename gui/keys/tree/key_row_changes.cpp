@@ -21,7 +21,7 @@ void KeyRows::change(const client::KeyValue& kv, bool deleted) {
 }
 
 void KeyRows::changeInPage(const client::KeyValue& kv, bool deleted, const std::string& parent, const std::string& from,
-                           const KeyPage& page) {
+                           const keys::KeyPage& page) {
     if (kv.modRevision <= page.revision || !kv.key.starts_with(parent) || kv.key < from) return;
     if (!page.next.empty() && kv.key >= page.next) return;
     if (m_needle && kv.key.find(*m_needle) == std::string::npos) return;
@@ -32,7 +32,7 @@ void KeyRows::changeInPage(const client::KeyValue& kv, bool deleted, const std::
 
 void KeyRows::changeBelow(const client::KeyValue& kv, bool deleted, std::size_t parentSize, int depth) {
     while (!m_needle) {
-        const std::size_t cut = kv.key.find(kKeySeparator, parentSize);
+        const std::size_t cut = kv.key.find(keys::kKeySeparator, parentSize);
         if (cut == std::string::npos) break;
         const std::string branch = kv.key.substr(0, cut + 1);
         const int row = find(branch, Branch);
@@ -86,7 +86,7 @@ void KeyRows::changeKey(const client::KeyValue& kv, bool deleted, std::size_t pa
     if (row < 0) made = std::make_unique<Row>();
     Row& target = made ? *made : *m_rows[static_cast<std::size_t>(row)];
     target.item = {kv.key, false, 1, kv.version, kv.createRevision, kv.modRevision, kv.lease};
-    target.beginning = kv.value.substr(0, kBeginningMax);
+    target.beginning = kv.value.substr(0, keys::kBeginningMax);
     target.valueSize = kv.value.size();
     target.detailed = true;
     if (!made) return touched(row);

@@ -28,7 +28,7 @@ QString KeyRows::nameOf(const Row& row, bool whole) const {
     // At the first level the whole key is the name; a key that ends with the separator of its branch keeps its last
     // part.
     std::size_t from = whole || row.depth == 0 ? 0 : row.parentSize;
-    if (from >= row.item.key.size()) from = row.item.key.rfind(kKeySeparator, from < 2 ? 0 : from - 2) + 1;
+    if (from >= row.item.key.size()) from = row.item.key.rfind(keys::kKeySeparator, from < 2 ? 0 : from - 2) + 1;
     const std::string name = row.item.key.substr(std::min(from, row.item.key.size()));
     return whole ? textOfBytes(name) : QString::fromStdString(base::byteTextEnds(name, kRowNameBytes));
 }
@@ -74,9 +74,9 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
         case LeaseRole:
             return row.item.lease == 0 ? QString() : QString::fromStdString(base::leaseIdText(row.item.lease));
         case LaterRole:
-            return row.later == LaterChange::changed;
+            return row.later == keys::LaterChange::changed;
         case LaterUnknownRole:
-            return row.later == LaterChange::unknown;
+            return row.later == keys::LaterChange::unknown;
         case ChosenRole:
             return row.kind == More ? 0 : static_cast<int>(m_choice.markOf(row.item.key, row.kind == Branch));
         case PartlyRole:

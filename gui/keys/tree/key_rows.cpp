@@ -17,7 +17,7 @@ int KeyRows::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
-const KeyItem* KeyRows::item(int row) const {
+const keys::KeyItem* KeyRows::item(int row) const {
     return row >= 0 && row < rowCount() ? &m_rows[static_cast<std::size_t>(row)]->item : nullptr;
 }
 
@@ -69,7 +69,7 @@ void KeyRows::begin(std::string prefix, std::optional<std::string> needle) {
     endResetModel();
 }
 
-void KeyRows::take(const std::string& parent, const KeyPage& page) {
+void KeyRows::take(const std::string& parent, const keys::KeyPage& page) {
     const auto unread = m_unread.find(parent);
     const int more = unread == m_unread.end() ? -1 : find(unread->second, More);
     int depth = 0;
@@ -79,18 +79,18 @@ void KeyRows::take(const std::string& parent, const KeyPage& page) {
     }
     if (parent == m_prefix && unread == m_unread.end()) {
         m_total = page.keys;
-        m_totalCounted = page.keys != kUncounted;
+        m_totalCounted = page.keys != keys::kUncounted;
         m_totalAt = page.revision;
     }
     Rows rows;
-    for (const KeyItem& item : page.items) {
+    for (const keys::KeyItem& item : page.items) {
         auto row = std::make_unique<Row>();
         row->kind = item.branch ? Branch : Key;
         row->item = item;
         row->depth = depth;
         row->parentSize = parent.size();
         row->countedAt = page.revision;
-        row->counted = item.keys != kUncounted;
+        row->counted = item.keys != keys::kUncounted;
         rows.push_back(std::move(row));
     }
     if (page.next.empty()) {
@@ -188,7 +188,7 @@ void KeyRows::close(int row) {
     remove(static_cast<std::size_t>(row) + 1, behind);
 }
 
-void KeyRows::take(const KeyDetail& detail) {
+void KeyRows::take(const keys::KeyDetail& detail) {
     const int row = find(detail.key, detail.branch ? Branch : Key);
     if (row < 0) return;
     Row& target = *m_rows[static_cast<std::size_t>(row)];
@@ -224,7 +224,7 @@ void KeyRows::setCount(const std::string& branch, std::int64_t keys) {
 
 void KeyRows::forgetLater() {
     for (const auto& row : m_rows) {
-        row->later = LaterChange::none;
+        row->later = keys::LaterChange::none;
         row->detailed = false;
     }
     if (!m_rows.empty()) emit dataChanged(index(0), index(rowCount() - 1), {LaterRole, LaterUnknownRole});
@@ -238,7 +238,7 @@ std::vector<std::string> KeyRows::openBranches() const {
 }
 
 void KeyRows::toggleChosen(int row) {
-    const KeyItem* const one = item(row);
+    const keys::KeyItem* const one = item(row);
     if (!one || kind(row) == More) return;
     m_choice.toggle(one->key, one->branch, one->keys);
     emit dataChanged(index(0), index(rowCount() - 1), {ChosenRole, PartlyRole});

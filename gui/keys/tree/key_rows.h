@@ -7,7 +7,7 @@
 #pragma once
 
 #include "cluster/client/etcd_types.h"
-#include "gui/keys/source/key_page.h"
+#include "cluster/keys/key_page.h"
 #include "gui/keys/tree/key_choice.h"
 
 #include <QAbstractListModel>
@@ -59,7 +59,7 @@ class KeyRows : public QAbstractListModel {
     // Begins anew: below this prefix, or (flat) with keys that contain `needle`.
     void begin(std::string prefix, std::optional<std::string> needle = std::nullopt);
     // The next page of a level. Its rows take the place of the row More that stood for them.
-    void take(const std::string& parent, const KeyPage& page);
+    void take(const std::string& parent, const keys::KeyPage& page);
     // Becomes what the other one is, by the fewest steps, so that a view keeps its place.
     void adopt(KeyRows& other);
     void open(int row);   // a row More follows, which is to be read
@@ -68,12 +68,12 @@ class KeyRows : public QAbstractListModel {
     void change(const client::KeyValue& kv, bool deleted);
     // One that came while a page from `from` on was read: the page may not have it, what was there before has it.
     void changeInPage(const client::KeyValue& kv, bool deleted, const std::string& parent, const std::string& from,
-                      const KeyPage& page);
-    void take(const KeyDetail& detail);
+                      const keys::KeyPage& page);
+    void take(const keys::KeyDetail& detail);
     void setCount(const std::string& branch, std::int64_t keys);  // of a branch row, or of the whole prefix
     void forgetLater();                                           // the marks of what changed later
 
-    const KeyItem* item(int row) const;
+    const keys::KeyItem* item(int row) const;
     Kind kind(int row) const { return m_rows[static_cast<std::size_t>(row)]->kind; }
     bool isOpen(int row) const { return m_rows[static_cast<std::size_t>(row)]->open; }
     bool hasDetail(int row) const { return m_rows[static_cast<std::size_t>(row)]->detailed; }
@@ -96,14 +96,14 @@ signals:
 private:
     struct Row {
         Kind kind = Key;
-        KeyItem item;
+        keys::KeyItem item;
         int depth = 0;
         std::size_t parentSize = 0;  // the level's prefix is the beginning of the key
         bool open = false;
         std::int64_t countedAt = 0;  // revision of `item.keys`
         bool counted = true;         // if false, `item.keys` is kUncounted or left from an earlier read
         bool detailed = false;
-        LaterChange later = LaterChange::none;
+        keys::LaterChange later = keys::LaterChange::none;
         std::string beginning;
         std::size_t valueSize = 0;
     };
@@ -117,8 +117,8 @@ private:
     void changeKey(const client::KeyValue& kv, bool deleted, std::size_t parentSize, int depth);
     bool changeBranch(int row, const client::KeyValue& kv, bool deleted);
     bool isUnread(const std::string& parent, const std::string& key) const;
-    void recountChosen(const KeyItem& item, std::int64_t keys) {
-        if (keys != kUncounted && m_choice.recount(item.key, item.branch, keys)) emit choiceChanged();
+    void recountChosen(const keys::KeyItem& item, std::int64_t keys) {
+        if (keys != keys::kUncounted && m_choice.recount(item.key, item.branch, keys)) emit choiceChanged();
     }
     void touched(int row) { emit dataChanged(index(row), index(row)); }
     QString nameOf(const Row& row, bool whole) const;

@@ -133,8 +133,8 @@ void KeyTree::refresh() {
     if (!m_reading) readAll();
 }
 
-KeyPageQuery KeyTree::queryOf(const std::string& level) const {
-    KeyPageQuery query;
+keys::KeyPageQuery KeyTree::queryOf(const std::string& level) const {
+    keys::KeyPageQuery query;
     query.prefix = level;
     query.revision = m_revision;
     query.itemsMax = std::clamp(rowsOf(level), kKeysAPageMin, kKeysAPageMax);
@@ -144,7 +144,7 @@ KeyPageQuery KeyTree::queryOf(const std::string& level) const {
 
 // Reads the top level and the open branches again, each at least as far as before.
 void KeyTree::readAll() {
-    std::vector<KeyPageQuery> queries;
+    std::vector<keys::KeyPageQuery> queries;
     const auto ask = [&](const std::string& level) {
         queries.push_back(queryOf(level));
         queries.back().itemsMin = rowsOf(level);
@@ -153,15 +153,15 @@ void KeyTree::readAll() {
     for (const std::string& branch : openBranches())
         if (branch.starts_with(prefix()) && branch != prefix()) ask(branch);
     m_reading = m_source->run<Levels>(
-        this, [queries](const KeyReader& reader) { return readLevels(reader, queries); },
+        this, [queries](const keys::KeyReader& reader) { return readLevels(reader, queries); },
         [this, round = m_round](Levels levels) { finish(std::move(levels), round); });
     emit stateChanged();
 }
 
-KeyTree::Levels KeyTree::readLevels(const KeyReader& reader, const std::vector<KeyPageQuery>& queries) {
+KeyTree::Levels KeyTree::readLevels(const keys::KeyReader& reader, const std::vector<keys::KeyPageQuery>& queries) {
     Levels out;
     std::int64_t revision = 0;
-    for (KeyPageQuery query : queries) {
+    for (keys::KeyPageQuery query : queries) {
         if (query.revision == 0) query.revision = revision;  // all levels are of one revision
         auto page = reader.page(query);
         if (page) {
@@ -272,13 +272,13 @@ int KeyTree::parentRow(int row) const { return item(row) ? branchRow(parentOf(ro
 void KeyTree::readMore(const std::string& parent) {
     const QByteArray level = QByteArray::fromStdString(parent);
     if (!m_source || m_levelsAsked.contains(level)) return;
-    KeyPageQuery query = queryOf(parent);
+    keys::KeyPageQuery query = queryOf(parent);
     query.from = unreadFrom(parent);
     if (query.from.empty()) return;
     if (query.from == parent) query.from.clear();  // the first page
-    const bool asked = m_source->run<base::Result<KeyPage>>(
-        this, [query](const KeyReader& reader) { return reader.page(query); },
-        [this, level, query, round = m_round](base::Result<KeyPage> page) {
+    const bool asked = m_source->run<base::Result<keys::KeyPage>>(
+        this, [query](const keys::KeyReader& reader) { return reader.page(query); },
+        [this, level, query, round = m_round](base::Result<keys::KeyPage> page) {
             if (round != m_round || !m_levelsAsked.remove(level)) return;
             if (!page) {
                 m_retry.schedule();

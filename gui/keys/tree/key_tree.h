@@ -5,8 +5,8 @@
 // older revision it marks what has changed since. It sends no requests while `active` is false.
 #pragma once
 
+#include "cluster/keys/key_search.h"
 #include "gui/keys/source/key_feed.h"
-#include "gui/keys/source/key_search.h"
 #include "gui/keys/source/key_source.h"
 #include "gui/keys/source/retry_timer.h"
 #include "gui/keys/tree/deleted_keys.h"
@@ -119,16 +119,16 @@ signals:
 
 private:
     struct Levels {
-        std::vector<std::pair<std::string, KeyPage>> pages;  // by branch, those above first
-        std::int64_t compactRevision = 0;                    // set where the query was refused for it
+        std::vector<std::pair<std::string, keys::KeyPage>> pages;  // by branch, those above first
+        std::int64_t compactRevision = 0;                          // set where the query was refused for it
         base::Status status;
     };
-    static Levels readLevels(const KeyReader& reader, const std::vector<KeyPageQuery>& queries);
+    static Levels readLevels(const keys::KeyReader& reader, const std::vector<keys::KeyPageQuery>& queries);
 
     void clear();
     void refresh();  // like reload(), but the backoff continues
     void openMainBranch();
-    KeyPageQuery queryOf(const std::string& level) const;
+    keys::KeyPageQuery queryOf(const std::string& level) const;
     void readAll();
     void finish(Levels levels, quint64 round);
     void fail(const base::Error& error, std::int64_t compactRevision);
@@ -140,9 +140,9 @@ private:
     void readUpTo(const std::string& level, const std::string& key);
     void beginSearch();
     void searchOn();
-    void showFound(const KeyPage& page);
-    void takeChanges(base::Result<KeyChanges> found, quint64 round);
-    void takeMatches(base::Result<KeyMatches> found, quint64 round);
+    void showFound(const keys::KeyPage& page);
+    void takeChanges(base::Result<keys::KeyChanges> found, quint64 round);
+    void takeMatches(base::Result<keys::KeyMatches> found, quint64 round);
     void showDeleted(std::int64_t revision);
     void applyToDeleted(const std::vector<client::WatchEvent>& events);
     void follow();
@@ -156,7 +156,7 @@ private:
     bool m_showsValues = true;
     bool m_active = false, m_opensMainBranch = false, m_mainBranchOpened = false;
     Where m_where = Beginning;
-    KeySearch m_search;  // how far it came
+    keys::KeySearch m_search;  // how far it came
     DeletedKeys m_deleted;
     std::int64_t m_searchLimit = 0;  // a search for deletions pauses once it has read this many revisions
     QString m_typed, m_error;

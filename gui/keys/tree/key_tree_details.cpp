@@ -14,14 +14,14 @@ constexpr int kKeyRowsAhead = 40;  // rows that are read before they come into v
 constexpr std::size_t kDetailsAtOnce = 40;
 constexpr std::size_t kRemoteDetailsAtOnce = 10;  // the request rate is limited, so the rows fill in smaller steps
 
-std::vector<KeyDetail> readRowDetails(const KeyReader& reader, const std::vector<KeyItem>& items,
-                                      std::int64_t revision) {
-    std::vector<KeyDetail> details = readKeyDetails(reader.rangeCall(), items, revision);
+std::vector<keys::KeyDetail> readRowDetails(const keys::KeyReader& reader, const std::vector<keys::KeyItem>& items,
+                                            std::int64_t revision) {
+    std::vector<keys::KeyDetail> details = keys::readKeyDetails(reader.rangeCall(), items, revision);
     if (revision == 0) return details;
-    const std::vector<LaterChange> changed = reader.changedSince(items, revision);
+    const std::vector<keys::LaterChange> changed = reader.changedSince(items, revision);
     auto detail = details.begin();  // a key whose read failed has no detail
     for (std::size_t i = 0; i < items.size() && detail != details.end(); ++i)
-        if (detail->key == items[i].key) detail++->later = items[i].isDeleted() ? LaterChange::none : changed[i];
+        if (detail->key == items[i].key) detail++->later = items[i].isDeleted() ? keys::LaterChange::none : changed[i];
     return details;
 }
 
@@ -45,7 +45,7 @@ void KeyTree::readDetails() {
     if (m_detailing || !m_source || !m_active || (m_reading && !searches())) return;
     if (m_detailsRetry.isActive() || (!m_showsValues && m_revision == 0)) return;
     const std::size_t batch = m_source->remote() ? kRemoteDetailsAtOnce : kDetailsAtOnce;
-    std::vector<KeyItem> wanted;
+    std::vector<keys::KeyItem> wanted;
     for (const int ahead : {0, kKeyRowsAhead}) {
         const int end = std::min(m_last + ahead, rowCount() - 1) + 1;
         for (int row = std::max(0, m_first - ahead); row < end && wanted.size() < batch; ++row)
@@ -54,13 +54,15 @@ void KeyTree::readDetails() {
         if (!wanted.empty()) break;
     }
     if (wanted.empty()) return;
-    m_detailing = m_source->run<std::vector<KeyDetail>>(
+    m_detailing = m_source->run<std::vector<keys::KeyDetail>>(
         this,
-        [wanted, revision = m_revision](const KeyReader& reader) { return readRowDetails(reader, wanted, revision); },
-        [this, round = m_round, asked = wanted.size()](const std::vector<KeyDetail>& details) {
+        [wanted, revision = m_revision](const keys::KeyReader& reader) {
+            return readRowDetails(reader, wanted, revision);
+        },
+        [this, round = m_round, asked = wanted.size()](const std::vector<keys::KeyDetail>& details) {
             m_detailing = false;
             if (round == m_round)
-                for (const KeyDetail& detail : details) take(detail);
+                for (const keys::KeyDetail& detail : details) take(detail);
             if (details.size() == asked || round != m_round)
                 readDetails();  // other rows may have come into view
             else
@@ -75,11 +77,11 @@ void KeyTree::countBranches() {
     using Counts = std::map<std::string, std::int64_t>;
     m_counting = m_source->run<Counts>(
         this,
-        [branches, revision = m_revision](const KeyReader& reader) {
+        [branches, revision = m_revision](const keys::KeyReader& reader) {
             Counts counts;
             for (const std::string& branch : branches) {
-                const auto count = countKeys(reader.rangeCall(), branch, revision);
-                counts[branch] = count ? *count : kUncounted;
+                const auto count = keys::countKeys(reader.rangeCall(), branch, revision);
+                counts[branch] = count ? *count : keys::kUncounted;
             }
             return counts;
         },
@@ -98,8 +100,8 @@ void KeyTree::countLater() {
     if (m_revision == 0 || !m_source) return;
     m_source->run<std::int64_t>(
         this,
-        [from = prefix(), revision = m_revision](const KeyReader& reader) {
-            return countChangedSince(reader.rangeCall(), from, revision);
+        [from = prefix(), revision = m_revision](const keys::KeyReader& reader) {
+            return keys::countChangedSince(reader.rangeCall(), from, revision);
         },
         [this, round = m_round](std::int64_t count) {
             if (round != m_round) return;

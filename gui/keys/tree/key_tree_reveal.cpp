@@ -40,8 +40,8 @@ void KeyTree::revealOn() {
     }
     const std::string key = m_revealed;
     std::string level = prefix();
-    for (std::size_t cut = key.find(kKeySeparator, prefix().size()); cut != std::string::npos;
-         cut = key.find(kKeySeparator, cut + 1)) {
+    for (std::size_t cut = key.find(keys::kKeySeparator, prefix().size()); cut != std::string::npos;
+         cut = key.find(keys::kKeySeparator, cut + 1)) {
         const int row = branchRow(key.substr(0, cut + 1));
         if (row < 0) return readUpTo(level, key);
         if (!isOpen(row)) toggle(row);

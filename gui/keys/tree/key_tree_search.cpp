@@ -30,21 +30,22 @@ void KeyTree::beginSearch() {
 
 void KeyTree::searchOn() {
     if (m_where == Deleted)
-        m_searching = m_partInFlight = m_source->run<base::Result<KeyChanges>>(
+        m_searching = m_partInFlight = m_source->run<base::Result<keys::KeyChanges>>(
             this,
-            [to = m_searched > 0 ? m_deleted.searchedFrom() - 1 : m_revision](const KeyReader& reader) {
+            [to = m_searched > 0 ? m_deleted.searchedFrom() - 1 : m_revision](const keys::KeyReader& reader) {
                 return reader.changesUpTo(to);
             },
-            [this, round = m_round](base::Result<KeyChanges> found) { takeChanges(std::move(found), round); });
+            [this, round = m_round](base::Result<keys::KeyChanges> found) { takeChanges(std::move(found), round); });
     else
-        m_searching = m_partInFlight = m_source->run<base::Result<KeyMatches>>(
-            this, [search = m_search](const KeyReader& reader) { return searchKeys(reader.rangeCall(), search); },
-            [this, round = m_round](base::Result<KeyMatches> found) { takeMatches(std::move(found), round); });
+        m_searching = m_partInFlight = m_source->run<base::Result<keys::KeyMatches>>(
+            this,
+            [search = m_search](const keys::KeyReader& reader) { return keys::searchKeys(reader.rangeCall(), search); },
+            [this, round = m_round](base::Result<keys::KeyMatches> found) { takeMatches(std::move(found), round); });
     emit stateChanged();
 }
 
 // The rows that were found, in place of those that are there.
-void KeyTree::showFound(const KeyPage& page) {
+void KeyTree::showFound(const keys::KeyPage& page) {
     KeyRows fresh;
     fresh.begin({}, m_where == Values ? std::string() : m_bytes);  // the feed filters by value
     fresh.take({}, page);
@@ -55,7 +56,7 @@ void KeyTree::showFound(const KeyPage& page) {
     m_compactRevision = 0;
 }
 
-void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
+void KeyTree::takeMatches(base::Result<keys::KeyMatches> found, quint64 round) {
     if (round != m_round) return;
     m_partInFlight = false;
     if (!found) {
@@ -64,7 +65,7 @@ void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
         fail(found.error(), m_revision > 0 && m_revision < boundary ? boundary : 0);
         return;
     }
-    KeyPage page;
+    keys::KeyPage page;
     page.items = std::move(found->items);
     page.next = found->next.from;
     page.revision = found->revision;
@@ -94,7 +95,7 @@ void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
 }
 
 void KeyTree::showDeleted(std::int64_t revision) {
-    KeyPage page;
+    keys::KeyPage page;
     page.revision = revision;
     for (const auto& [key, item] : m_deleted.keys()) {
         if (page.items.size() == static_cast<std::size_t>(kFoundMax)) break;
@@ -117,7 +118,7 @@ double KeyTree::foundKeys() const {
     return rowCount() - (unreadFrom({}).empty() ? 0 : 1);
 }
 
-void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
+void KeyTree::takeChanges(base::Result<keys::KeyChanges> found, quint64 round) {
     if (round != m_round) return;
     m_partInFlight = false;
     if (!found) {

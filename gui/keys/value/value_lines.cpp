@@ -139,7 +139,7 @@ void ValueLines::ask() {
         this, [this] { read(); }, Qt::QueuedConnection);
 }
 
-base::Status ValueLines::readValues(const KeyReader& reader, std::int64_t oldest, Values& values) {
+base::Status ValueLines::readValues(const keys::KeyReader& reader, std::int64_t oldest, Values& values) {
     for (const auto& [revision, into] : {std::pair(values.a, &values.before), std::pair(values.b, &values.after)}) {
         if (revision == 0) continue;
         auto stored = reader.value(values.key.toStdString(), revision, oldest);
@@ -162,7 +162,7 @@ void ValueLines::read() {
     m_asking = m_source->run<Answer>(
         this,
         [key = m_key, a = m_a, b = m_b, oldest = m_oldest, form = m_form, columns = m_columns, revealed = m_revealed,
-         values = known ? m_values : nullptr](const KeyReader& reader) {
+         values = known ? m_values : nullptr](const keys::KeyReader& reader) {
             Answer answer;
             answer.values = values;
             if (!values) {

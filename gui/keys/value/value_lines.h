@@ -156,7 +156,7 @@ private:
     };
     void ask();
     void read();
-    static base::Status readValues(const KeyReader& reader, std::int64_t oldest, Values& values);
+    static base::Status readValues(const keys::KeyReader& reader, std::int64_t oldest, Values& values);
     void finish(Answer answer, const LatestTask::Ticket& ticket);
 
     QPointer<KeySource> m_source;

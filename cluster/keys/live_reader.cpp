@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/source/live_reader.h"
+#include "cluster/keys/live_reader.h"
 
 #include "cluster/client/changes.h"
 #include "cluster/client/store_reader.h"
-#include "gui/keys/source/lagging_read.h"
+#include "cluster/keys/lagging_read.h"
 
 #include <algorithm>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 base::Result<client::RangeResult> LiveReader::range(const std::string& key, const client::RangeOptions& options) const {
     if (m_adminSocket.empty() && (options.minModRevision != 0 || options.maxModRevision != 0)) {
@@ -79,4 +79,4 @@ std::optional<std::int64_t> LiveReader::leaseTtlSeconds(std::int64_t lease) cons
     return info && info->grantedTtl > 0 ? std::optional(info->grantedTtl) : std::nullopt;
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

@@ -4,13 +4,13 @@
 // RecordedReader reads the keys that changed during a recording.
 #pragma once
 
-#include "gui/keys/source/key_reader.h"
-#include "gui/keys/source/recorded_store.h"
+#include "cluster/keys/key_reader.h"
+#include "cluster/keys/recorded_store.h"
 
 #include <memory>
 #include <utility>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 class RecordedReader : public KeyReader {
 public:
@@ -42,4 +42,4 @@ private:
     std::shared_ptr<const RecordedStore> m_store;
 };
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

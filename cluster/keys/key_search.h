@@ -7,7 +7,7 @@
 
 #include "cluster/base/result.h"
 #include "cluster/client/etcd_client.h"
-#include "gui/keys/source/key_page.h"
+#include "cluster/keys/key_page.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 // KeySearch holds the query and the start of the next batch.
 struct KeySearch {
@@ -46,4 +46,4 @@ struct KeyChanges {
     bool confirmed = true;                  // see client::Changes
 };
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

@@ -7,14 +7,14 @@
 
 #include "cluster/client/key_past.h"
 #include "cluster/inspect/offline/offline_values.h"
-#include "gui/keys/source/key_page.h"
-#include "gui/keys/source/key_search.h"
+#include "cluster/keys/key_page.h"
+#include "cluster/keys/key_search.h"
 
 #include <optional>
 #include <string>
 #include <vector>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 struct StoredHistory {
     client::KeyPast past;
@@ -62,4 +62,4 @@ public:
     }
 };
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

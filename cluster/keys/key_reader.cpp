@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/source/key_reader.h"
+#include "cluster/keys/key_reader.h"
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 base::Result<KeyPage> KeyReader::page(const KeyPageQuery& query) const { return readKeyPage(rangeCall(), query); }
 
@@ -23,4 +23,4 @@ std::string KeyReader::keyChangedAt(std::int64_t revision) const {
     return found && !found->kvs.empty() ? found->kvs.front().key : std::string();
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

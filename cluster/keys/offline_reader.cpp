@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/source/offline_reader.h"
+#include "cluster/keys/offline_reader.h"
 
 #include <algorithm>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 namespace {
 
@@ -163,4 +163,4 @@ std::optional<std::int64_t> OfflineReader::leaseTtlSeconds(std::int64_t lease) c
     return m_store->leaseTtlSeconds(lease);
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

@@ -5,13 +5,13 @@
 #pragma once
 
 #include "cluster/inspect/offline/offline_store.h"
-#include "gui/keys/source/key_reader.h"
+#include "cluster/keys/key_reader.h"
 
 #include <memory>
 #include <mutex>
 #include <utility>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 class OfflineReader : public KeyReader {
 public:
@@ -40,4 +40,4 @@ private:
     mutable std::int64_t m_lastCount = 0;
 };
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/source/key_page.h"
+#include "cluster/keys/key_page.h"
 
 #include "cluster/client/etcd_client.h"
 #include "cluster/inspect/values/decoded_value.h"
@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 namespace {
 
@@ -193,4 +193,4 @@ std::int64_t countChangedSince(const RangeCall& range, const std::string& prefix
     return static_cast<std::int64_t>(later->kvs.size()) + gone;
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

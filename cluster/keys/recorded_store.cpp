@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/source/recorded_store.h"
+#include "cluster/keys/recorded_store.h"
 
 #include <algorithm>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 void RecordedStore::add(const observe::KeyChanged& change) {
     std::vector<client::KeyValue>& changes = m_changes[std::string(change.key.view())];
@@ -94,4 +94,4 @@ std::size_t RecordedStore::valueSize(const std::string& key, std::int64_t revisi
     return 0;
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

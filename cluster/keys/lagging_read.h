@@ -5,11 +5,11 @@
 #pragma once
 
 #include "cluster/base/api_error.h"
-#include "gui/keys/source/key_page.h"
+#include "cluster/keys/key_page.h"
 
 #include <string>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 // Repeats a serializable read as a linearizable one, which waits for the node to catch up, if the node is behind.
 inline base::Result<client::RangeResult> readAfterCatchUp(const RangeCall& range, const std::string& key,
@@ -21,4 +21,4 @@ inline base::Result<client::RangeResult> readAfterCatchUp(const RangeCall& range
     return range(key, options);
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

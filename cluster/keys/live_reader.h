@@ -4,11 +4,11 @@
 // LiveReader reads keys from a running cluster through etcd's API.
 #pragma once
 
-#include "gui/keys/source/key_reader.h"
+#include "cluster/keys/key_reader.h"
 
 #include <utility>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 class LiveReader : public KeyReader {
 public:
@@ -35,4 +35,4 @@ private:
     std::string m_adminSocket, m_keyPrefix;
 };
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

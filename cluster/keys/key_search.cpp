@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/source/key_search.h"
+#include "cluster/keys/key_search.h"
 
 #include <algorithm>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 namespace {
 
@@ -46,4 +46,4 @@ base::Result<KeyMatches> searchKeys(const RangeCall& range, const KeySearch& sea
     return out;
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

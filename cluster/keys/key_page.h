@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 // EtcdClient::range(), or its equivalent for a recording or for files.
 using RangeCall =
@@ -82,4 +82,4 @@ base::Result<std::int64_t> countKeys(const RangeCall& range, const std::string& 
 // Counts the keys that were put or deleted after `revision`. Returns -1 if there are too many keys to compare.
 std::int64_t countChangedSince(const RangeCall& range, const std::string& prefix, std::int64_t revision);
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys

@@ -6,9 +6,9 @@
 #pragma once
 
 #include "cluster/client/key_past.h"
+#include "cluster/keys/key_page.h"
+#include "cluster/keys/key_search.h"
 #include "cluster/observe/event.h"
-#include "gui/keys/source/key_page.h"
-#include "gui/keys/source/key_search.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace raftarium::gui {
+namespace raftarium::keys {
 
 class RecordedStore {
 public:
@@ -41,4 +41,4 @@ private:
     std::int64_t m_revision = 0, m_compacted = 0;
 };
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::keys
