@@ -36,13 +36,6 @@ Item {
     Keys.onLeftPressed: history.step(-1)
     Keys.onRightPressed: history.step(1)
 
-    Binding { target: root.history; property: "width"; value: root.width }
-    Binding {
-        target: root.history
-        property: "pitch"
-        value: Math.max(42 * Theme.u / 13, (String(root.history.lastChange).length + 1) * 0.6) * Theme.smallSize
-    }
-
     Rectangle {  // the keyboard is here
         anchors.fill: parent
         visible: root.activeFocus
@@ -56,6 +49,7 @@ Item {
         anchors.fill: parent
         clip: true
         history: root.history
+        pitch: Math.max(42 * Theme.u / 13, (String(root.history.lastChange).length + 1) * 0.6) * Theme.smallSize
         line: root.middle
         size: 22 * Theme.u
         digitWidth: Theme.smallSize * 0.62
@@ -67,16 +61,16 @@ Item {
         height: Theme.smallSize * 1.4
         TextLabel {
             id: compacted
-            visible: root.history.horizon > 0
+            visible: axis.horizon > 0
             width: Math.min(implicitWidth, parent.width * 0.6)
-            x: root.history.horizon + (root.history.horizon > width + Theme.gapSmall
+            x: axis.horizon + (axis.horizon > width + Theme.gapSmall
                                        ? -width - Theme.gapSmall : Theme.gapSmall)
             text: qsTr("compacted at %1").arg(String(root.history.compactRevision))
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize
         }
         Repeater {
-            model: root.history.bands
+            model: axis.bands
             TextLabel {
                 id: band
                 required property axisBandRow row
@@ -103,7 +97,7 @@ Item {
     }
 
     Repeater {
-        model: root.history.marks
+        model: axis.marks
         Item {
             id: mark
             required property axisMarkRow row
@@ -165,13 +159,13 @@ Item {
 
     Item {  // the flag: its pole stands at its left, so that the mark before it can be read
         id: flag
-        visible: root.history.flag >= 0 && root.history.marks.count > 0
-        x: Math.min(root.history.flag, root.width - width)
+        visible: axis.flag >= 0 && axis.marks.count > 0
+        x: Math.min(axis.flag, root.width - width)
         y: labels.height
         width: Math.max(flagText.implicitWidth + 2 * Theme.gap, 20)
         height: parent.height - y
         Rectangle {
-            x: root.history.flag - flag.x
+            x: axis.flag - flag.x
             y: root.badge / 2
             width: 2
             height: parent.height - y - Theme.smallSize
@@ -194,29 +188,29 @@ Item {
         MouseArea {
             anchors.fill: parent
             cursorShape: Qt.SizeHorCursor
-            onPositionChanged: event => root.moved(Math.max(1, root.history.revisionAt(mapToItem(root, event.x, 0).x)))
+            onPositionChanged: event => root.moved(Math.max(1, axis.revisionAt(mapToItem(root, event.x, 0).x)))
         }
     }
 
     Row {  // what does not fit
         id: pager
         anchors { right: parent.right; top: parent.top }
-        visible: root.history.older > 0 || root.history.shift > 0 || root.history.truncated
+        visible: axis.older > 0 || axis.shift > 0 || root.history.truncated
         IconButton {
             size: Theme.smallSize * 1.6
             text: "‹"
-            enabled: root.history.older > 0 || root.history.truncated
+            enabled: axis.older > 0 || root.history.truncated
             hint: root.history.truncated ? qsTr("Show older changes. Only the most recent history is loaded.")
-                                         : qsTr("%Ln older changes", "", root.history.older)
-            onClicked: root.history.older > 0 ? root.history.scroll(5) : root.history.loadOlder()
+                                         : qsTr("%Ln older changes", "", axis.older)
+            onClicked: axis.older > 0 ? axis.scroll(5) : root.history.loadOlder()
         }
         IconButton {
             size: Theme.smallSize * 1.6
             text: "›"
-            enabled: root.history.shift > 0
-            hint: qsTr("%Ln newer changes", "", root.history.shift)
-            onClicked: root.history.scroll(-5)
+            enabled: axis.shift > 0
+            hint: qsTr("%Ln newer changes", "", axis.shift)
+            onClicked: axis.scroll(-5)
         }
     }
-    WheelHandler { onWheel: event => root.history.scroll(event.angleDelta.y > 0 ? 1 : -1) }
+    WheelHandler { onWheel: event => axis.scroll(event.angleDelta.y > 0 ? 1 : -1) }
 }

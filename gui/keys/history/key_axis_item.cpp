@@ -26,16 +26,66 @@ void hatchRect(ShapeList& shapes, const QRectF& rect, const QColor& color) {
 }  // namespace
 
 KeyAxisItem::KeyAxisItem(QQuickItem* parent) : ShapeItem(parent) {
+    connect(this, &KeyAxisItem::axisChanged, this, [this] { redraw(); });
+    connect(this, &QQuickItem::widthChanged, this, &KeyAxisItem::layOut);
     connect(this, &KeyAxisItem::changed, this, [this] { redraw(); });
     connect(Theme::instance(), &Theme::changed, this, [this] { redraw(); });
+}
+
+void KeyAxisItem::setPitch(double pitch) {
+    if (pitch == m_pitch || pitch <= 0) return;
+    m_pitch = pitch;
+    layOut();
+}
+
+void KeyAxisItem::layOut() {
+    if (!m_history) return;
+    const std::int64_t newest = std::max({m_history->storeRevision(), static_cast<std::int64_t>(m_history->asOf())});
+    KeyAxis now = layOutKeyAxis(m_history->past(), newest, width(), m_pitch, static_cast<std::size_t>(m_shift));
+    const bool same = now.marks == m_axis.marks && now.generations == m_axis.generations &&
+                      now.leases == m_axis.leases && now.horizon == m_axis.horizon && now.older == m_axis.older;
+    m_axis = std::move(now);
+    showAxisRows();
+    if (!same) emit axisChanged();  // while the store goes on, what is drawn stays
+    emit flagChanged();
+}
+
+void KeyAxisItem::scroll(int changes) {
+    const int most = std::max(0, static_cast<int>(m_history->past().changes.size()) - 1);
+    const int wanted = std::clamp(m_shift + changes, 0, changes > 0 && m_axis.older == 0 ? m_shift : most);
+    if (wanted == m_shift) return;
+    m_shift = wanted;
+    layOut();
+}
+
+void KeyAxisItem::showAxisRows() {
+    static const QString kKinds[] = {QStringLiteral("put"), QStringLiteral("delete"), QStringLiteral("gone")};
+    std::vector<AxisMarkRow> marks;
+    for (const KeyAxis::Mark& mark : m_axis.marks)
+        marks.push_back({mark.x, kKinds[static_cast<std::size_t>(mark.kind)], static_cast<double>(mark.revision),
+                         static_cast<double>(mark.version), mark.kept});
+    m_marks.show(std::move(marks));
+    std::vector<AxisBandRow> bands;
+    for (const KeyAxis::Generation& band : m_axis.generations)
+        bands.push_back({band.from, band.to, bands.empty() ? -1 : bands.back().to, band.number,
+                         static_cast<double>(band.first), static_cast<double>(band.last)});
+    m_bands.show(std::move(bands));
+}
+
+double KeyAxisItem::flag() const {
+    const auto asOf = static_cast<std::int64_t>(m_history ? m_history->asOf() : 0);
+    return asOf == 0 || asOf >= m_history->storeRevision() ? -1 : m_axis.flagOf(asOf, m_pitch * 0.36);
 }
 
 void KeyAxisItem::setHistory(KeyHistory* history) {
     if (history == m_history) return;
     if (m_history) m_history->disconnect(this);
     m_history = history;
+    layOut();
     if (history) {
-        connect(history, &KeyHistory::axisChanged, this, [this] { redraw(); });
+        connect(history, &KeyHistory::advanced, this, &KeyAxisItem::layOut);
+        connect(history, &KeyHistory::asOfChanged, this, &KeyAxisItem::flagChanged);
+        connect(history, &KeyHistory::keyChanged, this, [this] { m_shift = 0; });
         connect(history, &KeyHistory::pairChanged, this, [this] { redraw(); });
     }
     emit changed();
@@ -78,7 +128,7 @@ void KeyAxisItem::drawMark(ShapeList& shapes, const KeyAxis::Mark& mark) const {
 void KeyAxisItem::draw(ShapeList& shapes) {
     if (!m_history) return;
     const Palette& palette = Theme::instance()->color();
-    const KeyAxis& axis = m_history->axis();
+    const KeyAxis& axis = m_axis;
     if (axis.horizon > 0) {
         hatchRect(shapes, QRectF(0, 0, axis.horizon, height()), withAlpha(palette.strongLine, 0.55F));
         shapes.dashedLine({axis.horizon, 0}, {axis.horizon, height()}, 1.5, 4, 3, palette.warning);

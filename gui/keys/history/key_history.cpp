@@ -85,14 +85,13 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_searching = m_accessDenied = false;
     m_retry.reset();
     m_selectsWhenLoaded = false;
-    m_shift = 0;
     m_keepVersions = -1;
     m_error.clear();
     emit keyChanged();
     emit pastChanged();
     emit stateChanged();
     emit pairChanged();
-    layOut();
+    emit advanced();
     refresh();
 }
 
@@ -132,7 +131,6 @@ void KeyHistory::setAsOf(double revision) {
     m_asOf = wanted;
     emit asOfChanged();
     emit stateChanged();
-    emit flagChanged();
     choosePair();
 }
 
@@ -223,7 +221,7 @@ void KeyHistory::refresh() {
                 m_storeRevision = std::max(m_storeRevision, answer.revision);
                 if (m_past.searchedTo != 0) m_past.searchedTo = std::max(m_past.searchedTo, answer.revision);
                 if (!std::exchange(m_error, QString()).isEmpty()) emit stateChanged();
-                layOut();
+                emit advanced();
             } else {
                 m_keepVersions = static_cast<int>(answer.keepVersions);
                 take(std::move(*answer.past), answer.revision);
@@ -249,7 +247,7 @@ void KeyHistory::take(client::KeyPast past, std::int64_t newestRevision) {
     choosePair();
     if (m_comparesWithPrevious) emit pairChanged();  // the version before B may be new, or compacted
     if (std::exchange(m_selectsWhenLoaded, false) && m_b != 0) selectInWindow(m_b);
-    layOut();
+    emit advanced();
 }
 
 QList<qreal> KeyHistory::keptWith(int versions) const {

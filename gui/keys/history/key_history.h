@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KeyHistory holds the changes of one key through all its generations, their layout on the revision axis, and the two
+// KeyHistory holds the changes of one key through all its generations, and the two
 // versions that are compared. A click chooses B, and A is the version that B is compared with.
 #pragma once
 
-#include "gui/keys/history/axis_rows.h"
-#include "gui/keys/history/key_axis.h"
 #include "gui/keys/source/key_source.h"
 #include "gui/keys/source/retry_timer.h"
 #include "gui/models/latest_task.h"
@@ -63,16 +61,6 @@ class KeyHistory : public QObject {
     Q_PROPERTY(bool comparesWithPrevious READ comparesWithPrevious WRITE setComparesWithPrevious NOTIFY pairChanged)
     Q_PROPERTY(bool followsNewest READ followsNewest NOTIFY pairChanged)
 
-    // The axis, in the pixels of `width`.
-    Q_PROPERTY(double width READ width WRITE setWidth NOTIFY axisChanged)
-    Q_PROPERTY(double pitch READ pitch WRITE setPitch NOTIFY axisChanged)
-    Q_PROPERTY(raftarium::gui::Rows* marks READ marks CONSTANT)  // AxisMarkRow
-    Q_PROPERTY(raftarium::gui::Rows* bands READ bands CONSTANT)  // AxisBandRow
-    Q_PROPERTY(double horizon READ horizon NOTIFY axisChanged)   // -1: none
-    Q_PROPERTY(double flag READ flag NOTIFY flagChanged)         // x of `asOf`; -1: the newest
-    Q_PROPERTY(double older READ older NOTIFY axisChanged)       // changes that are left out at the left
-    Q_PROPERTY(int shift READ shift NOTIFY axisChanged)          // and at the right
-
 public:
     static constexpr std::size_t kChangesMax = 500;       // until loadOlder() is called
     static constexpr std::size_t kRemoteChangesMax = 40;  // each version takes one request
@@ -119,19 +107,6 @@ public:
     double b() const { return static_cast<double>(m_b); }
     bool followsNewest() const { return m_follows; }
 
-    double width() const { return m_width; }
-    void setWidth(double width);
-    double pitch() const { return m_pitch; }
-    void setPitch(double pitch);
-    Rows* marks() { return &m_marks; }
-    Rows* bands() { return &m_bands; }
-    double horizon() const { return m_axis.horizon; }
-    double flag() const {
-        return m_asOf == 0 || m_asOf >= m_storeRevision ? -1 : m_axis.flagOf(m_asOf, m_pitch * 0.36);
-    }
-    double older() const { return static_cast<double>(m_axis.older); }
-    int shift() const { return m_shift; }
-
     Q_INVOKABLE void refresh();
     Q_INVOKABLE void choose(const QByteArray& key);  // also selects its revision in the window, once that is known
     Q_INVOKABLE void clear();
@@ -144,8 +119,6 @@ public:
     Q_INVOKABLE void stepA(int direction);
     Q_INVOKABLE void followAsOf();  // B becomes the version that is current at `asOf`
     Q_INVOKABLE void loadOlder();
-    Q_INVOKABLE void scroll(int changes);  // the axis, to older ones (1) or newer ones (-1)
-    Q_INVOKABLE double revisionAt(double x) const { return static_cast<double>(m_axis.revisionAt(x)); }
     // The revisions that stay if so many versions are kept and the key is put once more; the newest first.
     Q_INVOKABLE QList<qreal> keptWith(int versions) const;
     Q_INVOKABLE int versionsStored() const;
@@ -153,7 +126,7 @@ public:
     Q_INVOKABLE void findRevision(double revision);
 
     const client::KeyPast& past() const { return m_past; }
-    const KeyAxis& axis() const { return m_axis; }
+    std::int64_t storeRevision() const { return m_storeRevision; }
     void take(client::KeyPast past, std::int64_t newestRevision);
 
 signals:
@@ -165,8 +138,7 @@ signals:
     void stateChanged();
     void pastChanged();
     void pairChanged();
-    void axisChanged();
-    void flagChanged();
+    void advanced();  // the history or the store's revision has changed
 
 private:
     struct Answer {
@@ -183,8 +155,6 @@ private:
     void saveSelection();
     void restoreSelection();
     void followSelection();
-    void showAxisRows();
-    void layOut();
     void choosePair();
 
     QPointer<KeySource> m_source;
@@ -193,11 +163,7 @@ private:
     QByteArray m_key;
     QString m_error;
     client::KeyPast m_past;
-    KeyAxis m_axis;
-    double m_width = 0, m_pitch = 40;
     std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0;
-    RowModel<AxisMarkRow> m_marks;
-    RowModel<AxisBandRow> m_bands;
     std::size_t m_max = kChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
     std::int64_t m_scanFrom = 0;  // the oldest revision that the user asked to search; 0 for the default window
@@ -207,7 +173,7 @@ private:
     bool m_reload = false;  // the next read must not build on `m_past`
     LatestTask m_read;
     LatestTask m_find;
-    int m_shift = 0, m_keepVersions = -1;
+    int m_keepVersions = -1;
     bool m_active = false, m_asking = false, m_again = false, m_known = false, m_follows = true;
 };
 

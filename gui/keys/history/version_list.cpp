@@ -30,13 +30,13 @@ void VersionList::setHistory(KeyHistory* history) {
     reload();
 }
 
-int VersionList::countOf(Kind kind) const {
+int VersionList::countOf(version_kind::Kind kind) const {
     return static_cast<int>(std::ranges::count(m_rows.rows(), static_cast<int>(kind), &VersionRow::kind));
 }
 
 int VersionList::rowOf(double revision) const {
     const auto found = std::ranges::find_if(m_rows.rows(), [&](const VersionRow& row) {
-        return row.revision == revision && (row.kind == Put || row.kind == Tombstone);
+        return row.revision == revision && (row.kind == version_kind::Put || row.kind == version_kind::Tombstone);
     });
     return found == m_rows.rows().end() ? -1 : static_cast<int>(found - m_rows.rows().begin());
 }
@@ -56,7 +56,9 @@ void VersionList::setVisibleRows(int first, int last) {
 void VersionList::rebuild() {
     std::vector<VersionRow> rows = m_history ? versionRows(m_history->past()) : std::vector<VersionRow>();
     for (VersionRow& row : rows) {
-        const auto known = row.kind == Put || row.kind == Tombstone ? m_details.find(row.revision) : m_details.end();
+        const auto known = row.kind == version_kind::Put || row.kind == version_kind::Tombstone
+                               ? m_details.find(row.revision)
+                               : m_details.end();
         if (known == m_details.end()) continue;
         // Compacting or loading the version before changes what the summary compares.
         if (known->second.previous == row.previous)
@@ -107,7 +109,8 @@ void VersionList::readVisibleRows() {
     std::vector<VersionRow> wanted;
     for (int i = m_first; i <= m_last && i < m_rows.count() && wanted.size() < kVersionsPerRead; ++i) {
         const VersionRow& row = m_rows.rows()[static_cast<std::size_t>(i)];
-        if ((row.kind == Put || row.kind == Tombstone) && !m_details.contains(row.revision)) wanted.push_back(row);
+        if ((row.kind == version_kind::Put || row.kind == version_kind::Tombstone) && !m_details.contains(row.revision))
+            wanted.push_back(row);
     }
     if (wanted.empty()) return;
     m_reading = m_history->source()->run<Details>(

@@ -25,8 +25,6 @@ class VersionList : public QObject {
     Q_PROPERTY(int generations READ generations NOTIFY changed)
 
 public:
-    enum Kind { Generation, Put, Tombstone, Compaction, Older };  // Older stands for changes that are not loaded
-    Q_ENUM(Kind)
     enum Origin { Database, WalCommitted, WalBeyondCommit };  // as inspect::ChangeOrigin
     Q_ENUM(Origin)
 
@@ -34,8 +32,8 @@ public:
     KeyHistory* history() const { return m_history; }
     void setHistory(KeyHistory* history);
     RowModel<VersionRow>* rows() { return &m_rows; }
-    int versions() const { return countOf(Put); }
-    int generations() const { return countOf(Generation); }
+    int versions() const { return countOf(version_kind::Put); }
+    int generations() const { return countOf(version_kind::Generation); }
 
     Q_INVOKABLE void setVisibleRows(int first, int last);
     Q_INVOKABLE int rowOf(double revision) const;  // -1 if the key did not change at this revision
@@ -48,7 +46,7 @@ private:
     using Details = std::map<double, VersionRow>;  // by revision
     static Details readDetails(const keys::KeyReader& reader, const std::string& key, std::vector<VersionRow> rows,
                                std::int64_t compactRevision);
-    int countOf(Kind kind) const;
+    int countOf(version_kind::Kind kind) const;
     void rebuild();
     void readVisibleRows();
 

@@ -14,6 +14,13 @@
 
 namespace raftarium::gui {
 
+namespace version_kind {
+Q_NAMESPACE
+QML_NAMED_ELEMENT(VersionKind)
+enum Kind { Generation, Put, Tombstone, Compaction, Older };  // Older stands for changes that are not loaded
+Q_ENUM_NS(Kind)
+}  // namespace version_kind
+
 struct VersionRow {
     Q_GADGET
     QML_VALUE_TYPE(versionRow)
@@ -32,7 +39,7 @@ struct VersionRow {
     Q_PROPERTY(double entryIndex MEMBER entryIndex CONSTANT)
 
 public:
-    int kind = 0;         // a VersionList::Kind
+    int kind = 0;         // a version_kind::Kind
     double revision = 0;  // for a generation, that of its newest change
     double version = 0;
     double previous = 0;  // the revision of the version before; 0 if that is not loaded

@@ -14,7 +14,7 @@ Rectangle {
     required property KeyHistory history
     required property TableHead table
     property bool focused: false
-    readonly property bool tombstone: row.kind === VersionList.Tombstone
+    readonly property bool tombstone: row.kind === VersionKind.Tombstone
     readonly property string side: tombstone ? ""
         : row.revision === history.b ? "B" : row.revision === history.a ? "A" : ""
     readonly property real lineHeight: Math.round(Theme.smallSize * 1.4)

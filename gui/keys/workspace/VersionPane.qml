@@ -126,7 +126,7 @@ FocusScope {
                 id: entry
 
                 required property versionRow row
-                readonly property bool isChange: row.kind === VersionList.Put || row.kind === VersionList.Tombstone
+                readonly property bool isChange: row.kind === VersionKind.Put || row.kind === VersionKind.Tombstone
 
                 width: list.width
                 height: isChange ? change.implicitHeight : separator.implicitHeight

@@ -26,7 +26,7 @@ Item {
         anchors.fill: parent
         anchors.topMargin: 3
         anchors.bottomMargin: 3
-        visible: root.row.kind === VersionList.Generation
+        visible: root.row.kind === VersionKind.Generation
         radius: Theme.radiusSmall
         color: Theme.color.hover
 
@@ -52,7 +52,7 @@ Item {
     }
     RowLayout {
         anchors.fill: parent
-        visible: root.row.kind === VersionList.Compaction
+        visible: root.row.kind === VersionKind.Compaction
         spacing: Theme.gap
 
         Rule {}
@@ -66,7 +66,7 @@ Item {
     }
     OlderVersionsButton {
         anchors.centerIn: parent
-        visible: root.row.kind === VersionList.Older
+        visible: root.row.kind === VersionKind.Older
         history: root.history
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/lease_id.h"
-#include "gui/keys/history/version_list.h"
 #include "gui/keys/history/version_rows.h"
+
+#include "cluster/base/lease_id.h"
 
 #include <algorithm>
 
@@ -11,7 +11,7 @@ namespace raftarium::gui {
 
 namespace {
 
-VersionRow versionRowAt(VersionList::Kind kind, std::int64_t revision) {
+VersionRow versionRowAt(version_kind::Kind kind, std::int64_t revision) {
     VersionRow row;
     row.kind = kind;
     row.revision = static_cast<double>(revision);
@@ -20,7 +20,7 @@ VersionRow versionRowAt(VersionList::Kind kind, std::int64_t revision) {
 
 // `older` is the change before `change`, or null.
 VersionRow generationRow(const client::KeyValue& change, const client::KeyValue* older, int number) {
-    VersionRow row = versionRowAt(VersionList::Generation, change.modRevision);
+    VersionRow row = versionRowAt(version_kind::Generation, change.modRevision);
     row.generation = number;
     row.deleted = change.version == 0 ? row.revision : 0;
     row.created = static_cast<double>(change.version == 0 && older ? older->createRevision : change.createRevision);
@@ -28,7 +28,8 @@ VersionRow generationRow(const client::KeyValue& change, const client::KeyValue*
 }
 
 VersionRow changeRow(const client::KeyValue& change, const client::KeyValue* older) {
-    VersionRow row = versionRowAt(change.version == 0 ? VersionList::Tombstone : VersionList::Put, change.modRevision);
+    VersionRow row =
+        versionRowAt(change.version == 0 ? version_kind::Tombstone : version_kind::Put, change.modRevision);
     row.version = static_cast<double>(change.version);
     if (older && change.version > 1) row.previous = static_cast<double>(older->modRevision);
     if (change.lease != 0) row.lease = QString::fromStdString(base::leaseIdText(change.lease));
@@ -51,13 +52,13 @@ std::vector<VersionRow> versionRows(const client::KeyPast& past) {
         const client::KeyValue* older = i + 1 < changes.size() ? &changes[i + 1] : nullptr;
         if (i == 0 || change.version == 0) rows.push_back(generationRow(change, older, past.whole ? generation-- : 0));
         if (change.modRevision <= past.compactRevision && std::exchange(boundaryPending, false))
-            rows.push_back(versionRowAt(VersionList::Compaction, past.compactRevision));
+            rows.push_back(versionRowAt(version_kind::Compaction, past.compactRevision));
         rows.push_back(changeRow(change, older));
     }
     if (!past.whole)
-        rows.push_back(versionRowAt(VersionList::Older, 0));
+        rows.push_back(versionRowAt(version_kind::Older, 0));
     else if (boundaryPending)
-        rows.push_back(versionRowAt(VersionList::Compaction, past.compactRevision));
+        rows.push_back(versionRowAt(version_kind::Compaction, past.compactRevision));
     return rows;
 }
 
