@@ -3,8 +3,8 @@
 
 // What a request needs of its caller. ada may read and write k, read r, and write w.
 #include "cluster/auth/request_access.h"
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_backend.h"
 
 #include <QTest>
 

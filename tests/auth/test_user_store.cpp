@@ -4,9 +4,9 @@
 // The rules of users and roles, with etcd's errors, and what is left of them after a restart.
 #include "cluster/auth/password.h"
 #include "cluster/auth/user_store.h"
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "cluster/mvcc/txn/api_error.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_backend.h"
 
 #include <QTest>
 

@@ -3,10 +3,10 @@
 
 // These tests check that WalFollower reads each record of a growing WAL exactly once.
 #include "cluster/evidence/sources/wal_follower.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "tests/evidence/scripted_node.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <numeric>
 

@@ -8,9 +8,9 @@
 #include "cluster/storage/bbolt/bbolt_format.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/bbolt/bbolt_writer.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/support/memory_file_system.h"
 
 #include <map>
 

@@ -5,13 +5,13 @@
 // member reads in its log, applies and answers; and it reads what protobuf reads, but for what go_fields.h says.
 
 #include "cluster/auth/request_access.h"
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "cluster/mvcc/txn/request_check.h"
 #include "cluster/rpc/api/response_encoding.h"
 #include "cluster/wire/go_messages.h"
 #include "cluster/wire/requests.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/support/memory_backend.h"
 
 #include <array>
 

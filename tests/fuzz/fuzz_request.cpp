@@ -6,7 +6,6 @@
 // store twice over, which must agree.
 
 #include "cluster/inspect/request_dump.h"
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "cluster/mvcc/store.h"
 #include "cluster/raft/raw_node.h"
 #include "cluster/wire/message_codec.h"
@@ -15,6 +14,7 @@
 #include "proto/etcd/raft.pb.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/support/memory_backend.h"
 
 #include <google/protobuf/stubs/logging.h>
 

@@ -6,9 +6,9 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/node/members/membership_json.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/support/memory_file_system.h"
 
 using namespace raftarium;
 using namespace raftarium::storage;

@@ -12,10 +12,10 @@
 #include "cluster/inspect/wal_bits.h"
 #include "cluster/inspect/wal_files.h"
 #include "cluster/inspect/wal_marks.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "cluster/storage/wal/wal_reader.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/support/memory_file_system.h"
 
 using namespace raftarium;
 using namespace raftarium::storage;

@@ -6,9 +6,9 @@
 #include "cluster/inspect/wal_bits.h"
 #include "cluster/inspect/wal_files.h"
 #include "cluster/inspect/wal_marks.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTest>
 

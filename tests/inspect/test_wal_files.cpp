@@ -5,11 +5,11 @@
 #include "cluster/inspect/wal_dump.h"
 #include "cluster/inspect/wal_files.h"
 #include "cluster/inspect/wal_overwrites.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/inspect/wal_search.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "tests/runner/test_class.h"
 #include "tests/storage/wal_fixture.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTest>
 

@@ -4,8 +4,8 @@
 // A store on a memory backend, with the short forms that tests read well with.
 #pragma once
 
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "cluster/mvcc/store.h"
+#include "tests/support/memory_backend.h"
 
 #include <QtGlobal>
 

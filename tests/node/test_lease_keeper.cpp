@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "cluster/node/leadership/lease_keeper.h"
 #include "tests/node/fake_host.h"
 #include "tests/node/member_ids.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_backend.h"
 
 #include <QTest>
 

@@ -3,9 +3,9 @@
 
 // Which files are measured for the metrics (node/start/measured_files.h).
 #include "cluster/node/start/measured_files.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "tests/node/histogram_count.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTest>
 

@@ -4,11 +4,11 @@
 #include "cluster/node/telemetry/telemetry_publisher.h"
 #include "cluster/node/telemetry/wal_reports.h"
 #include "cluster/node/telemetry/watch_queue_reports.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 #include "tests/node/fake_host.h"
 #include "tests/runner/test_class.h"
 #include "tests/storage/wal_fixture.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QtTest>
 

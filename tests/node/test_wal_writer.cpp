@@ -3,8 +3,8 @@
 
 // These tests check what a batch of writes leaves in the WAL when the process is then killed.
 #include "cluster/node/loop/wal_writer.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTest>
 

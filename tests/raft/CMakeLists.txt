@@ -1,11 +1,11 @@
 add_library(raftarium_core_simulation STATIC core_simulation.cpp)
-target_link_libraries(raftarium_core_simulation PUBLIC raftarium_raft PRIVATE raftarium_warnings)
+target_link_libraries(raftarium_core_simulation PUBLIC raftarium_test_support PRIVATE raftarium_warnings)
 raftarium_link_first(raftarium_core_simulation)
 add_executable(core_simulation core_simulation_main.cpp)
 target_link_libraries(core_simulation PRIVATE raftarium_core_simulation raftarium_warnings)
 set_target_properties(core_simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
-raftarium_test_library(raftarium_raft_group SOURCES group.cpp stale_read.cpp DEPS raftarium_raft)
+raftarium_test_library(raftarium_raft_group SOURCES group.cpp stale_read.cpp DEPS raftarium_test_support)
 raftarium_tests(raft LABEL unit SOURCES paper_election.cpp paper_membership.cpp paper_replication.cpp test_foreign_messages.cpp
   test_message_check.cpp test_raft_log.cpp test_raft_simulation.cpp test_raft_tracker.cpp test_read_index.cpp DEPS raftarium_core_simulation raftarium_raft_group)
 set_tests_properties(test_raft_simulation PROPERTIES LABELS sim)

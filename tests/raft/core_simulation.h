@@ -7,7 +7,7 @@
 #pragma once
 
 #include "cluster/base/rng.h"
-#include "cluster/raft/invariants.h"
+#include "tests/support/invariants.h"
 
 #include <deque>
 #include <memory>

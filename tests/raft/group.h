@@ -4,8 +4,8 @@
 // A group of cores for scenario tests: a perfect network unless told otherwise, writes done at once.
 #pragma once
 
-#include "cluster/raft/invariants.h"
 #include "cluster/raft/raw_node.h"
+#include "tests/support/invariants.h"
 
 #include <functional>
 #include <map>

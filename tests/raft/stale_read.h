@@ -4,7 +4,7 @@
 // A directed scenario: no random schedule finds it in reasonable time.
 #pragma once
 
-#include "cluster/raft/invariants.h"
+#include "tests/support/invariants.h"
 
 namespace raftarium::raft::testing {
 

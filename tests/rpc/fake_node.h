@@ -5,10 +5,10 @@
 // the services, which see only the interfaces Node and RaftLoop.
 #pragma once
 
-#include "cluster/mvcc/backend/memory_backend.h"
 #include "cluster/node/node.h"
 #include "cluster/node/raft_loop.h"
 #include "cluster/wire/requests.h"
+#include "tests/support/memory_backend.h"
 
 #include <atomic>
 #include <condition_variable>

@@ -3,7 +3,7 @@ add_library(raftarium_sim STATIC clients.cpp cluster_checks.cpp faults.cpp histo
 raftarium_unity(raftarium_sim)
 raftarium_link_first(raftarium_sim)
 target_precompile_headers(raftarium_sim REUSE_FROM raftarium_messages)
-target_link_libraries(raftarium_sim PUBLIC raftarium_node raftarium_observe PRIVATE raftarium_warnings)
+target_link_libraries(raftarium_sim PUBLIC raftarium_node raftarium_observe raftarium_test_support PRIVATE raftarium_warnings)
 add_executable(simulate simulate_main.cpp)
 target_link_libraries(simulate PRIVATE raftarium_sim CLI11::CLI11 raftarium_warnings)
 set_target_properties(simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

@@ -6,10 +6,10 @@
 #pragma once
 
 #include "cluster/node/loop/loop.h"
-#include "cluster/storage/files/fault_file_system.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "tests/sim/network.h"
 #include "tests/sim/sim_backend.h"
+#include "tests/support/fault_file_system.h"
+#include "tests/support/memory_file_system.h"
 
 #include <memory>
 #include <optional>

@@ -4,13 +4,13 @@
 // The examples of cluster/storage/FORMATS.md and of wal_format.h: the bytes shown are the bytes we write.
 #include "cluster/mvcc/index/row_key.h"
 #include "cluster/mvcc/txn/operations.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 #include "cluster/storage/wal/wal.h"
 #include "cluster/storage/wal/wal_format.h"
 #include "cluster/wire/requests.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QFile>
 #include <QRegularExpression>

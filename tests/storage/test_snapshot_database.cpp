@@ -5,11 +5,11 @@
 #include "cluster/base/rng.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/bbolt/bbolt_writer.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
 #include "tests/inspect/etcd_process.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QFile>
 #include <QJsonDocument>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 #include "proto/etcd/raft.pb.h"
 #include "proto/etcd/snap.pb.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTest>
 

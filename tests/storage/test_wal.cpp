@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/storage/files/fault_file_system.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 #include "tests/runner/test_class.h"
 #include "tests/storage/wal_fixture.h"
+#include "tests/support/fault_file_system.h"
 
 #include <QTemporaryDir>
 #include <QTest>

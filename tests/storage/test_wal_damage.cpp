@@ -4,10 +4,10 @@
 // What a log looks like after power cuts, cut files and flipped bytes: repaired by the rules for torn tails, refused,
 // or unharmed; never something else than what was written.
 
-#include "cluster/storage/files/fault_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 #include "tests/runner/test_class.h"
 #include "tests/storage/wal_fixture.h"
+#include "tests/support/fault_file_system.h"
 
 #include <QRegularExpression>
 #include <QTest>

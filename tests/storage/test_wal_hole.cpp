@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What counts as whole records behind the end of a log, and what does not.
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/wal/wal_format.h"
 #include "cluster/storage/wal/wal_hole.h"
 #include "tests/runner/test_class.h"
+#include "tests/support/memory_file_system.h"
 
 #include <QTest>
 

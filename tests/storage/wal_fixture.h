@@ -5,8 +5,8 @@
 #pragma once
 
 #include "cluster/base/rng.h"
-#include "cluster/storage/files/memory_file_system.h"
 #include "cluster/storage/wal/wal.h"
+#include "tests/support/memory_file_system.h"
 
 #include <string>
 #include <vector>

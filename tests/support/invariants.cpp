@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/raft/invariants.h"
+#include "tests/support/invariants.h"
 
 namespace raftarium::raft {
 

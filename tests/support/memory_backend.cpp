@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/mvcc/backend/memory_backend.h"
+#include "tests/support/memory_backend.h"
 
 #include <utility>
 

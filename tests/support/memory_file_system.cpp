@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/storage/files/memory_file_system.h"
+#include "tests/support/memory_file_system.h"
 
 #include <algorithm>
 

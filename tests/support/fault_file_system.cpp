@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/storage/files/fault_file_system.h"
+#include "tests/support/fault_file_system.h"
 
 namespace raftarium::storage {
 
