@@ -37,9 +37,11 @@ const Descriptor* recordDataType(const WalRecordInfo& record) {
 // An entry says by its type what it holds. etcd 3.4 still writes some requests in their old form.
 const Descriptor* entryDataType(const WalRecordInfo& record) {
     if (record.kind != WalRecordKind::entry) return nullptr;
-    if (record.kindName == "conf change") return raftpb::ConfChange::descriptor();
-    if (record.kindName == "conf change v2") return raftpb::ConfChangeV2::descriptor();
     for (base::FieldReader fields(record.dataBytes()); fields.next();) {
+        if (fields.number() == 1 && fields.integer() == raftpb::EntryConfChange)
+            return raftpb::ConfChange::descriptor();
+        if (fields.number() == 1 && fields.integer() == raftpb::EntryConfChangeV2)
+            return raftpb::ConfChangeV2::descriptor();
         if (fields.number() != 4 || !fields.isBytes()) continue;
         base::FieldReader request(fields.bytes());
         // Its second field is the method, a short word; of a new request it is an old one as a whole.

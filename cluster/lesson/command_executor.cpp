@@ -44,7 +44,7 @@ bool shouldRetry(const Command& command, const base::Error& error) {
     if (isApiError(error, base::ApiError::unhealthy)) return true;
     // A command that was rejected because its node is still starting had no effect either.
     for (const std::string& node : command.nodeNames())
-        if (error.text == control::notServing(node, observe::ProcessState::starting).text) return true;
+        if (error.said && *error.said == *control::notServing(node, observe::ProcessState::starting).said) return true;
     return isRepeatable(command) && (error.code == base::Errc::unavailable || error.code == base::Errc::timeout);
 }
 

@@ -56,7 +56,7 @@ Rectangle {
         valuesShown: root.panes.valuesShown
         looks: root.mode.breakRaft ? root.laboratory.looks
              : root.mode.inLesson ? root.lessons.looks
-             : root.panes.valuesShown ? ["values", "value"] : []
+             : root.panes.valuesShown ? Look.Values | Look.DiscValue : 0
         onValuesAsked: shown => root.panes.valuesShown = shown
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)

@@ -84,7 +84,7 @@ Item {
             view: visible ? root.name : ""
             corner: root.corner
             teaching: root.teaching
-            values: ring.looks.includes("values")
+            values: (ring.looks & Look.Values) !== 0
             bare: root.bare
         }
     }

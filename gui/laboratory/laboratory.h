@@ -9,6 +9,7 @@
 
 #include "cluster/laboratory/player.h"
 #include "gui/laboratory/laboratory_rows.h"
+#include "gui/models/looks.h"
 #include "gui/models/row_model.h"
 #include "gui/models/session.h"
 
@@ -30,7 +31,7 @@ class Laboratory : public QObject {
     Q_PROPERTY(QString name READ name NOTIFY changed)
     Q_PROPERTY(QString title READ title NOTIFY changed)
     Q_PROPERTY(QString sentence READ sentence NOTIFY changed)  // the current step's caption
-    Q_PROPERTY(QStringList looks READ looks NOTIFY changed)    // see StageItem::looks
+    Q_PROPERTY(int looks READ looks NOTIFY changed)            // see StageItem::looks
     // A recording of the run without the rule, kept at the same step as the run with the rule.
     Q_PROPERTY(raftarium::gui::Session* recorded READ recorded CONSTANT)
     Q_PROPERTY(QString recordedLight READ recordedLight NOTIFY changed)
@@ -73,7 +74,7 @@ public:
     QString name() const { return QString::fromStdString(m_schedule.name); }
     QString title() const { return inLanguage(m_schedule.title); }
     QString sentence() const;
-    QStringList looks() const;
+    Looks looks() const;
     Session* recorded() { return &m_recorded; }
     QString recordedLight() const { return lightOf(m_without); }
     bool ruleEnabled() const { return m_ruleEnabled; }

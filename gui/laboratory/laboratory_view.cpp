@@ -73,7 +73,7 @@ QString Laboratory::sentence() const {
     return tr("%1. %2.").arg(say(schedule::textOf(step)), say(report->said));
 }
 
-QStringList Laboratory::looks() const { return looksForSchedule(m_schedule); }
+Looks Laboratory::looks() const { return looksForSchedule(m_schedule); }
 
 int Laboratory::held() const {
     const laboratory::StepReport* report = shownReport();

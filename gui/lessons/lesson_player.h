@@ -17,6 +17,7 @@
 #include "gui/lessons/lesson_view.h"
 #include "gui/lessons/next_queue.h"
 #include "gui/lessons/question_model.h"
+#include "gui/models/looks.h"
 #include "gui/models/session.h"
 
 #include <QObject>
@@ -58,7 +59,7 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(bool announcing READ announcing NOTIFY captionChanged)  // the caption says what is being done now
     Q_PROPERTY(bool waiting READ waiting NOTIFY captionChanged)        // an unannounced step takes noticeably long
 
-    Q_PROPERTY(QStringList looks READ looks NOTIFY displayChanged)                      // see StageItem::looks
+    Q_PROPERTY(int looks READ looks NOTIFY displayChanged)                              // see StageItem::looks
     Q_PROPERTY(QStringList mentionedValues READ mentionedValues NOTIFY displayChanged)  // see CaptionHistory
     Q_PROPERTY(bool timersShown READ timersShown NOTIFY displayChanged)
 
@@ -121,7 +122,7 @@ public:
     QString hint() const { return m_shown.caption.hint; }
     bool announcing() const { return m_shown.caption.announcing; }
     bool waiting() const { return m_shown.caption.waiting; }
-    QStringList looks() const { return m_shown.display.looks; }
+    Looks looks() const { return m_shown.display.looks; }
     QStringList mentionedValues() const { return m_shown.display.mentionedValues; }
     bool timersShown() const { return m_shown.display.timersShown; }
     bool canGoBack() const { return m_shown.navigation.canGoBack; }
@@ -170,7 +171,8 @@ private:
             bool operator==(const Caption&) const = default;
         } caption;
         struct Display {
-            QStringList looks, mentionedValues;
+            Looks looks = 0;
+            QStringList mentionedValues;
             bool timersShown = false;
             bool operator==(const Display&) const = default;
         } display;

@@ -130,8 +130,7 @@ void LessonRunner::finishFastStart(const observe::ClusterState& state, observe::
 }
 
 void LessonRunner::restorePace() {
-    lesson::Command command =
-        *lesson::Command::parse("pace " + std::string(control::paceName(m_run.lesson().cluster.pace)));
+    lesson::Command command(control::Action(control::SetPace{control::paceOf(m_run.lesson().cluster.pace)}));
     perform(std::move(command), [this](const lesson::CommandResult&) { m_pace = Pace::asIs; });
 }
 

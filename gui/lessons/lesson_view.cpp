@@ -49,14 +49,14 @@ void LessonView::showOptions(observe::ViewChoice choice) {
     m_session.views()->show(choice);
 }
 
-QStringList LessonView::looks(const lesson::Run& run) const {
+Looks LessonView::looks(const lesson::Run& run) const {
     if (const schedule::Schedule* played = schedule::builtInSchedule(run.lesson().played))
         return looksForSchedule(*played);
     if (run.lesson().looks.empty()) return {};
-    QStringList looks{QStringLiteral("values")};
-    if (run.lesson().looks == "sheet") looks << QStringLiteral("sheet") << QStringLiteral("quiet");
-    if (m_disc != "term") looks << QStringLiteral("value");
-    if (run.phase() != lesson::Run::Phase::task) looks << QStringLiteral("arranged");
+    Looks looks{look::Values};
+    if (run.lesson().looks == "sheet") looks |= look::Sheet;
+    if (m_disc != "term") looks |= look::DiscValue;
+    if (run.phase() != lesson::Run::Phase::task) looks |= look::Arranged;
     return looks;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/lesson/run.h"
+#include "gui/models/looks.h"
 #include "gui/models/session.h"
 
 #include <QStringList>
@@ -24,7 +25,7 @@ public:
     void showOptions(observe::ViewChoice choice);
 
     // Returns the stage's display options (StageItem::looks).
-    QStringList looks(const lesson::Run& run) const;
+    Looks looks(const lesson::Run& run) const;
 
 private:
     Session& m_session;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/schedule/schedule.h"
+#include "gui/models/looks.h"
 
 #include <QStringList>
 
@@ -12,13 +13,13 @@
 
 namespace raftarium::gui {
 
-inline QStringList looksForSchedule(const schedule::Schedule& played) {
-    QStringList looks{QStringLiteral("scripted")};
+inline Looks looksForSchedule(const schedule::Schedule& played) {
+    Looks looks{look::Scripted};
     // Value cells hide every entry that no client wrote, which would include membership changes.
     const bool changes = std::any_of(played.steps.begin(), played.steps.end(),
                                      [](const schedule::Step& step) { return step.act == schedule::Act::voters; });
-    if (!changes) looks << QStringLiteral("values");
-    if (played.leader.empty() && !schedule::hasWrites(played)) looks << QStringLiteral("ballots");
+    if (!changes) looks |= look::Values;
+    if (played.leader.empty() && !schedule::hasWrites(played)) looks |= look::Ballots;
     return looks;
 }
 

@@ -17,8 +17,8 @@ Rectangle {
     property bool partitionTool: false
     property bool bare: false  // without switches, for pictures to keep
     property size corner: Qt.size(0, Theme.gapLarge + Theme.controlHeight + Theme.gapSmall)  // of the view switch
-    property var looks: []     // as StageItem has them
-    readonly property bool sheet: looks.includes("sheet")
+    property int looks: 0  // Look flags
+    readonly property bool sheet: (looks & Look.Sheet) !== 0
     property bool teaching: false     // a lesson says what is shown, and a few signs are enough
     property bool valuesShown: false  // in the logs' cells, by the switch
     signal valuesAsked(bool shown)
@@ -56,7 +56,7 @@ Rectangle {
         id: stage
         anchors.fill: parent
         session: root.session
-        looks: root.teaching ? Array.from(root.looks).concat("lesson") : root.looks
+        looks: root.teaching ? root.looks | Look.Lesson : root.looks
         corner: root.sheet ? Qt.size(0, 0) : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize), root.teaching ? switches.y : switches.y + switches.height + Theme.gap)
         bottomReserve: root.sheet ? 0 : stage.height - legend.y + Theme.gapSmall
 

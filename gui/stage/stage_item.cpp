@@ -48,18 +48,18 @@ void StageItem::setMessageFocus(int focus) {
     frame();
 }
 
-void StageItem::setLooks(const QStringList& looks) {
+void StageItem::setLooks(Looks looks) {
     if (looks == m_looks) return;
     m_looks = looks;
-    const auto has = [&looks](const char* one) { return looks.contains(QLatin1String(one)); };
-    m_style.looks = {.values = has("values"),
-                     .discValue = has("value"),
-                     .ballots = has("ballots"),
-                     .sheet = has("sheet"),
-                     .quiet = has("quiet"),
-                     .scripted = has("scripted"),
-                     .arranged = has("arranged"),
-                     .lesson = has("lesson")};
+    const auto has = [looks](look::Flag flag) { return (looks & flag) != 0; };
+    m_style.looks = {.values = has(look::Values),
+                     .discValue = has(look::DiscValue),
+                     .ballots = has(look::Ballots),
+                     .sheet = has(look::Sheet),
+                     .quiet = has(look::Sheet),
+                     .scripted = has(look::Scripted),
+                     .arranged = has(look::Arranged),
+                     .lesson = has(look::Lesson)};
     m_style.showsHolds = !m_style.looks.sheet && !m_style.looks.scripted;
     m_notes.forget();
     m_card.forget();
@@ -151,11 +151,11 @@ void StageItem::describeNodes() {
     for (std::size_t place = 0; place < current.ids.size(); ++place) {
         const RingLabel label = ringLabel(*current.state, current.ids[place], m_shown, *current.palette, current.looks);
         const observe::NodeState* node = current.node(place);
-        QStringList parts{nameAt(place), label.status, label.termText, label.stopReason,
+        QStringList parts{label.status, label.termText, label.stopReason,
                           node ? inferredNodeDetails(*node, *current.state) : QString()};
         parts.removeAll(QString());
-        areas.push_back(
-            {centeredRect(m_shown.places[place].centre, 2 * discRadius(), 2 * discRadius()), parts.join(tr(", "))});
+        areas.push_back({centeredRect(m_shown.places[place].centre, 2 * discRadius(), 2 * discRadius()),
+                         tr("%1, %2").arg(nameAt(place), parts.join(tr(", ")))});
     }
     m_nodeAreas.show(std::move(areas));
 }

@@ -5,6 +5,7 @@
 // nodes that glide into place, hovering, drawing a partition, cards and notes.
 #pragma once
 
+#include "gui/models/looks.h"
 #include "gui/models/session_item.h"
 #include "gui/models/spoken_area.h"
 #include "gui/stage/glide.h"
@@ -32,9 +33,7 @@ class StageItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY roomChanged)
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottomReserve NOTIFY roomChanged)
     Q_PROPERTY(int messageFocus READ messageFocus WRITE setMessageFocus NOTIFY messageFocusChanged)  // a MessageFocus
-    // What the picture leaves out or adds: "values" in the cells and on messages, the "value" in the discs, a "sheet"
-    // without anything beside it, "quiet": no election rings, "lesson": a client stays after its response.
-    Q_PROPERTY(QStringList looks READ looks WRITE setLooks NOTIFY looksChanged)
+    Q_PROPERTY(int looks READ looks WRITE setLooks NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
     // The cluster is only polled, so neither messages nor log entries are visible.
@@ -56,8 +55,8 @@ public:
     qreal ringRadius() const { return layout().ringRadius; }
     int messageFocus() const { return static_cast<int>(m_style.focus); }
     void setMessageFocus(int focus);
-    const QStringList& looks() const { return m_looks; }
-    void setLooks(const QStringList& looks);
+    Looks looks() const { return m_looks; }
+    void setLooks(Looks looks);
     int textSize() const { return layout().text; }
     bool divided() const { return !m_scene.frame().walls.empty(); }
     bool polled() const { return m_polled; }
@@ -77,8 +76,8 @@ public:
     Q_INVOKABLE QVariantList endStroke();       // groups of names; empty if it separates nothing
     Q_INVOKABLE QPointF centreOf(const QString& name);
     // {cutOff: no message from or to it passes, faulty: something is done to one of its links}
-    Q_INVOKABLE QVariantMap linksOf(const QString& name) const;
-    Q_INVOKABLE QVariantMap statusOf(const QString& name) const;  // {process, role, line}, for its menu
+    Q_INVOKABLE QVariant linksOf(const QString& name) const;
+    Q_INVOKABLE QVariant statusOf(const QString& name) const;  // {process, role, line}, for its menu
     Q_INVOKABLE bool can(const QString& name, Capability capability) const;
     Q_INVOKABLE bool canPartition() const;
 
@@ -124,7 +123,7 @@ private:
     StageNotes m_notes;
     StageCard m_card;
     std::vector<QPointF> m_stroke;
-    QStringList m_looks;
+    Looks m_looks = 0;
     QSizeF m_corner{0, 0};
     qreal m_bottomReserve = 0, m_slowMotion = 0;
     bool m_polled = false, m_frameRequested = false;
