@@ -11,6 +11,7 @@
 #include "cluster/lesson/expression.h"
 #include "cluster/observe/view_names.h"
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -53,6 +54,8 @@ struct View {
     friend bool operator==(const View&, const View&) = default;
 };
 
+inline constexpr std::array<std::string_view, 5> kHeaderValues{"term", "leader", "commit", "revision", "checks"};
+
 // All parts of a step are optional. They take effect in the order of the fields below; run.h has the state machine.
 struct Step {
     int fileLine = 0;
@@ -73,8 +76,9 @@ struct Step {
     std::int64_t withinMs = 30'000;  // in a task, it limits only the solution
     LocalizedText otherwise;         // shown on a timeout
 
-    LocalizedText say;   // the caption
-    LocalizedText term;  // the new term that the caption introduces
+    LocalizedText say;                               // the caption
+    LocalizedText term;                              // the new term that the caption introduces
+    std::optional<std::vector<std::string>> header;  // of kHeaderValues: those that appear with this caption
     View view;
     // The view and the options in effect, including those kept from earlier steps. The node is View::select.
     observe::ViewChoice viewChoice;

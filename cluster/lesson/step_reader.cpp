@@ -114,7 +114,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     step.review = review;
     if (!m_yaml.isMap(node, "a step",
                       {"remember", "ask", "choices", "task", "hints", "solution", "mistakes", "first", "do", "wait",
-                       "within", "otherwise", "hold", "say", "term", "show"}))
+                       "within", "otherwise", "hold", "say", "term", "header", "show"}))
         return step;
     step.remember = names(node["remember"]);
     readTask(node, step);
@@ -136,6 +136,10 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     if (!step.term.empty() && (step.say.en.find(step.term.en) == std::string::npos ||
                                step.say.in(base::kChinese).find(step.term.in(base::kChinese)) == std::string::npos))
         m_yaml.note(node["term"], "the new term must appear in the caption exactly as written here, in both languages");
+    if (node["header"]) {
+        auto& values = step.header.emplace();
+        for (const YAML::Node& value : m_yaml.list(node, "header")) values.push_back(oneOf(value, kHeaderValues));
+    }
     readShow(node["show"], step);
     return step;
 }

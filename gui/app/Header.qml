@@ -240,7 +240,7 @@ Item {
         Lights {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.session.invariants.broken
-                     || (root.mode.inLesson ? root.named.includes("lights") : root.stageShown && !root.empty)
+                     || (root.mode.inLesson ? root.named.includes("checks") : root.stageShown && !root.empty)
             session: root.session
             named: root.room > 1520 && !root.mode.guided
             onSaveAsked: root.saveAsked()

@@ -5,8 +5,6 @@
 
 #include "gui/lessons/lesson_text.h"
 
-#include <QRegularExpression>
-
 #include <algorithm>
 #include <utility>
 
@@ -41,7 +39,16 @@ bool fitsCaptionBand(const base::LocalizedText& caption) {
 void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs) {
     Entry entry{run.text(), {}, startNs, endNs, run.viewChoice(), run.step()};
     if (!run.current().term.empty()) entry.terms.push_back(run.current().term);
-    noteMentions(entry.text);
+    const std::vector<lesson::Step>& steps = run.lesson().steps;
+    const bool showsAll = std::ranges::none_of(steps, [](const lesson::Step& step) { return step.header.has_value(); });
+    m_mentioned.clear();
+    for (const std::string_view value : lesson::kHeaderValues) {
+        const auto introduces = [value](const lesson::Step& step) {
+            return step.header && std::ranges::count(*step.header, value) > 0;
+        };
+        if (showsAll || std::ranges::any_of(std::span(steps).first(run.step() + 1), introduces))
+            m_mentioned << QString::fromUtf8(value.data(), std::ssize(value));
+    }
     if (std::exchange(m_merging, false)) {
         Entry& latest = m_entries.back();
         entry.text = mergedCaptions(latest.text, entry.text);
@@ -79,19 +86,6 @@ bool CaptionHistory::mergeWithNext(const lesson::Run& run) {
     if (storageView && next.viewChoice != run.current().viewChoice) return false;
     m_merging = fitsCaptionBand(mergedCaptions(m_entries.back().text, next.say));
     return m_merging;
-}
-
-void CaptionHistory::noteMentions(const base::LocalizedText& text) {
-    static const std::pair<const char*, QRegularExpression> kValues[] = {
-        {"term", QRegularExpression(QStringLiteral("\\bterms?\\b"))},
-        {"leader", QRegularExpression(QStringLiteral("\\blead(er|ers|s)?\\b"))},
-        {"commit", QRegularExpression(QStringLiteral("\\bcommit"))},
-        {"revision", QRegularExpression(QStringLiteral("\\brevisions?\\b"))},
-        {"lights", QRegularExpression(QStringLiteral("\\b(lights?|safety checks?)\\b"))}};
-    const QString english = QString::fromStdString(text.en);
-    for (const auto& [value, pattern] : kValues)
-        if (!m_mentioned.contains(QLatin1String(value)) && pattern.match(english).hasMatch())
-            m_mentioned.append(QLatin1String(value));
 }
 
 }  // namespace raftarium::gui

@@ -36,12 +36,10 @@ public:
     void goBack(bool atPrompt);
     void goForward();
 
-    // Which header values the captions have mentioned: "term", "leader", "commit", "revision" and "lights".
+    // The header values that the captions have introduced (see lesson::Step::header).
     const QStringList& mentionedValues() const { return m_mentioned; }
 
 private:
-    void noteMentions(const base::LocalizedText& text);
-
     std::vector<Entry> m_entries;
     std::size_t m_stepsBack = 0;
     bool m_leftPrompt = false;  // going forward from the latest caption returns to a prompt

@@ -58,6 +58,7 @@ steps:
     say:
       en: "The new member uses --initial-cluster-state existing, so it joins the cluster and gets its log from the leader."
       zh_CN: "新成员用的是 --initial-cluster-state existing：它不建立集群，日志从领导者那里来。"
+    header: [leader]
 review:
   - ask: {en: "You change --initial-cluster and restart a member that already has data. What happens?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}
     choices:

@@ -22,6 +22,7 @@ steps:
     say:
       en: "A compaction first sets a boundary, here at revision 5. We’ve stalled it at that point, so all five rows are still on disk."
       zh_CN: "压缩（compaction）先划出一条边界，这里是修订版本 5。我们让它暂停在这一步，所以五行都还在磁盘上。"
+    header: [revision]
     term: {en: "compaction", zh_CN: "压缩"}
     show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
   - first: {en: "A client tries to read x at revision 2.", zh_CN: "一个客户端试着在修订版本 2 读取 x。"}

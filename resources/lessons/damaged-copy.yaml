@@ -28,10 +28,12 @@ steps:
     say:
       en: "{bad} returns {seen}. Raft only compares log indexes and terms. It never looks inside the store."
       zh_CN: "{bad} 的应答是 {seen}。Raft 只比较日志的索引和任期，从不查看存储。"
+    header: [term]
   - wait: "alarms > 0"
     say:
       en: "The leader has raised the CORRUPT alarm. Here it compares the stores’ hashes every 3 s; in etcd, this check is off by default."
       zh_CN: "领导者发出了 CORRUPT 告警：在这里，它每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。"
+    header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
   - ask: {en: "Two of the three nodes are healthy. Can a client write through {good}?", zh_CN: "三个里有两个完好。客户端能在 {good} 写入吗？"}
     choices:

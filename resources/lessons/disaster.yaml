@@ -47,6 +47,7 @@ steps:
     say:
       en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
+    header: [leader]
   - say:
       en: "To recover, create a new cluster from the snapshot. Run etcdutl snapshot restore for each new member. Before etcd 3.5, use etcdctl instead."
       zh_CN: "恢复的办法是用快照建立新集群：为每个新成员执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
@@ -65,6 +66,7 @@ steps:
     say:
       en: "{leader} is the leader. Two out of three is a quorum, and all the committed data is intact."
       zh_CN: "{leader} 当上了领导者：三个里有两个，就是多数派；已提交的内容一样不少。"
+    header: [commit]
 review:
   - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:

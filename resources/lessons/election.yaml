@@ -23,10 +23,12 @@ steps:
     say:
       en: "{leader} timed out, became a candidate and sent RequestVote messages. The other node voted for it, so it is now the leader."
       zh_CN: "{leader} 的计时器走完了，于是成为候选人，发出 RequestVote 请求投票。它拿到另一个节点的选票，当选领导者。"
+    header: [leader]
     term: {en: "candidate", zh_CN: "候选人"}
   - say:
       en: "Each election starts a new numbered period called a term. This election took the cluster from term {old} to term {term}."
       zh_CN: "每次选举都开始一段带编号的时期，叫任期（term）：原来是 {old}，现在是 {term}。"
+    header: [term]
     term: {en: "term", zh_CN: "任期"}
   - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。谁让步？"}
     choices:

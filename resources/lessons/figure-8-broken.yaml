@@ -11,6 +11,7 @@ steps:
     say:
       en: "We have removed one rule: here, the leader commits any entry that a majority has, whatever its term."
       zh_CN: "这三个节点少了一条规则：只要多数派有了，不论哪个任期的条目，领导者都提交。"
+    header: [term, leader, commit]
   - first: {en: "A client writes x = 1 to n1. Before the entry is replicated, n3 is elected.", zh_CN: "一个客户端在 n1 写入 x = 1。它还没传出去，n3 就当选了。"}
     do: ["play figure-8 4"]
     wait: "role(n3) == 'leader' and termat(n3, last(n1)) == 3"
@@ -38,6 +39,7 @@ steps:
     say:
       en: "n1 commits x = 1 and tells the client that the write succeeded. The new leader doesn’t have it, so a safety check turns red."
       zh_CN: "n1 提交了 x = 1，告诉客户端写入成功。新领导者却没有它，于是一项安全检查变红了。"
+    header: [checks]
   - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Can n3 still be elected?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。n3 还能当选吗？"}
     choices:
       - {en: "Yes, just as before.", zh_CN: "能，和刚才一样。", right: "role(n3) == 'leader'"}

@@ -36,6 +36,7 @@ steps:
     say:
       en: "{d} won with three votes and wrote its term’s first entry to its own disk, then crashed before it could replicate it."
       zh_CN: "{d} 得到三票当选，把自己任期的第一个条目写进自己的磁盘，还没发出去就宕机了。"
+    header: [term]
     show: {picture: "logs", entry: "place"}
   - ask: {en: "{boss} is reelected and replicates x = old to {b}, so three of five disks have it. Is it committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}：五块磁盘里有了三块。它会提交吗？"}
     choices:
@@ -49,6 +50,7 @@ steps:
     say:
       en: "{boss} didn’t commit x = old, because a leader only counts replicas of entries from its current term. Then it crashed again."
       zh_CN: "{boss} 没有提交 x = old：领导者只统计自己任期的条目存了几份。然后它又宕机了。"
+    header: [leader, commit]
     show: {picture: "logs", entry: "place"}
   # The timers stay frozen until {d} has won. Then they run, because the task needs them.
   - ask: {en: "{d} comes back, along with {b} and {c}. Can x = old still be lost?", zh_CN: "{d} 回来了，{b} 和 {c} 也醒了。x = old 还会消失吗？"}

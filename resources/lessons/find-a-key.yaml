@@ -14,6 +14,7 @@ steps:
     say:
       en: "Each write adds a row to the database file, or backend. The rows are sorted by revision and sub-revision: 2.0, 3.0 and 4.0."
       zh_CN: "每次写入都在数据库文件里新增一行，这个文件也叫后端（backend）。各行按修订版本和子版本排序：2.0、3.0、4.0。"
+    header: [revision]
   - first: {en: "A client reads x.", zh_CN: "一个客户端读取 x。"}
     do: ["at n1 get x as newest_x"]
     wait: "newest_x == 'b'"

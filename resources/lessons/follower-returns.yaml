@@ -58,6 +58,7 @@ steps:
     say:
       en: "To the leader, slow, paused, isolated and crashed nodes all look the same: silent. A failure detector can only guess."
       zh_CN: "变慢、暂停、断网、宕机：在领导者看来都是没有回音。故障检测器只能靠猜。"
+    header: [leader]
     term: {en: "failure detector", zh_CN: "故障检测器"}
   - do: ["heal"]
 review:

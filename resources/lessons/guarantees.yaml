@@ -11,6 +11,7 @@ steps:
     say:
       en: "Raft makes five guarantees, even if nodes crash or messages are lost. The safety checks at the top of the window monitor them."
       zh_CN: "不管是节点宕机还是消息丢失，Raft 都保证五件事。窗口顶部的安全检查一直在验证它们。"
+    header: [checks]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win in the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
     choices:
@@ -21,6 +22,7 @@ steps:
     say:
       en: "Election safety: each term has at most one leader. Here, {leader} won term {term(leader)}."
       zh_CN: "选举安全性：一个任期最多有一个领导者。这里 {leader} 赢得了任期 {term(leader)}。"
+    header: [term, leader]
     term: {en: "Election safety", zh_CN: "选举安全性"}
   - first: {en: "{boss} comes back.", zh_CN: "{boss} 回来了。"}
     do: ["start --node {boss}"]
@@ -55,6 +57,7 @@ steps:
     say:
       en: "Leader completeness: a committed entry is in the log of every future leader. Sure enough, {leader} has x = 8."
       zh_CN: "领导者完整性：已提交的条目，此后每个领导者的日志里都有。{leader} 也有 x = 8。"
+    header: [commit]
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
   - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
     do: ["start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable as one", "at n2 get x --serializable as two", "at n3 get x --serializable as three"]

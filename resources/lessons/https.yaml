@@ -53,6 +53,7 @@ steps:
     say:
       en: "The store is at revision {revision}. TLS doesn’t change how the store works; it only controls who can connect."
       zh_CN: "现在是修订版本（revision）{revision}：对存储来说没有区别。TLS 管的是谁可以连接。"
+    header: [revision]
     show: {tab: "node", select: "n1"}
 review:
   - ask: {en: "What does --cacert tell a client?", zh_CN: "--cacert 告诉客户端什么？"}

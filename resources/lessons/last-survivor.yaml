@@ -21,6 +21,7 @@ steps:
     say:
       en: "x = 2 is committed on {boss} and {other}, and acknowledged to the client."
       zh_CN: "x = 2 已在 {boss} 和 {other} 上提交，客户端也知道了。"
+    header: [commit]
   - ask: {en: "A fire destroys {boss} and {other}. Then {one} comes back. Who becomes the leader?", zh_CN: "{boss} 和 {other} 被烧毁了。{one} 回来了。之后谁是领导者？"}
     choices:
       - {en: "{one}, because it’s the only one left.", zh_CN: "{one}：只剩它了。", right: "leader == one"}
@@ -31,6 +32,7 @@ steps:
     say:
       en: "One node out of three can’t elect a leader or remove a member. Raft itself offers no way out."
       zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
+    header: [leader]
   - ask: {en: "We restart {one} with --force-new-cluster. What is x now?", zh_CN: "用 --force-new-cluster 启动 {one}。之后 x 是多少？"}
     choices:
       - {en: "2, because that was committed.", zh_CN: "2：它已经提交了。", right: "seen == '2'"}

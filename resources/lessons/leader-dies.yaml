@@ -18,6 +18,7 @@ steps:
     say:
       en: "x = 5 is committed on {boss} and {a}, but {b} has never seen it."
       zh_CN: "x = 5 由 {boss} 和 {a} 提交了，而 {b} 从没见过它。"
+    header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = 5')"}
   - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "{boss} 宕机了。{a} 和 {b} 可以互相联系。接下来谁当领导者？"}
     choices:
@@ -35,6 +36,7 @@ steps:
     say:
       en: "{leader} has sent {b} the missing entries. x = 5 has outlived the leader that wrote it."
       zh_CN: "{leader} 把 {b} 缺的都补上了：写入 x = 5 的领导者不在了，x = 5 还在。"
+    header: [leader]
   - ask: {en: "{boss} comes back. Will it be the leader again?", zh_CN: "{boss} 回来了。它会重新当领导者吗？"}
     choices:
       - {en: "Yes, it was the leader before.", zh_CN: "会，它本来就是领导者。", right: "leader == boss"}
@@ -61,6 +63,7 @@ steps:
     say:
       en: "{boss} is the leader again, in a new term. Leadership never returns automatically; it takes an election every time."
       zh_CN: "{boss} 又当上了领导者，但已是新的任期：领导权不会自动恢复，每次都要重新赢得选票。"
+    header: [term]
 review:
   - ask: {en: "One log ends at (term 2, index 9), another at (term 3, index 5). Which is more up to date?", zh_CN: "两份日志的最后一个条目分别是（任期 2，索引 9）和（任期 3，索引 5）。哪份比较新？"}
     choices:

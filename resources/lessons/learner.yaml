@@ -30,6 +30,7 @@ steps:
     say:
       en: "{fresh} has caught up. It now has the same log as the leader, {leader}."
       zh_CN: "{fresh} 已经收齐了日志。它的日志和领导者 {leader} 的一致了。"
+    header: [leader]
   - first: {en: "Now we promote {fresh} to voter.", zh_CN: "现在把 {fresh} 提升为投票成员。"}
     do: ["promote {fresh}"]
     wait: "voters == 4 and role(fresh) != 'learner' and calm"
@@ -64,6 +65,7 @@ steps:
     say:
       en: "The store is at revision {revision}. The cluster kept serving requests while its membership changed."
       zh_CN: "存储现在处于修订版本（revision）{revision}。成员变了，而集群一直在服务。"
+    header: [revision]
     show: {picture: "ring", tab: "keys"}
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}

@@ -28,6 +28,7 @@ steps:
     say:
       en: "{leader} restarted the countdown from 3600 seconds. A leader change can extend a lease beyond its TTL, but never cuts it short."
       zh_CN: "{leader} 从 3600 秒重新开始倒计时。更换领导者可能让租约超出 TTL，但绝不会让它提前到期。"
+    header: [leader]
     show: {select: "{leader}"}
   - first: {en: "The worker shuts down cleanly and gives up its lease.", zh_CN: "工作进程正常退出，并交还租约。"}
     do: ["revoke {lease}"]

@@ -26,6 +26,7 @@ steps:
     say:
       en: "n3 is elected without x = 1 and will overwrite it on n1. That write had been acknowledged, so a safety check turns red."
       zh_CN: "n3 当选了，它没有 x = 1，还会把 n1 上的那份覆盖掉。对客户端的承诺落空，一项安全检查变红了。"
+    header: [checks]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play lost-write 4 --with-rule"]
     wait: "logs_with('put x = 1') == 2 and commit(n1) < entry(n1, 'put x = 1')"

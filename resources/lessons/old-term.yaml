@@ -18,6 +18,7 @@ steps:
     say:
       en: "{boss} and {a} both have x = old on disk, but two nodes out of five can’t commit anything."
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘。但五个里只有两个，什么也提交不了。"
+    header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = old')"}
   - first: {en: "On the other side, the three nodes elect a leader, and a client writes x = new.", zh_CN: "分区的另一边，三个节点选出领导者，一个客户端写入 x = new。"}
     wait: "leader != boss and leader != '' and commit(leader) == last(leader)"
@@ -27,6 +28,7 @@ steps:
     say:
       en: "The new leader, {now}, committed x = new. The two sides’ logs now differ starting at index {place}. This is a conflict."
       zh_CN: "那边的领导者是 {now}，它提交了 x = new。从索引 {place} 起，两边的日志不一样：这就是冲突。"
+    header: [leader]
     term: {en: "conflict", zh_CN: "冲突"}
     show: {picture: "logs", entry: "place"}
   - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
@@ -50,6 +52,7 @@ steps:
     say:
       en: "Every new leader first appends an empty entry (a no-op) in its own term. Once that is committed, so is everything before it."
       zh_CN: "每个领导者都先写一个自己任期的空条目（noop）。它一提交，前面的也就全部提交了。"
+    header: [term]
     term: {en: "empty entry", zh_CN: "空条目"}
   - ask: {en: "An entry from an earlier term is on three of five disks. Can the leader consider it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
     choices:

@@ -23,6 +23,7 @@ steps:
     say:
       en: "{boss} and {a} could elect one leader, and {b} and the new members another. So etcd adds members one at a time, {newest} first."
       zh_CN: "{boss} 和 {a} 能选出一个，{b} 和两个新成员又能选出一个。所以 etcd 一次只变更一个：{newest} 先单独加入。"
+    header: [leader]
   - remember: {fresh: "newest"}
     ask: {en: "We partition the four members: {boss} and {a} on one side, {b} and {fresh} on the other. Which side has a leader?", zh_CN: "网络分区把四个成员隔开：{boss} 和 {a} 在这边，{b} 和 {fresh} 在那边。哪一边会有领导者？"}
     choices:

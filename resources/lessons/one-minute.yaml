@@ -12,6 +12,7 @@ steps:
     say:
       en: "Three nodes have just elected {leader} as their leader. The other two are followers."
       zh_CN: "三个节点刚刚选出了 {leader}：它是领导者（leader），其余是跟随者（follower）。"
+    header: [leader]
     term: {en: "leader", zh_CN: "领导者"}
     show: {select: "{leader}"}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
@@ -37,6 +38,7 @@ steps:
     say:
       en: "Two out of three is enough. x = 8 is now committed, and no single failure can undo it."
       zh_CN: "三个里有两个存下就够了：x = 8 已提交，坏掉任何一个节点，它都不会丢。"
+    header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
   - ask: {en: "We kill {boss}. What happens next?", zh_CN: "{boss} 被杀死。会发生什么？"}
     choices:
@@ -47,6 +49,7 @@ steps:
     say:
       en: "A leader sends regular heartbeats. When they stopped, {leader} requested votes and became leader for term {term(leader)}."
       zh_CN: "{leader} 收不到心跳（领导者定期发出的消息），于是请求投票，成了任期 {term(leader)} 的领导者。"
+    header: [term]
     term: {en: "heartbeats", zh_CN: "心跳"}
   - remember: {now: "leader"}
     first:

@@ -27,6 +27,7 @@ steps:
     say:
       en: "Every election starts a new term, and each term has its own color. That’s why n1 changed color."
       zh_CN: "每次选举都开始一个新的任期，每个任期有自己的颜色。所以 n1 变了颜色。"
+    header: [term]
     term: {en: "term", zh_CN: "任期"}
   - do: ["hold n1 '*' --off"]
     hold: timers
@@ -40,6 +41,7 @@ steps:
     say:
       en: "n1 wins a majority and becomes leader. From now on, every write goes through it."
       zh_CN: "n1 得到多数票，成为领导者。从现在起，所有写入都经过它。"
+    header: [leader]
     term: {en: "leader", zh_CN: "领导者"}
   - hold: timers
     wait: "leader == n1 and leader(n2) == n1 and leader(n3) == n1"

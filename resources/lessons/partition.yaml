@@ -43,6 +43,7 @@ steps:
     say:
       en: "The majority side has committed x = 8. Only {boss} and {a} have x = 3 in their logs, and two out of five can’t commit it."
       zh_CN: "节点多的一边提交了 x = 8。x = 3 只在 {boss} 和 {a} 的日志里：五个里只有两个，提交不了。"
+    header: [commit]
   - remember: {since: "term(a)"}
     ask: {en: "{a} hasn’t heard from a leader in a long time. What does it do?", zh_CN: "{a} 太久没有领导者的消息了。它会做什么？"}
     choices:
@@ -55,6 +56,7 @@ steps:
     say:
       en: "With PreVote, a node polls the others before starting a new term. This side has only two votes, so the term stays the same."
       zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
+    header: [term]
     term: {en: "PreVote", zh_CN: "PreVote"}
   - first: {en: "Now we heal the partition. Watch x = 3.", zh_CN: "现在修复网络分区。注意 x = 3。"}
     do: ["heal"]
@@ -85,6 +87,7 @@ steps:
     say:
       en: "The higher term forced a healthy leader to step down and caused a needless election. PreVote prevents this."
       zh_CN: "更高的任期把一个好好的领导者赶下了台，重新选举又花了时间。有了 PreVote 就不会这样。"
+    header: [leader]
   - do: ["protocol --pre-vote on --check-quorum on"]
   - task:
       en: "PreVote and CheckQuorum are on again. Partition the network so that no side can write."

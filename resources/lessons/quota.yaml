@@ -15,6 +15,7 @@ steps:
     say:
       en: "The database file has grown to about 1 MiB. Its size limit, called the quota, is 8 MiB in this cluster."
       zh_CN: "数据库文件增长到了大约 1 MiB。它的大小上限叫做配额（quota），在这个集群里是 8 MiB。"
+    header: []
     term: {en: "quota", zh_CN: "配额"}
   - ask: {en: "A client writes 11 MiB more. What does the node do?", zh_CN: "客户端还要写入 11 MiB。节点会怎么做？"}
     choices:

@@ -11,12 +11,14 @@ steps:
     say:
       en: "We have removed one rule: here, any node that believes it is the leader serves reads immediately."
       zh_CN: "这三个节点少了一条规则：谁自认为是领导者，就立刻应答读请求。"
+    header: [leader]
   - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
     do: ["play read-from-yesterday 8"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
     say:
       en: "x = 1 is committed and acknowledged. n1 has heard none of this and still believes it is the leader."
       zh_CN: "x = 1 已经提交，客户端也知道了。n1 什么也没听说，仍以为自己是领导者。"
+    header: [commit]
   - ask: {en: "The same client reads x from n1. What does it get?", zh_CN: "同一个客户端向 n1 读 x。它会得到什么？"}
     choices:
       - {en: "x = 1, because that is committed.", zh_CN: "x = 1：它已经提交了。", right: "light == ''"}
@@ -26,6 +28,7 @@ steps:
     say:
       en: "n1 reports that x doesn’t exist. Nothing is wrong with the logs, yet the client got a stale read, so a safety check turns red."
       zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一项安全检查变红了。"
+    header: [checks]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play read-from-yesterday 8 --with-rule"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"

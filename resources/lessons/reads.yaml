@@ -19,6 +19,7 @@ steps:
     say:
       en: "{a} and {b} will elect a new leader, and {boss} has no way of finding out."
       zh_CN: "{a} 和 {b} 会选出新的领导者，却没有人能通知 {boss}。"
+    header: [leader]
   - wait: "leader != boss and leader != '' and role(boss) == 'leader'"
   - remember: {now: "leader"}
     do: ["at {now} put x new"]
@@ -26,6 +27,7 @@ steps:
     say:
       en: "Two leaders now exist: {boss} in the old term and {now} in the new one. {now} has already written x = new."
       zh_CN: "有两个领导者：{boss} 在旧任期，{now} 在新任期，而且 {now} 已经写入了 x = new。"
+    header: [term]
     term: {en: "Two leaders", zh_CN: "两个领导者"}
   - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），只要它本地的 x。会得到什么？"}
     choices:

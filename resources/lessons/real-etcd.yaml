@@ -17,6 +17,7 @@ steps:
     say:
       en: "We run the same steps on Raftarium and on unmodified etcd. In both clusters, n1 is the leader and x is 5."
       zh_CN: "我们对 Raftarium 和未经修改的 etcd 做同样的操作。两个集群里，领导者都是 n1，x 都是 5。"
+    header: [leader]
   - say:
       en: "A proxy shows us every Raft message that etcd sends. It can’t see etcd’s election timers, so they aren’t drawn."
       zh_CN: "etcd 发出的每条 Raft 消息都经过一个代理，所以我们看得见。代理看不到选举计时器，所以没有画出来。"
@@ -31,6 +32,7 @@ steps:
     say:
       en: "In both clusters, n2 and n3 elected a new leader. n1 stepped down, and now asks for votes without raising its term."
       zh_CN: "两个集群里，n2 和 n3 都选出了新的领导者。n1 下了台，正在试探能否当选，但任期不变。"
+    header: [term]
   - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "客户端向两个集群的 n2 写入 x = 8。"}
     do: ["at n2 put x 8"]
     wait: "logs_with('put x = 8') == 2 and commit(n2) >= entry(n2, 'put x = 8') and commit(n3) >= entry(n3, 'put x = 8')"
@@ -38,6 +40,7 @@ steps:
     say:
       en: "Two out of three nodes are a quorum, so both clusters committed x = 8. The isolated n1 still has x = 5."
       zh_CN: "三个里有两个就是多数派，所以两个集群都提交了 x = 8。被隔离的 n1 上，x 还是 5。"
+    header: [commit]
   - ask: {en: "We heal both partitions. What happens to etcd’s n1?", zh_CN: "修复两边的网络分区。etcd 的 n1 会怎样？"}
     choices:
       - {en: "It follows the new leader and gets x = 8.", zh_CN: "跟随新的领导者，并得到 x = 8。", right: "logs_with('put x = 8') == 3"}

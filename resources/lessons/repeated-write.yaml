@@ -27,6 +27,7 @@ steps:
     say:
       en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."
       zh_CN: "x 是 {seen}。超时既不表示成功，也不表示失败：条目还在日志里，后来就提交了。"
+    header: [commit]
   - ask: {en: "Bob writes x = 2. Then Alice’s client retries x = 1, just to be safe. What is x?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 是多少？"}
     choices:
       - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
@@ -63,6 +64,7 @@ steps:
     say:
       en: "x was last modified at revision {mod_revision(leader, 'x')}. A write that still expects revision {mark} now has no effect."
       zh_CN: "x 最后一次修改是在修订版本 {mod_revision(leader, 'x')}。谁还拿修订版本 {mark} 当条件，就什么也写不进去。"
+    header: [revision]
     show: {tab: "keys"}
 review:
   - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}

@@ -12,6 +12,7 @@ steps:
     say:
       en: "All five logs are identical. {leader} is the leader, so every write goes through it."
       zh_CN: "五份日志都相同。{leader} 是领导者：每次写入都要经过它。"
+    header: [leader]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
     first: {en: "A client writes x = 1.", zh_CN: "一个客户端写入 x = 1。"}
     do: ["put x 1"]
@@ -19,6 +20,7 @@ steps:
     say:
       en: "x = 1 is now an entry in the log. Its index is its position, and its term identifies the leader that created it."
       zh_CN: "x = 1 成了日志里的一个条目。索引是它的位置，任期说明是哪个领导者写的。"
+    header: [term]
     term: {en: "entry", zh_CN: "条目"}
     show: {picture: "logs", entry: "entry(boss, 'put x = 1')"}
   # From here on, {c} hears nothing from {boss}. The timers are frozen, so it does not start an election.
@@ -45,6 +47,7 @@ steps:
     say:
       en: "Three out of five is a quorum, so the entry is committed. The leader advances its commit index and responds to the client."
       zh_CN: "五个里有三个，就是多数派：条目已提交。领导者推进提交索引（commit index），并答复客户端。"
+    header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]

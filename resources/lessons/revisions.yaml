@@ -15,6 +15,7 @@ steps:
     say:
       en: "x = a is the first change. An empty store starts at revision 1, so this write creates revision 2."
       zh_CN: "x = a 是第一次变更。空的存储处于修订版本（revision）1，所以这次写入产生了修订版本 2。"
+    header: [revision]
     term: {en: "revision", zh_CN: "修订版本"}
   - remember: {then: "revision"}
     ask: {en: "A client writes x = b and then y = 1. What will the store’s revision be?", zh_CN: "客户端先写入 x = b，再写入 y = 1。存储的修订版本会是多少？"}

@@ -25,6 +25,7 @@ steps:
     say:
       en: "Both followers have x = 1 on disk, so Raft commits it. An etcd leader would wait for its own disk and soon lose leadership."
       zh_CN: "两个跟随者都已落盘，按 Raft 就提交了 x = 1。etcd 的领导者却要等自己的磁盘，很快就会下台。"
+    header: [leader, commit]
     show: {select: "{boss}"}
   - ask: {en: "Now we stall {a}’s disk too. What happens to the next write?", zh_CN: "现在再卡住 {a} 的磁盘。下一次写入会怎样？"}
     choices:

@@ -84,6 +84,7 @@ steps:
     say:
       en: "{b} has installed a snapshot in place of the entries it missed, and has caught up with the leader."
       zh_CN: "{b} 安装了一份快照，用它代替错过的条目，追上了领导者。"
+    header: [leader]
     show: {select: "{b}", layers: ["snapshot", "tape"], accent: "snapshot"}
 review:
   - ask: {en: "What does a snapshot contain?", zh_CN: "快照里有什么？"}

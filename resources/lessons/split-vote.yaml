@@ -41,6 +41,7 @@ steps:
     say:
       en: "Each candidate has two votes but needs three. This is a split vote, and the term has no leader."
       zh_CN: "各得两票，而当选需要三票：这就是选票瓜分（split vote）。这个任期没有领导者。"
+    header: [term, leader]
     term: {en: "split vote", zh_CN: "选票瓜分"}
   - ask: {en: "The links are restored. What happens next?", zh_CN: "断开的链路重新接上。接下来会怎样？"}
     choices:

@@ -61,6 +61,7 @@ steps:
     say:
       en: "{leader} is the new leader. When the paused node resumes, it will think it is still leader until it sees the higher term."
       zh_CN: "现在 {leader} 是领导者。被暂停的那个醒来时仍以为自己是领导者，直到有消息告诉它更高的任期。"
+    header: [term, leader]
 review:
   - ask: {en: "A process hasn’t responded for 10 s. Has it crashed?", zh_CN: "一个进程 10 秒没有回应。它宕机了吗？"}
     choices:

@@ -25,6 +25,7 @@ steps:
     say:
       en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write at revision 4 overwrote Alice’s at revision 3."
       zh_CN: "卖出了两张，余票却是 {left_over}。这就是丢失更新：Bob 在修订版本（revision）4 的写入，覆盖了 Alice 在修订版本 3 的写入。"
+    header: [revision]
     term: {en: "lost update", zh_CN: "丢失更新"}
     show: {layers: ["chart"], accent: "chart"}
   - remember: {then: "revision"}

@@ -13,6 +13,7 @@ steps:
     say:
       en: "The leader, {leader}, needs an upgrade. If we simply killed it, clients would have to wait for an election."
       zh_CN: "{leader} 是领导者，但需要升级。如果为此杀死它，客户端就要等一次选举。"
+    header: [leader]
   - remember: {boss: "leader", next: "follower", old: "term"}
     ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 移交给 {next}。这需要投票吗？"}
     choices:
@@ -23,6 +24,7 @@ steps:
     say:
       en: "{boss} told {next} to campaign immediately. The term went from {old} to {term}, which shows that {next} was elected."
       zh_CN: "{boss} 让 {next} 立即竞选。任期原来是 {old}，现在是 {term}：{next} 是选出来的。"
+    header: [term]
     term: {en: "campaign", zh_CN: "竞选"}
   - first: {en: "We pause {boss} for its upgrade, and a client writes x = 2.", zh_CN: "{boss} 停下来升级，一个客户端写入 x = 2。"}
     do: ["pause {boss}", "at {next} put x 2"]

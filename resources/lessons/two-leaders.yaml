@@ -16,6 +16,7 @@ steps:
     say:
       en: "n1 becomes leader with its own vote and n3’s. n2 doesn’t know this yet."
       zh_CN: "n1 有自己的一票和 n3 的一票，当选了。n2 还不知道。"
+    header: [leader]
   - ask: {en: "Now n2’s RequestVote reaches n3. Who ends up as leader?", zh_CN: "现在 n2 的 RequestVote 到了 n3。之后谁是领导者？"}
     choices:
       - {en: "n1, because it was first.", zh_CN: "n1：它在先。", right: "role(n2) != 'leader'"}
@@ -26,6 +27,7 @@ steps:
     say:
       en: "n3 has voted twice, so n1 and n2 each have a majority. This is split brain, and a safety check turns red."
       zh_CN: "n3 投了两次票，n1 和 n2 都有了多数票。这就是脑裂，一项安全检查变红了。"
+    header: [checks]
     term: {en: "split brain", zh_CN: "脑裂"}
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play two-leaders 4 --with-rule"]

@@ -63,6 +63,7 @@ steps:
     say:
       en: "The store is at revision {revision}. Permissions live in the store too, and go through consensus like any other change."
       zh_CN: "现在是修订版本（revision）{revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
+    header: [revision]
     show: {tab: "node", select: "n1"}
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}

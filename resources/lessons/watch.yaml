@@ -16,6 +16,7 @@ steps:
     say:
       en: "A client starts watching x. Its watcher is synced: it hasn’t missed anything, and it is waiting for the next revision."
       zh_CN: "一个客户端开始监听键 x。它的 watcher（监听者）位于 synced 组：没有落下任何变更，正在等待下一个修订版本（revision）。"
+    header: [revision]
     term: {en: "synced", zh_CN: "synced"}
     show: {picture: watch, select: "{node}", layers: [stream, synced], accent: synced}
   - first: {en: "Another client writes x = 4.", zh_CN: "另一个客户端写入 x = 4。"}
@@ -132,6 +133,7 @@ steps:
     say:
       en: "n2 sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
       zh_CN: "条目提交并应用之后，n2 才发出事件。监听的客户端绝不会看到未提交的写入。"
+    header: [commit]
   # The Watches tab connects to the first node that is up.
   - do: ["at n2 cancel nearby", "pace etcd"]
     wait: "calm and watching('*') == 0"

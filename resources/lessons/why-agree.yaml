@@ -15,6 +15,7 @@ steps:
     say:
       en: "Node n1 stores x = 8. The programs that read and write its data are called clients."
       zh_CN: "节点 n1 保存着 x = 8。读写它的程序叫做客户端。"
+    header: []
     term: {en: "clients", zh_CN: "客户端"}
   - ask: {en: "We kill n1. What does a client get when it reads x?", zh_CN: "n1 被杀死。客户端读 x 会得到什么？"}
     choices:

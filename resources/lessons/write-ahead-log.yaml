@@ -17,6 +17,7 @@ steps:
     say:
       en: "{boss} has turned the request into a log entry, which holds the command, the current term and the next free index."
       zh_CN: "{boss} 把请求变成了一个日志条目，里面有这条命令、当前任期和下一个可用的索引。"
+    header: [term]
     show: {select: "{boss}", layers: ["request", "entry"], accent: "entry", keys: ["x"]}
   - say:
       en: "Before {boss} touches any key, it appends the entry to a file called the write-ahead log (WAL)."
@@ -31,6 +32,7 @@ steps:
   - say:
       en: "Each node calls fsync to flush the record to its disk. Once a majority has done so, the entry is committed."
       zh_CN: "每个节点都调用 fsync，让这条记录落盘。多数派都落盘以后，条目就提交了。"
+    header: [commit]
     term: {en: "fsync", zh_CN: "fsync"}
     show: {layers: ["nodes", "commit"], accent: "commit"}
   - say:
@@ -71,6 +73,7 @@ steps:
   - say:
       en: "Replay stops at the commit index in the last HardState record. That index is only saved along with the next write, so a = 1 waits for a leader."
       zh_CN: "重放到最后一条硬状态（HardState）记录里的提交索引为止。提交索引要随下一次写入才保存，所以 a = 1 得等领导者来确认。"
+    header: [leader]
     term: {en: "HardState", zh_CN: "硬状态"}
     show: {layers: ["restart"], keys: []}
   - first: {en: "Now we restart the other two nodes.", zh_CN: "现在重启另外两个节点。"}
