@@ -2,6 +2,13 @@ set_source_files_properties(version.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM
 raftarium_layer(base PRIVATE_DEPS OpenSSL::Crypto)
 target_precompile_headers(raftarium_base PRIVATE ${RAFTARIUM_COMMON_HEADERS})
 
+set(CATALOG_SOURCE ${CMAKE_CURRENT_BINARY_DIR}/embedded_catalog.cpp)
+file(GLOB CATALOGS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/translations/*.ts)
+add_custom_command(OUTPUT ${CATALOG_SOURCE}
+  COMMAND ${CMAKE_COMMAND} -DFOLDER=${PROJECT_SOURCE_DIR}/resources/translations -DOUTPUT=${CATALOG_SOURCE} -P ${CMAKE_CURRENT_SOURCE_DIR}/embed_catalog.cmake
+  DEPENDS ${CATALOGS} embed_catalog.cmake VERBATIM)
+target_sources(raftarium_base PRIVATE ${CATALOG_SOURCE})
+
 # Of the commit (commit.h). Git adds a line to its log of HEAD with each one: so a build that has nothing to do still does nothing.
 set(RAFTARIUM_COMMIT "" CACHE STRING "The commit that --version names, where the source is no git checkout")
 execute_process(COMMAND git rev-parse --path-format=absolute --git-path logs/HEAD WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}

@@ -3,6 +3,7 @@
 
 #include "cluster/course/search.h"
 
+#include "cluster/base/catalog.h"
 #include "cluster/course/search_words.h"
 
 #include <absl/strings/str_join.h>
@@ -84,7 +85,7 @@ SearchIndex::SearchIndex(const Course& course) {
         entry.add(item.name, kNameWeight);
         entry.add(item.summary, kSummaryWeight);
         entry.add(item.about, kAboutWeight);
-        if (entry.isLesson) entry.add(base::LocalizedText("lesson", "课程"), kChapterWeight);
+        if (entry.isLesson) entry.add(base::localize(RAFTARIUM_TEXT("Course", "lesson")), kChapterWeight);
     }
     for (const Chapter& chapter : course.chapters)
         for (const std::size_t item : chapter.items) m_entries[item].add(chapter.title, kChapterWeight);

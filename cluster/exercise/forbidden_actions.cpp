@@ -3,6 +3,7 @@
 
 #include "cluster/exercise/forbidden_actions.h"
 
+#include "cluster/base/catalog.h"
 #include "cluster/base/clock.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/control/action/action.h"
@@ -22,32 +23,32 @@ constexpr observe::TimeNs kRemovalAfterTransferNs = base::kSecond;
 
 struct ActionRule {
     std::string_view verb;
-    const char *en, *zh;           // what was detected
+    base::TextTemplate text;       // what was detected
     std::string_view causes = {};  // the commands that have this action as a side effect
     int seconds = 0;               // how long such a command can keep running afterward
 };
 
 constexpr ActionRule kActionRules[] = {
-    {"transfer", "Leadership was transferred", "检测到领导权转移"},
-    {"put", "A key was written", "检测到写入键的操作"},
-    {"del", "A client deleted a key", "检测到删除键的操作"},
-    {"compact", "The store was compacted", "检测到压缩操作"},
-    {"defragment", "A node was defragmented", "检测到碎片整理操作"},
-    {"grant", "A lease was granted", "检测到创建租约的操作"},
-    {"renew", "A lease was renewed", "检测到续约操作"},
-    {"revoke", "A lease was revoked", "检测到撤销租约的操作"},
-    {"disarm", "An alarm was cleared", "检测到解除告警的操作"},
-    {"add", "A member was added", "检测到添加成员的操作", "wipe", 2},
-    {"remove", "A member was removed", "检测到移除成员的操作", "wipe", 12},
-    {"promote", "A learner was promoted", "检测到提升 learner 的操作"},
-    {"update", "A member's peer URL was changed", "检测到修改成员 peer URL 的操作"},
-    {"start", "A node was started", "检测到节点被启动", "restart add wipe update force-new", 1},
-    {"stop", "A node was stopped", "检测到节点被停止", "restart update force-new remove wipe", 6},
-    {"kill", "A node was killed", "检测到节点被强制终止", "stop restart update force-new remove wipe", 1},
-    {"pause", "A node was paused", "检测到节点被暂停", "checkpoint", 3},
-    {"resume", "A paused node was resumed", "检测到暂停的节点被恢复", "checkpoint stop restart remove wipe", 6},
-    {"wipe", "A node's data was deleted", "检测到节点数据被删除", "force-new", 1},
-    {"restore", "A node's data was replaced", "检测到节点数据被替换", "force-new", 1},
+    {"transfer", RAFTARIUM_TEXT("Course", "Leadership was transferred")},
+    {"put", RAFTARIUM_TEXT("Course", "A key was written")},
+    {"del", RAFTARIUM_TEXT("Course", "A client deleted a key")},
+    {"compact", RAFTARIUM_TEXT("Course", "The store was compacted")},
+    {"defragment", RAFTARIUM_TEXT("Course", "A node was defragmented")},
+    {"grant", RAFTARIUM_TEXT("Course", "A lease was granted")},
+    {"renew", RAFTARIUM_TEXT("Course", "A lease was renewed")},
+    {"revoke", RAFTARIUM_TEXT("Course", "A lease was revoked")},
+    {"disarm", RAFTARIUM_TEXT("Course", "An alarm was cleared")},
+    {"add", RAFTARIUM_TEXT("Course", "A member was added"), "wipe", 2},
+    {"remove", RAFTARIUM_TEXT("Course", "A member was removed"), "wipe", 12},
+    {"promote", RAFTARIUM_TEXT("Course", "A learner was promoted")},
+    {"update", RAFTARIUM_TEXT("Course", "A member's peer URL was changed")},
+    {"start", RAFTARIUM_TEXT("Course", "A node was started"), "restart add wipe update force-new", 1},
+    {"stop", RAFTARIUM_TEXT("Course", "A node was stopped"), "restart update force-new remove wipe", 6},
+    {"kill", RAFTARIUM_TEXT("Course", "A node was killed"), "stop restart update force-new remove wipe", 1},
+    {"pause", RAFTARIUM_TEXT("Course", "A node was paused"), "checkpoint", 3},
+    {"resume", RAFTARIUM_TEXT("Course", "A paused node was resumed"), "checkpoint stop restart remove wipe", 6},
+    {"wipe", RAFTARIUM_TEXT("Course", "A node's data was deleted"), "force-new", 1},
+    {"restore", RAFTARIUM_TEXT("Course", "A node's data was replaced"), "force-new", 1},
 };
 
 const ActionRule* ruleFor(std::string_view verb) {
@@ -71,9 +72,9 @@ bool explains(const Violation& command, const Violation& violation) {
 
 LocalizedText Violation::reason() const {
     if (const ActionRule* const rule = detected ? ruleFor(verb) : nullptr)
-        return {rule->en + (", but this exercise does not allow \"" + verb + "\"."),
-                rule->zh + ("，而本练习不允许“" + verb + "”。")};
-    return {"\"" + verb + "\" was used, which this exercise does not allow.", "使用了本练习不允许的“" + verb + "”。"};
+        return base::localize(RAFTARIUM_TEXT("Course", "{0}, but this exercise does not allow \"{1}\"."),
+                              {base::localize(rule->text), verb});
+    return base::localize(RAFTARIUM_TEXT("Course", "\"{0}\" was used, which this exercise does not allow."), {verb});
 }
 
 ForbiddenActions::ForbiddenActions(const Exercise& exercise, const observe::ClusterState& start)

@@ -3,6 +3,7 @@
 
 #include "cluster/exercise/grade.h"
 
+#include "cluster/base/catalog.h"
 #include "cluster/exercise/exercise_file.h"
 #include "cluster/lesson/placeholders.h"
 #include "cluster/observe/trace/trace_file.h"
@@ -40,9 +41,10 @@ std::string readBeginning(const InputFile& file, std::vector<std::string>& proce
 
 LocalizedText unreadableReason(const base::Error& error) {
     if (error.code == base::Errc::notFound)
-        return {"The recording has no seal: it is incomplete, or was not created by \"raftariumctl exercise run\".",
-                "录制文件缺少校验记录：文件不完整，或者不是由“raftariumctl exercise run”生成的。"};
-    return {"The recording cannot be graded: " + error.text + ".", "无法为此录制文件评分：" + error.text + "。"};
+        return base::localize(RAFTARIUM_TEXT(
+            "Course",
+            "The recording has no seal: it is incomplete, or was not created by \"raftariumctl exercise run\"."));
+    return base::localize(RAFTARIUM_TEXT("Course", "The recording cannot be graded: {0}."), {error.text});
 }
 
 // The cluster and its preparation must match. Many exercises share those, so one more thing must match as well. Any
@@ -69,19 +71,22 @@ LocalizedText mismatchReason(const Seal& seal, const std::string& title, const E
                              const GradeOptions& options) {
     if (!belongsTo(seal, title, exercise)) {
         if (seal.exercise == exercise.name || title == exercise.title.en)
-            return {"The recording did not start from the cluster and setup that this exercise specifies.",
-                    "录制时的集群配置或准备步骤与本练习不一致。"};
-        return {"The recording belongs to the exercise \"" + seal.exercise + "\", not to \"" + exercise.name + "\".",
-                "此录制文件属于练习“" + seal.exercise + "”，而不是“" + exercise.name + "”。"};
+            return base::localize(RAFTARIUM_TEXT(
+                "Course", "The recording did not start from the cluster and setup that this exercise specifies."));
+        return base::localize(
+            RAFTARIUM_TEXT("Course", "The recording belongs to the exercise \"{0}\", not to \"{1}\"."),
+            {seal.exercise, exercise.name});
     }
     if (seal.scripted && !options.allowScripted)
-        return {"The recording was created by \"exercise try\", not by a student.",
-                "此录制文件由“exercise try”生成，不是学生完成的。"};
+        return base::localize(
+            RAFTARIUM_TEXT("Course", "The recording was created by \"exercise try\", not by a student."));
     const auto matches = [&](const std::string& student) { return absl::EqualsIgnoreCase(seal.student, student); };
     if (options.students.empty() || std::any_of(options.students.begin(), options.students.end(), matches)) return {};
-    return {"The recording was made by \"" + seal.student + "\", not by \"" +
-                absl::StrJoin(options.students, "\" or \"") + "\".",
-            "此录制文件的作者是“" + seal.student + "”，而不是“" + absl::StrJoin(options.students, "”或“") + "”。"};
+    LocalizedText expected(options.students.front(), {});
+    for (std::size_t i = 1; i < options.students.size(); ++i)
+        expected = base::localize(RAFTARIUM_TEXT("Course", "{0}\" or \"{1}"), {expected, options.students[i]});
+    return base::localize(RAFTARIUM_TEXT("Course", "The recording was made by \"{0}\", not by \"{1}\"."),
+                          {seal.student, expected});
 }
 
 // Reads to the end, because a later event can show that an earlier one was a forbidden action.
@@ -137,9 +142,8 @@ bool Grade::passed() const { return !goals.empty() && goals.back().reached; }
 LocalizedText Grade::reason() const {
     if (!rejection.empty()) return rejection;
     const auto missed = std::find_if(goals.begin(), goals.end(), [](const GoalResult& goal) { return !goal.reached; });
-    if (missed == goals.end()) return {"All goals were reached.", "所有目标都已达成。"};
-    return {"Not reached: " + missed->goal.en + " " + missed->reason.en,
-            "未达成：" + missed->goal.in(base::kChinese) + missed->reason.in(base::kChinese)};
+    if (missed == goals.end()) return base::localize(RAFTARIUM_TEXT("Course", "All goals were reached."));
+    return base::localize(RAFTARIUM_TEXT("Course", "Not reached: {0} {1}"), {missed->goal, missed->reason});
 }
 
 Grade rejectSubmission(const std::string& file, const LocalizedText& reason, const GradeOptions& options) {
@@ -160,8 +164,9 @@ Grade gradeRecording(const InputFile& file, const GradeOptions& options) {
     if (!exercise)
         return withRejection(
             grade, nullptr,
-            {"\"" + seal->exercise + "\" is not a built-in exercise. Specify its file with --exercise.",
-             "“" + seal->exercise + "”不是内置练习。请用 --exercise 指定练习文件。"});
+            base::localize(
+                RAFTARIUM_TEXT("Course", "\"{0}\" is not a built-in exercise. Specify its file with --exercise."),
+                {seal->exercise}));
     if (const LocalizedText reason = mismatchReason(*seal, title, *exercise, options); !reason.empty())
         return withRejection(grade, &*exercise, reason);
     auto goals = replay(file, *exercise, seal->startNs, options);

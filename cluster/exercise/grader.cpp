@@ -3,6 +3,7 @@
 
 #include "cluster/exercise/grader.h"
 
+#include "cluster/base/catalog.h"
 #include "cluster/base/clock.h"
 #include "cluster/lesson/placeholders.h"
 
@@ -101,12 +102,12 @@ LocalizedText Grader::violation() const {
 LocalizedText Grader::reasonFor(std::size_t goal) const {
     if (goal < reached()) {
         const std::string seconds = std::to_string((m_reachedNs[goal] - m_startNs) / base::kSecond);
-        return {"Reached after " + seconds + " s.", "第 " + seconds + " 秒达成。"};
+        return base::localize(RAFTARIUM_TEXT("Course", "Reached after {0} s."), {seconds});
     }
     if (LocalizedText reason = violation(); !reason.empty()) return reason;
-    if (goal == reached()) return {"This did not happen during the attempt.", "本次练习中没有出现这种情况。"};
+    if (goal == reached()) return base::localize(RAFTARIUM_TEXT("Course", "This did not happen during the attempt."));
     const std::string missed = std::to_string(reached() + 1);
-    return {"Goal " + missed + " must be reached first.", "必须先达成目标 " + missed + "。"};
+    return base::localize(RAFTARIUM_TEXT("Course", "Goal {0} must be reached first."), {missed});
 }
 
 std::vector<GoalResult> Grader::results(const observe::ClusterState& end) const {

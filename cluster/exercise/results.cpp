@@ -3,6 +3,8 @@
 
 #include "cluster/exercise/results.h"
 
+#include "cluster/base/catalog.h"
+
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
@@ -52,7 +54,7 @@ std::string attachmentList(const std::vector<std::string>& files) {
 // If the exercise is unknown there are no goals, so one failing case takes their place.
 std::vector<GoalResult> casesOf(const Grade& grade) {
     if (!grade.goals.empty()) return grade.goals;
-    return {{{"The recording is valid.", "录制文件可以评分。"}, grade.rejection, 0, false, {}}};
+    return {{base::localize(RAFTARIUM_TEXT("Course", "The recording is valid.")), grade.rejection, 0, false, {}}};
 }
 
 }  // namespace
@@ -65,10 +67,9 @@ std::string resultsText(std::span<const Grade> grades, Language language) {
         if (const std::string original = printable(grade.copyOf); !original.empty())
             absl::StrAppend(
                 &out, "  ! ",
-                LocalizedText{"Same recorded events as " + original, "录制的事件与 " + original + " 相同"}.in(language),
-                "\n");
+                base::localize(RAFTARIUM_TEXT("Course", "Same recorded events as {0}"), {original}).in(language), "\n");
         if (!grade.attachments.empty())
-            absl::StrAppend(&out, "  - ", LocalizedText{"Other files: ", "其他文件："}.in(language),
+            absl::StrAppend(&out, "  - ", base::localize(RAFTARIUM_TEXT("Course", "Other files: ")).in(language),
                             attachmentList(grade.attachments), "\n");
         if (!grade.rejection.empty()) {
             absl::StrAppend(&out, grade.skipped ? "  - " : "  ✗ ", printable(grade.rejection.in(language)), "\n");

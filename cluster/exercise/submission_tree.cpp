@@ -4,6 +4,7 @@
 #include "cluster/exercise/submission_tree.h"
 
 #include "cluster/archive/zip_reader.h"
+#include "cluster/base/catalog.h"
 
 #include <absl/strings/match.h>
 #include <absl/strings/str_cat.h>
@@ -75,19 +76,22 @@ private:
         return {kind, rejectSubmission(name, reason, m_options), {}};
     }
     SubmissionNode cannotRead(const std::string& name, const std::string& error) const {
-        return rejected(
-            name, {"This file or folder cannot be read: " + error + ".", "无法读取此文件或文件夹：" + error + "。"});
+        return rejected(name,
+                        base::localize(RAFTARIUM_TEXT("Course", "This file or folder cannot be read: {0}."), {error}));
     }
     SubmissionNode damagedZip(const std::string& name) const {
-        return rejected(name, {"The zip archive is damaged or incomplete.", "zip 压缩包已损坏或不完整。"});
+        return rejected(name, base::localize(RAFTARIUM_TEXT("Course", "The zip archive is damaged or incomplete.")));
     }
     SubmissionNode overLimit(const std::string& name, const std::string& limit) const {
-        return rejected(name, {"The zip archive exceeds a limit (" + limit + "). Extract it and grade its contents.",
-                               "zip 压缩包超出限制（" + limit + "）。请先解压再评分。"});
+        return rejected(
+            name,
+            base::localize(
+                RAFTARIUM_TEXT("Course", "The zip archive exceeds a limit ({0}). Extract it and grade its contents."),
+                {limit}));
     }
     SubmissionNode notARecording(const std::string& name) const {
         const bool expected = absl::EndsWithIgnoreCase(name, ".raftrace") || absl::EndsWithIgnoreCase(name, ".zip");
-        return rejected(name, {"This file is not a Raftarium recording.", "此文件不是 Raftarium 录制文件。"},
+        return rejected(name, base::localize(RAFTARIUM_TEXT("Course", "This file is not a Raftarium recording.")),
                         expected ? NodeKind::unreadable : NodeKind::otherFile);
     }
 
@@ -101,11 +105,12 @@ private:
             const std::string child = fs::path(name) / archive::decodeFileName(own);
             // A link could form a loop, or lead into the rest of the teacher's disk.
             if (std::error_code ignored; it->is_symlink(ignored) && it->is_directory(ignored))
-                node.children.push_back(rejected(
-                    child,
-                    {"Symbolic links to folders are not followed. To grade this folder, pass it on the command line.",
-                     "不会进入指向文件夹的链接。如需评分，请在命令行中直接指定它。"},
-                    NodeKind::otherFile));
+                node.children.push_back(
+                    rejected(child,
+                             base::localize(RAFTARIUM_TEXT("Course",
+                                                           "Symbolic links to folders are not followed. To grade this "
+                                                           "folder, pass it on the command line.")),
+                             NodeKind::otherFile));
             else
                 node.children.push_back(scanPath(it->path(), child));
         }
@@ -116,8 +121,9 @@ private:
     SubmissionNode scanFile(const InputFile& file, FileFormat format, const std::string& name) {
         if (format == FileFormat::other) return notARecording(name);
         if (format == FileFormat::otherArchive)
-            return rejected(name, {"Only zip archives can be read. Extract this archive and grade its contents.",
-                                   "只能读取 zip 压缩包。请先解压此文件再评分。"});
+            return rejected(
+                name, base::localize(RAFTARIUM_TEXT(
+                          "Course", "Only zip archives can be read. Extract this archive and grade its contents.")));
         if (format == FileFormat::recording) {
             SubmissionNode node{NodeKind::recording, m_visit(file, name), {}};
             node.grade.file = name;
@@ -162,12 +168,14 @@ private:
 
     SubmissionNode scanEntry(archive::ZipReader& zip, const archive::ZipEntry& entry, const std::string& name) {
         if (entry.encrypted)
-            return rejected(name, {"The zip archive is encrypted. Extract it and grade its contents.",
-                                   "zip 压缩包已加密。请先解压再评分。"});
+            return rejected(name, base::localize(RAFTARIUM_TEXT(
+                                      "Course", "The zip archive is encrypted. Extract it and grade its contents.")));
         if (!entry.supported)
-            return rejected(name, {"The zip archive uses an unsupported compression method. Extract it and grade its "
-                                   "contents.",
-                                   "zip 压缩包使用了不支持的压缩方式。请先解压再评分。"});
+            return rejected(
+                name,
+                base::localize(RAFTARIUM_TEXT(
+                    "Course",
+                    "The zip archive uses an unsupported compression method. Extract it and grade its contents.")));
         const auto leading = zip.read(std::min<std::uint64_t>(entry.size, kFormatBytes));
         if (!leading) return damagedZip(name);
         const FileFormat format = formatOf(*leading);

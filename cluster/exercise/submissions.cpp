@@ -3,6 +3,7 @@
 
 #include "cluster/exercise/submissions.h"
 
+#include "cluster/base/catalog.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/text_blocks.h"
@@ -49,10 +50,10 @@ void addRows(const SubmissionNode& node, bool isTop, const GradeOptions& options
     if (node.kind != RowKind::folder) return rows.push_back(node.grade);
     if (node.children.empty())
         return rows.push_back(rejectSubmission(
-            node.grade.file, {"This folder or archive is empty.", "此文件夹或压缩包是空的。"}, options));
+            node.grade.file, base::localize(RAFTARIUM_TEXT("Course", "This folder or archive is empty.")), options));
     if (!isTop && !needsOwnRows(node)) {
         rows.push_back(rejectSubmission(
-            node.grade.file, {"This folder or archive contains no recording.", "此文件夹或压缩包中没有录制文件。"},
+            node.grade.file, base::localize(RAFTARIUM_TEXT("Course", "This folder or archive contains no recording.")),
             options));
         for (const SubmissionNode& child : node.children) rows.back().attachments.push_back(child.grade.file);
         return;

@@ -3,16 +3,13 @@
 
 #include "cluster/page/document_html.h"
 
+#include "cluster/base/catalog.h"
+
 #include <algorithm>
 
 namespace raftarium::page {
 
 namespace {
-
-// A page can be exported without Qt, so these strings do not come from the app's translations.
-std::string inLanguage(std::string_view language, const char* english, const char* chinese) {
-    return language == base::kChinese ? chinese : english;
-}
 
 std::string minutesAndSeconds(observe::TimeNs ns) {
     const observe::TimeNs seconds = std::max<observe::TimeNs>(ns, 0) / 1'000'000'000;
@@ -30,7 +27,8 @@ std::string figureHtml(const Section& section) {
 std::string questionHtml(const observe::Caption& caption, const std::string& explanation, std::string_view language) {
     std::string html = "<h2>" + escapeMarkup(caption.question.in(language)) + "</h2><ol type=\"A\">";
     for (const observe::Said& choice : caption.choices) html += "<li>" + escapeMarkup(choice.in(language)) + "</li>";
-    html += "</ol><details><summary>" + inLanguage(language, "Answer", "答案") + "</summary><p class=\"right\">";
+    html += "</ol><details><summary>" + base::localize(RAFTARIUM_TEXT("Course", "Answer")).in(language) +
+            "</summary><p class=\"right\">";
     html += static_cast<char>('A' + (caption.right - 1) % 26);
     html += ". " + escapeMarkup(caption.choices[caption.right - 1].in(language)) + "</p>";
     return html + explanation + "</details>";
@@ -67,10 +65,10 @@ std::string documentHtml(const observe::Said& title, std::string_view sections, 
     std::string html = "<article id=\"document\" lang=\"";
     html.append(htmlLanguage(language)).append("\">\n<h1>" + escapeMarkup(title.in(language)) + "</h1>\n");
     html += "<p id=\"about\">";
-    html += inLanguage(language,
-                       "Recorded from real processes with Raftarium. To play the recording, open this file in a "
-                       "browser with JavaScript enabled.",
-                       "由 Raftarium 录自真实运行的进程。要播放录像，请用启用了 JavaScript 的浏览器打开本文件。");
+    html += base::localize(RAFTARIUM_TEXT("Course",
+                                          "Recorded from real processes with Raftarium. To play the recording, open "
+                                          "this file in a browser with JavaScript enabled."))
+                .in(language);
     return html.append("</p>\n<ol id=\"sections\">\n").append(sections).append("</ol>\n</article>\n");
 }
 

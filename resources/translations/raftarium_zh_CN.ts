@@ -329,13 +329,6 @@
     </message>
 </context>
 <context>
-    <name>BrowserFlickable</name>
-    <message>
-        <source>Scroll bar</source>
-        <translation>滚动条</translation>
-    </message>
-</context>
-<context>
     <name>BrowserFooter</name>
     <message>
         <source>Open Lesson File…</source>
@@ -1205,6 +1198,14 @@
     <message>
         <source>Copy command</source>
         <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>Copy the full command</source>
+        <translation>复制完整命令</translation>
     </message>
 </context>
 <context>
@@ -2219,21 +2220,6 @@
     </message>
 </context>
 <context>
-    <name>CopyableCommand</name>
-    <message>
-        <source>Command: %1</source>
-        <translation>命令：%1</translation>
-    </message>
-    <message>
-        <source>Copy command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
-        <source>Copy the full command</source>
-        <translation>复制完整命令</translation>
-    </message>
-</context>
-<context>
     <name>CountHandsButton</name>
     <message>
         <source>Count hands</source>
@@ -2242,6 +2228,293 @@
     <message>
         <source>Have the class vote, discuss and vote again, and enter the number of raised hands each time</source>
         <translation>投票，讨论，再投票：输入举手的人数</translation>
+    </message>
+</context>
+<context>
+    <name>Course</name>
+    <message>
+        <source>lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Leadership was transferred</source>
+        <translation>检测到领导权转移</translation>
+    </message>
+    <message>
+        <source>A key was written</source>
+        <translation>检测到写入键的操作</translation>
+    </message>
+    <message>
+        <source>A client deleted a key</source>
+        <translation>检测到删除键的操作</translation>
+    </message>
+    <message>
+        <source>The store was compacted</source>
+        <translation>检测到压缩操作</translation>
+    </message>
+    <message>
+        <source>A node was defragmented</source>
+        <translation>检测到碎片整理操作</translation>
+    </message>
+    <message>
+        <source>A lease was granted</source>
+        <translation>检测到创建租约的操作</translation>
+    </message>
+    <message>
+        <source>A lease was renewed</source>
+        <translation>检测到续约操作</translation>
+    </message>
+    <message>
+        <source>A lease was revoked</source>
+        <translation>检测到撤销租约的操作</translation>
+    </message>
+    <message>
+        <source>An alarm was cleared</source>
+        <translation>检测到解除告警的操作</translation>
+    </message>
+    <message>
+        <source>A member was added</source>
+        <translation>检测到添加成员的操作</translation>
+    </message>
+    <message>
+        <source>A member was removed</source>
+        <translation>检测到移除成员的操作</translation>
+    </message>
+    <message>
+        <source>A learner was promoted</source>
+        <translation>检测到提升 learner 的操作</translation>
+    </message>
+    <message>
+        <source>A member&apos;s peer URL was changed</source>
+        <translation>检测到修改成员 peer URL 的操作</translation>
+    </message>
+    <message>
+        <source>A node was started</source>
+        <translation>检测到节点被启动</translation>
+    </message>
+    <message>
+        <source>A node was stopped</source>
+        <translation>检测到节点被停止</translation>
+    </message>
+    <message>
+        <source>A node was killed</source>
+        <translation>检测到节点被强制终止</translation>
+    </message>
+    <message>
+        <source>A node was paused</source>
+        <translation>检测到节点被暂停</translation>
+    </message>
+    <message>
+        <source>A paused node was resumed</source>
+        <translation>检测到暂停的节点被恢复</translation>
+    </message>
+    <message>
+        <source>A node&apos;s data was deleted</source>
+        <translation>检测到节点数据被删除</translation>
+    </message>
+    <message>
+        <source>A node&apos;s data was replaced</source>
+        <translation>检测到节点数据被替换</translation>
+    </message>
+    <message>
+        <source>{0}, but this exercise does not allow &quot;{1}&quot;.</source>
+        <translation>{0}，而本练习不允许“{1}”。</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; was used, which this exercise does not allow.</source>
+        <translation>使用了本练习不允许的“{0}”。</translation>
+    </message>
+    <message>
+        <source>The recording has no seal: it is incomplete, or was not created by &quot;raftariumctl exercise run&quot;.</source>
+        <translation>录制文件缺少校验记录：文件不完整，或者不是由“raftariumctl exercise run”生成的。</translation>
+    </message>
+    <message>
+        <source>The recording cannot be graded: {0}.</source>
+        <translation>无法为此录制文件评分：{0}。</translation>
+    </message>
+    <message>
+        <source>The recording did not start from the cluster and setup that this exercise specifies.</source>
+        <translation>录制时的集群配置或准备步骤与本练习不一致。</translation>
+    </message>
+    <message>
+        <source>The recording belongs to the exercise &quot;{0}&quot;, not to &quot;{1}&quot;.</source>
+        <translation>此录制文件属于练习“{0}”，而不是“{1}”。</translation>
+    </message>
+    <message>
+        <source>The recording was created by &quot;exercise try&quot;, not by a student.</source>
+        <translation>此录制文件由“exercise try”生成，不是学生完成的。</translation>
+    </message>
+    <message>
+        <source>{0}&quot; or &quot;{1}</source>
+        <translation>{0}”或“{1}</translation>
+    </message>
+    <message>
+        <source>The recording was made by &quot;{0}&quot;, not by &quot;{1}&quot;.</source>
+        <translation>此录制文件的作者是“{0}”，而不是“{1}”。</translation>
+    </message>
+    <message>
+        <source>All goals were reached.</source>
+        <translation>所有目标都已达成。</translation>
+    </message>
+    <message>
+        <source>Not reached: {0} {1}</source>
+        <translation>未达成：{0}{1}</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; is not a built-in exercise. Specify its file with --exercise.</source>
+        <translation>“{0}”不是内置练习。请用 --exercise 指定练习文件。</translation>
+    </message>
+    <message>
+        <source>Reached after {0} s.</source>
+        <translation>第 {0} 秒达成。</translation>
+    </message>
+    <message>
+        <source>This did not happen during the attempt.</source>
+        <translation>本次练习中没有出现这种情况。</translation>
+    </message>
+    <message>
+        <source>Goal {0} must be reached first.</source>
+        <translation>必须先达成目标 {0}。</translation>
+    </message>
+    <message>
+        <source>The recording is valid.</source>
+        <translation>录制文件可以评分。</translation>
+    </message>
+    <message>
+        <source>Same recorded events as {0}</source>
+        <translation>录制的事件与 {0} 相同</translation>
+    </message>
+    <message>
+        <source>Other files: </source>
+        <translation>其他文件：</translation>
+    </message>
+    <message>
+        <source>This file or folder cannot be read: {0}.</source>
+        <translation>无法读取此文件或文件夹：{0}。</translation>
+    </message>
+    <message>
+        <source>The zip archive is damaged or incomplete.</source>
+        <translation>zip 压缩包已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>The zip archive exceeds a limit ({0}). Extract it and grade its contents.</source>
+        <translation>zip 压缩包超出限制（{0}）。请先解压再评分。</translation>
+    </message>
+    <message>
+        <source>This file is not a Raftarium recording.</source>
+        <translation>此文件不是 Raftarium 录制文件。</translation>
+    </message>
+    <message>
+        <source>Symbolic links to folders are not followed. To grade this folder, pass it on the command line.</source>
+        <translation>不会进入指向文件夹的链接。如需评分，请在命令行中直接指定它。</translation>
+    </message>
+    <message>
+        <source>Only zip archives can be read. Extract this archive and grade its contents.</source>
+        <translation>只能读取 zip 压缩包。请先解压此文件再评分。</translation>
+    </message>
+    <message>
+        <source>The zip archive is encrypted. Extract it and grade its contents.</source>
+        <translation>zip 压缩包已加密。请先解压再评分。</translation>
+    </message>
+    <message>
+        <source>The zip archive uses an unsupported compression method. Extract it and grade its contents.</source>
+        <translation>zip 压缩包使用了不支持的压缩方式。请先解压再评分。</translation>
+    </message>
+    <message>
+        <source>This folder or archive is empty.</source>
+        <translation>此文件夹或压缩包是空的。</translation>
+    </message>
+    <message>
+        <source>This folder or archive contains no recording.</source>
+        <translation>此文件夹或压缩包中没有录制文件。</translation>
+    </message>
+    <message>
+        <source>{0} Undo any changes you made to the cluster and try again, or restart the lesson.</source>
+        <translation>{0}如果你改动过集群，请先恢复原状再重试，或者重新开始这一课。</translation>
+    </message>
+    <message>
+        <source>{0} Restart the lesson; if this happens again, tell its author.</source>
+        <translation>{0}请重新开始这一课；如果问题再次出现，请告诉课程作者。</translation>
+    </message>
+    <message>
+        <source>the cluster or node is unavailable</source>
+        <translation>集群或节点暂时不可用</translation>
+    </message>
+    <message>
+        <source>no response arrived in time</source>
+        <translation>没有及时收到应答</translation>
+    </message>
+    <message>
+        <source>its target was not found</source>
+        <translation>找不到要操作的对象</translation>
+    </message>
+    <message>
+        <source>the store is full</source>
+        <translation>存储空间已满</translation>
+    </message>
+    <message>
+        <source>data could not be read or written</source>
+        <translation>读写数据时出错</translation>
+    </message>
+    <message>
+        <source>the cluster cannot run it right now</source>
+        <translation>集群在当前状态下无法执行这条命令</translation>
+    </message>
+    <message>
+        <source>The cluster did not reach the state that this step needs.</source>
+        <translation>集群没有达到这一步需要的状态。</translation>
+    </message>
+    <message>
+        <source>The solution ran, but did not complete the task.</source>
+        <translation>示范操作已经执行，但任务没有完成。</translation>
+    </message>
+    <message>
+        <source>This step needs “{0}”, but there is none right now.</source>
+        <translation>这一步需要“{0}”，但现在找不到。</translation>
+    </message>
+    <message>
+        <source>The command “{0}” needs a non-negative integer, but got another value.</source>
+        <translation>命令“{0}”需要非负整数，得到的却是别的值。</translation>
+    </message>
+    <message>
+        <source>The command “{0}” failed: {1}.</source>
+        <translation>命令“{0}”没有成功：{1}。</translation>
+    </message>
+    <message>
+        <source>The command “{0}” should have failed, but it succeeded.</source>
+        <translation>命令“{0}”本应失败，却成功了。</translation>
+    </message>
+    <message>
+        <source>None of the answers to this question matches what happened in the cluster.</source>
+        <translation>这道题没有一个选项符合集群里发生的情况。</translation>
+    </message>
+    <message>
+        <source>More than one answer to this question matches what happened in the cluster.</source>
+        <translation>这道题有不止一个选项符合集群里发生的情况。</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Recorded from real processes with Raftarium. To play the recording, open this file in a browser with JavaScript enabled.</source>
+        <translation>由 Raftarium 录自真实运行的进程。要播放录像，请用启用了 JavaScript 的浏览器打开本文件。</translation>
+    </message>
+    <message>
+        <source>Not allowed: </source>
+        <translation>不允许：</translation>
+    </message>
+    <message>
+        <source>Your cluster runs until you reach the last goal or press Ctrl-C. Use it from another terminal:</source>
+        <translation>集群会一直运行，直到你达成最后一个目标或按下 Ctrl-C。请在另一个终端中操作：</translation>
+    </message>
+    <message>
+        <source>To see hints, run the exercise with --hints.</source>
+        <translation>运行练习时加上 --hints 可查看提示。</translation>
+    </message>
+    <message>
+        <source>Submit this file: </source>
+        <translation>请提交此文件：</translation>
     </message>
 </context>
 <context>
@@ -2336,33 +2609,6 @@
     <message>
         <source>%1 of %2 done</source>
         <translation>已完成 %1 / %2</translation>
-    </message>
-</context>
-<context>
-    <name>CrcChain</name>
-    <message>
-        <source>= crc(%1, data)</source>
-        <translation>= crc（%1，数据）</translation>
-    </message>
-    <message>
-        <source>CRC chain valid</source>
-        <translation>CRC 链完好</translation>
-    </message>
-    <message>
-        <source>CRC chain breaks here</source>
-        <translation>CRC 链在这里断开</translation>
-    </message>
-    <message>
-        <source>continued from the previous segment</source>
-        <translation>从上一段延续而来</translation>
-    </message>
-    <message>
-        <source>start of the chain</source>
-        <translation>链从这里开始</translation>
-    </message>
-    <message>
-        <source>computed from data: %1</source>
-        <translation>根据数据算出：%1</translation>
     </message>
 </context>
 <context>
@@ -4064,29 +4310,6 @@
     </message>
 </context>
 <context>
-    <name>FindBar</name>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Previous match</source>
-        <translation>上一个</translation>
-    </message>
-    <message>
-        <source>Next match</source>
-        <translation>下一个</translation>
-    </message>
-    <message>
-        <source>%1% searched</source>
-        <translation>已搜索 %1%</translation>
-    </message>
-    <message>
-        <source>Index or text</source>
-        <translation>索引或文本</translation>
-    </message>
-</context>
-<context>
     <name>FollowerFacts</name>
     <message>
         <source>leader</source>
@@ -4769,32 +4992,8 @@
         <translation>值太长，无法手动输入。请从文件导入。</translation>
     </message>
     <message>
-        <source>Restore %1…</source>
-        <translation>恢复 %1…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>删除</translation>
-    </message>
-    <message>
-        <source>Restore %1?</source>
-        <translation>要恢复 %1 吗？</translation>
-    </message>
-    <message>
-        <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
-        <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
-    </message>
-    <message>
-        <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
-        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>恢复</translation>
     </message>
     <message>
         <source>Export keys</source>
@@ -4931,10 +5130,6 @@
         <translation>租约 %1</translation>
     </message>
     <message>
-        <source>Restore %1</source>
-        <translation>恢复 %1</translation>
-    </message>
-    <message>
         <source>Put</source>
         <translation>写入</translation>
     </message>
@@ -4951,10 +5146,6 @@
         <translation>在修订版本&#xa0;%1&#xa0;时还不存在</translation>
     </message>
     <message>
-        <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
-        <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
-    </message>
-    <message>
         <source>The key’s history could not be read.</source>
         <translation>无法读取这个键的历史。</translation>
     </message>
@@ -4965,10 +5156,6 @@
     <message>
         <source>This value is too long to edit here. To replace it, import a file.</source>
         <translation>值太长，无法手动输入。请从文件导入。</translation>
-    </message>
-    <message>
-        <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
-        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
     </message>
     <message>
         <source>Revision %1 has been compacted</source>
@@ -6256,13 +6443,6 @@
     <message>
         <source>election timeout</source>
         <translation>选举超时</translation>
-    </message>
-</context>
-<context>
-    <name>LessonScroll</name>
-    <message>
-        <source>Scrollable text</source>
-        <translation>可滚动的文字</translation>
     </message>
 </context>
 <context>
@@ -11023,6 +11203,33 @@
     </message>
 </context>
 <context>
+    <name>RestoreKeyDialog</name>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message>
+        <source>Restore %1…</source>
+        <translation>恢复 %1…</translation>
+    </message>
+    <message>
+        <source>Restore %1?</source>
+        <translation>要恢复 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
+        <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
+    </message>
+    <message>
+        <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
+        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+</context>
+<context>
     <name>ResultBanner</name>
     <message>
         <source>The attempt has ended, so the window now shows its recording.</source>
@@ -12048,6 +12255,13 @@
     <message>
         <source>A client sends the write {1} = {2} to {0}</source>
         <translation>客户端在 {0} 写入 {1} = {2}</translation>
+    </message>
+</context>
+<context>
+    <name>ScrollPane</name>
+    <message>
+        <source>Scrollable text</source>
+        <translation>可滚动的文字</translation>
     </message>
 </context>
 <context>
@@ -14797,10 +15011,6 @@
         <translation>索引&#xa0;{0}，任期&#xa0;{1}，{2}&#xa0;个投票成员，{3}&#xa0;个学习者</translation>
     </message>
     <message>
-        <source>{0} {1}</source>
-        <translation>{0} {1}</translation>
-    </message>
-    <message>
         <source>length {0}, padding {1}</source>
         <translation>长度 {0}，填充 {1}</translation>
     </message>
@@ -14809,56 +15019,8 @@
         <translation>填充 {0}</translation>
     </message>
     <message>
-        <source>the character {0}</source>
-        <translation>字符 {0}</translation>
-    </message>
-    <message>
-        <source>{0}: {1} bytes</source>
-        <translation>{0}：{1}&#xa0;字节</translation>
-    </message>
-    <message>
-        <source>type 1, metadata</source>
-        <translation>类型 1，元数据</translation>
-    </message>
-    <message>
-        <source>type 2, entry</source>
-        <translation>类型 2，条目</translation>
-    </message>
-    <message>
-        <source>type 3, state</source>
-        <translation>类型 3，状态</translation>
-    </message>
-    <message>
-        <source>type 4, crc</source>
-        <translation>类型 4，crc</translation>
-    </message>
-    <message>
-        <source>type 5, snapshot</source>
-        <translation>类型 5，快照</translation>
-    </message>
-    <message>
         <source>index {0}, term {1}</source>
         <translation>索引 {0}，任期 {1}</translation>
-    </message>
-    <message>
-        <source>unknown type</source>
-        <translation>未知的类型</translation>
-    </message>
-    <message>
-        <source>high bit clear: no padding follows the record</source>
-        <translation>第一个比特是 0：记录后面没有填充</translation>
-    </message>
-    <message>
-        <source>varint: 7 data bits, continuation bit set</source>
-        <translation>一个数的七个比特；第一个比特说明后面还有</translation>
-    </message>
-    <message>
-        <source>varint: last 7 bits of {0}</source>
-        <translation>一个数的最后七个比特：{0}</translation>
-    </message>
-    <message>
-        <source>pads the frame to a multiple of eight bytes</source>
-        <translation>把帧补足到八字节的倍数</translation>
     </message>
     <message>
         <source>{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)</source>
@@ -14879,10 +15041,6 @@
     <message>
         <source>complete records follow at offset {0}</source>
         <translation>偏移 {0}&#xa0;处还有完整的记录</translation>
-    </message>
-    <message>
-        <source>{0} bytes, cannot be decoded</source>
-        <translation>{0} 字节，无法解码</translation>
     </message>
     <message>
         <source>the log changed while it was being read; try again</source>
@@ -14935,18 +15093,6 @@
     <message>
         <source>complete records follow at offset {0}, including entries {1} to {2}</source>
         <translation>偏移 {0} 处还有完整的记录，含条目 {1} 到 {2}</translation>
-    </message>
-    <message>
-        <source>bits {0} to {1} of the record length</source>
-        <translation>记录长度的第&#xa0;{0} 到 {1} 位</translation>
-    </message>
-    <message>
-        <source>high bit set: padding follows, and the low three bits hold the padding length ({0})</source>
-        <translation>第一个比特说明后面有填充，最后三个比特说明有多少：{0}</translation>
-    </message>
-    <message>
-        <source>field {0}; the low three bits hold the wire type ({1})</source>
-        <translation>字段 {0}；最后三个比特说明它的种类：{1}</translation>
     </message>
     <message>
         <source>{0}, but {1}. If the store has already applied these entries, a disk sector was lost and the node will refuse to load the log. Otherwise, a power failure interrupted the last write</source>
@@ -15343,49 +15489,6 @@
     <message>
         <source>Records in this segment. Each record’s width is proportional to its size.</source>
         <translation>段中的记录，宽度按字节数</translation>
-    </message>
-</context>
-<context>
-    <name>WalTable</name>
-    <message>
-        <source>#</source>
-        <translation>#</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>偏移</translation>
-    </message>
-    <message>
-        <source>Term</source>
-        <translation>任期</translation>
-    </message>
-    <message>
-        <source>Index</source>
-        <translation>索引</translation>
-    </message>
-    <message>
-        <source>CRC</source>
-        <translation>CRC</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>记录</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
     </message>
 </context>
 <context>
@@ -17733,13 +17836,6 @@
     </message>
 </context>
 <context>
-    <name>raftarium::gui::RecordSearch</name>
-    <message>
-        <source>No record contains “%1”.</source>
-        <translation>没有记录包含“%1”。</translation>
-    </message>
-</context>
-<context>
     <name>raftarium::gui::RecordTree</name>
     <message>
         <source>taken</source>
@@ -17949,16 +18045,9 @@
         <source>%1 See the Storage tab.</source>
         <translation>%1 见“存储”标签页。</translation>
     </message>
-</context>
-<context>
-    <name>raftarium::gui::StageModel</name>
     <message>
-        <source>%1, %2, %3</source>
-        <translation>%1，%2，%3</translation>
-    </message>
-    <message>
-        <source>%1 is stopped: %2</source>
-        <translation>%1 已停止：%2</translation>
+        <source>, </source>
+        <translation>，</translation>
     </message>
 </context>
 <context>
@@ -18400,60 +18489,12 @@
 <context>
     <name>raftarium::gui::WalModel</name>
     <message>
-        <source>metadata</source>
-        <translation>元数据</translation>
-    </message>
-    <message>
-        <source>entry</source>
-        <translation>条目</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>crc</source>
-        <translation>crc</translation>
-    </message>
-    <message>
-        <source>snapshot</source>
-        <translation>快照</translation>
-    </message>
-    <message>
-        <source>members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>records %1 to %2: commit index updates</source>
-        <translation>记录 %1 到 %2：提交</translation>
-    </message>
-    <message>
-        <source>records %1 to %2: entries %3 to %4 and their commits</source>
-        <translation>记录 %1 到 %2：条目&#xa0;%3 到 %4 及其提交</translation>
-    </message>
-    <message>
         <source>%1 at offset %2: %3</source>
         <translation>%1，偏移 %2&#xa0;处：%3</translation>
     </message>
     <message>
-        <source>commit %1, no vote</source>
-        <translation>提交 %1，未投票</translation>
-    </message>
-    <message>
-        <source>commit %1, vote %2</source>
-        <translation>提交 %1，投票 %2</translation>
-    </message>
-    <message>
         <source>%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.</source>
         <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次写入。</translation>
-    </message>
-    <message>
-        <source>%1 (overwritten)</source>
-        <translation>%1（已被覆盖）</translation>
     </message>
     <message>
         <source>Entry %1 is not in the part of the WAL that has been read.</source>

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl exercise", which runs and grades exercises for students.
+#include "cluster/base/catalog.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/exercise/attempt.h"
@@ -60,21 +61,22 @@ std::string instructions(const Exercise& task, const control::ClusterSpec& spec,
     for (std::size_t i = 0; i < task.goals.size(); ++i)
         absl::StrAppend(&out, "  ", i + 1, ". ", arguments.localize(grader.fillIn(task.goals[i].text)), "\n");
     if (!task.forbidden.empty())
-        absl::StrAppend(&out, "  ", arguments.localize({"Not allowed: ", "不允许："}),
+        absl::StrAppend(&out, "  ", arguments.localize(base::localize(RAFTARIUM_TEXT("Course", "Not allowed: "))),
                         absl::StrJoin(task.forbidden, ", "), "\n");
     if (arguments.hints)
         for (const base::LocalizedText& hint : task.hints)
             absl::StrAppend(&out, "  * ", arguments.localize(grader.fillIn(hint)), "\n");
     return absl::StrCat(
         out, "\n",
-        arguments.localize(
-            {"Your cluster runs until you reach the last goal or press Ctrl-C. Use it from another terminal:",
-             "集群会一直运行，直到你达成最后一个目标或按下 Ctrl-C。请在另一个终端中操作："}),
+        arguments.localize(base::localize(RAFTARIUM_TEXT(
+            "Course",
+            "Your cluster runs until you reach the last goal or press Ctrl-C. Use it from another terminal:"))),
         "\n  raftarium --open ", spec.name, "\n  raftariumctl cluster status --cluster ", spec.name, "\n  ",
         control::etcdctlSetup(control::serversOf(spec)), "\n  export RAFTARIUM_CLUSTER=", spec.name, "\n",
         arguments.hints ? ""
-                        : arguments.localize({"To see hints, run the exercise with --hints.\n",
-                                              "运行练习时加上 --hints 可查看提示。\n"}),
+                        : arguments.localize(base::localize(
+                              RAFTARIUM_TEXT("Course", "To see hints, run the exercise with --hints."))) +
+                              "\n",
         "\n");
 }
 
@@ -97,7 +99,8 @@ base::Status runExercise(const ExerciseArguments& arguments) {
     const auto grade = exercise::attempt(*task, options);
     if (!grade) return grade.error();
     return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.language),
-                              arguments.localize({"Submit this file: ", "请提交此文件："}), options.recording, "\n"));
+                              arguments.localize(base::localize(RAFTARIUM_TEXT("Course", "Submit this file: "))),
+                              options.recording, "\n"));
 }
 
 base::Status tryExercise(const ExerciseArguments& arguments) {

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/base/catalog.h"
+
+namespace raftarium::base {
+
+LocalizedText localize(TextTemplate pattern, const std::vector<LocalizedValue>& values) {
+    LocalizedText result;
+    const auto fill = [&](std::string_view language, std::string_view sentence) {
+        std::vector<std::string> filled;
+        filled.reserve(values.size());
+        for (const LocalizedValue& value : values) filled.push_back(value.text.in(language));
+        result.set(language, expand(sentence, filled));
+    };
+    fill(kEnglish, pattern.source);
+    for (const CatalogEntry& entry : embeddedCatalog())
+        if (entry.source == pattern.source) fill(entry.language, entry.translation);
+    return result;
+}
+
+}  // namespace raftarium::base
