@@ -8,4 +8,4 @@ add_custom_command(OUTPUT ${RAFTARIUM_PLAYER_SOURCE}
   DEPENDS ${RAFTARIUM_PLAYER} ${PROJECT_SOURCE_DIR}/LICENSE license_notice.txt embed_player.cmake VERBATIM)
 set_source_files_properties(${RAFTARIUM_PLAYER_SOURCE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 raftarium_layer(page PRECOMPILED messages SOURCES document_html.cpp page.cpp page_of_file.cpp sections.cpp ${RAFTARIUM_PLAYER_SOURCE}
-  DEPS raftarium_observe nlohmann_json::nlohmann_json PRIVATE_DEPS ZLIB::ZLIB)
+  DEPS raftarium_observe nlohmann_json::nlohmann_json PRIVATE_DEPS ZLIB::ZLIB absl::strings)

@@ -6,6 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/page/document_html.h"
 
+#include <absl/strings/escaping.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -36,20 +37,7 @@ std::string packed(std::string_view bytes) {
     return out;
 }
 
-std::string base64(std::string_view bytes) {
-    static constexpr std::string_view kLetters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string out;
-    out.reserve((bytes.size() + 2) / 3 * 4);
-    const auto at = [&bytes](std::size_t place) {
-        return place < bytes.size() ? static_cast<std::uint8_t>(bytes[place]) : 0U;
-    };
-    for (std::size_t i = 0; i < bytes.size(); i += 3) {
-        const std::uint32_t three = at(i) << 16 | at(i + 1) << 8 | at(i + 2);
-        for (std::size_t digit = 0; digit < 4; ++digit)
-            out += i + digit > bytes.size() ? '=' : kLetters[three >> (18 - 6 * digit) & 63];
-    }
-    return out;
-}
+std::string base64(std::string_view bytes) { return absl::Base64Escape({bytes.data(), bytes.size()}); }
 
 ordered_json said(const observe::Said& words) { return {{"en", words.en}, {"zh", words.in(base::kChinese)}}; }
 

@@ -3,6 +3,8 @@
 
 #include "cluster/tools/ctl/ctl_text.h"
 
+#include <absl/strings/escaping.h>
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -86,19 +88,7 @@ std::size_t widthOf(std::string_view text) {
 
 }  // namespace
 
-std::string base64(std::string_view bytes) {
-    static constexpr char kAlphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string out;
-    for (std::size_t i = 0; i < bytes.size(); i += 3) {
-        std::uint32_t word = 0;
-        const std::size_t count = std::min<std::size_t>(3, bytes.size() - i);
-        for (std::size_t j = 0; j < 3; ++j) {
-            word = word << 8 | (j < count ? static_cast<unsigned char>(bytes[i + j]) : 0U);
-        }
-        for (std::size_t j = 0; j < 4; ++j) out += j <= count ? kAlphabet[word >> (18 - 6 * j) & 63] : '=';
-    }
-    return out;
-}
+std::string base64(std::string_view bytes) { return absl::Base64Escape({bytes.data(), bytes.size()}); }
 
 std::string goQuoted(std::string_view bytes) {
     static constexpr std::string_view kNamed = "\a\b\f\n\r\t\v\\\"";
