@@ -21,7 +21,8 @@ Item {
         required property string light
         required property string future
         y: Theme.gapLarge
-        text: future + "\n" + (light.length > 0 ? qsTr("✕ %1 is violated").arg(light) : qsTr("✓ All safety checks pass"))
+        text: future + "\n"
+            + (light.length > 0 ? qsTr("✕ %1 is violated").arg(light) : qsTr("✓ All safety checks pass"))
         color: light.length > 0 ? Theme.color.danger : Theme.color.text
         font.weight: Font.DemiBold
     }

@@ -18,7 +18,8 @@ Item {
     readonly property bool ended: lessons.state === LessonPlayer.Finished
     readonly property bool reading: lessons.state === LessonPlayer.Reading && !stepButtons.caption.slowly
     // Longer captions are shown for longer.
-    readonly property int readMs: Math.max(8000, Math.min(12000, 80 * lessons.caption.length * (HanLine.chinese ? 3 : 1)))
+    readonly property int readMs: Math.max(8000,
+        Math.min(12000, 80 * lessons.caption.length * (HanLine.chinese ? 3 : 1)))
     readonly property int captionCount: lessons.lesson.steps - lessons.lesson.setupSteps
     readonly property int captionNumber: lessons.step - lessons.lesson.setupSteps
     property real share: 0  // fraction of the caption's time that has elapsed

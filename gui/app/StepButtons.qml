@@ -65,7 +65,8 @@ Row {
         text: root.brief ? "←" : qsTr("← Back")
         isData: root.brief
         Accessible.name: qsTr("Back")
-        hint: root.mode.inLesson ? qsTr("Go back one step and rewind the cluster view to that moment (← or Page Up)") : qsTr("Go back one caption and rewind the cluster view to that moment (←)")
+        hint: root.mode.inLesson ? qsTr("Go back one step and rewind the cluster view to that moment (← or Page Up)")
+            : qsTr("Go back one caption and rewind the cluster view to that moment (←)")
         enabled: root.mode.inLesson ? root.lessons.canGoBack : root.caption.canGoBack
         onClicked: root.goBack()
     }

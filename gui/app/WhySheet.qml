@@ -30,7 +30,11 @@ Card {
         onClicked: root.session.why.close()
     }
     ScrollPane {
-        anchors { left: parent.left; right: parent.right; top: answer.bottom; bottom: parent.bottom; margins: Theme.gap }
+        anchors.left: parent.left
+        anchors.right: parent.right
+        anchors.top: answer.bottom
+        anchors.bottom: parent.bottom
+        anchors.margins: Theme.gap
         contentHeight: steps.height
         WhySteps { id: steps; width: parent.width; session: root.session; letters: Theme.titleSize }
     }

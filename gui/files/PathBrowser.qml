@@ -84,7 +84,8 @@ Column {
             anchors { fill: parent; margins: Theme.gap }
             visible: list.count === 0 && paths.known && !(root.saves && paths.kind === PathKind.Missing)
             text: paths.kind === PathKind.Missing ? qsTr("There is no such file or folder.")
-                : paths.others > 0 ? qsTr("This folder contains nothing that Raftarium can open.") : qsTr("This folder is empty.")
+                : paths.others > 0 ? qsTr("This folder contains nothing that Raftarium can open.")
+                : qsTr("This folder is empty.")
             quiet: true
             wrapMode: Text.Wrap
             verticalAlignment: Text.AlignTop

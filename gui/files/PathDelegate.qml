@@ -27,7 +27,11 @@ Rectangle {
     HoverHandler { id: hover }
     TapHandler { onTapped: root.taken() }
     TextLabel {
-        anchors { left: parent.left; leftMargin: Theme.gap; right: mark.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+        anchors.left: parent.left
+        anchors.leftMargin: Theme.gap
+        anchors.right: mark.left
+        anchors.rightMargin: Theme.gap
+        anchors.verticalCenter: parent.verticalCenter
         text: root.row.folder ? root.row.name + "/" : root.row.name
         isData: true
         fixed: true

@@ -24,7 +24,8 @@ Dialog {
     title: saves ? qsTr("Save as") : qsTr("Choose a file")
     yes: qsTr("Choose")
     ready: browser.paths.known && (wanted.length > 0 ? wanted.includes(browser.paths.kind)
-                                 : browser.paths.kind !== PathKind.Folder && (saves || browser.paths.kind !== PathKind.Missing))
+                                 : browser.paths.kind !== PathKind.Folder
+                                 && (saves || browser.paths.kind !== PathKind.Missing))
     onAccepted: chosen(browser.paths.place)
 
     PathBrowser { id: browser; width: parent.width; all: true; saves: root.saves; onAccepted: root.accept() }

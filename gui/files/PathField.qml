@@ -54,6 +54,8 @@ FocusScope {
         id: dialog
         objectName: "pathDialogLoader"
         active: false
-        sourceComponent: PathDialog { saves: root.saves; onChosen: path => root.take(path) }  // qmllint disable unqualified
+        // qmllint disable unqualified
+        sourceComponent: PathDialog { saves: root.saves; onChosen: path => root.take(path) }
+        // qmllint enable unqualified
     }
 }

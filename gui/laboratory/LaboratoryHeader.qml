@@ -20,7 +20,8 @@ Item {
         objectName: "laboratoryHead"
         anchors.fill: notice
         visible: !notice.shown
-        text: root.laboratory.ruleEnabled ? qsTr("Real processes, rule enabled") : qsTr("Real processes, one rule disabled")
+        text: root.laboratory.ruleEnabled ? qsTr("Real processes, rule enabled")
+            : qsTr("Real processes, one rule disabled")
         color: root.laboratory.ruleEnabled ? Theme.color.dim : Theme.color.danger
     }
     LessonNotice {

@@ -27,7 +27,13 @@ ScrollPane {
         height: width
         radius: width / 2
         color: ink
-        TextLabel { anchors.centerIn: parent; text: badge.text; isData: true; color: Theme.color.panel; font.weight: Font.Bold }
+        TextLabel {
+            anchors.centerIn: parent
+            text: badge.text
+            isData: true
+            color: Theme.color.panel
+            font.weight: Font.Bold
+        }
     }
     component WrappedLabel: TextLabel {
         font.pixelSize: root.low ? Theme.bodySize : Theme.titleSize
@@ -54,11 +60,16 @@ ScrollPane {
                 Row {
                     width: parent.width
                     spacing: Theme.gap
-                    Sign { id: sign; text: root.laboratory.light.length > 0 ? "✕" : "✓"; ink: root.laboratory.light.length > 0 ? Theme.color.danger : Theme.color.accent }
+                    Sign {
+                        id: sign
+                        text: root.laboratory.light.length > 0 ? "✕" : "✓"
+                        ink: root.laboratory.light.length > 0 ? Theme.color.danger : Theme.color.accent
+                    }
                     WrappedLabel {
                         objectName: "laboratoryLight"
                         width: parent.width - sign.width - parent.spacing
-                        text: root.laboratory.light.length > 0 ? qsTr("%1 is violated").arg(root.laboratory.light) : qsTr("All safety checks pass")
+                        text: root.laboratory.light.length > 0 ? qsTr("%1 is violated").arg(root.laboratory.light)
+                            : qsTr("All safety checks pass")
                         font.pixelSize: root.low ? Theme.titleSize : Theme.headingSize
                         font.weight: Font.DemiBold
                     }
@@ -72,7 +83,10 @@ ScrollPane {
                         width: red.width
                         spacing: Theme.gap
                         WrappedLabel { id: number; text: fact.index + 1; isData: true; font.weight: Font.Bold }
-                        WrappedLabel { width: parent.width - number.width - go.width - 2 * parent.spacing; text: fact.modelData.text }
+                        WrappedLabel {
+                            width: parent.width - number.width - go.width - 2 * parent.spacing
+                            text: fact.modelData.text
+                        }
                         PushButton {
                             id: go
                             small: true
@@ -100,7 +114,8 @@ ScrollPane {
                 spacing: root.between
                 WrappedLabel {
                     width: book.width
-                    text: root.spoke ? qsTr("%1 skipped this rule at step %2").arg(root.laboratory.objection.member).arg(root.laboratory.objection.step) : qsTr("This rule is disabled")
+                    text: root.spoke ? qsTr("%1 skipped this rule at step %2").arg(root.laboratory.objection.member)
+                        .arg(root.laboratory.objection.step) : qsTr("This rule is disabled")
                     color: Theme.color.danger
                 }
                 WrappedLabel {
@@ -111,9 +126,24 @@ ScrollPane {
                     font.weight: Font.DemiBold
                     font.strikeout: true
                 }
-                WrappedLabel { width: book.width; visible: text.length > 0; text: root.spoke ? root.laboratory.objection.values : root.laboratory.without }
-                WrappedLabel { objectName: "laboratoryObjection"; width: book.width; visible: root.spoke; text: qsTr("The rule would say: “%1”").arg(root.laboratory.objection.says) }
-                WrappedLabel { width: book.width; visible: root.spoke; text: qsTr("What happened instead: %1").arg(root.laboratory.objection.done); color: Theme.color.danger; font.weight: Font.DemiBold }
+                WrappedLabel {
+                    width: book.width
+                    visible: text.length > 0
+                    text: root.spoke ? root.laboratory.objection.values : root.laboratory.without
+                }
+                WrappedLabel {
+                    objectName: "laboratoryObjection"
+                    width: book.width
+                    visible: root.spoke
+                    text: qsTr("The rule would say: “%1”").arg(root.laboratory.objection.says)
+                }
+                WrappedLabel {
+                    width: book.width
+                    visible: root.spoke
+                    text: qsTr("What happened instead: %1").arg(root.laboratory.objection.done)
+                    color: Theme.color.danger
+                    font.weight: Font.DemiBold
+                }
             }
         }
     }

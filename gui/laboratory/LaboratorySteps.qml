@@ -45,8 +45,14 @@ Card {
     TextLabel {
         objectName: "laboratoryTitle"
         readonly property bool costs: root.ended && root.laboratory.ruleEnabled && root.laboratory.costs.length > 0
-        anchors { left: parent.left; right: buttons.left; top: parent.top; bottom: cards.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gap }
-        text: costs ? qsTr("Cost of the rule: %1").arg(root.laboratory.costs) : qsTr("%1 · messages held: %2").arg(root.laboratory.title).arg(root.laboratory.held)
+        anchors.left: parent.left
+        anchors.right: buttons.left
+        anchors.top: parent.top
+        anchors.bottom: cards.top
+        anchors.leftMargin: Theme.gapLarge
+        anchors.rightMargin: Theme.gap
+        text: costs ? qsTr("Cost of the rule: %1").arg(root.laboratory.costs)
+            : qsTr("%1 · messages held: %2").arg(root.laboratory.title).arg(root.laboratory.held)
         font.pixelSize: Theme.titleSize
         font.weight: Font.DemiBold
         wrapMode: Text.Wrap

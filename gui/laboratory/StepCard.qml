@@ -28,7 +28,13 @@ Rectangle {
     Accessible.name: qsTr("Step %1: %2").arg(row.number).arg(row.action)
     Accessible.description: row.outcome
 
-    DashedFrame { anchors.fill: parent; visible: root.lacks || root.row.prevented; color: root.lacks ? root.ink : Theme.color.dim; radius: Theme.radius; lineWidth: root.lacks ? 2 : 1 }
+    DashedFrame {
+        anchors.fill: parent
+        visible: root.lacks || root.row.prevented
+        color: root.lacks ? root.ink : Theme.color.dim
+        radius: Theme.radius
+        lineWidth: root.lacks ? 2 : 1
+    }
     Rectangle {
         id: badge
         x: Theme.gap
@@ -39,13 +45,20 @@ Rectangle {
         color: root.row.played ? root.ink : "transparent"
         border.width: root.row.played ? 0 : 1.5 * Theme.u
         border.color: Theme.color.dim
-        TextLabel { anchors.centerIn: parent; text: root.row.number; isData: true; color: root.row.played ? Theme.color.panel : Theme.color.dim; font.weight: Font.Bold }
+        TextLabel {
+            anchors.centerIn: parent
+            text: root.row.number
+            isData: true
+            color: root.row.played ? Theme.color.panel : Theme.color.dim
+            font.weight: Font.Bold
+        }
     }
     TextLabel {
         id: asked
         anchors { left: badge.right; right: parent.right; top: parent.top; margins: Theme.gap }
         text: root.brief && root.row.played ? root.row.outcome : root.row.action
-        color: !root.row.played ? Theme.color.dim : root.brief && (root.row.breaks || root.row.decides) ? root.ink : Theme.color.text
+        color: !root.row.played ? Theme.color.dim : root.brief && (root.row.breaks || root.row.decides) ? root.ink
+            : Theme.color.text
         font.weight: root.brief ? Font.Normal : Font.DemiBold
         wrapMode: Text.Wrap
         elide: Text.ElideNone

@@ -22,7 +22,8 @@ Text {
         if (!lessons.confirmingSkip)
             return lessons.hint
         return lessons.state === LessonPlayer.Task ? qsTr("Complete the task, or press Next again to see a solution.")
-                                                   : qsTr("Choose an answer first, or press again to skip the question.")
+                                                   : qsTr("Choose an answer first, or press again to skip the "
+                                                   + "question.")
     }
     readonly property real minimumHeight: smallest.implicitHeight
 

@@ -53,8 +53,22 @@ Card {
                 width: page.width
                 height: Math.min(64 * Theme.u,
                                  page.rowRoom - (note.visible ? note.height + page.spacing : 0) / race.rows.count)
-                TextLabel { id: name; width: 2.4 * Theme.titleSize; height: timer.height; text: timer.row.name; isData: true; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
-                DashedFrame { x: name.width; y: waited.y; width: timer.row.timeoutS * timer.second; height: waited.height; color: Theme.color.dim }
+                TextLabel {
+                    id: name
+                    width: 2.4 * Theme.titleSize
+                    height: timer.height
+                    text: timer.row.name
+                    isData: true
+                    font.pixelSize: Theme.titleSize
+                    font.weight: Font.DemiBold
+                }
+                DashedFrame {
+                    x: name.width
+                    y: waited.y
+                    width: timer.row.timeoutS * timer.second
+                    height: waited.height
+                    color: Theme.color.dim
+                }
                 Rectangle {
                     id: waited
                     x: name.width
@@ -66,12 +80,20 @@ Card {
                     TextLabel {
                         anchors { fill: parent; rightMargin: Theme.gap }
                         horizontalAlignment: Text.AlignRight
-                        text: timer.row.voted ? qsTr("✓ voted") : timer.row.waitedS >= timer.row.timeoutS ? qsTr("timed out") : ""
+                        text: timer.row.voted ? qsTr("✓ voted")
+                            : timer.row.waitedS >= timer.row.timeoutS ? qsTr("timed out") : ""
                         color: Theme.color.panel
                         font.weight: Font.DemiBold
                     }
                 }
-                TextLabel { id: figure; anchors.right: parent.right; width: 3.8 * Theme.bodySize; height: timer.height; horizontalAlignment: Text.AlignRight; text: qsTr("%1 s").arg(timer.row.timeoutS.toFixed(1)) }
+                TextLabel {
+                    id: figure
+                    anchors.right: parent.right
+                    width: 3.8 * Theme.bodySize
+                    height: timer.height
+                    horizontalAlignment: Text.AlignRight
+                    text: qsTr("%1 s").arg(timer.row.timeoutS.toFixed(1))
+                }
             }
         }
         WrappedLabel {
@@ -85,7 +107,8 @@ Card {
             id: note
             visible: page.rowRoom - (height + page.spacing) / Math.max(1, race.rows.count) >= 1.5 * Theme.titleSize
             width: page.width
-            text: qsTr("If the gap between timeouts were shorter than the network delay, the vote could split. At classroom pace, the timeouts are staggered by more than that delay.")
+            text: qsTr("If the gap between timeouts were shorter than the network delay, the vote could split. At "
+                + "classroom pace, the timeouts are staggered by more than that delay.")
             quiet: true
         }
     }

@@ -17,8 +17,20 @@ Item {
         id: titles
         anchors { left: parent.left; verticalCenter: parent.verticalCenter }
         spacing: Theme.gapLarge
-        TextLabel { id: program; text: "Raftarium"; isData: true; font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
-        TextLabel { anchors.baseline: program.baseline; objectName: "lessonTitle"; text: root.lessons.lesson.title; quiet: true; font.pixelSize: Theme.titleSize }
+        TextLabel {
+            id: program
+            text: "Raftarium"
+            isData: true
+            font.pixelSize: Theme.headingSize
+            font.weight: Font.DemiBold
+        }
+        TextLabel {
+            anchors.baseline: program.baseline
+            objectName: "lessonTitle"
+            text: root.lessons.lesson.title
+            quiet: true
+            font.pixelSize: Theme.titleSize
+        }
     }
     LessonNotice {
         x: titles.width + Theme.gapLarge

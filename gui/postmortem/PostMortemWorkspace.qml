@@ -44,7 +44,8 @@ FocusScope {
             root.clusterRequested(name)
             const text = revision.length > 0 ? qsTr("Created %1 from a copy, at revision %2.").arg(name).arg(revision)
                                              : qsTr("Created %1 from a copy.").arg(name)
-            root.session.actions.say(text + " " + qsTr("The Node tab also has the etcdctl settings."), etcdctlCommand, false)
+            root.session.actions.say(text + " " + qsTr("The Node tab also has the etcdctl settings."), etcdctlCommand,
+                false)
         }
     }
     ExaminationStatus {

@@ -20,13 +20,26 @@ Column {
     FormRow {
         width: parent.width
         label: qsTr("Name")
-        Field { id: name; width: parent.width; text: root.form.name; placeholderText: qsTr("name"); onTextEdited: root.form.name = text; onAccepted: root.accepted() }
+        Field {
+            id: name
+            width: parent.width
+            text: root.form.name
+            placeholderText: qsTr("name")
+            onTextEdited: root.form.name = text
+            onAccepted: root.accepted()
+        }
     }
     FormRow {
         width: parent.width
         label: qsTr("Nodes")
         option: "--nodes"
-        Segments { width: parent.width; isData: true; choices: ["1", "2", "3", "4", "5", "6", "7", "8", "9"]; current: root.form.nodes - 1; onChosen: index => root.form.nodes = index + 1 }
+        Segments {
+            width: parent.width
+            isData: true
+            choices: ["1", "2", "3", "4", "5", "6", "7", "8", "9"]
+            current: root.form.nodes - 1
+            onChosen: index => root.form.nodes = index + 1
+        }
     }
     EngineRows {
         width: parent.width
@@ -55,7 +68,12 @@ Column {
         width: parent.width
         label: qsTr("Client security")
         option: "--tls"
-        Segments { width: parent.width; choices: [qsTr("no TLS"), qsTr("TLS"), qsTr("Mutual TLS")]; current: root.form.tls; onChosen: index => root.form.tls = index }
+        Segments {
+            width: parent.width
+            choices: [qsTr("no TLS"), qsTr("TLS"), qsTr("Mutual TLS")]
+            current: root.form.tls
+            onChosen: index => root.form.tls = index
+        }
     }
     FormRow {
         width: parent.width
@@ -63,7 +81,12 @@ Column {
         Row {
             width: parent.width
             spacing: Theme.gapLarge
-            Toggle { width: (parent.width - parent.spacing) / 2; text: qsTr("PreVote"); checked: root.form.preVote; onToggled: root.form.preVote = checked }
+            Toggle {
+                width: (parent.width - parent.spacing) / 2
+                text: qsTr("PreVote")
+                checked: root.form.preVote
+                onToggled: root.form.preVote = checked
+            }
             Toggle {
                 width: (parent.width - parent.spacing) / 2
                 enabled: root.form.engine === NewClusterForm.Raftarium  // etcd always has it on
@@ -79,14 +102,35 @@ Column {
         Row {
             width: parent.width
             spacing: Theme.gap
-            Field { id: quota; width: 100 * Theme.u; text: root.form.quota; placeholderText: qsTr("2 GiB"); Accessible.name: qsTr("Quota"); onTextEdited: root.form.quota = text; onAccepted: root.accepted() }
+            Field {
+                id: quota
+                width: 100 * Theme.u
+                text: root.form.quota
+                placeholderText: qsTr("2 GiB")
+                Accessible.name: qsTr("Quota")
+                onTextEdited: root.form.quota = text
+                onAccepted: root.accepted()
+            }
             TextLabel { id: between; height: Theme.controlHeight; text: qsTr("Snapshot every") }
-            Field { width: parent.width - quota.width - between.width - 2 * parent.spacing; text: root.form.snapshotCount; placeholderText: qsTr("100000 entries"); Accessible.name: qsTr("Entries between snapshots"); onTextEdited: root.form.snapshotCount = text; onAccepted: root.accepted() }
+            Field {
+                width: parent.width - quota.width - between.width - 2 * parent.spacing
+                text: root.form.snapshotCount
+                placeholderText: qsTr("100000 entries")
+                Accessible.name: qsTr("Entries between snapshots")
+                onTextEdited: root.form.snapshotCount = text
+                onAccepted: root.accepted()
+            }
         }
     }
     FormRow {
         width: parent.width
         label: qsTr("From snapshot")
-        PathField { width: parent.width; text: root.form.snapshot; placeholderText: qsTr("None"); onTextChanged: root.form.snapshot = text; onAccepted: root.accepted() }
+        PathField {
+            width: parent.width
+            text: root.form.snapshot
+            placeholderText: qsTr("None")
+            onTextChanged: root.form.snapshot = text
+            onAccepted: root.accepted()
+        }
     }
 }

@@ -24,10 +24,13 @@ T.Popup {
     readonly property Item shown: [fresh, saved, file, address][page]
     property string advice  // what to do about a failed connection attempt
     readonly property bool waiting: opener.asking.length > 0
-    readonly property string why: page === OpenDialog.NewCluster ? form.validationError
-                                : page === OpenDialog.Saved ? (saved.chosen.length > 0 ? "" : qsTr("Choose a cluster."))
-                                : page === OpenDialog.File ? (browser.canOpen ? "" : qsTr("Choose a recording, a WAL, a snapshot or a cluster folder."))
-                                : opener.remoteForm.validationError
+    readonly property string why: {
+        if (page === OpenDialog.Saved)
+            return saved.chosen.length > 0 ? "" : qsTr("Choose a cluster.")
+        if (page === OpenDialog.File)
+            return browser.canOpen ? "" : qsTr("Choose a recording, a WAL, a snapshot or a cluster folder.")
+        return page === OpenDialog.NewCluster ? form.validationError : opener.remoteForm.validationError
+    }
 
     function show(page: int) {
         opener.look()
@@ -37,7 +40,8 @@ T.Popup {
         focusPage()
     }
     function focusPage() {
-        (page === OpenDialog.NewCluster ? fresh.first : page === OpenDialog.Saved ? saved.first : page === OpenDialog.File ? browser.field : address.first).forceActiveFocus(Qt.TabFocusReason)
+        (page === OpenDialog.NewCluster ? fresh.first : page === OpenDialog.Saved ? saved.first
+            : page === OpenDialog.File ? browser.field : address.first).forceActiveFocus(Qt.TabFocusReason)
     }
     function cancel() {
         if (opener.connecting)
@@ -143,20 +147,43 @@ T.Popup {
             opener: root.opener
             most: Math.floor((parent.height - y) / Theme.controlHeight - 1)
         }
-        Rectangle { id: line; anchors { left: kinds.right; leftMargin: Theme.gapLarge; top: kinds.top; bottom: parent.bottom } width: 1; color: Theme.color.line }
+        Rectangle {
+            id: line
+            anchors { left: kinds.right; leftMargin: Theme.gapLarge; top: kinds.top; bottom: parent.bottom }
+            width: 1
+            color: Theme.color.line
+        }
 
         C.ScrollView {
             id: scroll
-            anchors { left: line.right; leftMargin: Theme.gapLarge; right: parent.right; top: kinds.top; bottom: foot.top; bottomMargin: Theme.gap }
+            anchors.left: line.right
+            anchors.leftMargin: Theme.gapLarge
+            anchors.right: parent.right
+            anchors.top: kinds.top
+            anchors.bottom: foot.top
+            anchors.bottomMargin: Theme.gap
             contentWidth: availableWidth
-            contentHeight: root.page === OpenDialog.NewCluster ? fresh.height : root.page === OpenDialog.Address ? address.height : availableHeight
+            contentHeight: root.page === OpenDialog.NewCluster ? fresh.height
+                : root.page === OpenDialog.Address ? address.height : availableHeight
             clip: true
 
             Item {
                 width: scroll.availableWidth
                 height: scroll.contentHeight
-                NewClusterPage { id: fresh; width: parent.width; visible: root.page === OpenDialog.NewCluster; form: form; onAccepted: root.accept() }
-                SavedPage { id: saved; anchors.fill: parent; visible: root.page === OpenDialog.Saved; opener: root.opener; onAccepted: root.accept() }
+                NewClusterPage {
+                    id: fresh
+                    width: parent.width
+                    visible: root.page === OpenDialog.NewCluster
+                    form: form
+                    onAccepted: root.accept()
+                }
+                SavedPage {
+                    id: saved
+                    anchors.fill: parent
+                    visible: root.page === OpenDialog.Saved
+                    opener: root.opener
+                    onAccepted: root.accept()
+                }
                 Column {
                     id: file
                     width: parent.width
@@ -165,16 +192,21 @@ T.Popup {
                     TextLabel {
                         id: about
                         width: parent.width
-                        text: qsTr("Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.")
+                        text: qsTr("Open a recording, a snapshot, a cluster folder, or a WAL or data directory from "
+                            + "Raftarium or etcd. For a post-mortem, open the parent folder of several data "
+                            + "directories. You can also drag a file or folder onto the window. The original is never "
+                            + "modified.")
                         quiet: true
                         wrapMode: Text.Wrap
                         elide: Text.ElideNone
                     }
                     PathBrowser {
                         id: browser
-                        readonly property bool canOpen: paths.kind >= PathKind.Recording || paths.kind === PathKind.Folder
+                        readonly property bool canOpen: paths.kind >= PathKind.Recording
+                            || paths.kind === PathKind.Folder
                         width: parent.width
-                        lines: Math.max(3, Math.floor((scroll.availableHeight - about.height - 3 * Theme.gap) / Theme.controlHeight) - 1)
+                        lines: Math.max(3, Math.floor((scroll.availableHeight - about.height - 3 * Theme.gap)
+                            / Theme.controlHeight) - 1)
                         text: paths.home + "/"
                         onAccepted: root.accept()
                     }
@@ -192,7 +224,12 @@ T.Popup {
             id: foot
             anchors { left: scroll.left; right: parent.right; bottom: parent.bottom }
             spacing: Theme.gap
-            ErrorBox { width: parent.width; visible: root.opener.error.length > 0; text: root.opener.error; canRetry: false }
+            ErrorBox {
+                width: parent.width
+                visible: root.opener.error.length > 0
+                text: root.opener.error
+                canRetry: false
+            }
             CommandBox {
                 width: parent.width
                 quiet: true
@@ -204,7 +241,10 @@ T.Popup {
                 width: parent.width
                 height: Theme.controlHeight
                 TextLabel {
-                    anchors { left: parent.left; right: answers.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+                    anchors.left: parent.left
+                    anchors.right: answers.left
+                    anchors.rightMargin: Theme.gap
+                    anchors.verticalCenter: parent.verticalCenter
                     text: root.waiting ? root.opener.asking + " …"
                         : root.why.length > 0 || root.opener.error.length === 0 ? root.why : root.advice
                     quiet: true

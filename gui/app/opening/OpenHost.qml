@@ -26,7 +26,9 @@ Item {
         id: writing
         objectName: "writingDialog"
         title: qsTr("Allow writes to this remote cluster?")
-        body: qsTr("This cluster is open in read-only mode. If you allow writes, your puts, deletes and compactions will affect all of its users. Writes stay enabled until you turn them off in the menu or close the cluster.")
+        body: qsTr("This cluster is open in read-only mode. If you allow writes, your puts, deletes and compactions "
+            + "will affect all of its users. Writes stay enabled until you turn them off in the menu or close the "
+            + "cluster.")
         yes: qsTr("Allow writes")
         danger: true
         onAccepted: remoteAccess.writes = true
@@ -61,8 +63,17 @@ Item {
         Column {
             anchors.centerIn: parent
             spacing: Theme.gap
-            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("Drop to open"); font.pixelSize: Theme.captionSize; font.weight: Font.DemiBold }
-            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("A recording, a snapshot, a WAL, data directories or a cluster folder"); quiet: true }
+            TextLabel {
+                anchors.horizontalCenter: parent.horizontalCenter
+                text: qsTr("Drop to open")
+                font.pixelSize: Theme.captionSize
+                font.weight: Font.DemiBold
+            }
+            TextLabel {
+                anchors.horizontalCenter: parent.horizontalCenter
+                text: qsTr("A recording, a snapshot, a WAL, data directories or a cluster folder")
+                quiet: true
+            }
         }
     }
 }

@@ -52,7 +52,11 @@ Column {
             HoverHandler { id: hover }
             TapHandler { onTapped: line.take() }
             TextLabel {
-                anchors { left: parent.left; leftMargin: Theme.gap; right: kind.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+                anchors.left: parent.left
+                anchors.leftMargin: Theme.gap
+                anchors.right: kind.left
+                anchors.rightMargin: Theme.gap
+                anchors.verticalCenter: parent.verticalCenter
                 text: line.row.title
                 isData: true
                 elide: Text.ElideMiddle

@@ -38,7 +38,11 @@ Rectangle {
     }
     TextLabel {
         id: note
-        anchors { left: title.right; leftMargin: Theme.gapLarge; right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+        anchors.left: title.right
+        anchors.leftMargin: Theme.gapLarge
+        anchors.right: parent.right
+        anchors.rightMargin: Theme.gap
+        anchors.verticalCenter: parent.verticalCenter
         horizontalAlignment: Text.AlignRight
         text: root.row.note
         color: root.row.sound ? Theme.color.dim : Theme.color.danger

@@ -25,7 +25,8 @@ Dialog {
 
     width: Math.min(600 * Theme.u, parent ? parent.width - 4 * Theme.gapLarge : 600)
     title: qsTr("Save a snapshot")
-    body: qsTr("Saves one node’s keys, history, leases and users to a file. You can restore the snapshot to a new Raftarium or etcd cluster.")
+    body: qsTr("Saves one node’s keys, history, leases and users to a file. You can restore the snapshot to a new "
+        + "Raftarium or etcd cluster.")
     yes: qsTr("Save")
     command: saver.command
     ready: saver.command.length > 0

@@ -42,7 +42,8 @@ Column {
         quiet: true
     }
     Repeater {
-        model: [{ label: qsTr("Location"), value: root.row.location }, { label: qsTr("Expected error"), value: root.row.expectedError }]
+        model: [{ label: qsTr("Location"), value: root.row.location },
+            { label: qsTr("Expected error"), value: root.row.expectedError }]
 
         SmallText {
             id: fact

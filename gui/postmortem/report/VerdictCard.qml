@@ -25,7 +25,8 @@ FocusScope {
         return markup.replace(/<b>/g, `<b><font color="${ink}">`).replace(/<\/b>/g, "</font></b>")
     }
 
-    implicitHeight: Math.max(sentences.height, backup.visible ? backup.y + backup.height - inset : copy.height) + 2 * inset
+    implicitHeight: Math.max(sentences.height, backup.visible ? backup.y + backup.height - inset : copy.height)
+        + 2 * inset
 
     Card {
         anchors.fill: parent

@@ -41,11 +41,15 @@ Item {
         }
         function all() { return Find.top(window.contentItem) }
         function shown(text) { return Find.label(all(), text) !== null }
-        function primary() { return Find.first(all(), item => item.primary === true && item.clicked !== undefined && ["Create", "Open", "Connect"].includes(item.text)) }
+        function primary() {
+            return Find.first(all(), item => item.primary === true && item.clicked !== undefined
+                && ["Create", "Open", "Connect"].includes(item.text))
+        }
 
         function test_aNewClusterByKeyboard() {
             keyClick(Qt.Key_O, Qt.ControlModifier)
-            tryVerify(() => Find.field(all(), "file or folder") !== null && Find.field(all(), "file or folder").activeFocus)
+            tryVerify(() => Find.field(all(), "file or folder") !== null
+                && Find.field(all(), "file or folder").activeFocus)
             // Go back to the list of kinds and up to the first kind.
             let steps = 0
             while (!(window.activeFocusItem.stepped !== undefined) && ++steps < 12)
@@ -99,12 +103,14 @@ Item {
         }
         function test_aSnapshotBecomesACluster() {
             bench.opener.snapshotFound("/backup/all.db")
-            tryVerify(() => Find.first(all(), item => item.text === "/backup/all.db" && item.selectByMouse !== undefined) !== null)
+            tryVerify(() => Find.first(all(), item => item.text === "/backup/all.db"
+                && item.selectByMouse !== undefined) !== null)
             verify(shown("From snapshot"))
         }
         function test_thePaletteOpens() {
             keyClick(Qt.Key_K, Qt.ControlModifier)
-            tryVerify(() => shown("A running etcd…") || Find.first(all(), item => item.objectName === "commandSearch") !== null)
+            tryVerify(() => shown("A running etcd…")
+                || Find.first(all(), item => item.objectName === "commandSearch") !== null)
             for (const letter of "running etcd")
                 keyClick(letter)
             keyClick(Qt.Key_Return)
