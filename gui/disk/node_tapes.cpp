@@ -70,8 +70,8 @@ void drawRanges(const Canvas& canvas, const DiskMoment& moment, const NodeColumn
     if (first > 1) {
         const QRectF rect = cellOfRange(columns, row, 1, first - 1);
         drawHatching(canvas.shapes, rect, 0.7 * canvas.minPixels, canvas.palette.line);
-        drawAbsentRange(canvas, rect, QCoreApplication::translate("DiskView", "compacted"), rangeText(1, first - 1),
-                        canvas.inkOf("nodes"));
+        drawAbsentRange(canvas, rect, QCoreApplication::translate("DiskView", "compacted"),
+                        rangeText<std::uint64_t>(1, first - 1), canvas.inkOf("nodes"));
     }
     if (first <= last) {
         const QRectF rect = cellOfRange(columns, row, first, last);

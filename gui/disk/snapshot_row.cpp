@@ -87,10 +87,11 @@ void drawLogBar(const Canvas& canvas, const DiskMoment& moment, const QRectF& ar
         drawHatching(canvas.shapes, compacted, 0.7 * canvas.minPixels, palette.line);
         drawBox(canvas.shapes, compacted,
                 {.edge = palette.strongLine, .edgeWidth = canvas.lineWidth(), .radius = 0.3 * unit, .dashed = true});
-        canvas.label(inset(compacted, 0.3 * unit),
-                     {QCoreApplication::translate("DiskView", "compacted: %1").arg(rangeText(1, first - 1)),
-                      QCoreApplication::translate("DiskView", "compacted")},
-                     style);
+        canvas.label(
+            inset(compacted, 0.3 * unit),
+            {QCoreApplication::translate("DiskView", "compacted: %1").arg(rangeText<std::uint64_t>(1, first - 1)),
+             QCoreApplication::translate("DiskView", "compacted")},
+            style);
         kept.setLeft(compacted.right() + 0.3 * unit);
     }
     const std::uint64_t term = log.entries.empty() ? 0 : log.entries.back().term;
