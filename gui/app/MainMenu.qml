@@ -44,11 +44,11 @@ PopupMenu {
         onExerciseChosen: name => root.exerciseRequested(name)
 
         MenuEntry {
-            text: qsTr("Open Exercise File…")
+            text: qsTr("Open exercise file…")
             onTriggered: root.exerciseFileRequested()
         }
         MenuEntry {
-            text: qsTr("Grade Submissions…")
+            text: qsTr("Grade submissions…")
             onTriggered: root.submissionsRequested()
         }
     }

@@ -40,17 +40,17 @@ Item {
 
         ActionButton {
             small: true
-            text: qsTr("Open Lesson File…")
+            text: qsTr("Open lesson file…")
             onClicked: chooser.ask(root.lastPath)
         }
         ActionButton {
             small: true
-            text: qsTr("Open Exercise File…")
+            text: qsTr("Open exercise file…")
             onClicked: root.exerciseFileRequested()
         }
         ActionButton {
             small: true
-            text: qsTr("Grade Submissions…")
+            text: qsTr("Grade submissions…")
             onClicked: root.submissionsRequested()
         }
     }

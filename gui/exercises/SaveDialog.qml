@@ -32,7 +32,7 @@ Item {
         title: qsTr("Replace the existing file?")
         body: qsTr("%1 already exists.").arg(root.saver.path)
         yes: qsTr("Replace")
-        cancelText: qsTr("Choose Another Name")
+        cancelText: qsTr("Choose another name")
         danger: true
         onAccepted: root.saver.save(root.saver.path, true)
         onRejected: root.ask()

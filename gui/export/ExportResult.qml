@@ -20,7 +20,7 @@ Dialog {
 
     objectName: "exportResult"
     title: failed ? qsTr("The export failed") : qsTr("The export was saved")
-    yes: failed ? qsTr("Try again") : qsTr("Open Folder")
+    yes: failed ? qsTr("Try again") : qsTr("Open folder")
     cancelText: qsTr("Close")
     onAccepted: {
         const parts = command.split("/").slice(0, isFolder ? undefined : -1)

@@ -81,7 +81,7 @@ Item {
                 visible: !root.replay
                 width: visible ? implicitWidth : 0
                 available: root.session.phase !== Session.Empty
-                text: qsTr("New Key…")
+                text: qsTr("New key…")
                 primary: !putRow.visible
                 onClicked: {
                     if (putRow.visible && !putRow.editing)

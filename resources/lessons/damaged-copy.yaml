@@ -56,8 +56,8 @@ steps:
       zh_CN: "在“键”标签页里写一个键，看看集群是否恢复了服务。"
     hints:
       - {en: "Two of the three nodes must be up and able to reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "in_touch < majority"}
-      - {when: "revision > mark", en: "That was a delete. Choose “New Key…” to write a key.", zh_CN: "刚才是删除。请选择“新建键…”写入一个键。"}
-      - {en: "Choose “New Key…”, enter a key and a value, and save it.", zh_CN: "选择“新建键…”，输入键和值，然后保存。"}
+      - {when: "revision > mark", en: "That was a delete. Choose “New key…” to write a key.", zh_CN: "刚才是删除。请选择“新建键…”写入一个键。"}
+      - {en: "Choose “New key…”, enter a key and a value, and save it.", zh_CN: "选择“新建键…”，输入键和值，然后保存。"}
     solution: ["put price 250"]
     mistakes:
       - ["at {leader} get price as seen"]

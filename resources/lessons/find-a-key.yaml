@@ -48,7 +48,7 @@ steps:
       zh_CN: "通过“键”标签页给后端添一行。"
     hints:
       - {en: "n1 is down. Switch to the “Ring” view, click n1 and start it.", zh_CN: "n1 已宕机。请切换到“环形”视图，点击 n1 并启动它。", when: "running == 0"}
-      - {en: "Choose “New Key…”. Changing or deleting a key also adds a row.", zh_CN: "选择“新建键…”。修改或删除一个键也会添一行。"}
+      - {en: "Choose “New key…”. Changing or deleting a key also adds a row.", zh_CN: "选择“新建键…”。修改或删除一个键也会添一行。"}
     solution: ["put x c"]
     mistakes:
       - ["at n1 get x as read_only"]

@@ -331,15 +331,15 @@
 <context>
     <name>BrowserFooter</name>
     <message>
-        <source>Open Lesson File…</source>
+        <source>Open lesson file…</source>
         <translation>打开课程文件…</translation>
     </message>
     <message>
-        <source>Open Exercise File…</source>
+        <source>Open exercise file…</source>
         <translation>打开练习文件…</translation>
     </message>
     <message>
-        <source>Grade Submissions…</source>
+        <source>Grade submissions…</source>
         <translation>批改作业…</translation>
     </message>
     <message>
@@ -3630,7 +3630,7 @@
         <translation>重试</translation>
     </message>
     <message>
-        <source>Open Folder</source>
+        <source>Open folder</source>
         <translation>打开文件夹</translation>
     </message>
     <message>
@@ -4475,11 +4475,11 @@
         <translation>关闭（Esc）。成绩会保留。</translation>
     </message>
     <message>
-        <source>Any Built-in Exercise</source>
+        <source>Any built-in exercise</source>
         <translation>任意内置练习</translation>
     </message>
     <message>
-        <source>Exercise File…</source>
+        <source>Exercise file…</source>
         <translation>练习文件…</translation>
     </message>
     <message>
@@ -4590,11 +4590,11 @@
         <translation>取消</translation>
     </message>
     <message>
-        <source>Grade Again</source>
+        <source>Grade again</source>
         <translation>重新评分</translation>
     </message>
     <message>
-        <source>Open Submissions…</source>
+        <source>Open submissions…</source>
         <translation>打开作业…</translation>
     </message>
 </context>
@@ -5649,7 +5649,7 @@
         <translation>搜索…</translation>
     </message>
     <message>
-        <source>New Key…</source>
+        <source>New key…</source>
         <translation>新建键…</translation>
     </message>
     <message>
@@ -7140,11 +7140,11 @@
         <translation>练习</translation>
     </message>
     <message>
-        <source>Open Exercise File…</source>
+        <source>Open exercise file…</source>
         <translation>打开练习文件…</translation>
     </message>
     <message>
-        <source>Grade Submissions…</source>
+        <source>Grade submissions…</source>
         <translation>批改作业…</translation>
     </message>
     <message>
@@ -7885,11 +7885,11 @@
         <translation>请按课程要求输入姓名、学号或电子邮箱。</translation>
     </message>
     <message>
-        <source>Start Over</source>
+        <source>Start over</source>
         <translation>重新开始</translation>
     </message>
     <message>
-        <source>Start Exercise</source>
+        <source>Start exercise</source>
         <translation>开始练习</translation>
     </message>
     <message>
@@ -8700,7 +8700,7 @@
         <translation>作业 练习 习题</translation>
     </message>
     <message>
-        <source>Open Exercise File…</source>
+        <source>Open exercise file…</source>
         <translation>打开练习文件…</translation>
     </message>
     <message>
@@ -8708,7 +8708,7 @@
         <translation>作业 题目 yaml</translation>
     </message>
     <message>
-        <source>Grade Submissions…</source>
+        <source>Grade submissions…</source>
         <translation>批改作业…</translation>
     </message>
     <message>
@@ -12028,7 +12028,7 @@
         <translation>替换</translation>
     </message>
     <message>
-        <source>Choose Another Name</source>
+        <source>Choose another name</source>
         <translation>换一个文件名</translation>
     </message>
 </context>
@@ -13778,7 +13778,7 @@
         <translation>练习关闭时你还没有保存作业。你可以提交此文件：%1</translation>
     </message>
     <message>
-        <source>Copy Path</source>
+        <source>Copy path</source>
         <translation>复制路径</translation>
     </message>
     <message>
@@ -13827,7 +13827,7 @@
         <translation>录制已定位到达成目标 %1 的时刻。</translation>
     </message>
     <message>
-        <source>Go to the Start of the Attempt</source>
+        <source>Go to the start of the attempt</source>
         <translation>跳到练习开始处</translation>
     </message>
 </context>
@@ -13869,11 +13869,11 @@
 <context>
     <name>TaskButtons</name>
     <message>
-        <source>Show a Hint</source>
+        <source>Show a hint</source>
         <translation>查看提示</translation>
     </message>
     <message>
-        <source>Open Terminal</source>
+        <source>Open terminal</source>
         <translation>打开终端</translation>
     </message>
     <message>
@@ -13885,7 +13885,7 @@
         <translation>正在保存…</translation>
     </message>
     <message>
-        <source>Save Submission…</source>
+        <source>Save submission…</source>
         <translation>保存作业…</translation>
     </message>
     <message>
@@ -13897,7 +13897,7 @@
         <translation>学生：%1</translation>
     </message>
     <message>
-        <source>Start Over</source>
+        <source>Start over</source>
         <translation>重新开始</translation>
     </message>
     <message>

@@ -15,7 +15,7 @@ Dialog {
     body: runner.active
           ? qsTr("Your name is part of the recording, so the exercise starts over under the new name.")
           : qsTr("Enter your name, student ID or email address, whichever your course requires.")
-    yes: runner.active ? qsTr("Start Over") : qsTr("Start Exercise")
+    yes: runner.active ? qsTr("Start over") : qsTr("Start exercise")
     ready: field.text.trim().length > 0
     onOpened: {
         field.text = runner.student

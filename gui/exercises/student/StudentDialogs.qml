@@ -70,7 +70,7 @@ Item {
 
         title: qsTr("Your last attempt was kept")
         body: qsTr("The exercise was closed before you saved a submission. You can submit this file: %1").arg(file)
-        yes: qsTr("Copy Path")
+        yes: qsTr("Copy path")
         cancelText: qsTr("Close")
         onAccepted: Clip.copy(file)
     }

@@ -38,13 +38,13 @@ Column {
             width: root.halfWidth
             enabled: root.runner.task.hintsShown < root.runner.task.hintCount
             letters: Theme.smallSize
-            text: qsTr("Show a Hint")
+            text: qsTr("Show a hint")
             onClicked: root.hintRequested()
         }
         PushButton {
             width: root.halfWidth
             letters: Theme.smallSize
-            text: qsTr("Open Terminal")
+            text: qsTr("Open terminal")
             hint: qsTr("Open a shell in which etcdctl and raftariumctl connect to this cluster")
             onClicked: root.terminalRequested()
         }
@@ -55,7 +55,7 @@ Column {
         visible: !root.preparing
         enabled: !root.saving
         primary: root.runner.state === ExerciseRunner.Passed && !root.runner.submission.saved
-        text: root.saving ? qsTr("Saving…") : qsTr("Save Submission…")
+        text: root.saving ? qsTr("Saving…") : qsTr("Save submission…")
         onClicked: saveDialog.ask()
 
         SaveDialog {
@@ -75,7 +75,7 @@ Column {
             visible: !root.runner.external && !root.preparing
             primary: root.runner.state === ExerciseRunner.Violated
             letters: Theme.smallSize
-            text: qsTr("Start Over")
+            text: qsTr("Start over")
             onClicked: root.endAttempt(true)
         }
         PushButton {
@@ -96,11 +96,11 @@ Column {
         title: restart ? qsTr("Start over with a new cluster?") : qsTr("Leave the exercise?")
         body: qsTr("You cannot continue this attempt later, but you can still submit it. It is kept in %1")
               .arg(root.runner.task.recording)
-        yes: restart ? qsTr("Start Over") : qsTr("Leave")
+        yes: restart ? qsTr("Start over") : qsTr("Leave")
         onAccepted: restart ? root.runner.startOver() : root.runner.leave()
 
         PushButton {
-            text: qsTr("Save Submission…")
+            text: qsTr("Save submission…")
             onClicked: {
                 confirmation.close()
                 saveDialog.ask()

@@ -79,12 +79,12 @@ Item {
         onExerciseChosen: name => root.assign(name)
 
         MenuEntry {
-            text: qsTr("Any Built-in Exercise")
+            text: qsTr("Any built-in exercise")
             ticked: root.book.exercise.length === 0
             onTriggered: root.assign("")
         }
         MenuEntry {
-            text: qsTr("Exercise File…")
+            text: qsTr("Exercise file…")
             onTriggered: exerciseChooser.ask("")
         }
     }

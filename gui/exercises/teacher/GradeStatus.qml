@@ -45,7 +45,7 @@ Card {
             id: action
             anchors.horizontalCenter: parent.horizontalCenter
             primary: !root.grading
-            text: root.grading ? qsTr("Cancel") : root.canceled ? qsTr("Grade Again") : qsTr("Open Submissions…")
+            text: root.grading ? qsTr("Cancel") : root.canceled ? qsTr("Grade again") : qsTr("Open submissions…")
             onClicked: {
                 if (root.grading)
                     root.book.cancel()

@@ -89,7 +89,7 @@ Card {
         PushButton {
             visible: root.book.replayedGoal >= 0
             small: true
-            text: qsTr("Go to the Start of the Attempt")
+            text: qsTr("Go to the start of the attempt")
             onClicked: root.book.replay(root.submission.number, -1)
         }
     }

@@ -49,7 +49,7 @@ Item {
         }
         function draft(key, value) {
             if (!Find.button(panel, "Create"))
-                press("New Key…")
+                press("New key…")
             Find.field(panel, "key").text = key
             Find.field(panel, "value").text = value
         }
@@ -200,7 +200,7 @@ Item {
             click("leased/other")
             tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
             closeForm()
-            press("New Key…")
+            press("New key…")
             compare(Find.field(panel, "key").text, "", "the selected key is not edited")
             draft("leased/other", "mine")
             press("Create")
