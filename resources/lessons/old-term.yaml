@@ -3,7 +3,7 @@ number: 9
 title: {en: "Stored doesn’t mean committed", zh_CN: "存下不等于提交"}
 about:
   en: "Watch an entry vanish from two disks, and learn why a leader only counts replicas of entries from its current term."
-  zh_CN: "一个条目已经写进两块磁盘，却还是消失了。领导者为什么只统计自己任期的条目？"
+  zh_CN: "一个条目已经写进两块磁盘，却还是消失了。领导者为什么只统计本任期条目的副本数？"
 minutes: 9
 cluster: {nodes: 5, check-quorum: off}
 steps:

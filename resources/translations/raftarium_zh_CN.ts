@@ -75,7 +75,7 @@
     </message>
     <message>
         <source>A learner replicates the log but cannot vote until it is promoted to voter</source>
-        <translation>learner 会接收日志，但提升之前没有投票权</translation>
+        <translation>学习者（learner）会接收日志，但提升之前没有投票权</translation>
     </message>
     <message>
         <source>A new voter counts toward the quorum immediately, even before it has caught up</source>
@@ -152,7 +152,7 @@
     </message>
     <message>
         <source>cannot write {0}: {1}</source>
-        <translation>{0} 无法写入：{1}</translation>
+        <translation>无法写入 {0}：{1}</translation>
     </message>
     <message>
         <source>(not answered)</source>
@@ -295,7 +295,7 @@
     </message>
     <message>
         <source>Writes are rejected until the alarm is disarmed.</source>
-        <translation>在此之前，写入仍会被拒绝。</translation>
+        <translation>解除告警之前，写入都会被拒绝。</translation>
     </message>
     <message>
         <source>Defragment %1 (%2)</source>
@@ -431,7 +431,7 @@
     <name>CaptionedStage</name>
     <message>
         <source>Drag a line between nodes to partition them.</source>
-        <translation>在节点之间拖出一条线，即可把它们分区。</translation>
+        <translation>在节点之间拖出一条线，即可制造网络分区。</translation>
     </message>
 </context>
 <context>
@@ -482,7 +482,7 @@
     </message>
     <message>
         <source>its election timeout elapsed</source>
-        <translation>选举超时已过</translation>
+        <translation>选举计时器已超时</translation>
     </message>
     <message>
         <source>{0} is the leader of this term</source>
@@ -498,11 +498,11 @@
     </message>
     <message>
         <source>it was told to start an election</source>
-        <translation>它收到了竞选的要求</translation>
+        <translation>它收到了发起选举的指令</translation>
     </message>
     <message>
         <source>the watcher was just created</source>
-        <translation>它是新来的</translation>
+        <translation>监听刚刚创建</translation>
     </message>
     <message>
         <source>the watcher caught up</source>
@@ -518,7 +518,7 @@
     </message>
     <message>
         <source>the client canceled the watch</source>
-        <translation>客户端取消了它</translation>
+        <translation>客户端取消了监听</translation>
     </message>
     <message>
         <source>the revision that the watcher needs has been compacted</source>
@@ -749,7 +749,7 @@
     </message>
     <message>
         <source>{0} responds that key {1} does not exist.</source>
-        <translation>{0} 应答说没有键 {1}。</translation>
+        <translation>{0} 应答：键 {1} 不存在。</translation>
     </message>
     <message>
         <source>A leader commits entries from earlier terms only by committing an entry from its own term.</source>
@@ -765,15 +765,15 @@
     </message>
     <message>
         <source>{0} is the leader in term {1}, and its log ends at index {2}.</source>
-        <translation>{0} 在任期&#xa0;{1} 领导，它的日志到索引&#xa0;{2} 为止。</translation>
+        <translation>{0} 是任期&#xa0;{1} 的领导者，其日志到索引&#xa0;{2} 为止。</translation>
     </message>
     <message>
         <source>{0} is the leader in term {1} and has an entry from term {2} at index {3}.</source>
-        <translation>{0} 在任期&#xa0;{1} 领导，它在索引&#xa0;{3}&#xa0;处有任期&#xa0;{2} 的条目。</translation>
+        <translation>{0} 是任期&#xa0;{1} 的领导者，其索引&#xa0;{3}&#xa0;处的条目属于任期&#xa0;{2}。</translation>
     </message>
     <message>
         <source>A node votes for at most one candidate per term.</source>
-        <translation>一个成员在一个任期内只投票给一个候选人。</translation>
+        <translation>一个节点在每个任期内最多投票给一个候选人。</translation>
     </message>
     <message>
         <source>{0}’s log ends at term {1}, index {2}.</source>
@@ -781,7 +781,7 @@
     </message>
     <message>
         <source>No client request has completed yet.</source>
-        <translation>还没有应答过任何客户端。</translation>
+        <translation>还没有已完成的客户端请求。</translation>
     </message>
     <message>
         <source>Some telemetry from {0} is missing. The check resumes when {0} reports its log again.</source>
@@ -789,15 +789,15 @@
     </message>
     <message>
         <source>No leader has appended an entry yet.</source>
-        <translation>还没有领导者添加过条目。</translation>
+        <translation>还没有领导者追加过条目。</translation>
     </message>
     <message>
         <source>Entries appended by leaders: {0}. None was removed or replaced.</source>
-        <translation>领导者添加的条目：{0}。没有一个被删除或替换。</translation>
+        <translation>领导者追加的条目：{0}。没有一个被删除或替换。</translation>
     </message>
     <message>
         <source>Requests checked: {0}.</source>
-        <translation>检查过的调用：{0}。</translation>
+        <translation>检查过的请求：{0}。</translation>
     </message>
     <message>
         <source>On {0}, entry {1} of term {2} follows an entry of term {3}.</source>
@@ -809,7 +809,7 @@
     </message>
     <message>
         <source>A node removes entries only if they conflict with the leader’s log.</source>
-        <translation>成员只在条目与领导者的日志冲突时才删除它们。</translation>
+        <translation>节点只删除与领导者日志冲突的条目。</translation>
     </message>
     <message>
         <source>A leader only appends to its log. It never removes or replaces an entry.</source>
@@ -817,35 +817,35 @@
     </message>
     <message>
         <source>Nodes that have applied the same entries have identical stores.</source>
-        <translation>应用了相同条目的成员，存储也相同。</translation>
+        <translation>应用了相同条目的节点，存储也相同。</translation>
     </message>
     <message>
         <source>A node applies only committed entries.</source>
-        <translation>成员只应用已提交的条目。</translation>
+        <translation>节点只应用已提交的条目。</translation>
     </message>
     <message>
         <source>{0}’s commit index is {1}.</source>
-        <translation>{0} 知道到 {1} 为止的条目已提交。</translation>
+        <translation>{0} 的提交索引是 {1}。</translation>
     </message>
     <message>
         <source>{0} applies the change at revision {1}.</source>
-        <translation>{0} 做出修订版本&#xa0;{1} 的更改。</translation>
+        <translation>{0} 应用修订版本&#xa0;{1} 的更改。</translation>
     </message>
     <message>
         <source>Each response reflects every request that completed before the corresponding request was sent.</source>
-        <translation>应答要反映提问之前已经应答过的一切。</translation>
+        <translation>每个应答都必须反映对应请求发出之前已完成的所有请求。</translation>
     </message>
     <message>
         <source>{0} responds to a later request, “{1}”, with an older revision, {2}.</source>
-        <translation>{0} 应答了后来才提出的“{1}”，修订版本却是更旧的 {2}。</translation>
+        <translation>{0} 应答了更晚发出的请求“{1}”，修订版本却是更旧的 {2}。</translation>
     </message>
     <message>
         <source>{0} returns the value that was written to {1} at revision {2}.</source>
-        <translation>{0} 应答的 {1} 是修订版本&#xa0;{2} 写下的值。</translation>
+        <translation>{0} 返回了在修订版本&#xa0;{2} 写入 {1} 的值。</translation>
     </message>
     <message>
         <source>The requests for a key can be put in a single order that is consistent with every response.</source>
-        <translation>对同一个键的所有调用，都能排出一个顺序来解释每一个应答。</translation>
+        <translation>对同一个键的所有请求可以排成一个顺序，且该顺序与每个应答都相符。</translation>
     </message>
     <message>
         <source>Only one entry is ever committed at a given index, and every node applies that entry.</source>
@@ -861,7 +861,7 @@
     </message>
     <message>
         <source>A node votes for a candidate only if the candidate’s log is at least as up to date as the node’s own log.</source>
-        <translation>成员只投票给日志至少和自己一样新的候选人。</translation>
+        <translation>节点只投票给日志至少和自己一样新的候选人。</translation>
     </message>
     <message>
         <source>In term {1}, {0} votes for {2}, whose log ends at term {3}, index {4}.</source>
@@ -869,7 +869,7 @@
     </message>
     <message>
         <source>There are too many requests to report each one, so this check is paused until the load drops. Requests checked so far: {0}.</source>
-        <translation>调用太多，无法逐一报告。调用减少后，检查会恢复。目前已检查：{0}。</translation>
+        <translation>请求太多，无法逐一报告。请求减少后，检查会恢复。目前已检查：{0}。</translation>
     </message>
     <message>
         <source>No entry has appeared in more than one log yet.</source>
@@ -881,7 +881,7 @@
     </message>
     <message>
         <source>{0}’s log begins with an entry of term {1}.</source>
-        <translation>{0} 的日志从任期&#xa0;{1} 开始。</translation>
+        <translation>{0} 日志中的第一个条目属于任期&#xa0;{1}。</translation>
     </message>
     <message>
         <source>{0} removes its entries from index {1} onward. The first removed entry is from term {2}.</source>
@@ -889,7 +889,7 @@
     </message>
     <message>
         <source>The new entry that {0} stores at index {1} is also from term {2}.</source>
-        <translation>在 {0} 的索引&#xa0;{1}&#xa0;处取而代之的条目也属于任期&#xa0;{2}。</translation>
+        <translation>{0} 在索引&#xa0;{1}&#xa0;处新存入的条目也属于任期&#xa0;{2}。</translation>
     </message>
     <message>
         <source>{0} removes entries {1} to {2} from its log.</source>
@@ -1005,7 +1005,7 @@
     </message>
     <message>
         <source>Restore these keys to revision %1?</source>
-        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的样子？</translation>
+        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的状态？</translation>
     </message>
     <message>
         <source>Restore</source>
@@ -1013,7 +1013,7 @@
     </message>
     <message>
         <source>Exports the keys as of revision %1, as JSON with one key per line.</source>
-        <translation>按修订版本&#xa0;%1&#xa0;时的样子导出。每行一个键，格式为 JSON。</translation>
+        <translation>按修订版本&#xa0;%1&#xa0;时的状态导出。每行一个键，格式为 JSON。</translation>
     </message>
     <message>
         <source>Exports the keys as JSON, one key per line.</source>
@@ -1029,7 +1029,7 @@
     </message>
     <message>
         <source>No other cluster is running. Start another cluster and try again.</source>
-        <translation>这里没有运行其他集群。请启动一个，然后重试。</translation>
+        <translation>没有其他正在运行的集群。请再启动一个集群后重试。</translation>
     </message>
 </context>
 <context>
@@ -1075,15 +1075,15 @@
     </message>
     <message>
         <source>{0} closed the keepalive stream without a response</source>
-        <translation>{0} 没有应答就结束了续约</translation>
+        <translation>{0} 未作应答就关闭了续约流</translation>
     </message>
     <message>
         <source>{0} closed the watch stream</source>
-        <translation>{0} 结束了监听流</translation>
+        <translation>{0} 关闭了监听流</translation>
     </message>
     <message>
         <source>a key was changed by another client</source>
-        <translation>其间有一个键变更过</translation>
+        <translation>有键已被其他客户端修改</translation>
     </message>
     <message>
         <source>authentication is enabled on this cluster: sign in on the Security tab</source>
@@ -1095,7 +1095,7 @@
     </message>
     <message>
         <source>permission denied: the Security tab lists each role&apos;s permissions</source>
-        <translation>提出请求的用户无权这样做：“安全”标签页列出了每个角色的权限</translation>
+        <translation>权限不足：“安全”标签页列出了每个角色的权限</translation>
     </message>
     <message>
         <source>the request was not sent because the connection to {0} is read-only: allow writes in the app&apos;s menu first</source>
@@ -1200,12 +1200,12 @@
         <translation>复制命令</translation>
     </message>
     <message>
-        <source>Command: %1</source>
-        <translation>命令：%1</translation>
-    </message>
-    <message>
         <source>Copy the full command</source>
         <translation>复制完整命令</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
     </message>
 </context>
 <context>
@@ -1255,7 +1255,7 @@
     </message>
     <message>
         <source>authentication is enabled on the cluster at {0}: enter a user name and password</source>
-        <translation>{0} 上的集群已启用身份验证：请输入用户名和密码</translation>
+        <translation>{0} 上的集群已启用认证：请输入用户名和密码</translation>
     </message>
     <message>
         <source>this user may not read all keys at {0}: enter a key prefix that the user may read</source>
@@ -1350,11 +1350,11 @@
     </message>
     <message>
         <source>The console needs a running cluster. Open a cluster to run commands.</source>
-        <translation>命令会发给正在运行的集群。请打开一个集群，再在这里输入。</translation>
+        <translation>控制台需要运行中的集群。请先打开集群，再执行命令。</translation>
     </message>
     <message>
         <source>Try one of these commands. Press Tab to complete a word, or ↑ to recall earlier commands.</source>
-        <translation>试试下面的命令。Tab 补全单词，↑ 找回以前输入过的命令。</translation>
+        <translation>试试下面的命令。按 Tab 补全，按 ↑ 调出历史命令。</translation>
     </message>
 </context>
 <context>
@@ -1381,7 +1381,7 @@
     </message>
     <message>
         <source>must be a held message such as n1:42, or all</source>
-        <translation>必须是一条被扣下的消息，例如 n1:42，或者 all</translation>
+        <translation>必须是一条暂扣的消息，例如 n1:42，或者 all</translation>
     </message>
     <message>
         <source>must be deliver, drop or duplicate</source>
@@ -1401,7 +1401,7 @@
     </message>
     <message>
         <source>message {0}: must be a held message such as n1:42, or all</source>
-        <translation>消息 {0}：必须是一条被扣下的消息，例如 n1:42，或者 all</translation>
+        <translation>消息 {0}：必须是一条暂扣的消息，例如 n1:42，或者 all</translation>
     </message>
     <message>
         <source>{0} {1}: must be on or off</source>
@@ -1421,7 +1421,7 @@
     </message>
     <message>
         <source>{0} is paused: resume it first</source>
-        <translation>{0} 已暂停：请先让它继续</translation>
+        <translation>{0} 已暂停：请先恢复运行</translation>
     </message>
     <message>
         <source>{0} is still starting: try again</source>
@@ -1529,7 +1529,7 @@
     </message>
     <message>
         <source>must be a string</source>
-        <translation>必须是文本</translation>
+        <translation>必须是字符串</translation>
     </message>
     <message>
         <source>must be a non-negative integer</source>
@@ -1541,19 +1541,19 @@
     </message>
     <message>
         <source>has an invalid escape; use \\ \n \t \r or \xNN</source>
-        <translation>中有一个反斜杠，它开头的不是 \\ \n \t \r \xNN 中的任何一个</translation>
+        <translation>含有无效的转义；请使用 \\ \n \t \r 或 \xNN</translation>
     </message>
     <message>
         <source>is not a known field</source>
-        <translation>不是它应有的字段</translation>
+        <translation>不是已知字段</translation>
     </message>
     <message>
         <source>an action must be an object with an &quot;action&quot; field, such as {0}</source>
-        <translation>动作是一个带有“action”字段的对象，例如 {0}</translation>
+        <translation>动作必须是带有“action”字段的对象，例如 {0}</translation>
     </message>
     <message>
         <source>unknown action &quot;{0}&quot;; valid actions are {1}</source>
-        <translation>没有动作“{0}”；可用的动作有&#xa0;{1}</translation>
+        <translation>未知动作“{0}”；可用的动作有&#xa0;{1}</translation>
     </message>
     <message>
         <source>{0} needs a value</source>
@@ -1561,7 +1561,7 @@
     </message>
     <message>
         <source>{0} {1}: must be a duration in whole milliseconds, such as 200ms or 1.5s</source>
-        <translation>{0} {1}：必须是整数毫秒的时间，例如 200ms 或 1.5s</translation>
+        <translation>{0} {1}：必须是整毫秒数的时长，例如 200ms 或 1.5s</translation>
     </message>
     <message>
         <source>percentage {0}: must be 0% to 100%</source>
@@ -1573,7 +1573,7 @@
     </message>
     <message>
         <source>{0}: invalid escape; use \\ \n \t \r or \xNN</source>
-        <translation>{0}：反斜杠开头的不是 \\ \n \t \r \xNN 中的任何一个</translation>
+        <translation>{0}：转义无效；请使用 \\ \n \t \r 或 \xNN</translation>
     </message>
     <message>
         <source>{0} {1}: must be a non-negative integer</source>
@@ -1581,11 +1581,11 @@
     </message>
     <message>
         <source>unknown option {0}</source>
-        <translation>这里没有选项 {0}</translation>
+        <translation>未知选项 {0}</translation>
     </message>
     <message>
         <source>unexpected argument &quot;{0}&quot;</source>
-        <translation>“{0}”是多余的</translation>
+        <translation>多余的参数“{0}”</translation>
     </message>
     <message>
         <source>specify --pre-vote on|off or --check-quorum on|off</source>
@@ -1593,15 +1593,15 @@
     </message>
     <message>
         <source>an action starts with a verb, such as kill n2</source>
-        <translation>一行要以动作开头，例如 kill n2</translation>
+        <translation>动作必须以动词开头，例如 kill n2</translation>
     </message>
     <message>
         <source>{0}: {1}; usage: {2}</source>
-        <translation>{0}：{1}；写法是：{2}</translation>
+        <translation>{0}：{1}；用法：{2}</translation>
     </message>
     <message>
         <source>this printf format is not supported</source>
-        <translation>这里不使用这种 printf 格式</translation>
+        <translation>不支持这种 printf 格式</translation>
     </message>
     <message>
         <source>this line has an unclosed quote</source>
@@ -1613,11 +1613,11 @@
     </message>
     <message>
         <source>chaos duration {0} ms: must be between 100 ms and one day</source>
-        <translation>混沌测试的时间 {0}&#xa0;毫秒：必须是 100 毫秒到一天</translation>
+        <translation>混沌测试时长 {0}&#xa0;毫秒：必须是 100 毫秒到一天</translation>
     </message>
     <message>
         <source>the supervisor of cluster {0} has not responded for {1} seconds; the request may still complete</source>
-        <translation>集群 {0} 的管理进程已有&#xa0;{1}&#xa0;秒没有应答；要求它做的事仍可能完成</translation>
+        <translation>集群 {0} 的管理进程已有&#xa0;{1}&#xa0;秒没有应答；请求仍可能完成</translation>
     </message>
     <message>
         <source>cannot read the supervisor&apos;s response: {0}</source>
@@ -1637,11 +1637,11 @@
     </message>
     <message>
         <source>cluster &quot;{0}&quot; already exists ({1}): choose another name, or destroy it first</source>
-        <translation>已经有集群“{0}”（{1}）：请换一个名称，或者先销毁它</translation>
+        <translation>集群“{0}”已存在（{1}）：请换一个名称，或者先销毁它</translation>
     </message>
     <message>
         <source>{0} was created with a Raft rule disabled, so its data cannot be used elsewhere</source>
-        <translation>{0} 特意少了 Raft 的一条规则：它的数据不能用在别处</translation>
+        <translation>{0} 创建时禁用了一条 Raft 规则，因此其数据不能用于别处</translation>
     </message>
     <message>
         <source>cannot locate the cluster directory because HOME is not set: set HOME or XDG_DATA_HOME to the absolute path of a writable directory</source>
@@ -1649,7 +1649,7 @@
     </message>
     <message>
         <source>cluster name &quot;{0}&quot;: use 1 to 40 characters from a-z, 0-9 and &apos;-&apos;, not starting with &apos;-&apos;</source>
-        <translation>集群名称“{0}”：请使用 1 到 40 个 a-z、0-9 和“-”，且不以“-”开头</translation>
+        <translation>集群名称“{0}”：长度须为 1 到 40 个字符，只能包含 a-z、0-9 和“-”，且不以“-”开头</translation>
     </message>
     <message>
         <source>{0}: {1}; delete the file, and it will be recreated at the next start</source>
@@ -1657,11 +1657,11 @@
     </message>
     <message>
         <source>{0} of {1} keys were written before this error: {2}</source>
-        <translation>{1}&#xa0;个键中有&#xa0;{0}&#xa0;个已经写入，并会保留。然后：{2}</translation>
+        <translation>{1}&#xa0;个键中已写入&#xa0;{0}&#xa0;个，随后出错：{2}</translation>
     </message>
     <message>
         <source>found a value without a key</source>
-        <translation>这里有一个单独的值，它不属于任何键</translation>
+        <translation>有一个值缺少对应的键</translation>
     </message>
     <message>
         <source>the JSON is nested more than {0} levels deep</source>
@@ -1673,7 +1673,7 @@
     </message>
     <message>
         <source>found a nested list</source>
-        <translation>列表中还有列表</translation>
+        <translation>存在嵌套列表</translation>
     </message>
     <message>
         <source>&quot;{0}&quot; is null; write an empty value as {1}</source>
@@ -1685,31 +1685,31 @@
     </message>
     <message>
         <source>the object that starts here is not closed</source>
-        <translation>从这里开始的对象没有结束</translation>
+        <translation>从这里开始的对象没有闭合</translation>
     </message>
     <message>
         <source>unexpected end of file</source>
-        <translation>文件提前结束</translation>
+        <translation>文件意外结束</translation>
     </message>
     <message>
         <source>the file is not valid UTF-8: save it as UTF-8</source>
-        <translation>这里不是 UTF-8 文本：请把文件另存为 UTF-8</translation>
+        <translation>文件不是有效的 UTF-8 编码：请另存为 UTF-8</translation>
     </message>
     <message>
         <source>a string is missing its closing quote</source>
-        <translation>引号中的文本没有结束</translation>
+        <translation>字符串缺少结束引号</translation>
     </message>
     <message>
         <source>a comma or colon is missing before a string</source>
-        <translation>引号中的文本前面缺少逗号或冒号</translation>
+        <translation>字符串前面缺少逗号或冒号</translation>
     </message>
     <message>
         <source>JSON does not allow comments</source>
-        <translation>JSON 没有注释</translation>
+        <translation>JSON 不允许注释</translation>
     </message>
     <message>
         <source>a number is too large: write it as a string</source>
-        <translation>数字过大：请写成文本</translation>
+        <translation>数字过大：请写成字符串</translation>
     </message>
     <message>
         <source>{0} is not allowed here</source>
@@ -1721,7 +1721,7 @@
     </message>
     <message>
         <source>{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; an object of keys and values such as {4}; or the output of &apos;{5}&apos;</source>
-        <translation>{0}，第 {1}&#xa0;行：{2}。可以读取的内容有：{3} 这样的行，每行一个或放在列表中；由键和值组成的对象，例如 {4}；以及“{5}”的输出</translation>
+        <translation>{0}，第 {1}&#xa0;行：{2}。支持的格式：{3} 这样的行，每行一个或放在列表中；由键和值组成的对象，例如 {4}；以及“{5}”的输出</translation>
     </message>
     <message>
         <source>{0} contains no keys</source>
@@ -1729,15 +1729,15 @@
     </message>
     <message>
         <source>no node is running: start one first</source>
-        <translation>没有正在运行、可以询问的节点：请先启动一个</translation>
+        <translation>没有正在运行的节点：请先启动一个</translation>
     </message>
     <message>
         <source>&quot;{0}&quot; is not a lease ID: use a hexadecimal number</source>
-        <translation>“{0}”不是租约的 id：它应当是一个十六进制数</translation>
+        <translation>“{0}”不是有效的租约 ID：请使用十六进制数</translation>
     </message>
     <message>
         <source>{0} changed while the data was being copied: take the checkpoint again</source>
-        <translation>复制数据期间 {0} 发生了变化：请重新制作检查点</translation>
+        <translation>复制数据期间 {0} 发生了变化：请重新创建检查点</translation>
     </message>
     <message>
         <source>a link needs two different nodes: &quot;{0}&quot; and &quot;{1}&quot; are the same node</source>
@@ -1745,7 +1745,7 @@
     </message>
     <message>
         <source>timers can only be held, delayed or healed</source>
-        <translation>计时器只能停住、延迟和恢复</translation>
+        <translation>计时器只能暂停、延迟或恢复</translation>
     </message>
     <message>
         <source>the message loss rate must be 0 to 1 (0% to 100%)</source>
@@ -1757,7 +1757,7 @@
     </message>
     <message>
         <source>the supervisor is shutting down</source>
-        <translation>集群的管理进程正在结束</translation>
+        <translation>集群的管理进程正在退出</translation>
     </message>
     <message>
         <source>{0} was added as a member but did not start: {1}</source>
@@ -1769,7 +1769,7 @@
     </message>
     <message>
         <source>{0} exited while it was being paused</source>
-        <translation>{0} 在暂停过程中结束了</translation>
+        <translation>{0} 在暂停过程中退出了</translation>
     </message>
     <message>
         <source>{0} rejected the setting: {1}</source>
@@ -1777,11 +1777,11 @@
     </message>
     <message>
         <source>invalid fsync delay {0} ms: use 0 to 60 s, or 24 h to freeze the disk</source>
-        <translation>一次同步可以延长 0 到 60 秒，或者 24 小时（磁盘卡住）；不能是 {0}&#xa0;毫秒</translation>
+        <translation>fsync 延迟 {0}&#xa0;毫秒无效：请设为 0 到 60 秒，或设为 24 小时让磁盘卡住</translation>
     </message>
     <message>
         <source>{0} is a remote member and cannot be controlled from here</source>
-        <translation>{0} 由别人运行：它发生什么由他们决定</translation>
+        <translation>{0} 是远程成员，无法从本机控制</translation>
     </message>
     <message>
         <source>this remote cluster is open read-only: use etcdctl to change it</source>
@@ -1809,7 +1809,7 @@
     </message>
     <message>
         <source>cannot inject faults between {0} and {1}: at least one of them must be a Raftarium node</source>
-        <translation>{0} 与 {1} 之间的链路无法改动：两端都不是 Raftarium 自己的节点，而至少要有一端是</translation>
+        <translation>无法在 {0} 与 {1} 之间注入故障：至少要有一端是 Raftarium 节点</translation>
     </message>
     <message>
         <source>unexpected &quot;{0}&quot;</source>
@@ -1821,11 +1821,11 @@
     </message>
     <message>
         <source>the supervisor of cluster {0} has exited: open the cluster again</source>
-        <translation>集群 {0} 的管理进程已经不在了：请重新打开集群</translation>
+        <translation>集群 {0} 的管理进程已退出：请重新打开集群</translation>
     </message>
     <message>
         <source>cannot create a cluster of {0} nodes: choose 1 to 9</source>
-        <translation>{0}&#xa0;个节点的集群：节点数必须是 1 到 9</translation>
+        <translation>无法创建 {0}&#xa0;个节点的集群：节点数必须是 1 到 9</translation>
     </message>
     <message>
         <source>cluster {0} is running (supervised by process {1}): stop it first</source>
@@ -1833,7 +1833,7 @@
     </message>
     <message>
         <source>{0} was written by a newer version of Raftarium (format {1}; this version supports up to {2}): update Raftarium</source>
-        <translation>{0}：由更新版本的 Raftarium 写成（格式 {1}，当前程序最多读到 {2}）：请更新 Raftarium</translation>
+        <translation>{0} 由更新版本的 Raftarium 生成（格式 {1}，当前版本最高支持 {2}）：请更新 Raftarium</translation>
     </message>
     <message>
         <source>cannot delete {0} keys and prefixes at once (the limit is {1} per transaction): select a prefix or fewer keys</source>
@@ -1853,11 +1853,11 @@
     </message>
     <message>
         <source>the copy did not start serving within {0} s</source>
-        <translation>副本在 {0}&#xa0;秒内既没有开始服务，也没有结束</translation>
+        <translation>副本未能在 {0}&#xa0;秒内开始提供服务</translation>
     </message>
     <message>
         <source>{0} was created as a regular cluster, so its Raft rules cannot be disabled</source>
-        <translation>{0} 具备 Raft 的全部规则，不能去掉</translation>
+        <translation>{0} 是作为普通集群创建的，因此不能禁用其 Raft 规则</translation>
     </message>
     <message>
         <source>{0} was created with a Raft rule disabled, so it cannot use data from another cluster</source>
@@ -1869,7 +1869,7 @@
     </message>
     <message>
         <source>{0} is paused: resume it instead</source>
-        <translation>{0} 已暂停：请让它继续</translation>
+        <translation>{0} 已暂停：请改用“继续”</translation>
     </message>
     <message>
         <source>only &quot;raftariumctl cluster&quot; commands can be used as actions, but this line starts with {0}</source>
@@ -1885,11 +1885,11 @@
     </message>
     <message>
         <source>there is no route to the members&apos; address {0}: use --peer-url to specify an address at which the members can reach this machine</source>
-        <translation>从这里没有通往成员地址 {0} 的路：请用 --peer-url 说明它们通过哪个地址访问这台机器</translation>
+        <translation>本机没有到成员地址 {0} 的路由：请用 --peer-url 指定各成员能访问的本机地址</translation>
     </message>
     <message>
         <source>the action succeeded in this cluster but failed in cluster {0}: {1}</source>
-        <translation>这里已完成，但集群 {0} 中没有完成：{1}</translation>
+        <translation>操作在本集群中成功，但在集群 {0} 中失败：{1}</translation>
     </message>
     <message>
         <source>the process listening on the socket of cluster {0} is not that cluster&apos;s supervisor</source>
@@ -1913,7 +1913,7 @@
     </message>
     <message>
         <source>cannot find {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop the programs that are using ports in that range</source>
-        <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止在那里监听的程序</translation>
+        <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止占用该范围内端口的程序</translation>
     </message>
     <message>
         <source>nothing was imported because the request containing the key &quot;{0}&quot; is too large (the key and its value take {1} bytes). Remove the key, or raise --max-request-bytes. The cluster reported: {2}</source>
@@ -1925,7 +1925,7 @@
     </message>
     <message>
         <source>{0} of the keys in the file had a lease. These keys were imported without a lease and will not expire.</source>
-        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
+        <translation>文件中有 {0}&#xa0;个键带有租约。这些键导入后不带租约，不会过期。</translation>
     </message>
     <message>
         <source>stopped after writing {0} of {1} keys; the remaining keys are unchanged</source>
@@ -1933,15 +1933,15 @@
     </message>
     <message>
         <source>&quot;{0}&quot; contains an object or a list; to store that JSON as the key&apos;s value, write it as a quoted string</source>
-        <translation>“{0}”的内容是对象或列表；如果它就是值，请写成引号中的文本</translation>
+        <translation>“{0}”的内容是对象或列表；如需把这段 JSON 存为键的值，请写成带引号的字符串</translation>
     </message>
     <message>
         <source>the row&apos;s &quot;{0}&quot; field is not valid Base64</source>
-        <translation>其中的“{0}”不是 Base64</translation>
+        <translation>该行的“{0}”字段不是有效的 Base64</translation>
     </message>
     <message>
         <source>the row has no string field &quot;{0}&quot;</source>
-        <translation>它没有文本字段“{0}”</translation>
+        <translation>该行缺少字符串字段“{0}”</translation>
     </message>
     <message>
         <source>cannot tell whether the key &quot;{0}&quot; is plain text or Base64; import etcdctl&apos;s complete output, including &quot;kvs&quot;</source>
@@ -1957,7 +1957,7 @@
     </message>
     <message>
         <source>no keys were specified: list the keys to delete</source>
-        <translation>这些词没有指明任何键：请说明删除哪些键</translation>
+        <translation>未指定任何键：请列出要删除的键</translation>
     </message>
     <message>
         <source>nothing was deleted because some of the keys have changed since revision {0}. Review the keys and try again</source>
@@ -1965,11 +1965,11 @@
     </message>
     <message>
         <source>{0} was not written because another client changed the key. Review the new value and try again</source>
-        <translation>{0} 没有写入：它在此期间已经改变。请查看后重试</translation>
+        <translation>未写入 {0}，因为其他客户端修改了该键。请查看新值后重试</translation>
     </message>
     <message>
         <source>another process is already supervising this cluster and holds the lock {0}</source>
-        <translation>另一个进程正在管理这个集群（它占用着 {0}）</translation>
+        <translation>另一个进程正在管理这个集群，并持有锁 {0}</translation>
     </message>
     <message>
         <source>node {0} is listed in two groups of the partition; each node can be in only one group</source>
@@ -1977,7 +1977,7 @@
     </message>
     <message>
         <source>cannot recover the cluster from {0} because that node has no data: choose another node</source>
-        <translation>{0} 没有数据，无法继续：请选择另一个节点</translation>
+        <translation>{0} 没有数据，无法用它恢复集群：请选择另一个节点</translation>
     </message>
     <message>
         <source>wiping only {0} is not safe, because a member that forgets its vote and its log could vote twice in a term and lose acknowledged writes. The member must be removed from the cluster and added again, which requires the other nodes to be running: {1}</source>
@@ -1985,15 +1985,15 @@
     </message>
     <message>
         <source>{0} was removed from the cluster and wiped, but could not be added back: {1}; wipe the node again to retry</source>
-        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
+        <translation>{0} 已移出集群并清空数据，但未能重新加入：{1}；再次清空数据即可重试</translation>
     </message>
     <message>
         <source>cannot transfer leadership because no leader is running: wait for an election, or run campaign {0}</source>
-        <translation>没有正在运行的领导者可以移交：请等待选举，或者让 {0} 竞选</translation>
+        <translation>没有运行中的领导者，无法转移领导权：请等待选举，或执行 campaign {0}</translation>
     </message>
     <message>
         <source>there is no held message {0}: list the held messages with &apos;raftariumctl cluster held&apos;</source>
-        <translation>没有名为 {0} 的被扣消息：“raftariumctl cluster held”会列出所有被扣下的消息</translation>
+        <translation>找不到暂扣的消息 {0}：请用“raftariumctl cluster held”列出暂扣的消息</translation>
     </message>
     <message>
         <source>raftarium-node not found: {0} is not an executable; install raftarium-node next to this program, or set RAFTARIUM_BIN to the directory that contains raftarium-node</source>
@@ -2001,11 +2001,11 @@
     </message>
     <message>
         <source>cannot find {0}, the program that runs nodes with a Raft rule disabled: install that program</source>
-        <translation>缺少规则的成员需要程序 {0}，但找不到它：请先安装</translation>
+        <translation>找不到 {0}，运行禁用了 Raft 规则的节点需要该程序：请先安装</translation>
     </message>
     <message>
         <source>{0} describes a cluster called &quot;{1}&quot;: rename the cluster&apos;s directory, or correct the name in the file</source>
-        <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正其中的名称</translation>
+        <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正文件中的名称</translation>
     </message>
     <message>
         <source>process {0} supervises cluster {1} but is not responding: stop the process with &apos;kill {0}&apos;, then start the cluster again</source>
@@ -2017,11 +2017,11 @@
     </message>
     <message>
         <source>a node was killed but has not exited yet; it may be blocked on disk I/O</source>
-        <translation>有一个被杀死的节点还没有结束；它的磁盘可能卡住了</translation>
+        <translation>有节点已被杀死但尚未退出，可能阻塞在磁盘 I/O 上</translation>
     </message>
     <message>
         <source>{0} was created with a Raft rule disabled, so no members can be added</source>
-        <translation>{0} 特意少了 Raft 的一条规则：不能加入新成员</translation>
+        <translation>{0} 创建时禁用了一条 Raft 规则，因此不能添加成员</translation>
     </message>
     <message>
         <source>cluster {0} already has the maximum of {1} nodes: remove a node first</source>
@@ -2185,7 +2185,7 @@
     </message>
     <message>
         <source>This cluster runs elsewhere, so faults can affect only your own learner.</source>
-        <translation>这个集群在别处运行，因此只能对你自己的 learner 注入故障。</translation>
+        <translation>这个集群在别处运行，因此只能对你自己的学习者注入故障。</translation>
     </message>
     <message>
         <source>This cluster runs elsewhere, so its pace, links and disks cannot be controlled.</source>
@@ -2282,7 +2282,7 @@
     </message>
     <message>
         <source>A learner was promoted</source>
-        <translation>检测到提升 learner 的操作</translation>
+        <translation>检测到提升学习者的操作</translation>
     </message>
     <message>
         <source>A member&apos;s peer URL was changed</source>
@@ -2326,11 +2326,11 @@
     </message>
     <message>
         <source>The recording has no seal: it is incomplete, or was not created by &quot;raftariumctl exercise run&quot;.</source>
-        <translation>录制文件缺少校验记录：文件不完整，或者不是由“raftariumctl exercise run”生成的。</translation>
+        <translation>录像缺少校验记录：文件不完整，或者不是由“raftariumctl exercise run”生成的。</translation>
     </message>
     <message>
         <source>The recording cannot be graded: {0}.</source>
-        <translation>无法为此录制文件评分：{0}。</translation>
+        <translation>无法为此录像评分：{0}。</translation>
     </message>
     <message>
         <source>The recording did not start from the cluster and setup that this exercise specifies.</source>
@@ -2338,11 +2338,11 @@
     </message>
     <message>
         <source>The recording belongs to the exercise &quot;{0}&quot;, not to &quot;{1}&quot;.</source>
-        <translation>此录制文件属于练习“{0}”，而不是“{1}”。</translation>
+        <translation>此录像属于练习“{0}”，而不是“{1}”。</translation>
     </message>
     <message>
         <source>The recording was created by &quot;exercise try&quot;, not by a student.</source>
-        <translation>此录制文件由“exercise try”生成，不是学生完成的。</translation>
+        <translation>此录像由“exercise try”生成，不是学生完成的。</translation>
     </message>
     <message>
         <source>{0}&quot; or &quot;{1}</source>
@@ -2350,7 +2350,7 @@
     </message>
     <message>
         <source>The recording was made by &quot;{0}&quot;, not by &quot;{1}&quot;.</source>
-        <translation>此录制文件的作者是“{0}”，而不是“{1}”。</translation>
+        <translation>此录像的作者是“{0}”，而不是“{1}”。</translation>
     </message>
     <message>
         <source>All goals were reached.</source>
@@ -2378,7 +2378,7 @@
     </message>
     <message>
         <source>The recording is valid.</source>
-        <translation>录制文件可以评分。</translation>
+        <translation>录像可以评分。</translation>
     </message>
     <message>
         <source>Same recorded events as {0}</source>
@@ -2402,7 +2402,7 @@
     </message>
     <message>
         <source>This file is not a Raftarium recording.</source>
-        <translation>此文件不是 Raftarium 录制文件。</translation>
+        <translation>此文件不是 Raftarium 录像。</translation>
     </message>
     <message>
         <source>Symbolic links to folders are not followed. To grade this folder, pass it on the command line.</source>
@@ -2426,15 +2426,7 @@
     </message>
     <message>
         <source>This folder or archive contains no recording.</source>
-        <translation>此文件夹或压缩包中没有录制文件。</translation>
-    </message>
-    <message>
-        <source>{0} Undo any changes you made to the cluster and try again, or restart the lesson.</source>
-        <translation>{0}如果你改动过集群，请先恢复原状再重试，或者重新开始这一课。</translation>
-    </message>
-    <message>
-        <source>{0} Restart the lesson; if this happens again, tell its author.</source>
-        <translation>{0}请重新开始这一课；如果问题再次出现，请告诉课程作者。</translation>
+        <translation>此文件夹或压缩包中没有录像。</translation>
     </message>
     <message>
         <source>the cluster or node is unavailable</source>
@@ -2516,6 +2508,18 @@
         <source>Submit this file: </source>
         <translation>请提交此文件：</translation>
     </message>
+    <message>
+        <source>{0} {1}</source>
+        <translation>{0}{1}</translation>
+    </message>
+    <message>
+        <source>Undo any changes you made to the cluster and try again, or restart the lesson.</source>
+        <translation>如果你改动过集群，请先恢复原状再重试，或者重新开始这一课。</translation>
+    </message>
+    <message>
+        <source>Restart the lesson; if this happens again, tell its author.</source>
+        <translation>请重新开始这一课；如果问题再次出现，请告诉课程作者。</translation>
+    </message>
 </context>
 <context>
     <name>CourseCard</name>
@@ -2570,7 +2574,7 @@
     </message>
     <message>
         <source>Replay the lesson up to the step where you left off, keeping your answers</source>
-        <translation>先把集群带到那一步，并保留你的回答</translation>
+        <translation>把课程回放到上次离开的那一步，并保留你的回答</translation>
     </message>
     <message>
         <source>Start experiment</source>
@@ -2642,7 +2646,7 @@
     </message>
     <message>
         <source>The copy could not be tested</source>
-        <translation>无法试验这份副本</translation>
+        <translation>无法测试这份副本</translation>
     </message>
     <message>
         <source>Click a byte to corrupt it in a copy of the WAL and see whether a node can still start.</source>
@@ -2650,11 +2654,11 @@
     </message>
     <message>
         <source>Flip bit %1 of this byte in a copy of the WAL, then start a node from that copy</source>
-        <translation>翻转副本中该字节的比特 %1，并启动副本</translation>
+        <translation>翻转副本中该字节的比特 %1，再用该副本启动节点</translation>
     </message>
     <message>
         <source>Cut off the copy just before this byte to simulate an interrupted write</source>
-        <translation>副本在该字节之前结束，就像写入被中断一样</translation>
+        <translation>在该字节之前截断副本，模拟写入中断</translation>
     </message>
     <message>
         <source>Starting a node from the copy…</source>
@@ -2662,15 +2666,15 @@
     </message>
     <message>
         <source>The node fails to start from the damaged copy</source>
-        <translation>损坏的副本无法启动</translation>
+        <translation>节点无法从损坏副本启动</translation>
     </message>
     <message>
         <source>The node starts after truncating the torn write at the end of the WAL</source>
-        <translation>副本截断不完整的末尾后启动了</translation>
+        <translation>节点截断不完整的末尾后启动了</translation>
     </message>
     <message>
         <source>The node starts without detecting any damage</source>
-        <translation>副本启动了，没有检测到损坏</translation>
+        <translation>节点启动了，没有检测到损坏</translation>
     </message>
     <message>
         <source>This byte is hidden.</source>
@@ -3246,7 +3250,7 @@
     </message>
     <message>
         <source>The last HardState doesn’t cover these entries, so they wait for a leader to commit or overwrite them.</source>
-        <translation>最后一条 HardState 没有覆盖到这些条目，所以它们要等领导者来提交或覆盖。</translation>
+        <translation>最后一条 HardState 的提交索引还没到这些条目，所以它们要等领导者来提交或覆盖。</translation>
     </message>
     <message>
         <source>These entries are not in this node’s WAL. Another node may have a copy.</source>
@@ -3512,7 +3516,7 @@
     </message>
     <message>
         <source>The folder {0} is not empty. Choose another name.</source>
-        <translation>{0} 不是空的。请换一个名称。</translation>
+        <translation>文件夹 {0} 不为空。请换一个名称。</translation>
     </message>
 </context>
 <context>
@@ -3559,11 +3563,11 @@
     </message>
     <message>
         <source>Saving: %1%</source>
-        <translation>正在写入：%1%</translation>
+        <translation>正在保存：%1%</translation>
     </message>
     <message>
         <source>Scale, relative to the window</source>
-        <translation>尺寸，为窗口的倍数</translation>
+        <translation>相对于窗口的缩放倍数</translation>
     </message>
     <message>
         <source>Include the caption</source>
@@ -3599,11 +3603,11 @@
     </message>
     <message>
         <source>Saves everything that happened in this session. You can open the recording later with --replay.</source>
-        <translation>本次会话中发生的一切，以后可以用 --replay 重新打开。</translation>
+        <translation>保存本次会话的全部过程。以后可以用 --replay 打开录像。</translation>
     </message>
     <message>
         <source>The file contains key names and value sizes, but not the values themselves.</source>
-        <translation>文件中有键和大小，没有值。</translation>
+        <translation>文件包含键名和值的大小，但不含值本身。</translation>
     </message>
 </context>
 <context>
@@ -3780,7 +3784,7 @@
     </message>
     <message>
         <source>{0} took a snapshot at entry {1}</source>
-        <translation>{0} 在条目&#xa0;{1}&#xa0;处制作了快照</translation>
+        <translation>{0} 在条目&#xa0;{1}&#xa0;处创建了快照</translation>
     </message>
     <message>
         <source>The voters are now {0}</source>
@@ -3800,11 +3804,11 @@
     </message>
     <message>
         <source>Messages from {0} to {1} are held</source>
-        <translation>从 {0} 到 {1} 的消息会被扣下</translation>
+        <translation>从 {0} 到 {1} 的消息会被暂扣</translation>
     </message>
     <message>
         <source>{0}&apos;s {2} to {1} is held</source>
-        <translation>{0} 发给 {1} 的“{2}”被扣下</translation>
+        <translation>{0} 发给 {1} 的“{2}”被暂扣</translation>
     </message>
     <message>
         <source>Lease {0} is granted for {1} s</source>
@@ -3816,7 +3820,7 @@
     </message>
     <message>
         <source>Compaction: revisions before {0} will be removed</source>
-        <translation>压缩：修订版本&#xa0;{0} 之前的内容将被删除</translation>
+        <translation>压缩：修订版本&#xa0;{0} 之前的历史将被删除</translation>
     </message>
     <message>
         <source>on</source>
@@ -3844,7 +3848,7 @@
     </message>
     <message>
         <source>All messages are held</source>
-        <translation>所有消息都会被扣下</translation>
+        <translation>所有消息都会被暂扣</translation>
     </message>
     <message numerus="yes">
         <source>hide %n routine events</source>
@@ -3886,23 +3890,23 @@
     </message>
     <message>
         <source>{0} is promoted; the voters are now {1}</source>
-        <translation>{0} 从现在起可以投票；现在的投票成员是 {1}</translation>
+        <translation>{0} 已被提升；现在的投票成员是 {1}</translation>
     </message>
     <message>
         <source>During the membership change, both a majority of {0} and a majority of {1} must agree</source>
-        <translation>成员变更期间必须有两个多数派同意：一个来自 {0}，一个来自 {1}</translation>
+        <translation>成员变更期间，必须同时得到 {0} 中的多数派和 {1} 中的多数派同意</translation>
     </message>
     <message>
         <source>{0} was terminated by signal {1}</source>
-        <translation>{0} 因信号 {1} 结束</translation>
+        <translation>{0} 被信号 {1} 终止</translation>
     </message>
     <message>
         <source>{0} is down: {1}</source>
-        <translation>{0} 已结束：{1}</translation>
+        <translation>{0} 已宕机：{1}</translation>
     </message>
     <message>
         <source>{0} exited with code {1}: {2}</source>
-        <translation>{0} 结束，退出码 {1}：{2}</translation>
+        <translation>{0} 已退出，退出码 {1}：{2}</translation>
     </message>
     <message>
         <source>{0} resumes after a pause</source>
@@ -3914,7 +3918,7 @@
     </message>
     <message>
         <source>Network partitioned: {0}</source>
-        <translation>网络被分区：{0}</translation>
+        <translation>发生网络分区：{0}</translation>
     </message>
     <message>
         <source>{0} and {1} can no longer reach each other</source>
@@ -3950,7 +3954,7 @@
     </message>
     <message>
         <source>Messages from {0} to {1} are delivered normally again</source>
-        <translation>从 {0} 到 {1} 的消息恢复正常到达</translation>
+        <translation>从 {0} 到 {1} 的消息恢复正常送达</translation>
     </message>
     <message>
         <source>New pace: heartbeat every {0} ms, election timeout {1} to {2} ms</source>
@@ -3958,7 +3962,7 @@
     </message>
     <message>
         <source>{0}&apos;s disk is slow: each fsync takes {1} ms longer</source>
-        <translation>{0} 的磁盘变慢：每次同步多花 {1}&#xa0;毫秒</translation>
+        <translation>{0} 的磁盘变慢：每次 fsync 多花 {1}&#xa0;毫秒</translation>
     </message>
     <message>
         <source>{0}&apos;s disk is healthy again</source>
@@ -3974,7 +3978,7 @@
     </message>
     <message>
         <source>{0} receives a request: {1}</source>
-        <translation>客户端请求 {0}：{1}</translation>
+        <translation>{0} 收到请求：{1}</translation>
     </message>
     <message>
         <source>Manual action: {0}</source>
@@ -3998,7 +4002,7 @@
     </message>
     <message>
         <source>Before raising its term, {0} checks whether it could win an election for term {1}</source>
-        <translation>{0} 先不提高任期，而是问其他成员：会不会在任期 {1} 投票给它</translation>
+        <translation>{0} 在提高任期之前，先试探自己能否赢得任期 {1} 的选举</translation>
     </message>
     <message>
         <source>{0} loses the election for term {1}, with {2} in favor and {3} against</source>
@@ -4006,7 +4010,7 @@
     </message>
     <message>
         <source>{0} would not win the election for term {1} ({2} in favor, {3} against), so it stays in its current term</source>
-        <translation>{0} 赢不了任期&#xa0;{1}：{2}&#xa0;票同意，{3}&#xa0;票拒绝；它留在自己的任期</translation>
+        <translation>{0} 无法赢得任期&#xa0;{1} 的选举（{2}&#xa0;票同意，{3}&#xa0;票拒绝），因此任期保持不变</translation>
     </message>
     <message>
         <source>{0} votes for {1} in term {2}. {1}&apos;s log ends at term {3}, index {4}, and {0}&apos;s log ends at term {5}, index {6}</source>
@@ -4034,7 +4038,7 @@
     </message>
     <message>
         <source>{0} rejects {1} because term {2} is out of date</source>
-        <translation>{0} 拒绝 {1}：它请求的任期&#xa0;{2} 已经过去</translation>
+        <translation>{0} 拒绝 {1}：它请求的任期&#xa0;{2} 已过期</translation>
     </message>
     <message>
         <source>{0} drops entries {1} to {2} of term {3} because they conflict with the leader&apos;s log</source>
@@ -4046,7 +4050,7 @@
     </message>
     <message>
         <source>{0} has caught up with {1}, and both logs end at entry {2}</source>
-        <translation>{0} 已追上 {1}：两者都到条目&#xa0;{2} 为止</translation>
+        <translation>{0} 已追上 {1}：两份日志都到条目&#xa0;{2} 为止</translation>
     </message>
     <message>
         <source>{0} no longer knows which entries {1} has, so it probes {1}&apos;s log, starting at entry {2}</source>
@@ -4054,11 +4058,11 @@
     </message>
     <message>
         <source>{0} commits up to entry {1}, which a majority has stored</source>
-        <translation>{0} 提交到条目&#xa0;{1}：多数派已经有了它</translation>
+        <translation>{0} 提交到条目&#xa0;{1}：多数派已存储该条目</translation>
     </message>
     <message>
         <source>{0} commits entry {1} ({2}), which a majority has stored</source>
-        <translation>{0} 提交条目&#xa0;{1}（{2}）：多数派已经有了它</translation>
+        <translation>{0} 提交条目&#xa0;{1}（{2}）：多数派已存储该条目</translation>
     </message>
     <message>
         <source>{0} commits internal entry {1} ({2})</source>
@@ -4070,7 +4074,7 @@
     </message>
     <message>
         <source>{0} sends {1} a snapshot taken at entry {2} because the entries that {1} needs have been compacted</source>
-        <translation>{0} 向 {1} 发送条目&#xa0;{2} 的快照：{1} 缺少的条目已不在它的日志中</translation>
+        <translation>{0} 向 {1} 发送截至条目&#xa0;{2} 的快照，因为 {1} 需要的条目已被压缩</translation>
     </message>
     <message>
         <source>The snapshot transfer from {0} to {1} failed after {2} of {3} bytes</source>
@@ -4078,7 +4082,7 @@
     </message>
     <message>
         <source>{0} installed a snapshot taken at entry {1}</source>
-        <translation>{0} 安装了条目&#xa0;{1} 的快照</translation>
+        <translation>{0} 安装了截至条目&#xa0;{1} 的快照</translation>
     </message>
     <message>
         <source>{0} joins as a learner, so it receives the log but cannot vote</source>
@@ -4086,7 +4090,7 @@
     </message>
     <message>
         <source>{0} is paused, so its process is frozen</source>
-        <translation>{0} 已暂停：它的进程停住不动</translation>
+        <translation>{0} 已暂停，进程被冻结</translation>
     </message>
     <message>
         <source>{0} is sending telemetry again. It is in term {1}, and its log ends at entry {2}</source>
@@ -4094,11 +4098,11 @@
     </message>
     <message>
         <source>Network conditions between {0} have changed</source>
-        <translation>{0} 之间的网络变了</translation>
+        <translation>{0} 之间的网络状况已改变</translation>
     </message>
     <message>
         <source>The next fsync on {0}&apos;s disk will fail</source>
-        <translation>{0} 的磁盘会拒绝下一次同步</translation>
+        <translation>{0} 磁盘的下一次 fsync 将失败</translation>
     </message>
     <message>
         <source>{0}&apos;s {2} to {1} is lost because the link is cut</source>
@@ -4110,7 +4114,7 @@
     </message>
     <message>
         <source>{0}&apos;s {2} is lost because {1} is unreachable</source>
-        <translation>{0} 的“{2}”丢失：无法到达 {1}</translation>
+        <translation>{0} 的“{2}”丢失：{1} 不可达</translation>
     </message>
     <message>
         <source>{0}&apos;s {2} to {1} is lost because the queue is full</source>
@@ -4122,7 +4126,7 @@
     </message>
     <message>
         <source>Lease {0} expired without being renewed, so its {1} keys are deleted</source>
-        <translation>租约 {0} 已到期：没有人续约；它的 {1}&#xa0;个键已删除</translation>
+        <translation>租约 {0} 因未续约而到期，关联的 {1}&#xa0;个键已删除</translation>
     </message>
     <message>
         <source>Compaction up to revision {0} removed {1} rows</source>
@@ -4130,7 +4134,7 @@
     </message>
     <message>
         <source>The {0} alarm is raised on {1}</source>
-        <translation>{1} 发出告警 {0}</translation>
+        <translation>{1} 触发了 {0} 告警</translation>
     </message>
     <message>
         <source>The {0} alarm on {1} is cleared</source>
@@ -4146,7 +4150,7 @@
     </message>
     <message>
         <source>{0}&apos;s watcher for {1} is blocked by a slow client and moves to the victim group: {2}</source>
-        <translation>{0} 上对 {1} 的监听在等待缓慢的客户端：{2}</translation>
+        <translation>{0} 上对 {1} 的监听因客户端太慢而阻塞，转入 victim 组：{2}</translation>
     </message>
     <message>
         <source>{0}&apos;s watcher for {1} is synced at revision {2}</source>
@@ -4162,7 +4166,7 @@
     </message>
     <message>
         <source>{1} events from {0} were lost because they arrived faster than Raftarium could read them</source>
-        <translation>{0} 的 {1}&#xa0;个事件缺失：产生得比读取快</translation>
+        <translation>{0} 的 {1}&#xa0;个事件丢失，因为 Raftarium 来不及读取</translation>
     </message>
     <message>
         <source>{1} events from {0} were skipped because the load was too high</source>
@@ -4170,11 +4174,11 @@
     </message>
     <message>
         <source>Manual action failed ({0}): {1}</source>
-        <translation>尝试手动操作：{0}；失败了：{1}</translation>
+        <translation>手动操作失败（{0}）：{1}</translation>
     </message>
     <message>
         <source>{0}&apos;s backend commits are stalled, so its consistent index on disk stays behind</source>
-        <translation>{0} 的后端提交已暂停，磁盘上的 consistent index 会落后</translation>
+        <translation>{0} 的后端提交已暂停，磁盘上的一致性索引会落后</translation>
     </message>
     <message>
         <source>Watcher catch-up is stalled on {0}, so unsynced watchers stay unsynced</source>
@@ -4332,15 +4336,15 @@
     <name>FormSign</name>
     <message>
         <source>Input is text. Click to switch to hex, then base64.</source>
-        <translation>按文本读取。点击改为十六进制字节，再点击改为 base64。</translation>
+        <translation>输入格式为文本。点击改为十六进制字节，再点击改为 base64。</translation>
     </message>
     <message>
         <source>Input is hex. Click to switch to base64, then text.</source>
-        <translation>按十六进制读取。点击改为 base64，再点击改为文本。</translation>
+        <translation>输入格式为十六进制。点击改为 base64，再点击改为文本。</translation>
     </message>
     <message>
         <source>Input is base64. Click to switch to text.</source>
-        <translation>按 base64 读取。点击改为文本。</translation>
+        <translation>输入格式为 base64。点击改为文本。</translation>
     </message>
 </context>
 <context>
@@ -4460,7 +4464,7 @@
     </message>
     <message>
         <source>Choose the assigned exercise. Recordings of other exercises then score 0.</source>
-        <translation>选择布置的练习。其他练习的录制文件将得 0 分。</translation>
+        <translation>选择布置的练习。其他练习的录像将得 0 分。</translation>
     </message>
     <message>
         <source>Open…</source>
@@ -4573,7 +4577,7 @@
     </message>
     <message>
         <source>Open the folder or zip archive that contains your students’ recordings.</source>
-        <translation>请打开包含学生录制文件的文件夹或 zip 压缩包。</translation>
+        <translation>请打开包含学生录像的文件夹或 zip 压缩包。</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n files</source>
@@ -4583,7 +4587,7 @@
     </message>
     <message>
         <source>Looking for recordings</source>
-        <translation>正在查找录制文件</translation>
+        <translation>正在查找录像</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -4614,7 +4618,7 @@
     </message>
     <message>
         <source>Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.</source>
-        <translation>发生过的一切都会保留。在这里拖动可以回到过去；集群同时继续运行。按 L 回到现在。</translation>
+        <translation>整个过程都会录制下来。在这里拖动即可回看，集群仍照常运行。按 L 回到实时。</translation>
     </message>
     <message>
         <source>The header</source>
@@ -4626,7 +4630,7 @@
     </message>
     <message>
         <source>Each circle is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.</source>
-        <translation>每个圆盘都是一个真实的进程。颜色表示任期；带皇冠的双环是领导者。消息在它们之间飞行。点击节点或链路，看看可以对它做什么。</translation>
+        <translation>每个圆都是一个真实的进程，颜色表示任期。领导者带有双环和皇冠。消息在节点之间传递。点击节点或链路可查看可用的操作。</translation>
     </message>
     <message>
         <source>Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.</source>
@@ -4805,31 +4809,31 @@
     <name>Join</name>
     <message>
         <source>authentication is enabled on the cluster at {0}: use --user NAME:PASSWORD. Only root and users with the root role can add a member</source>
-        <translation>{0} 的集群会检查用户：请用 --user NAME:PASSWORD 说明你是谁。只有 root 以及拥有 root 角色的用户才能添加成员</translation>
+        <translation>{0} 上的集群已启用认证：请使用 --user NAME:PASSWORD。只有 root 以及拥有 root 角色的用户才能添加成员</translation>
     </message>
     <message>
         <source>user {1} cannot add a member to the cluster at {0}: use --user with root or a user with the root role</source>
-        <translation>{0} 的集群只允许 root 以及拥有 root 角色的用户添加成员，{1} 不行：请用 --user 换一个用户</translation>
+        <translation>用户 {1} 无权向 {0} 上的集群添加成员：请用 --user 指定 root 或拥有 root 角色的用户</translation>
     </message>
     <message>
         <source>{0} {1}: not a readable PEM file</source>
-        <translation>{0} {1}：没有可读的 PEM 文件</translation>
+        <translation>{0} {1}：不是可读的 PEM 文件</translation>
     </message>
     <message>
         <source>this cluster&apos;s members use peer TLS, and {0} did not accept the new member&apos;s certificate files: {1}</source>
-        <translation>这个集群的成员之间通过 TLS 通信，而 {0} 不接受新成员的文件：{1}</translation>
+        <translation>这个集群的成员之间通过 TLS 通信，而 {0} 不接受新成员的证书文件：{1}</translation>
     </message>
     <message>
         <source>the cluster at {0} rejected the user name or password</source>
-        <translation>{0} 的集群中没有用户名与密码都相符的用户</translation>
+        <translation>{0} 上的集群拒绝了该用户名或密码</translation>
     </message>
     <message>
         <source>the cluster at {0} has no leader, so no member can join</source>
-        <translation>{0} 的集群现在没有领导者，没有领导者就无法加入</translation>
+        <translation>{0} 上的集群没有领导者，因此新成员无法加入</translation>
     </message>
     <message>
         <source>the learner {0} ({1}) is still a member of the cluster at {2}</source>
-        <translation>学习者 {0}（{1}）仍是 {2} 的集群的成员</translation>
+        <translation>学习者 {0}（{1}）仍是 {2} 上集群的成员</translation>
     </message>
     <message>
         <source>this cluster already has {0} members, the most that Raftarium can show</source>
@@ -4837,15 +4841,15 @@
     </message>
     <message>
         <source>no member is responding at {0} ({1}). Use a client URL, usually with port 2379</source>
-        <translation>在 {0} 没有成员应答（{1}）。它必须是供客户端使用的 URL，端口通常是 2379</translation>
+        <translation>{0} 上没有成员响应（{1}）。请使用客户端 URL，端口通常是 2379</translation>
     </message>
     <message>
         <source>{0} runs etcd {1}, but a Raftarium member can only join clusters that run etcd 3.4 to 3.7, because other versions may write log entries that Raftarium cannot apply</source>
-        <translation>{0} 运行的是 etcd {1}，而 Raftarium 的成员只能与 3.4 到 3.7 并肩工作：其他版本写入日志的内容它可能不认识</translation>
+        <translation>{0} 运行的是 etcd {1}，而 Raftarium 成员只能加入 etcd 3.4 到 3.7 的集群，因为其他版本可能写入 Raftarium 无法应用的日志条目</translation>
     </message>
     <message>
         <source>{0} is reachable, but a read request failed: {1}</source>
-        <translation>{0} 有应答，但无法从中读取：{1}</translation>
+        <translation>{0} 可以连接，但读请求失败：{1}</translation>
     </message>
     <message>
         <source>this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or remove that learner first (etcdctl member promote {1}, etcdctl member remove {1})</source>
@@ -4853,7 +4857,7 @@
     </message>
     <message>
         <source>this cluster&apos;s members use peer TLS ({0}), so the new member must use TLS too: specify its certificate and key with --peer-cert and --peer-key, and the cluster&apos;s CA with --peer-cacert</source>
-        <translation>这个集群的成员之间通过 TLS 通信（{0}），新成员也必须如此：请用 --peer-cert 和 --peer-key 给出它的证书，用 --peer-cacert 给出它们的 CA</translation>
+        <translation>这个集群的成员之间通过 TLS 通信（{0}），新成员也必须如此：请用 --peer-cert 和 --peer-key 指定其证书和私钥，用 --peer-cacert 指定集群的 CA</translation>
     </message>
     <message>
         <source>{0} is a local socket: use an http:// or https:// URL</source>
@@ -4861,19 +4865,19 @@
     </message>
     <message>
         <source>{0}; the learner could not be removed because no other member was reachable ({1}). Retry with &apos;raftariumctl cluster leave {2}&apos;, and add --forget if that cluster no longer exists</source>
-        <translation>{0}；无法请其他任何成员移除它（{1}）。请用“raftariumctl cluster leave {2}”再试；如果那个集群已永久消失，请加上 --forget</translation>
+        <translation>{0}；连不上其他任何成员，因此无法移除学习者（{1}）。请用“raftariumctl cluster leave {2}”重试；如果该集群已不存在，请加上 --forget</translation>
     </message>
     <message>
         <source>no member can reach this machine at {0}, so the learner was removed: use --peer-url to specify an address that the members can reach, and check your firewall</source>
-        <translation>集群中没有成员能在 {0} 访问到这台机器：请用 --peer-url 说明它们能访问的本机地址，并让防火墙放行；学习者已被移除</translation>
+        <translation>没有成员能通过 {0} 访问本机，因此学习者已被移除：请用 --peer-url 指定各成员能访问的地址，并检查防火墙</translation>
     </message>
     <message>
         <source>{0} is a local cluster, so you cannot leave it: destroy the cluster instead</source>
-        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
+        <translation>{0} 是本地集群，无法退出：请改为销毁该集群</translation>
     </message>
     <message>
         <source>cluster {0} is still open in process {1}: close the cluster in that process, and the learner will be removed automatically</source>
-        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
+        <translation>集群 {0} 仍在进程 {1} 中打开：请在该进程中关闭集群，学习者会被自动移除</translation>
     </message>
     <message>
         <source>this cluster already has a learner, and etcd allows only one: promote or remove that learner first</source>
@@ -4885,19 +4889,19 @@
     </message>
     <message>
         <source>the other members connect to {0} at {1}, but this machine cannot reach that address ({2}). The new member would need to reach it too, so the cluster was not changed</source>
-        <translation>其他成员通过 {1} 访问 {0}，而从这里无法到达该地址（{2}）。新成员也必须能从那里访问它：没有做任何改动</translation>
+        <translation>其他成员通过 {1} 连接 {0}，但本机无法访问该地址（{2}）。新成员也需要访问该地址，因此未对集群做任何改动</translation>
     </message>
     <message>
         <source>{0} advertises the client URL {1}, but this machine cannot reach that URL ({2}). Removing the new member later may require that URL, so the cluster was not changed</source>
-        <translation>{0} 让客户端通过 {1} 访问它，而从这里无法到达该地址（{2}）。没有它，新成员之后可能无法移除：没有做任何改动</translation>
+        <translation>{0} 公布的客户端 URL 是 {1}，但本机无法访问（{2}）。以后移除新成员时可能需要该 URL，因此未对集群做任何改动</translation>
     </message>
     <message>
         <source>{0} is not a reachable address: use --peer-url to specify an address at which the members can reach this machine</source>
-        <translation>通过 {0} 访问不到任何人：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
+        <translation>{0} 不是可访问的地址：请用 --peer-url 指定各成员能访问的本机地址</translation>
     </message>
     <message>
         <source>{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to specify an address at which the members can reach this machine</source>
-        <translation>每个成员通过 {0} 访问到的都是它自己，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
+        <translation>{0} 是回环地址，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 指定各成员能访问的本机地址</translation>
     </message>
     <message>
         <source>cannot join, because all members must have been up for a few seconds ({0}). Start the members that are down and try again, or connect as a client instead (raftarium --connect)</source>
@@ -4963,13 +4967,13 @@
     <message numerus="yes">
         <source>Only %Ln versions are stored, so nothing will be discarded yet.</source>
         <translation>
-            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
+            <numerusform>目前只有&#xa0;%Ln&#xa0;个版本，暂时不会删除。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln versions will be discarded. History before revision %1 will no longer be readable.</source>
         <translation>
-            <numerusform>会删除 %Ln&#xa0;个版本。修订版本&#xa0;%1 之前的内容将无法再读取。</numerusform>
+            <numerusform>会删除 %Ln&#xa0;个版本。修订版本&#xa0;%1 之前的历史将无法再读取。</numerusform>
         </translation>
     </message>
     <message>
@@ -4989,7 +4993,7 @@
     </message>
     <message>
         <source>This value is too long to edit here. To replace it, import a file.</source>
-        <translation>值太长，无法手动输入。请从文件导入。</translation>
+        <translation>值太长，无法在此编辑。如需替换，请从文件导入。</translation>
     </message>
     <message>
         <source>Delete</source>
@@ -5001,7 +5005,7 @@
     </message>
     <message>
         <source>Exports the keys as of revision %1, as JSON with one key per line.</source>
-        <translation>按修订版本&#xa0;%1&#xa0;时的样子导出。每行一个键，格式为 JSON。</translation>
+        <translation>按修订版本&#xa0;%1&#xa0;时的状态导出。每行一个键，格式为 JSON。</translation>
     </message>
     <message>
         <source>Exports the keys as JSON, one key per line.</source>
@@ -5084,7 +5088,7 @@
     </message>
     <message>
         <source>This version was written at revision %1 and later removed by compaction.</source>
-        <translation>它产生于修订版本&#xa0;%1。压缩已经删除了这个版本。</translation>
+        <translation>此版本写入于修订版本&#xa0;%1，后来在压缩时被删除。</translation>
     </message>
     <message>
         <source>Compaction kept this version because it was the key’s current version at revision %1.</source>
@@ -5096,7 +5100,7 @@
     </message>
     <message>
         <source>Show older changes. Only the most recent history is loaded.</source>
-        <translation>更早的变更。仅加载了最近的历史。</translation>
+        <translation>显示更早的变更。仅加载了最近的历史。</translation>
     </message>
     <message>
         <source>Generation %1</source>
@@ -5143,7 +5147,7 @@
     </message>
     <message>
         <source>Did not exist at revision %1</source>
-        <translation>在修订版本&#xa0;%1&#xa0;时还不存在</translation>
+        <translation>在修订版本&#xa0;%1&#xa0;时不存在</translation>
     </message>
     <message>
         <source>The key’s history could not be read.</source>
@@ -5155,7 +5159,7 @@
     </message>
     <message>
         <source>This value is too long to edit here. To replace it, import a file.</source>
-        <translation>值太长，无法手动输入。请从文件导入。</translation>
+        <translation>值太长，无法在此编辑。如需替换，请从文件导入。</translation>
     </message>
     <message>
         <source>Revision %1 has been compacted</source>
@@ -5174,12 +5178,12 @@
     </message>
     <message>
         <source>Did not exist at revision %1</source>
-        <translation>在修订版本&#xa0;%1&#xa0;时还不存在</translation>
+        <translation>在修订版本&#xa0;%1&#xa0;时不存在</translation>
     </message>
     <message numerus="yes">
         <source>The recording contains only %1 of %Ln bytes</source>
         <translation>
-            <numerusform>录像中有&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
+            <numerusform>录像仅含&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
         </translation>
     </message>
     <message>
@@ -5247,7 +5251,7 @@
     </message>
     <message>
         <source>Searching the recording…</source>
-        <translation>正在查找录像…</translation>
+        <translation>正在搜索录像…</translation>
     </message>
     <message>
         <source>No node is reachable</source>
@@ -5451,7 +5455,7 @@
     </message>
     <message>
         <source>Previous or next caption</source>
-        <translation>到上一句、下一句</translation>
+        <translation>上一条、下一条字幕</translation>
     </message>
     <message>
         <source>Replay slowly</source>
@@ -5459,7 +5463,7 @@
     </message>
     <message>
         <source>Previous or next message</source>
-        <translation>到上一条、下一条消息</translation>
+        <translation>上一条、下一条消息</translation>
     </message>
     <message>
         <source>Slower or faster</source>
@@ -5491,7 +5495,7 @@
     </message>
     <message>
         <source>Explain the selection</source>
-        <translation>所选内容的原因</translation>
+        <translation>解释所选内容</translation>
     </message>
     <message>
         <source>Draw a partition</source>
@@ -5704,7 +5708,7 @@
     </message>
     <message>
         <source>Real processes, rule enabled</source>
-        <translation>真实进程，规则齐全</translation>
+        <translation>真实进程，规则已启用</translation>
     </message>
     <message>
         <source>Real processes, one rule disabled</source>
@@ -5801,7 +5805,7 @@
     </message>
     <message>
         <source>Replay with the rule →</source>
-        <translation>加上规则再来一次 →</translation>
+        <translation>启用规则后重放 →</translation>
     </message>
 </context>
 <context>
@@ -5840,7 +5844,7 @@
     </message>
     <message>
         <source>Time from when an entry is committed until it is applied to the store</source>
-        <translation>从提交到条目应用到存储的耗时</translation>
+        <translation>条目从提交到应用至存储的耗时</translation>
     </message>
 </context>
 <context>
@@ -5875,11 +5879,11 @@
     </message>
     <message>
         <source>%1 has %2 of %3 entries and needs %4 to be promoted</source>
-        <translation>%1 有&#xa0;%3&#xa0;个条目中的 %2&#xa0;个，需要&#xa0;%4&#xa0;个</translation>
+        <translation>%1 已有&#xa0;%3&#xa0;个条目中的 %2&#xa0;个，达到&#xa0;%4&#xa0;个才能提升</translation>
     </message>
     <message>
         <source>Wait until the learner has 90% of the log, then promote the learner to voter</source>
-        <translation>等 learner 收到 90% 的日志后，再把它提升为投票成员</translation>
+        <translation>等学习者收到 90% 的日志后，再把它提升为投票成员</translation>
     </message>
 </context>
 <context>
@@ -6002,11 +6006,11 @@
     </message>
     <message>
         <source>Click a lease to see its keys and renewal history.</source>
-        <translation>点击一个租约，查看它的键和 TTL 的续约记录。</translation>
+        <translation>点击一个租约，查看它的键和续约记录。</translation>
     </message>
     <message>
         <source>A key attached to a lease is deleted when the lease expires. Clients keep their leases alive by renewing them periodically.</source>
-        <translation>租约到期时，与它关联的键会被删除。客户端在运行期间会不断续约。</translation>
+        <translation>租约到期时，与它关联的键会被删除。客户端通过定期续约使租约保持有效。</translation>
     </message>
     <message>
         <source>This user does not have permission to read the leases.</source>
@@ -6243,7 +6247,7 @@
     </message>
     <message>
         <source>You made no prediction. The answer is %1: %2</source>
-        <translation>没有预测。结果是 %1：%2</translation>
+        <translation>你没有作出预测。答案是 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -6337,7 +6341,7 @@
     </message>
     <message>
         <source>Save answers</source>
-        <translation>保存成绩单</translation>
+        <translation>保存答案</translation>
     </message>
     <message>
         <source>Save a text file in your Documents folder</source>
@@ -6353,11 +6357,11 @@
     </message>
     <message>
         <source>Return to your own cluster</source>
-        <translation>你自己的集群会回来。</translation>
+        <translation>回到你自己的集群</translation>
     </message>
     <message>
         <source>You predicted every outcome correctly.</source>
-        <translation>你全都预料到了。</translation>
+        <translation>你的预测全部正确。</translation>
     </message>
     <message>
         <source>Lesson complete</source>
@@ -6469,14 +6473,14 @@
     </message>
     <message>
         <source>If the gap between timeouts were shorter than the network delay, the vote could split. At classroom pace, the timeouts are staggered by more than that delay.</source>
-        <translation>如果间隔小于网络延迟，就可能出现选票瓜分（split vote）。课堂节奏下，各个超时特意拉得比这更开。</translation>
+        <translation>如果各节点超时的间隔小于网络延迟，就可能出现选票瓜分（split vote）。课堂节奏下，超时错开的间隔大于网络延迟。</translation>
     </message>
 </context>
 <context>
     <name>LessonValues</name>
     <message>
         <source>A rule may be disabled</source>
-        <translation>本课会关掉一条规则</translation>
+        <translation>可能会关掉一条规则</translation>
     </message>
     <message>
         <source>term</source>
@@ -6561,7 +6565,7 @@
     </message>
     <message>
         <source>These two events cannot both happen in a cluster that follows the rule. The checks stopped here because later violations might just be consequences of this one.</source>
-        <translation>遵守规则的集群不可能两者同时出现。检查到此为止：之后的现象可能只是它的后果。</translation>
+        <translation>在遵守规则的集群中，这两个事件不可能都发生。检查到此为止，因为之后的违规可能只是这次违规的后果。</translation>
     </message>
     <message>
         <source>Restart the checks from the nodes’ current state. The violation stays marked on the timeline.</source>
@@ -6738,7 +6742,7 @@
     </message>
     <message>
         <source>Hold each message at the sender until you release it</source>
-        <translation>每条消息都在发送方等待，直到你放行</translation>
+        <translation>把每条消息暂扣在发送方，直到你放行</translation>
     </message>
 </context>
 <context>
@@ -6943,7 +6947,7 @@
     </message>
     <message>
         <source>Write a key to add an entry to every node’s log.</source>
-        <translation>写入一个键：这次变更会成为每份日志中的一个条目。</translation>
+        <translation>写入一个键，每个节点的日志中就会增加一个条目。</translation>
     </message>
     <message>
         <source>Entries %1 to %2 were written before telemetry started. You can view them in the WAL tab.</source>
@@ -7018,7 +7022,7 @@
     </message>
     <message>
         <source>No display is available. To run a cluster without a window, use: raftariumctl cluster start demo</source>
-        <translation>这里没有显示器。不带显示器也能运行集群：raftariumctl cluster start demo</translation>
+        <translation>没有可用的显示环境。如需在无窗口的情况下运行集群，请使用：raftariumctl cluster start demo</translation>
     </message>
 </context>
 <context>
@@ -7065,7 +7069,7 @@
     </message>
     <message>
         <source>No cluster is running.</source>
-        <translation>这里没有运行中的集群。</translation>
+        <translation>没有运行中的集群。</translation>
     </message>
     <message>
         <source>Allow writes to this cluster</source>
@@ -7204,7 +7208,7 @@
     </message>
     <message>
         <source>This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.</source>
-        <translation>它的数据目录会被删除：日志、投票和键。此操作无法撤消。</translation>
+        <translation>这会删除节点的数据目录，包括日志、投票和键。此操作无法撤消。</translation>
     </message>
     <message>
         <source>This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. This cannot be undone.</source>
@@ -7351,7 +7355,7 @@
     <message numerus="yes">
         <source>%n voting members</source>
         <translation>
-            <numerusform>%n&#xa0;个成员投票</numerusform>
+            <numerusform>%n&#xa0;个投票成员</numerusform>
         </translation>
     </message>
     <message>
@@ -7384,11 +7388,11 @@
     </message>
     <message>
         <source>voter (leaving)</source>
-        <translation>投票成员，离开</translation>
+        <translation>投票成员，将离开</translation>
     </message>
     <message>
         <source>learner (non-voting)</source>
-        <translation>学习者，不计入</translation>
+        <translation>学习者，无投票权</translation>
     </message>
     <message>
         <source>leader</source>
@@ -7408,7 +7412,7 @@
     </message>
     <message>
         <source>The learner has %1 of the leader&apos;s %2 entries and needs %3 (90%) to be promoted.</source>
-        <translation>learner 已有领导者 %2 个条目中的 %1 个，需要 %3 个（90%）。</translation>
+        <translation>学习者已有领导者 %2 个条目中的 %1 个，达到 %3 个（90%）才能提升。</translation>
     </message>
     <message>
         <source>All voters must be connected for at least five seconds before this change. Wait a moment, or start any stopped nodes.</source>
@@ -7416,11 +7420,11 @@
     </message>
     <message>
         <source>Too few voters are running to keep a quorum after this change. Start the stopped voters first.</source>
-        <translation>运行中的投票成员太少：变更之后它们将不足多数。请先启动其他成员。</translation>
+        <translation>运行中的投票成员太少，变更后将无法构成多数派。请先启动已停止的投票成员。</translation>
     </message>
     <message>
         <source>Only one learner is allowed at a time. Promote or remove the existing learner first.</source>
-        <translation>同一时间只能有一个 learner。请先提升或移除它。</translation>
+        <translation>同一时间只能有一个学习者。请先提升或移除现有的学习者。</translation>
     </message>
     <message>
         <source>Another member already uses this peer URL.</source>
@@ -7526,7 +7530,7 @@
     </message>
     <message>
         <source>Members appear here as soon as a node reports its status.</source>
-        <translation>只要有一个成员开始报告，就会列出它们。</translation>
+        <translation>只要有节点报告状态，这里就会列出成员。</translation>
     </message>
     <message>
         <source>The members are unknown</source>
@@ -7629,11 +7633,11 @@
     </message>
     <message>
         <source>In flight.</source>
-        <translation>它还在路上。</translation>
+        <translation>传输中。</translation>
     </message>
     <message>
         <source>Delivery unknown.</source>
-        <translation>没有成员报告它的去向。</translation>
+        <translation>是否送达未知。</translation>
     </message>
     <message>
         <source>Dropped manually.</source>
@@ -7661,15 +7665,15 @@
     </message>
     <message>
         <source>This message is held until you release it.</source>
-        <translation>它在等待放行。</translation>
+        <translation>消息已暂扣，等待放行。</translation>
     </message>
     <message>
         <source>%1 does not report when the message arrived.</source>
-        <translation>%1 不报告它何时收到。</translation>
+        <translation>%1 不报告消息的到达时间。</translation>
     </message>
     <message>
         <source>%1 received the message. The sender does not report the send time.</source>
-        <translation>%1 收到了它。发送方不报告它何时发出。</translation>
+        <translation>%1 已收到消息。发送方不报告发送时间。</translation>
     </message>
     <message>
         <source>%1 received the message twice.</source>
@@ -7677,7 +7681,7 @@
     </message>
     <message>
         <source>%1 received the message after %2.</source>
-        <translation>%1 收到了它，用时 %2。</translation>
+        <translation>%1 已收到消息，用时 %2。</translation>
     </message>
     <message>
         <source>Lost because the link is cut.</source>
@@ -7685,11 +7689,11 @@
     </message>
     <message>
         <source>Lost because the link is dropping messages.</source>
-        <translation>丢失：链路会丢失消息。</translation>
+        <translation>丢失：链路正在丢包。</translation>
     </message>
     <message>
         <source>Lost because %1 is unreachable.</source>
-        <translation>丢失：无法到达 %1。</translation>
+        <translation>丢失：%1 不可达。</translation>
     </message>
     <message>
         <source>Lost because the queue was full.</source>
@@ -7697,7 +7701,7 @@
     </message>
     <message>
         <source>%1 rejected the message.</source>
-        <translation>%1 拒绝了它。</translation>
+        <translation>%1 拒绝了该消息。</translation>
     </message>
 </context>
 <context>
@@ -7743,11 +7747,11 @@
     </message>
     <message>
         <source>Only count replicas of current-term entries</source>
-        <translation>只统计自己任期的条目</translation>
+        <translation>只统计本任期条目的副本数</translation>
     </message>
     <message>
         <source>Only truncate conflicting entries</source>
-        <translation>只截掉不一致的条目</translation>
+        <translation>只截掉冲突的条目</translation>
     </message>
     <message>
         <source>Commit before applying</source>
@@ -7755,7 +7759,7 @@
     </message>
     <message>
         <source>A node applies every entry it has stored, committed or not.</source>
-        <translation>不管是否提交，成员存下条目就应用。</translation>
+        <translation>节点会应用已存储的每个条目，无论是否已提交。</translation>
     </message>
     <message>
         <source>A majority confirms the leader before a read (ReadIndex)</source>
@@ -7771,15 +7775,15 @@
     </message>
     <message>
         <source>A node forgets its vote when it restarts.</source>
-        <translation>成员重启后就忘了自己投过票。</translation>
+        <translation>节点重启后就忘了自己投过票。</translation>
     </message>
     <message>
         <source>Acknowledge only after fsync</source>
-        <translation>磁盘存好再应答</translation>
+        <translation>先落盘，再确认</translation>
     </message>
     <message>
         <source>A node acknowledges entries that are not on its disk yet.</source>
-        <translation>磁盘还没存下条目，成员就确认。</translation>
+        <translation>条目还没落盘，节点就发出确认。</translation>
     </message>
     <message>
         <source>Step down on a higher term</source>
@@ -7795,19 +7799,19 @@
     </message>
     <message>
         <source>Each read has a unique ID</source>
-        <translation>每次读都有自己的 ID</translation>
+        <translation>每次读都有唯一的 ID</translation>
     </message>
     <message>
         <source>A node votes for every candidate that requests its vote, even in the same term.</source>
-        <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
+        <translation>同一个任期里，谁来请求，节点就投给谁。</translation>
     </message>
     <message>
         <source>A node votes for a candidate even if the candidate is missing entries that the node has.</source>
-        <translation>候选人缺少自己已有的条目，成员也照样投票。</translation>
+        <translation>即使候选人缺少本节点已有的条目，节点也照样投票。</translation>
     </message>
     <message>
         <source>A leader commits an entry from an older term as soon as a majority has stored that entry.</source>
-        <translation>旧任期的条目只要多数派有了，领导者就提交。</translation>
+        <translation>旧任期的条目只要已被多数派存储，领导者就提交。</translation>
     </message>
     <message>
         <source>A follower deletes everything after the entries it just received, even if nothing conflicts.</source>
@@ -7831,7 +7835,7 @@
     </message>
     <message>
         <source>A follower commits up to the leader’s commit index, even if its entries differ from the leader’s entries.</source>
-        <translation>不管那里是什么条目，跟随者都提交到领导者给的索引。</translation>
+        <translation>即使自己的条目与领导者的不同，跟随者也提交到领导者的提交索引。</translation>
     </message>
     <message>
         <source>Require a majority in both configurations</source>
@@ -7839,7 +7843,7 @@
     </message>
     <message>
         <source>During a membership change, a majority of the new configuration is enough to make decisions.</source>
-        <translation>成员变更期间，新配置的多数派独自决定。</translation>
+        <translation>成员变更期间，仅凭新配置的多数派就能做出决定。</translation>
     </message>
     <message>
         <source>The logs must match just before the new entries</source>
@@ -7851,7 +7855,7 @@
     </message>
     <message>
         <source>A late response to an older request is mistaken for confirmation of a newer read.</source>
-        <translation>旧询问的应答也能确认新的读请求。</translation>
+        <translation>旧请求迟到的应答会被误认为是对新读请求的确认。</translation>
     </message>
     <message>
         <source>PreVote: poll the voters before raising the term</source>
@@ -8220,7 +8224,7 @@
     </message>
     <message>
         <source>The leader sends %1 one message at a time until it finds the point where their logs match.</source>
-        <translation>%1 每次只收到一条消息，直到它的应答说明两份日志到哪里为止一致。</translation>
+        <translation>领导者每次只向 %1 发送一条消息，直到找到双方日志一致的位置。</translation>
     </message>
     <message>
         <source>This node has %1 of the %2 votes it needs, with %3 against.</source>
@@ -8248,7 +8252,7 @@
     </message>
     <message>
         <source>not reporting; showing the last known state</source>
-        <translation>它现在没有报告；这是它最后已知的状态</translation>
+        <translation>未在上报；显示的是最后已知的状态</translation>
     </message>
     <message>
         <source>This member does not respond from here, but other members report it as their leader.</source>
@@ -8358,7 +8362,7 @@
     </message>
     <message>
         <source>All of %1’s links are healthy.</source>
-        <translation>%1 的所有链路都完好。</translation>
+        <translation>%1 的所有链路都正常。</translation>
     </message>
     <message>
         <source>Slow its disk by 0.5 s</source>
@@ -8601,7 +8605,7 @@
     </message>
     <message>
         <source>One-minute tour</source>
-        <translation>窗口导览，一分钟</translation>
+        <translation>一分钟导览</translation>
     </message>
     <message>
         <source>About Raftarium</source>
@@ -8824,7 +8828,7 @@
     </message>
     <message>
         <source>This store is large, so older entries are replayed only on request.</source>
-        <translation>此存储较大，因此更早的条目仅在请求时重放。</translation>
+        <translation>此存储较大，因此更早的条目仅按需重放。</translation>
     </message>
     <message>
         <source>cannot open {0}: permission denied</source>
@@ -9000,11 +9004,11 @@
     </message>
     <message>
         <source>Changes recovered from unreferenced pages or other copies: {0}. They may bring back keys that were deleted before revision {1}.</source>
-        <translation>从未被引用的页或其他副本中找回的变更：{0} 个。它们可能带回在修订版本 {1} 之前已删除的键。</translation>
+        <translation>从无引用的页或其他副本中找回的变更：{0} 个。它们可能带回在修订版本 {1} 之前已删除的键。</translation>
     </message>
     <message>
         <source>Changes recovered from unreferenced pages or other copies: {0}.</source>
-        <translation>从未被引用的页或其他副本中找回的变更：{0} 个。</translation>
+        <translation>从无引用的页或其他副本中找回的变更：{0} 个。</translation>
     </message>
     <message>
         <source>the backup is at index {0}, but the log ends at index {1}</source>
@@ -9128,11 +9132,11 @@
     </message>
     <message>
         <source>Join…</source>
-        <translation>请求加入</translation>
+        <translation>加入…</translation>
     </message>
     <message>
         <source>Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.</source>
-        <translation>打开录制文件、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
+        <translation>打开录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
     </message>
     <message>
         <source>Stop connecting</source>
@@ -9159,11 +9163,11 @@
     </message>
     <message>
         <source>This cluster is open in read-only mode. If you allow writes, your puts, deletes and compactions will affect all of its users. Writes stay enabled until you turn them off in the menu or close the cluster.</source>
-        <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。在关闭集群或在菜单中关闭写入之前，写入一直有效。</translation>
+        <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。写入将保持开启，直到你在菜单中将其关闭或关闭集群。</translation>
     </message>
     <message>
         <source>A recording, a snapshot, a WAL, data directories or a cluster folder</source>
-        <translation>录制文件、快照、WAL、数据目录或集群文件夹</translation>
+        <translation>录像、快照、WAL、数据目录或集群文件夹</translation>
     </message>
 </context>
 <context>
@@ -9256,11 +9260,11 @@
     </message>
     <message>
         <source>Expand the inspector to fill most of the window.</source>
-        <translation>检查器占据窗口的大部分。</translation>
+        <translation>放大检查器，使其占据窗口的大部分。</translation>
     </message>
     <message>
         <source>Open the cluster with this name, creating it if needed.</source>
-        <translation>打开这个名称的集群。如果没有，就新建一个。</translation>
+        <translation>打开指定名称的集群，不存在则新建。</translation>
     </message>
     <message>
         <source>Number of nodes in a new cluster, from 1 to 9 (default 5).</source>
@@ -9300,7 +9304,7 @@
     </message>
     <message>
         <source>Start with playback paused this many seconds from the beginning.</source>
-        <translation>停在哪个时刻（暂停）：从开始算起的秒数。</translation>
+        <translation>启动时暂停在距开头指定秒数的位置。</translation>
     </message>
     <message>
         <source>Save a screenshot, print the displayed state as JSON, and exit.</source>
@@ -9312,7 +9316,7 @@
     </message>
     <message>
         <source>Measure frame times and write them to a file on exit.</source>
-        <translation>测量每一帧的开销，并在结束时写入文件。</translation>
+        <translation>测量每帧耗时，并在退出时写入文件。</translation>
     </message>
     <message>
         <source>Seconds to wait after the cluster opens before taking the screenshot (default 10, or 1 with --seek).</source>
@@ -9320,7 +9324,7 @@
     </message>
     <message>
         <source>--{0} {1}: expected {2}</source>
-        <translation>--{0} {1}：请给出 {2}</translation>
+        <translation>--{0} {1}：应为 {2}</translation>
     </message>
     <message>
         <source>unknown option “{0}”; see --help</source>
@@ -9348,7 +9352,7 @@
     </message>
     <message>
         <source>Join a running etcd cluster as a learner, using a member&apos;s client URL. The learner is removed when the window closes.</source>
-        <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
+        <translation>通过某个成员的客户端 URL，以学习者身份加入正在运行的 etcd 集群。窗口关闭时会移除该学习者。</translation>
     </message>
     <message>
         <source>Address that the members use to reach this machine (with --join).</source>
@@ -9356,19 +9360,19 @@
     </message>
     <message>
         <source>CA certificate for peer connections (with --join; default: same as --cacert).</source>
-        <translation>用于 --join：成员之间使用的 CA（默认为 --cacert 的）。</translation>
+        <translation>用于 --join：成员间连接的 CA 证书（默认与 --cacert 相同）。</translation>
     </message>
     <message>
         <source>Certificate for peer connections (with --join; default: same as --cert).</source>
-        <translation>用于 --join：成员的证书（默认为 --cert 的）。</translation>
+        <translation>用于 --join：成员间连接的证书（默认与 --cert 相同）。</translation>
     </message>
     <message>
         <source>Start the lesson with this name or number, or load a lesson from a file.</source>
-        <translation>开始一课：名称、编号或文件。</translation>
+        <translation>开始指定名称或编号的课程，或从文件加载课程。</translation>
     </message>
     <message>
         <source>Play a schedule in the Break Raft view, with one Raft rule disabled. Specify a schedule name or file (see raftariumctl schedule list).</source>
-        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
+        <translation>禁用一条 Raft 规则，在“破坏 Raft”视图中播放剧本。请指定剧本名称或文件（见 raftariumctl schedule list）。</translation>
     </message>
     <message>
         <source>Inspect the Raftarium or etcd write-ahead log stored in this folder, without opening a cluster.</source>
@@ -9376,7 +9380,7 @@
     </message>
     <message>
         <source>Tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or rules. To show two tabs side by side, separate their names with a comma.</source>
-        <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。用逗号隔开的两个会并排显示。</translation>
+        <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。如需并排显示两个标签页，请用逗号分隔名称。</translation>
     </message>
     <message>
         <source>Export an animation (.webp), a video (.mp4 or .webm) or a folder of images, then exit. Video export requires ffmpeg.</source>
@@ -9392,7 +9396,7 @@
     </message>
     <message>
         <source>a number of 1 or more</source>
-        <translation>从 1 开始的数字</translation>
+        <translation>不小于 1 的数</translation>
     </message>
     <message>
         <source>one or two of these tabs: node, log, keys, watches, leases, wal, storage, members, security, console, rules</source>
@@ -9400,7 +9404,7 @@
     </message>
     <message>
         <source>a non-negative number of seconds</source>
-        <translation>秒数，不小于 0</translation>
+        <translation>不小于 0 的秒数</translation>
     </message>
     <message>
         <source>Private key for the peer certificate (with --join).</source>
@@ -9424,7 +9428,7 @@
     </message>
     <message>
         <source>cannot open {0} together with the recording {1}</source>
-        <translation>无法同时打开 {0} 和录制文件 {1}</translation>
+        <translation>无法同时打开 {0} 和录像 {1}</translation>
     </message>
     <message>
         <source>cluster, keys or wal</source>
@@ -9432,7 +9436,7 @@
     </message>
     <message>
         <source>Recording to replay (same as --replay), or files to open (same as --offline).</source>
-        <translation>要回放的录制文件（同 --replay），或要打开的文件（同 --offline）。</translation>
+        <translation>要回放的录像（同 --replay），或要打开的文件（同 --offline）。</translation>
     </message>
     <message>
         <source>Open the lesson browser.</source>
@@ -9484,7 +9488,7 @@
     </message>
     <message>
         <source>User, as NAME or NAME:PASSWORD, if authentication is enabled (with --connect or --join). Without a password, ETCDCTL_PASSWORD is used, or --connect asks for one.</source>
-        <translation>启用认证时使用的用户，格式为 NAME 或 NAME:PASSWORD（与 --connect 或 --join 一起使用）。未给出密码时使用 ETCDCTL_PASSWORD，否则 --connect 会提示输入。</translation>
+        <translation>启用认证时使用的用户，格式为 NAME 或 NAME:PASSWORD（与 --connect 或 --join 一起使用）。未给出密码时使用 ETCDCTL_PASSWORD；若未设置该变量，--connect 会提示输入。</translation>
     </message>
     <message>
         <source>Password for --user.</source>
@@ -9611,11 +9615,11 @@
     </message>
     <message>
         <source>this recording contains no lesson</source>
-        <translation>这段录像里没有上过课</translation>
+        <translation>这段录像不包含课程</translation>
     </message>
     <message>
         <source>this recording does not contain the lesson {0}; it contains {1}</source>
-        <translation>这段录像里没有上过课程 {0}；上过的有：{1}</translation>
+        <translation>这段录像不包含课程 {0}；其中包含：{1}</translation>
     </message>
     <message>
         <source>nothing was recorded in that time range</source>
@@ -9623,19 +9627,19 @@
     </message>
     <message>
         <source>the page would have more than {0} events, which is too many for a browser: choose a shorter time range</source>
-        <translation>超过 {0} 个事件，浏览器放不下：请选短一些的时间段</translation>
+        <translation>网页将包含超过 {0} 个事件，浏览器无法处理：请缩短时间范围</translation>
     </message>
     <message>
         <source>{0} appends the request to its log as entry {1}</source>
-        <translation>{0} 把它写进日志，成为条目 {1}</translation>
+        <translation>{0} 把请求追加到日志，成为条目 {1}</translation>
     </message>
     <message>
         <source>the entry is written to {0}’s disk</source>
-        <translation>它已存到 {0} 的磁盘上</translation>
+        <translation>条目写入 {0} 的磁盘</translation>
     </message>
     <message>
         <source>the entry is sent to {0}</source>
-        <translation>它被发给 {0}</translation>
+        <translation>条目发送给 {0}</translation>
     </message>
     <message>
         <source>{0} commits the entry after learning that a majority has stored it</source>
@@ -9643,11 +9647,11 @@
     </message>
     <message>
         <source>{0} applies the entry to its store</source>
-        <translation>{0} 把它应用到自己的存储</translation>
+        <translation>{0} 把条目应用到自己的存储</translation>
     </message>
     <message>
         <source>the page would be {0}, which exceeds the limit of {1}: choose a shorter time range</source>
-        <translation>网页将有 {0}，最多只能有 {1}：请选短一些的时间段</translation>
+        <translation>网页大小将达到 {0}，超过上限 {1}：请缩短时间范围</translation>
     </message>
 </context>
 <context>
@@ -9674,7 +9678,7 @@
     </message>
     <message>
         <source>There is no such file or folder.</source>
-        <translation>没有这样的文件或文件夹。</translation>
+        <translation>文件或文件夹不存在。</translation>
     </message>
     <message>
         <source>This folder is empty.</source>
@@ -9723,7 +9727,7 @@
     <name>PeerPortDialog</name>
     <message>
         <source>Change %1’s peer URL?</source>
-        <translation>为 %1 换一个 peer URL？</translation>
+        <translation>更改 %1 的 peer URL？</translation>
     </message>
     <message>
         <source>Change</source>
@@ -9731,11 +9735,11 @@
     </message>
     <message>
         <source>The other members are notified of the new address first. Then %1 restarts and listens on that address.</source>
-        <translation>其他成员先得知新地址。然后 %1 的进程重新启动，在那里监听。</translation>
+        <translation>先把新地址通知其他成员，然后 %1 重启并监听该地址。</translation>
     </message>
     <message>
         <source>Port (leave empty to use any free port)</source>
-        <translation>端口；留空：选一个空闲的</translation>
+        <translation>端口（留空则选空闲端口）</translation>
     </message>
 </context>
 <context>
@@ -9810,7 +9814,7 @@
     <name>Plot</name>
     <message>
         <source>Messages over time</source>
-        <translation>随时间展开的消息</translation>
+        <translation>消息时序图</translation>
     </message>
 </context>
 <context>
@@ -9941,7 +9945,7 @@
     </message>
     <message>
         <source>This applies every entry in the WAL, including writes that no client saw succeed.</source>
-        <translation>这会应用 WAL 中的所有条目，包括没有客户端看到成功的写入。</translation>
+        <translation>这会应用 WAL 中的所有条目，包括客户端未收到成功响应的写入。</translation>
     </message>
     <message>
         <source>The revision will rise when leases that have keys expire.</source>
@@ -10025,7 +10029,7 @@
     </message>
     <message>
         <source>It ties with {0} for the most up-to-date log, and no database among them is newer.</source>
-        <translation>它与 {0} 的日志并列最新，而且其中没有更新的数据库。</translation>
+        <translation>它与 {0} 的日志并列最新，而且数据库也不比这些成员的旧。</translation>
     </message>
     <message>
         <source>Still running</source>
@@ -10109,7 +10113,7 @@
     </message>
     <message>
         <source>{0} is a learner, so it does not count toward a quorum and cannot become the leader.</source>
-        <translation>{0} 是 learner，因此不计入法定人数，也不能成为领导者。</translation>
+        <translation>{0} 是学习者，因此不计入多数派，也不能成为领导者。</translation>
     </message>
     <message>
         <source>The files do not show the cluster&apos;s membership, so other members may have newer writes.</source>
@@ -10121,7 +10125,7 @@
     </message>
     <message>
         <source>The intact WALs do not form a quorum, so the cluster may have committed writes that are not in these directories.</source>
-        <translation>完好的 WAL 不足法定人数，因此集群可能提交过这些目录中没有的写入。</translation>
+        <translation>完好的 WAL 不足以构成多数派，因此集群可能提交过这些目录中没有的写入。</translation>
     </message>
     <message>
         <source>A membership change was in flight at index {0}, and whether it was committed is unknown. Voters after the change: {1}.</source>
@@ -10129,7 +10133,7 @@
     </message>
     <message>
         <source>The cluster is in a joint configuration, so a quorum needs a majority of both the old and the new voters.</source>
-        <translation>集群处于联合配置中，因此法定人数同时需要新旧两组投票成员的多数派。</translation>
+        <translation>集群处于联合配置中，因此需要新旧两组投票成员各自的多数派同意。</translation>
     </message>
     <message>
         <source>This uses {0}, because it recorded a higher commit index than {1}.</source>
@@ -10145,11 +10149,11 @@
     </message>
     <message>
         <source>A {0} alarm is active.</source>
-        <translation>{0} 告警处于激活状态。</translation>
+        <translation>{0} 告警尚未解除。</translation>
     </message>
     <message>
         <source>A {0} alarm is active for {1}.</source>
-        <translation>{1} 的 {0} 告警处于激活状态。</translation>
+        <translation>{1} 的 {0} 告警尚未解除。</translation>
     </message>
     <message>
         <source>It rejects writes until the CORRUPT alarm is disarmed.</source>
@@ -10193,7 +10197,7 @@
     </message>
     <message>
         <source>Its WAL has lost its end, so it could silently skip new writes.</source>
-        <translation>它的 WAL 丢失了结尾，因此可能悄悄跳过新的写入。</translation>
+        <translation>它的 WAL 末尾已丢失，因此可能静默跳过新的写入。</translation>
     </message>
     <message>
         <source>Its database does not match its WAL, so its data would be wrong.</source>
@@ -10457,7 +10461,7 @@
     </message>
     <message>
         <source>Rebuild from this one</source>
-        <translation>从它重建</translation>
+        <translation>从此成员重建</translation>
     </message>
     <message>
         <source>Do not restart</source>
@@ -10489,7 +10493,7 @@
     </message>
     <message>
         <source>The damaged database of {0} has a different version of {1}.</source>
-        <translation>{0} 的损坏的数据库中，{1} 的版本不同。</translation>
+        <translation>在 {0} 已损坏的数据库中，{1} 的版本不同。</translation>
     </message>
     <message>
         <source>It ends at index {0}, and is not known to share the history of the WALs. You can still restore it by itself.</source>
@@ -10634,7 +10638,7 @@
     </message>
     <message>
         <source>Your notes</source>
-        <translation>自己的笔记</translation>
+        <translation>你的备注</translation>
     </message>
     <message>
         <source>Only you can see this.</source>
@@ -10827,7 +10831,7 @@
     </message>
     <message>
         <source>You are viewing the past, which cannot be changed. This action will apply to the live cluster.</source>
-        <translation>画面显示的是过去，过去无法改变。集群此后仍在运行；这个操作针对它现在的状态。</translation>
+        <translation>你正在查看过去的状态，它无法更改。此操作将作用于实时集群。</translation>
     </message>
 </context>
 <context>
@@ -10971,7 +10975,7 @@
     </message>
     <message>
         <source>cannot decompress the records</source>
-        <translation>压缩的记录无法读取</translation>
+        <translation>无法解压记录</translation>
     </message>
     <message>
         <source>the header is missing</source>
@@ -11187,7 +11191,7 @@
     </message>
     <message>
         <source>%1 (learner)</source>
-        <translation>%1（learner 成员）</translation>
+        <translation>%1（学习者）</translation>
     </message>
     <message>
         <source>%1 (fails with %2)</source>
@@ -11222,7 +11226,7 @@
     </message>
     <message>
         <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
-        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
+        <translation>用修订版本&#xa0;%1 的值重新创建这个键，前提是其他客户端尚未重新创建它。</translation>
     </message>
     <message>
         <source>Restore</source>
@@ -11351,7 +11355,7 @@
     <message numerus="yes">
         <source>%n internal entries and older writes</source>
         <translation>
-            <numerusform>%n 个条目：集群自己写的，以及较早的写入</numerusform>
+            <numerusform>%n 个内部条目和较早的写入</numerusform>
         </translation>
     </message>
     <message>
@@ -11550,15 +11554,15 @@
     </message>
     <message>
         <source>own term at that index</source>
-        <translation>自己在那里有</translation>
+        <translation>自己在该处的任期</translation>
     </message>
     <message>
         <source>own term at {0}</source>
-        <translation>自己在 {0}&#xa0;处有</translation>
+        <translation>自己在 {0}&#xa0;处的任期</translation>
     </message>
     <message>
         <source>leader&apos;s term there</source>
-        <translation>领导者在那里有</translation>
+        <translation>领导者在该处的任期</translation>
     </message>
     <message>
         <source>entries {0} to {3} are deleted</source>
@@ -11574,7 +11578,7 @@
     </message>
     <message>
         <source>snapshot up to</source>
-        <translation>快照到</translation>
+        <translation>快照截至</translation>
     </message>
     <message>
         <source>{0} has</source>
@@ -11646,7 +11650,7 @@
     </message>
     <message>
         <source>The candidate&apos;s log must be up to date</source>
-        <translation>候选人的日志不落后于自己</translation>
+        <translation>候选人的日志不能比自己的旧</translation>
     </message>
     <message>
         <source>A majority of votes elects a leader</source>
@@ -11666,11 +11670,11 @@
     </message>
     <message>
         <source>Ignore a stale rejection</source>
-        <translation>迟到的拒绝不改变任何东西</translation>
+        <translation>忽略过期的拒绝应答</translation>
     </message>
     <message>
         <source>Only commit current-term entries by counting replicas</source>
-        <translation>只有自己任期的条目，才能靠统计份数来提交</translation>
+        <translation>只有本任期的条目才能靠统计副本数来提交</translation>
     </message>
     <message>
         <source>Drop a proposal that cannot be accepted</source>
@@ -11678,11 +11682,11 @@
     </message>
     <message>
         <source>Reads wait for a commit in the current term</source>
-        <translation>读取要等自己任期的提交</translation>
+        <translation>本任期有提交后才能读取</translation>
     </message>
     <message>
         <source>A majority confirms the leader before a read</source>
-        <translation>多数派确认领导者之后才应答</translation>
+        <translation>读之前由多数派确认领导者</translation>
     </message>
     <message>
         <source>One membership change at a time</source>
@@ -11690,7 +11694,7 @@
     </message>
     <message>
         <source>Transfer leadership on request</source>
-        <translation>领导权应要求移交</translation>
+        <translation>按请求移交领导权</translation>
     </message>
     <message>
         <source>On any message</source>
@@ -11706,23 +11710,23 @@
     </message>
     <message>
         <source>{0}&apos;s term</source>
-        <translation>{0} 所说的任期</translation>
+        <translation>{0} 的任期</translation>
     </message>
     <message>
         <source>rejected: term {1} is out of date</source>
-        <translation>拒绝：任期&#xa0;{1} 已经过去</translation>
+        <translation>拒绝：任期&#xa0;{1} 已过期</translation>
     </message>
     <message>
         <source>{2}&apos;s term</source>
-        <translation>{2} 所说的任期</translation>
+        <translation>{2} 的任期</translation>
     </message>
     <message>
         <source>lease in ticks</source>
-        <translation>有效滴答数</translation>
+        <translation>租约滴答数</translation>
     </message>
     <message>
         <source>{4}&apos;s log ends</source>
-        <translation>{4} 请求时带着</translation>
+        <translation>{4} 的日志末尾</translation>
     </message>
     <message>
         <source>rejected: {5}</source>
@@ -11730,19 +11734,19 @@
     </message>
     <message>
         <source>random timeout</source>
-        <translation>抽到的超时</translation>
+        <translation>随机超时</translation>
     </message>
     <message>
         <source>proposed term</source>
-        <translation>所问的任期</translation>
+        <translation>提议的任期</translation>
     </message>
     <message>
         <source>{1} is the leader of term {0}</source>
-        <translation>{1} 在任期&#xa0;{0} 领导</translation>
+        <translation>{1} 是任期&#xa0;{0} 的领导者</translation>
     </message>
     <message>
         <source>{4}&apos;s term at {0}</source>
-        <translation>{4} 在 {0}&#xa0;处有</translation>
+        <translation>{4} 在 {0}&#xa0;处的任期</translation>
     </message>
     <message>
         <source>ignored: {0} has already responded to a newer append</source>
@@ -11750,7 +11754,7 @@
     </message>
     <message>
         <source>previous match</source>
-        <translation>此前已知</translation>
+        <translation>原匹配索引</translation>
     </message>
     <message>
         <source>{0}&apos;s match index is now {1}</source>
@@ -11762,15 +11766,15 @@
     </message>
     <message>
         <source>retry from</source>
-        <translation>下次尝试</translation>
+        <translation>重试起点</translation>
     </message>
     <message>
         <source>confirmations</source>
-        <translation>确认的成员</translation>
+        <translation>确认数</translation>
     </message>
     <message>
         <source>{0} will take over</source>
-        <translation>要由 {0} 领导</translation>
+        <translation>将由 {0} 接任</translation>
     </message>
     <message>
         <source>{0} campaigns immediately</source>
@@ -11778,7 +11782,7 @@
     </message>
     <message>
         <source>{0} must catch up first</source>
-        <translation>{0} 先收齐剩余的部分</translation>
+        <translation>{0} 必须先追上日志</translation>
     </message>
     <message>
         <source>aborted: {0} did not take over in time</source>
@@ -11790,11 +11794,11 @@
     </message>
     <message>
         <source>this node does not forward proposals</source>
-        <translation>这个成员不转发</translation>
+        <translation>此节点不转发提案</translation>
     </message>
     <message>
         <source>too many entries are uncommitted</source>
-        <translation>未提交的内容太多</translation>
+        <translation>未提交的条目太多</translation>
     </message>
     <message>
         <source>A response advances matchIndex and nextIndex</source>
@@ -11810,11 +11814,11 @@
     </message>
     <message>
         <source>the read can proceed at index {0}</source>
-        <translation>可以从 {0} 开始读取</translation>
+        <translation>可以在索引 {0} 处读取</translation>
     </message>
     <message>
         <source>reads must wait</source>
-        <translation>读取在等待</translation>
+        <translation>读取必须等待</translation>
     </message>
     <message>
         <source>rejected: the previous change has not been applied yet</source>
@@ -11834,7 +11838,7 @@
     </message>
     <message>
         <source>Campaign when the election timeout elapses</source>
-        <translation>超时没有领导者的消息：竞选</translation>
+        <translation>选举超时后发起竞选</translation>
     </message>
     <message>
         <source>PreVote: poll the voters before raising the term</source>
@@ -11846,11 +11850,11 @@
     </message>
     <message>
         <source>Truncate the log at the first conflict</source>
-        <translation>冲突：从那里开始删除</translation>
+        <translation>从第一处冲突起截断日志</translation>
     </message>
     <message>
         <source>Accept a snapshot only if it is ahead of the commit index</source>
-        <translation>快照包含更多才算数</translation>
+        <translation>快照须超过提交索引</translation>
     </message>
     <message>
         <source>After a rejection, retry with earlier entries</source>
@@ -11858,15 +11862,15 @@
     </message>
     <message>
         <source>Send a snapshot if the entries were compacted</source>
-        <translation>条目已不在：发送快照</translation>
+        <translation>条目已压缩：发送快照</translation>
     </message>
     <message>
         <source>A learner does not count toward the quorum</source>
-        <translation>学习者保存全部日志，但从不计入多数派</translation>
+        <translation>学习者不计入多数派</translation>
     </message>
     <message>
         <source>Commit once a majority has the entry</source>
-        <translation>多数派有了这个条目</translation>
+        <translation>多数派存有条目即提交</translation>
     </message>
     <message>
         <source>CheckQuorum: the leader must hear from a majority</source>
@@ -11882,7 +11886,7 @@
     </message>
     <message>
         <source>Membership and leadership transfer</source>
-        <translation>成员与移交</translation>
+        <translation>成员变更与移交</translation>
     </message>
     <message>
         <source>the node adopts term {1}; a leader or candidate becomes a follower</source>
@@ -11890,11 +11894,11 @@
     </message>
     <message>
         <source>ticks since {2} was heard</source>
-        <translation>距 {2} 的滴答数</translation>
+        <translation>{2} 无消息滴答数</translation>
     </message>
     <message>
         <source>no recent contact with a leader, so the request is considered</source>
-        <translation>近来没有领导者的消息：继续</translation>
+        <translation>近期无领导者消息：处理该请求</translation>
     </message>
     <message>
         <source>ignored: the node heard from {2} recently, so {1} gets no response</source>
@@ -11918,7 +11922,7 @@
     </message>
     <message>
         <source>the learner waits for a leader</source>
-        <translation>它等待领导者</translation>
+        <translation>学习者等待领导者</translation>
     </message>
     <message>
         <source>the node requests votes</source>
@@ -11938,7 +11942,7 @@
     </message>
     <message>
         <source>the node responds with index {1} without comparing entries</source>
-        <translation>以 {1} 应答，不做比较</translation>
+        <translation>返回索引 {1}，不比较条目</translation>
     </message>
     <message>
         <source>the logs match up to entry {0}</source>
@@ -11950,23 +11954,23 @@
     </message>
     <message>
         <source>accepted: the snapshot replaces the log up to entry {0}</source>
-        <translation>采用：它替换 {0} 为止的日志</translation>
+        <translation>接受：快照替换到条目 {0} 为止的日志</translation>
     </message>
     <message>
         <source>ignored: everything in the snapshot is already committed on this node</source>
-        <translation>忽略：其中的全部内容在这里都已提交</translation>
+        <translation>忽略：快照的全部内容在本节点都已提交</translation>
     </message>
     <message>
         <source>the leader resends to {0}, starting at entry {3}</source>
-        <translation>从条目 {3} 开始向 {0} 重试</translation>
+        <translation>从条目 {3} 开始向 {0} 重发</translation>
     </message>
     <message>
         <source>the leader sends {0} a snapshot</source>
-        <translation>{0} 会收到快照</translation>
+        <translation>向 {0} 发送快照</translation>
     </message>
     <message>
         <source>voters with entry {0}</source>
-        <translation>有条目&#xa0;{0}</translation>
+        <translation>条目&#xa0;{0} 份数</translation>
     </message>
     <message>
         <source>committed up to entry {0}</source>
@@ -11974,15 +11978,15 @@
     </message>
     <message>
         <source>the leader waits for an entry of term {2}</source>
-        <translation>它在等待任期&#xa0;{2} 的条目</translation>
+        <translation>领导者等待任期&#xa0;{2} 的条目</translation>
     </message>
     <message>
         <source>the node stays leader</source>
-        <translation>它继续领导</translation>
+        <translation>继续担任领导者</translation>
     </message>
     <message>
         <source>the leader steps down because the other nodes may have elected a new leader</source>
-        <translation>它下台：其他成员可能已经选出领导者</translation>
+        <translation>领导者下台：其他节点可能已选出新领导者</translation>
     </message>
     <message>
         <source>reads up to index {0} are served</source>
@@ -11990,19 +11994,19 @@
     </message>
     <message>
         <source>the candidate&apos;s last entry has an older term, and terms are compared before log lengths</source>
-        <translation>它的最后任期更旧（先比任期，再比长度）</translation>
+        <translation>候选人最后一个条目的任期更旧（先比任期，再比长度）</translation>
     </message>
     <message>
         <source>the candidate&apos;s log is shorter</source>
-        <translation>它的日志更短</translation>
+        <translation>候选人的日志更短</translation>
     </message>
     <message>
         <source>the follower&apos;s log ends at entry {0}</source>
-        <translation>日志到 {0} 为止</translation>
+        <translation>跟随者日志止于 {0}</translation>
     </message>
     <message>
         <source>the follower has a different entry at that index</source>
-        <translation>那里是另一个条目</translation>
+        <translation>跟随者在该处条目不同</translation>
     </message>
     <message>
         <source>old voters with entry {0}</source>
@@ -12138,11 +12142,11 @@
     </message>
     <message>
         <source>{0} rejects {1}, whose term is out of date</source>
-        <translation>{0} 拒绝 {1}：对方的任期已过</translation>
+        <translation>{0} 拒绝 {1}：对方的任期已过期</translation>
     </message>
     <message>
         <source>{0} can no longer write to disk</source>
-        <translation>{0} 从此存不下任何内容</translation>
+        <translation>{0} 无法再写入磁盘</translation>
     </message>
     <message>
         <source>{0} follows the rule ({1})</source>
@@ -12174,7 +12178,7 @@
     </message>
     <message>
         <source>the schedule needs {0} nodes, but {1} has {2}</source>
-        <translation>剧本需要 {0} 个成员，而 {1} 有 {2} 个</translation>
+        <translation>剧本需要 {0} 个节点，而 {1} 有 {2} 个</translation>
     </message>
     <message>
         <source>{0} restarts</source>
@@ -12190,7 +12194,7 @@
     </message>
     <message>
         <source>{0} is asked to change the voters to {1}</source>
-        <translation>有人请 {0} 把投票成员改为 {1}</translation>
+        <translation>{0} 收到请求：把投票成员改为 {1}</translation>
     </message>
     <message>
         <source>{0} has sent no {1} to {2}</source>
@@ -12230,11 +12234,11 @@
     </message>
     <message>
         <source>{0} starts with only the data on its disk</source>
-        <translation>{0} 只有磁盘上的内容</translation>
+        <translation>{0} 启动时只有磁盘上的数据</translation>
     </message>
     <message>
         <source>{0} loses everything it held in memory</source>
-        <translation>{0} 的内存没有了</translation>
+        <translation>{0} 的内存数据丢失</translation>
     </message>
     <message>
         <source>{0} finds an inconsistency in its own log and exits</source>
@@ -12246,7 +12250,7 @@
     </message>
     <message>
         <source>{0} has not responded yet</source>
-        <translation>{0} 暂不应答</translation>
+        <translation>{0} 尚未应答</translation>
     </message>
     <message>
         <source>{0} loses power, so all data that is not yet on disk is lost</source>
@@ -12307,7 +12311,7 @@
     </message>
     <message>
         <source>Search scope</source>
-        <translation>在哪里查找</translation>
+        <translation>搜索范围</translation>
     </message>
 </context>
 <context>
@@ -12424,11 +12428,11 @@
     </message>
     <message>
         <source>Recordings do not include certificates. Open a cluster to view its security settings.</source>
-        <translation>录像不含证书。打开一个集群，查看谁可以访问它。</translation>
+        <translation>录像不含证书。打开一个集群，查看其安全设置。</translation>
     </message>
     <message>
         <source>Open a cluster to view its security settings.</source>
-        <translation>打开一个集群，查看谁可以访问它。</translation>
+        <translation>打开一个集群，查看其安全设置。</translation>
     </message>
     <message>
         <source>Clients sign in with a user name and password. Without TLS, anyone who captures the traffic can read these credentials.</source>
@@ -12462,7 +12466,7 @@
     </message>
     <message>
         <source>Pause at this step (Space)</source>
-        <translation>停在这一句（空格）</translation>
+        <translation>停在这一步（空格）</translation>
     </message>
     <message>
         <source>Replay</source>
@@ -12470,7 +12474,7 @@
     </message>
     <message>
         <source>Experiment with a cluster of your own</source>
-        <translation>你自己的集群，想怎么试都可以</translation>
+        <translation>用你自己的集群动手实验</translation>
     </message>
     <message>
         <source>← Back</source>
@@ -12520,7 +12524,7 @@
     </message>
     <message>
         <source>The terminal opens with these settings</source>
-        <translation>终端打开时已设置好这些</translation>
+        <translation>终端打开时会应用这些设置</translation>
     </message>
     <message>
         <source>Node output</source>
@@ -12572,7 +12576,7 @@
     <name>Snapshot</name>
     <message>
         <source>cannot write {0}: {1}</source>
-        <translation>{0} 无法写入：{1}</translation>
+        <translation>无法写入 {0}：{1}</translation>
     </message>
     <message>
         <source>The snapshot received from the node was incomplete. Try again.</source>
@@ -12662,11 +12666,11 @@
     </message>
     <message>
         <source>Zoom to fit the selected write or the latest activity (scroll to zoom, drag to pan)</source>
-        <translation>显示所选的写入，或者最近有事发生的一段（滚轮：缩放，拖动：移动）</translation>
+        <translation>缩放到所选的写入或最近的活动（滚轮缩放，拖动平移）</translation>
     </message>
     <message>
         <source>Pin this diagram to compare it with the next item you select</source>
-        <translation>保留这幅图，把接下来选择的内容放在旁边</translation>
+        <translation>固定这幅图，以便与接下来选择的内容比较</translation>
     </message>
     <message>
         <source>on disk</source>
@@ -12767,15 +12771,15 @@
     </message>
     <message>
         <source>Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.</source>
-        <translation>这里的消息快得看不清。慢慢重放刚才发生的事；集群照常运行。</translation>
+        <translation>当前节奏下消息快得看不清。可以慢速回放，集群照常运行。</translation>
     </message>
     <message>
         <source>Focus shows only votes, entries and rejections. Dimmed also shows the other messages, faded. All shows every message in full. (G)</source>
-        <translation>仅重点：只有投票、条目和拒绝。突出重点：其他消息变淡。全部：一视同仁。（G）</translation>
+        <translation>仅重点：只显示投票、条目和拒绝。淡化次要：其他消息也显示，但颜色变淡。全部：完整显示所有消息。（G）</translation>
     </message>
     <message>
         <source>“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.</source>
-        <translation>值：格子、圆盘和消息上写着客户端写入的内容。任期：每个条目一格，写着它的任期。</translation>
+        <translation>值：在格子、节点和消息上标出客户端写入的数据。任期：在每个格子上标出条目的任期。</translation>
     </message>
     <message>
         <source>Polled: messages are not visible</source>
@@ -12838,7 +12842,7 @@
     </message>
     <message>
         <source>Known to be committed on: %1</source>
-        <translation>知道已提交：%1</translation>
+        <translation>已得知提交：%1</translation>
     </message>
 </context>
 <context>
@@ -12964,7 +12968,7 @@
     </message>
     <message>
         <source>waiting</source>
-        <translation>等待答复</translation>
+        <translation>等待应答</translation>
     </message>
     <message>
         <source>completed</source>
@@ -13253,15 +13257,15 @@
     </message>
     <message>
         <source>Go back one step and rewind the cluster view to that moment (← or Page Up)</source>
-        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
+        <translation>后退一步，集群视图也回到那一刻（← 或 Page ↑）</translation>
     </message>
     <message>
         <source>Go back one caption and rewind the cluster view to that moment (←)</source>
-        <translation>上一句，以及集群当时的样子（←）</translation>
+        <translation>回到上一条字幕，集群视图也回到那一刻（←）</translation>
     </message>
     <message>
         <source>Go to the next caption, or return to live if this is the last caption (→)</source>
-        <translation>接下来发生的事；最后一句之后回到实时（→）</translation>
+        <translation>转到下一条字幕；已是最后一条则回到实时（→）</translation>
     </message>
     <message>
         <source>Queued</source>
@@ -13291,11 +13295,11 @@
     </message>
     <message>
         <source>Open a cluster to see its storage usage.</source>
-        <translation>打开一个集群，看看它的存储被什么占用。</translation>
+        <translation>打开一个集群，查看其存储用量。</translation>
     </message>
     <message>
         <source>Sizes show current values. Alarms and revisions are shown as of the playhead position.</source>
-        <translation>大小是现在的；告警和修订版本是画面所示时刻的。</translation>
+        <translation>大小为当前值；告警和修订版本为播放头所在时刻的值。</translation>
     </message>
     <message>
         <source>%1 cannot be reached from here, so its storage usage is unknown.</source>
@@ -13346,7 +13350,7 @@
     </message>
     <message>
         <source>Almost all of the space is used by the latest versions of keys. Delete unneeded keys and then compact, or restart the nodes with a larger quota.</source>
-        <translation>几乎全部都是键的最新版本。请删除不再需要的键并压缩，或者用更大的配额启动成员。</translation>
+        <translation>空间几乎都被键的最新版本占用。请删除不需要的键后再压缩，或者调大配额并重启节点。</translation>
     </message>
     <message>
         <source>The store is nearly full. Writes will be rejected once the store reaches its quota.</source>
@@ -13841,7 +13845,7 @@
     </message>
     <message>
         <source>Show one tab (B)</source>
-        <translation>只留一个标签页（B）</translation>
+        <translation>只显示一个标签页（B）</translation>
     </message>
     <message>
         <source>Show two tabs side by side (B)</source>
@@ -13918,7 +13922,7 @@
     </message>
     <message>
         <source>You cannot continue this attempt later, but you can still submit it. It is kept in %1</source>
-        <translation>本次练习之后无法继续，但仍然可以提交。它保存在 %1</translation>
+        <translation>之后无法再继续本次练习，但仍然可以提交。它保存在 %1</translation>
     </message>
 </context>
 <context>
@@ -14316,7 +14320,7 @@
     </message>
     <message>
         <source>Anyone who can connect will have full access. Users and roles are kept.</source>
-        <translation>此后能连接的人可以做任何事。用户和角色会保留。</translation>
+        <translation>此后任何能连接的人都拥有全部权限。用户和角色会保留。</translation>
     </message>
     <message>
         <source>Change</source>
@@ -14388,7 +14392,7 @@
     </message>
     <message>
         <source>A user without a password can sign in only with a client certificate whose common name matches the user name.</source>
-        <translation>没有密码的用户只能用通用名与之相同的证书登录。</translation>
+        <translation>没有密码的用户只能用客户端证书登录，且证书的通用名（CN）必须与用户名相同。</translation>
     </message>
 </context>
 <context>
@@ -14451,7 +14455,7 @@
     </message>
     <message>
         <source>Authentication is disabled, so anyone who can connect has full access.</source>
-        <translation>未启用认证：能连接的人可以做任何事。</translation>
+        <translation>未启用认证：能连接的人都拥有全部权限。</translation>
     </message>
     <message>
         <source>No users yet. Anyone who can connect has full access.</source>
@@ -14696,7 +14700,7 @@
     </message>
     <message>
         <source>Only whitespace is changed. Numbers and strings stay exactly as written.</source>
-        <translation>只改变换行和空格：数字和文本保持原样。</translation>
+        <translation>只改变空白字符，数字和字符串保持原样。</translation>
     </message>
 </context>
 <context>
@@ -14728,7 +14732,7 @@
     <message numerus="yes">
         <source>The recording contains only %1 of %Ln bytes</source>
         <translation>
-            <numerusform>录像中有&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
+            <numerusform>录像仅含&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
         </translation>
     </message>
     <message>
@@ -15024,19 +15028,19 @@
     </message>
     <message>
         <source>{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)</source>
-        <translation>{0} 中没有预写日志（那里、member/wal 和 wal 中都没有 *.wal 文件）</translation>
+        <translation>{0} 中没有预写日志（该目录、member/wal 和 wal 中都没有 *.wal 文件）</translation>
     </message>
     <message>
         <source>CRC seed</source>
-        <translation>延续</translation>
+        <translation>校验初值</translation>
     </message>
     <message>
         <source>the segments between {0} and {1} are missing</source>
-        <translation>{0} 和 {1} 之间的段不见了</translation>
+        <translation>{0} 和 {1} 之间的段缺失</translation>
     </message>
     <message>
         <source>CRC mismatch: stored {0}, computed {1}</source>
-        <translation>CRC 不符：记录写的是 {0}，它的数据得出 {1}</translation>
+        <translation>CRC 不符：存储值 {0}，计算值 {1}</translation>
     </message>
     <message>
         <source>complete records follow at offset {0}</source>
@@ -15096,7 +15100,7 @@
     </message>
     <message>
         <source>{0}, but {1}. If the store has already applied these entries, a disk sector was lost and the node will refuse to load the log. Otherwise, a power failure interrupted the last write</source>
-        <translation>{0}，但是：{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝这份日志；否则是断电中断了最后一次写入</translation>
+        <translation>{0}，但是：{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝加载这份日志；否则是断电中断了最后一次写入</translation>
     </message>
     <message>
         <source>term {0}, no vote, commit {1}</source>
@@ -15335,7 +15339,7 @@
     </message>
     <message>
         <source>Flip a bit in a copy of these files and start a node from that copy</source>
-        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
+        <translation>翻转这些文件副本中的一个比特，再用它启动节点</translation>
     </message>
     <message>
         <source>Map of the terms, snapshots and damage in this WAL</source>
@@ -15398,7 +15402,7 @@
     </message>
     <message>
         <source>Flip a bit in a copy of these files and start a node from that copy</source>
-        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
+        <translation>翻转这些文件副本中的一个比特，再用它启动节点</translation>
     </message>
     <message>
         <source>Click a node to view its write-ahead log, or open a WAL folder.</source>
@@ -15406,11 +15410,11 @@
     </message>
     <message>
         <source>Recordings do not include WAL files. Open the cluster or a WAL folder to view them.</source>
-        <translation>录像中没有日志文件；要查看它们，请打开集群本身或文件夹。</translation>
+        <translation>录像不含 WAL 文件。如需查看，请打开集群或 WAL 文件夹。</translation>
     </message>
     <message>
         <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
-        <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
+        <translation>这个节点的文件不在本机。要查看其他 WAL，请打开其所在的文件夹。</translation>
     </message>
 </context>
 <context>
@@ -15421,11 +15425,11 @@
     </message>
     <message>
         <source>A recording has no WAL</source>
-        <translation>录制文件没有 WAL</translation>
+        <translation>录像没有 WAL</translation>
     </message>
     <message>
         <source>Recordings do not include WAL files. Open the cluster or a WAL folder to view them.</source>
-        <translation>录像中没有日志文件；要查看它们，请打开集群本身或文件夹。</translation>
+        <translation>录像不含 WAL 文件。如需查看，请打开集群或 WAL 文件夹。</translation>
     </message>
     <message>
         <source>A snapshot has no WAL</source>
@@ -15441,7 +15445,7 @@
     </message>
     <message>
         <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
-        <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
+        <translation>这个节点的文件不在本机。要查看其他 WAL，请打开其所在的文件夹。</translation>
     </message>
     <message>
         <source>No WAL is open</source>
@@ -15472,7 +15476,7 @@
     </message>
     <message>
         <source>%1 of %2 bytes used</source>
-        <translation>已用 %2&#xa0;字节中的 %1</translation>
+        <translation>已用 %1 / %2&#xa0;字节</translation>
     </message>
     <message>
         <source>%1, first index %2</source>
@@ -15488,7 +15492,7 @@
     </message>
     <message>
         <source>Records in this segment. Each record’s width is proportional to its size.</source>
-        <translation>段中的记录，宽度按字节数</translation>
+        <translation>本段中的记录，宽度与记录大小成正比。</translation>
     </message>
 </context>
 <context>
@@ -15908,7 +15912,7 @@
     <message numerus="yes">
         <source>%1 serves %n watches</source>
         <translation>
-            <numerusform>%1 服务着 %n&#xa0;个监听</numerusform>
+            <numerusform>%1 上有 %n&#xa0;个监听</numerusform>
         </translation>
     </message>
     <message>
@@ -15925,11 +15929,11 @@
     </message>
     <message>
         <source>Latency</source>
-        <translation>耗时</translation>
+        <translation>延迟</translation>
     </message>
     <message>
         <source>Watchers on</source>
-        <translation>监听池</translation>
+        <translation>所在节点</translation>
     </message>
     <message>
         <source>No events yet</source>
@@ -15949,7 +15953,7 @@
     </message>
     <message>
         <source>Put or delete a watched key to see an event.</source>
-        <translation>写入或删除一个被监听的键。</translation>
+        <translation>写入或删除被监听的键，即可看到事件。</translation>
     </message>
     <message>
         <source>%1’s watchers are unknown because etcd does not report them.</source>
@@ -15957,7 +15961,7 @@
     </message>
     <message>
         <source>The recording does not include the events that etcd delivered.</source>
-        <translation>录制中不包含 etcd 发送的事件。</translation>
+        <translation>录像中不包含 etcd 发送的事件。</translation>
     </message>
 </context>
 <context>
@@ -16011,11 +16015,11 @@
     </message>
     <message>
         <source>{0} follows {1}, the leader of term {2}</source>
-        <translation>{0} 跟随 {1}，后者在任期&#xa0;{2} 领导</translation>
+        <translation>{0} 跟随任期&#xa0;{2} 的领导者 {1}</translation>
     </message>
     <message>
         <source>{0} has been in this state since before the recording began</source>
-        <translation>早在所保留的第一个事件之前，{0} 就已经是这样</translation>
+        <translation>{0} 在录制开始之前就已处于此状态</translation>
     </message>
     <message>
         <source>{0} of {1} (need {2})</source>
@@ -16027,7 +16031,7 @@
     </message>
     <message>
         <source>Entry {0} of term {1} will never be committed because an entry of term {2} was committed in its place</source>
-        <translation>任期&#xa0;{1} 的条目&#xa0;{0} 永远不会提交：取代它提交的是任期&#xa0;{2} 的条目</translation>
+        <translation>任期&#xa0;{1} 的条目&#xa0;{0} 永远不会提交，因为同一索引上已提交了任期&#xa0;{2} 的条目</translation>
     </message>
     <message>
         <source>{0} is down</source>
@@ -16043,7 +16047,7 @@
     </message>
     <message>
         <source>{0} has not reported receiving this message from {1}</source>
-        <translation>{0} 没有报告过来自 {1} 的这条消息</translation>
+        <translation>{0} 没有报告收到来自 {1} 的这条消息</translation>
     </message>
     <message>
         <source>{0} has not heard from a leader for {1} ms, so it requests votes in term {2}</source>
@@ -16055,7 +16059,7 @@
     </message>
     <message>
         <source>{0} gets votes from {1} in term {2} because its log is at least as up to date as their logs</source>
-        <translation>{0} 在任期&#xa0;{2} 得到 {1} 的选票：它的日志不落后于它们</translation>
+        <translation>{0} 在任期&#xa0;{2} 得到 {1} 的选票，因为它的日志至少和这些节点的一样新</translation>
     </message>
     <message>
         <source>{0}’s election timer had {1} ms left</source>
@@ -16063,15 +16067,15 @@
     </message>
     <message>
         <source>Entry {0} is not committed because there is no leader to confirm that a majority has stored it</source>
-        <translation>条目 {0} 没有提交：没有领导者，也就没有人统计它存了几份</translation>
+        <translation>条目 {0} 尚未提交，因为没有领导者来确认多数派已存储它</translation>
     </message>
     <message>
         <source>Entry {0} is stored on a majority of the voters, but it is from the earlier term {1}. The leader of term {2} can only commit this entry along with the first entry of the new term</source>
-        <translation>条目&#xa0;{0} 已在多数派的磁盘上，但它属于任期&#xa0;{1}：任期&#xa0;{2} 的领导者会连同自己任期的第一个条目一起提交它</translation>
+        <translation>条目&#xa0;{0} 已存储在多数投票成员上，但它属于较早的任期&#xa0;{1}。任期&#xa0;{2} 的领导者只能把它连同新任期的第一个条目一起提交</translation>
     </message>
     <message>
         <source>Entry {0} is not committed because only {1} of {2} voters have it (quorum: {3})</source>
-        <translation>条目&#xa0;{0} 没有提交：{2}&#xa0;个投票成员中有&#xa0;{1}&#xa0;个拥有它，需要&#xa0;{3}&#xa0;个</translation>
+        <translation>条目&#xa0;{0} 尚未提交：{2}&#xa0;个投票成员中只有&#xa0;{1}&#xa0;个存有该条目，需要&#xa0;{3}&#xa0;个</translation>
     </message>
     <message>
         <source>{0} applies entry {1}, which deletes {2} and leaves a tombstone at revision {3}</source>
@@ -16254,7 +16258,7 @@
     </message>
     <message>
         <source>Hide the causes</source>
-        <translation>关闭原因</translation>
+        <translation>收起原因</translation>
     </message>
 </context>
 <context>
@@ -16302,7 +16306,7 @@
     </message>
     <message>
         <source>If you cancel, the keys written so far are kept.</source>
-        <translation>取消时已经写入的会保留。</translation>
+        <translation>取消后，已写入的键会保留。</translation>
     </message>
 </context>
 <context>
@@ -16407,7 +16411,7 @@
     </message>
     <message>
         <source>Nothing has changed since revision %1, so nothing was written.</source>
-        <translation>与修订版本&#xa0;%1 没有差别，所以什么也没有写。</translation>
+        <translation>自修订版本&#xa0;%1 以来没有变更，因此未写入任何内容。</translation>
     </message>
     <message>
         <source>This is a recording, so there is no cluster to control.</source>
@@ -16420,19 +16424,19 @@
     <message numerus="yes">
         <source>%n messages were not duplicated, because a duplicated client write would be applied twice.</source>
         <translation>
-            <numerusform>有 %n&#xa0;条消息只发送了一次：客户端的写入若再来一份，就会被再写一次。</numerusform>
+            <numerusform>有 %n&#xa0;条消息未被复制，因为重复的客户端写入会被应用两次。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n keys were restored to their state at revision %1.</source>
         <translation>
-            <numerusform>%n&#xa0;个键已恢复到修订版本&#xa0;%1&#xa0;时的样子。</numerusform>
+            <numerusform>%n&#xa0;个键已恢复到修订版本&#xa0;%1&#xa0;时的状态。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n keys were written. The last write was at revision %1.</source>
         <translation>
-            <numerusform>已写入 %n&#xa0;个键，直到修订版本&#xa0;%1。</numerusform>
+            <numerusform>已写入 %n&#xa0;个键，最后一次写入位于修订版本&#xa0;%1。</numerusform>
         </translation>
     </message>
     <message>
@@ -16444,7 +16448,7 @@
     <name>raftarium::gui::Awake</name>
     <message>
         <source>A presentation is running</source>
-        <translation>正在上课演示</translation>
+        <translation>正在演示</translation>
     </message>
 </context>
 <context>
@@ -16625,7 +16629,7 @@
     </message>
     <message>
         <source>The cluster was stopped externally. Start a node to resume.</source>
-        <translation>集群从外部被停止了。启动一个节点即可重新接管它。</translation>
+        <translation>集群从外部被停止了。启动一个节点即可恢复运行。</translation>
     </message>
     <message>
         <source>Creating data directories and reserving ports for a %1-node cluster</source>
@@ -16677,11 +16681,11 @@
     </message>
     <message>
         <source>Remove learner</source>
-        <translation>移除 learner</translation>
+        <translation>移除学习者</translation>
     </message>
     <message>
         <source>Resume</source>
-        <translation>继续使用它</translation>
+        <translation>继续使用</translation>
     </message>
     <message>
         <source>Fetching members</source>
@@ -16689,15 +16693,15 @@
     </message>
     <message>
         <source>A learner was left behind in a remote cluster</source>
-        <translation>远程集群中还留有一个 learner</translation>
+        <translation>远程集群中还留有一个学习者</translation>
     </message>
     <message>
         <source>Raftarium exited without cleaning up, so %1. That cluster’s leader is still trying to reach the learner.</source>
-        <translation>Raftarium 退出时没有移除它的 learner：%1。该集群的领导者仍在尝试联系它。</translation>
+        <translation>Raftarium 退出时没有移除学习者：%1。该集群的领导者仍在尝试联系它。</translation>
     </message>
     <message>
         <source>No changes were made to the remote cluster.</source>
-        <translation>那个集群没有任何改变。</translation>
+        <translation>未对远程集群做任何改动。</translation>
     </message>
 </context>
 <context>
@@ -16814,7 +16818,7 @@
     </message>
     <message>
         <source>In %1’s WAL: segment %2, byte %3</source>
-        <translation>在 %1 的日志中：段 %2，字节 %3</translation>
+        <translation>在 %1 的 WAL 中：段 %2，字节 %3</translation>
     </message>
     <message>
         <source>The revision created by entry %1</source>
@@ -16838,15 +16842,15 @@
     </message>
     <message>
         <source>This entry changed no keys.</source>
-        <translation>它没有更改任何键。</translation>
+        <translation>此条目没有更改任何键。</translation>
     </message>
     <message>
         <source>This entry has not been applied yet.</source>
-        <translation>它还没有应用。</translation>
+        <translation>此条目尚未应用。</translation>
     </message>
     <message>
         <source>This entry changed no keys, so there is no watch event.</source>
-        <translation>它没有更改任何键，所以没有可通知的内容。</translation>
+        <translation>此条目没有更改任何键，所以没有监听事件。</translation>
     </message>
     <message>
         <source>No watcher has been notified.</source>
@@ -16866,7 +16870,7 @@
     </message>
     <message>
         <source>No message was needed because the cluster has only one member.</source>
-        <translation>它不需要消息：集群只有一个成员。</translation>
+        <translation>集群只有一个成员，无需发送消息。</translation>
     </message>
     <message>
         <source>This record does not hold a log entry.</source>
@@ -16978,7 +16982,7 @@
     </message>
     <message>
         <source>entry %1 (%2): in memory only on this node, but stored on other nodes</source>
-        <translation>条目 %1（%2）：仅在内存中，但其他节点有它</translation>
+        <translation>条目 %1（%2）：在本节点仅存于内存，但其他节点已存储</translation>
     </message>
 </context>
 <context>
@@ -17008,19 +17012,19 @@
     <name>raftarium::gui::EntryView</name>
     <message>
         <source>on the disks of %1 of %2 voters (quorum: %3)</source>
-        <translation>在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上，需要&#xa0;%3&#xa0;个</translation>
+        <translation>%2&#xa0;个投票成员中 %1&#xa0;个已落盘，需要&#xa0;%3&#xa0;个</translation>
     </message>
     <message>
         <source>on the disks of %1 of %2 new voters (quorum: %3) and %4 of %5 old voters (quorum: %6)</source>
-        <translation>在 %2&#xa0;个新投票成员中 %1&#xa0;个的磁盘上，需要&#xa0;%3&#xa0;个；在 %5&#xa0;个旧投票成员中 %4&#xa0;个的磁盘上，需要&#xa0;%6&#xa0;个</translation>
+        <translation>%2&#xa0;个新投票成员中 %1&#xa0;个已落盘，需要&#xa0;%3&#xa0;个；%5&#xa0;个旧投票成员中 %4&#xa0;个已落盘，需要&#xa0;%6&#xa0;个</translation>
     </message>
     <message>
         <source>no node has reported this entry yet</source>
-        <translation>到这一时刻为止，没有成员报告过这个条目</translation>
+        <translation>还没有节点报告这个条目</translation>
     </message>
     <message>
         <source>committed and stored on disk by %1 of %2 voters</source>
-        <translation>已提交：在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上</translation>
+        <translation>已提交：%2&#xa0;个投票成员中 %1&#xa0;个已落盘</translation>
     </message>
     <message numerus="yes">
         <source>committed; the disks of %n voters cannot be seen</source>
@@ -17079,7 +17083,7 @@
     </message>
     <message>
         <source>The recording cannot be opened: %1</source>
-        <translation>无法打开录制文件：%1</translation>
+        <translation>无法打开录像：%1</translation>
     </message>
 </context>
 <context>
@@ -17168,7 +17172,7 @@
     </message>
     <message>
         <source>no violations</source>
-        <translation>未发现违反</translation>
+        <translation>未发现违规</translation>
     </message>
 </context>
 <context>
@@ -17267,11 +17271,11 @@
     </message>
     <message>
         <source>Starting new nodes with the rule enabled.</source>
-        <translation>正在启动新进程，这次规则齐全。</translation>
+        <translation>正在启动新节点（规则已启用）。</translation>
     </message>
     <message>
         <source>Starting the nodes with one rule disabled.</source>
-        <translation>正在启动进程。它们少了一条规则。</translation>
+        <translation>正在启动节点（已关掉一条规则）。</translation>
     </message>
     <message>
         <source>The rule is enabled again. The same steps will now run on new nodes.</source>
@@ -17279,7 +17283,7 @@
     </message>
     <message>
         <source>One rule is disabled on these nodes. %1</source>
-        <translation>这些成员少了一条规则。%1</translation>
+        <translation>这些节点关掉了一条规则。%1</translation>
     </message>
 </context>
 <context>
@@ -17290,7 +17294,7 @@
     </message>
     <message>
         <source>The lease was granted with a TTL of %1 s.</source>
-        <translation>授予时长为 %1&#xa0;秒。</translation>
+        <translation>租约已授予，TTL 为 %1&#xa0;秒。</translation>
     </message>
     <message>
         <source>A client renewed the lease, resetting its TTL to %1 s.</source>
@@ -17302,16 +17306,16 @@
     </message>
     <message>
         <source>The new leader, %1, does not know how much time has passed, so it resets the TTL or resumes the countdown from the last checkpoint.</source>
-        <translation>现在 %1 是领导者。它不知道已经过去了多久：从头计时，或者从日志中上次记录的剩余时间开始。</translation>
+        <translation>新领导者 %1 不知道已经过去了多久，因此会重置 TTL，或从上一个检查点继续倒计时。</translation>
     </message>
     <message>
         <source>The leader checkpointed the remaining TTL (%1 s) in the log.</source>
-        <translation>领导者在日志中记录了还剩 %1&#xa0;秒。</translation>
+        <translation>领导者把剩余 TTL（%1&#xa0;秒）作为检查点写入了日志。</translation>
     </message>
     <message numerus="yes">
         <source>The lease was revoked, deleting %n keys.</source>
         <translation>
-            <numerusform>已撤销，连同 %n&#xa0;个键。</numerusform>
+            <numerusform>租约已撤销，删除了 %n&#xa0;个键。</numerusform>
         </translation>
     </message>
     <message>
@@ -17346,7 +17350,7 @@
     <name>raftarium::gui::LessonPlayer</name>
     <message>
         <source>The lesson is still replaying up to the step where you left off.</source>
-        <translation>课程仍在前往你上次离开的那一步。</translation>
+        <translation>课程正在回放，还没到你上次离开的那一步。</translation>
     </message>
     <message>
         <source>Nodes cannot be controlled while a schedule is playing.</source>
@@ -17557,7 +17561,7 @@
     </message>
     <message>
         <source>Only one learner is allowed at a time. Promote %1 first, or add a voter.</source>
-        <translation>同一时间只能有一个 learner。请先提升 %1，或者添加投票成员。</translation>
+        <translation>同一时间只能有一个学习者。请先提升 %1，或者添加投票成员。</translation>
     </message>
     <message>
         <source>no contact</source>
@@ -17584,7 +17588,7 @@
     </message>
     <message>
         <source>The file %1 does not exist.</source>
-        <translation>没有文件 %1。</translation>
+        <translation>文件 %1 不存在。</translation>
     </message>
     <message>
         <source>“%1” is not a valid size. Enter a size such as 64 MiB or 2 GiB.</source>
@@ -17596,7 +17600,7 @@
     </message>
     <message>
         <source>A cluster named %1 already exists. Choose another name, or open the existing cluster under “Saved cluster”.</source>
-        <translation>已经有集群 %1：请换一个名称，或者在“已保存的集群”中打开它。</translation>
+        <translation>集群 %1 已存在：请换一个名称，或者在“已保存的集群”中打开它。</translation>
     </message>
     <message>
         <source>%1 (etcd requires an election timeout of at least five heartbeats)</source>
@@ -17653,11 +17657,11 @@
     </message>
     <message>
         <source>This session is too long to keep in full, so the earliest events are no longer available.</source>
-        <translation>内容太长，无法全部保留：开头已经无法再查看。</translation>
+        <translation>本次会话太长，无法完整保留，最早的事件已无法查看。</translation>
     </message>
     <message>
         <source>The earliest events are no longer available: %1</source>
-        <translation>开头已经无法再查看：%1</translation>
+        <translation>最早的事件已无法查看：%1</translation>
     </message>
     <message>
         <source>Connecting to %1</source>
@@ -17695,7 +17699,7 @@
     </message>
     <message>
         <source>&lt; %1 h</source>
-        <translation>&lt; %1&#xa0;时</translation>
+        <translation>&lt; %1&#xa0;小时</translation>
     </message>
     <message>
         <source>less than %1 s behind live</source>
@@ -17764,15 +17768,15 @@
     <name>raftarium::gui::Promotion</name>
     <message>
         <source>The learner is ready. Requesting promotion.</source>
-        <translation>learner 已就绪，正在请求提升。</translation>
+        <translation>学习者已就绪，正在请求提升。</translation>
     </message>
     <message>
         <source>Waiting for the learner to catch up.</source>
-        <translation>正在等待 learner 追上日志。</translation>
+        <translation>正在等待学习者追上日志。</translation>
     </message>
     <message>
         <source>The learner is ready and will be promoted when you return to the live view.</source>
-        <translation>learner 已就绪，回到实时后就会提升。</translation>
+        <translation>学习者已就绪，回到实时后就会提升。</translation>
     </message>
     <message>
         <source>About %1 remaining</source>
@@ -17854,11 +17858,11 @@
     </message>
     <message>
         <source>The file %1 does not exist.</source>
-        <translation>没有文件 %1。</translation>
+        <translation>文件 %1 不存在。</translation>
     </message>
     <message>
         <source>Provide both the certificate and its key.</source>
-        <translation>证书和它的密钥必须一起提供。</translation>
+        <translation>证书和私钥必须一起提供。</translation>
     </message>
     <message>
         <source>Enter the user name that goes with this password.</source>
@@ -17913,7 +17917,7 @@
     </message>
     <message>
         <source>Nodes accept only clients with a certificate signed by the cluster&apos;s own CA.</source>
-        <translation>成员只接受持有集群自己的证书颁发机构所签证书的客户端。</translation>
+        <translation>客户端必须持有本集群 CA 签发的证书，节点才会接受。</translation>
     </message>
     <message>
         <source>CA</source>
@@ -17921,7 +17925,7 @@
     </message>
     <message>
         <source>peer CA</source>
-        <translation>成员间颁发机构</translation>
+        <translation>成员间的 CA</translation>
     </message>
     <message>
         <source>the CA</source>
@@ -17969,7 +17973,7 @@
     </message>
     <message>
         <source>Clients verify each node’s certificate, and traffic is encrypted. Nodes accept connections from any client.</source>
-        <translation>客户端凭证书认出成员，别人无法窃听。成员接受任何客户端。</translation>
+        <translation>客户端会验证各节点的证书，通信经过加密。节点接受任何客户端的连接。</translation>
     </message>
     <message>
         <source>Connected with TLS</source>
@@ -18032,11 +18036,11 @@
     </message>
     <message>
         <source>%1; some causes are unknown</source>
-        <translation>%1；有些原因不清楚</translation>
+        <translation>%1；有些原因未知</translation>
     </message>
     <message>
         <source>%1  %2 from %3 to %4, delivered in %5</source>
-        <translation>%1  %2，从 %3 到 %4，途中 %5</translation>
+        <translation>%1  %2，从 %3 到 %4，用时 %5</translation>
     </message>
 </context>
 <context>
@@ -18048,6 +18052,10 @@
     <message>
         <source>, </source>
         <translation>，</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -18069,11 +18077,11 @@
     <name>raftarium::gui::StorageView</name>
     <message>
         <source>raised by %1</source>
-        <translation>由 %1 发出</translation>
+        <translation>由 %1 触发</translation>
     </message>
     <message>
         <source>since %1, raised by %2</source>
-        <translation>从 %1 起，由 %2 发出</translation>
+        <translation>从 %1 起，由 %2 触发</translation>
     </message>
     <message>
         <source>in use: %1 → %2</source>
@@ -18335,15 +18343,15 @@
     </message>
     <message>
         <source>no watcher has received the event</source>
-        <translation>还没有监听者看到它</translation>
+        <translation>还没有监听者收到事件</translation>
     </message>
     <message>
         <source>%1 receives the request from the client</source>
-        <translation>%1 从客户端接收它</translation>
+        <translation>%1 收到客户端的请求</translation>
     </message>
     <message>
         <source>%1 has written the entry to disk</source>
-        <translation>%1 已将它落盘</translation>
+        <translation>%1 已将条目落盘</translation>
     </message>
     <message>
         <source>the entry is on disk on %1</source>
@@ -18359,23 +18367,23 @@
     </message>
     <message>
         <source>%1 sends the event to a watcher</source>
-        <translation>%1 把它发给一个监听者</translation>
+        <translation>%1 把事件发给一个监听者</translation>
     </message>
     <message>
         <source>the node’s election timeout elapses</source>
-        <translation>它的选举超时已过</translation>
+        <translation>节点的选举计时器超时</translation>
     </message>
     <message>
         <source>%1 is the last node to learn about the new leader</source>
-        <translation>%1 最后一个得知</translation>
+        <translation>%1 最后得知新领导者</translation>
     </message>
     <message>
         <source>the cluster can serve client requests again</source>
-        <translation>从现在起客户端能得到应答</translation>
+        <translation>集群恢复处理客户端请求</translation>
     </message>
     <message>
         <source>%1’s acknowledgment completed the majority (send: %2, fsync: %3, response: %4)</source>
-        <translation>%1 凑成多数派：发送 %2，fsync 用时 %3，响应 %4</translation>
+        <translation>%1 的确认凑齐了多数派：发送 %2，fsync 用时 %3，响应 %4</translation>
     </message>
 </context>
 <context>
@@ -18494,7 +18502,7 @@
     </message>
     <message>
         <source>%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.</source>
-        <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次写入。</translation>
+        <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次不完整的写入。</translation>
     </message>
     <message>
         <source>Entry %1 is not in the part of the WAL that has been read.</source>
@@ -18506,7 +18514,7 @@
     </message>
     <message>
         <source>This log has no entry %1. It contains entries %2 to %3.</source>
-        <translation>这个日志没有条目 %1。它包含 %2 到 %3。</translation>
+        <translation>这个日志没有条目 %1。它包含条目 %2 到 %3。</translation>
     </message>
 </context>
 <context>
@@ -18614,7 +18622,7 @@
     <message numerus="yes">
         <source>%1 is reading too slowly, so %n watches are blocked. The store and all other streams are unaffected.</source>
         <translation>
-            <numerusform>%1：读取得太慢，%n&#xa0;个监听在等待。存储和其他所有流照常工作。</numerusform>
+            <numerusform>%1 读取太慢，%n&#xa0;个监听被阻塞。存储和其他所有流不受影响。</numerusform>
         </translation>
     </message>
     <message>
