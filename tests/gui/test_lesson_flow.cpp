@@ -37,6 +37,19 @@ private slots:
         QVERIFY((*cluster)->status().spec.timing == control::paceOf(control::PacePreset::classroom));
     }
 
+    void theHeaderDoesNotDependOnCaptions_data() {
+        QTest::addColumn<QString>("header");
+        QTest::addColumn<QStringList>("values");
+        QTest::newRow("named") << ", header: [leader]" << QStringList{"leader"};
+        QTest::newRow("not named") << "" << QStringList{"term", "leader", "commit", "revision", "checks"};
+    }
+    void theHeaderDoesNotDependOnCaptions() {
+        QFETCH(QString, header);
+        open(("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: 任期" + header + "}\n").toUtf8());
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QTEST(m_lessons->mentionedValues(), "values");
+    }
+
     void anAnnouncedElectionIsShown() {
         open("cluster: {nodes: 3, pace: etcd}\nsteps:\n  - {first: Watch the election, wait: calm, say: Done}\n");
         QVERIFY(reaches(LessonPlayer::Running));
