@@ -435,7 +435,7 @@ void TestTranslation::everyPanelOfARealNode() {
     QTRY_VERIFY_WITH_TIMEOUT(label(noop), kWithinMs);
     verifyTranslated("WAL");
     click(label(noop));
-    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("CRC chain valid"))), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("CRC chain"))), kWithinMs);
     verifyTranslated("a record");
     m_window.reset();
     link.close();

@@ -14,12 +14,13 @@ QtObject {
     required property int indexDigits
     property real widestResult: 0  // it only grows, so that the columns don't jump while scrolling
     readonly property real letter: 0.61 * Theme.smallSize
-    readonly property real offset: width < 56 * letter ? 0 : (Math.max(2, numberDigits) + 1) * letter
-    readonly property real term: offset + (offset === 0 ? 0.5 : compact ? 2 : Math.max(5, offsetDigits) + 4) * letter
+    readonly property bool narrow: width < 56 * letter  // each summary then directly follows its type
+    readonly property real offset: narrow ? 0 : (Math.max(2, numberDigits) + 1) * letter
+    readonly property real term: offset + (narrow ? 0.5 : compact ? 2 : Math.max(5, offsetDigits) + 4) * letter
     readonly property real index: term + 5 * letter
     readonly property real type: index + (Math.max(5, indexDigits) + 2) * letter
-    readonly property real summary: type + 11.5 * letter
+    readonly property real summary: type + (narrow ? 0 : 11.5) * letter
     readonly property real result: !hasResults ? crc
         : crc - Math.max(11 * letter, Math.min(widestResult, 0.4 * (crc - summary)))
-    readonly property real crc: width - 4.5 * letter
+    readonly property real crc: width - (narrow ? 2 : 4.5) * letter
 }

@@ -70,7 +70,7 @@ FocusScope {
                 { text: root.compact ? "" : qsTr("Offset"), right: layout.term - 2 * layout.letter },
                 { text: qsTr("Term"), left: layout.term },
                 { text: qsTr("Index"), right: layout.type - 2 * layout.letter },
-                { text: qsTr("Type"), left: layout.type },
+                { text: layout.narrow ? "" : qsTr("Type"), left: layout.type },
                 { text: qsTr("Summary"), left: layout.summary },
                 { text: layout.hasResults ? qsTr("Result") : "", left: layout.result },
                 { text: qsTr("CRC"), right: layout.width - Theme.gap }

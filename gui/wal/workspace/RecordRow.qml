@@ -65,15 +65,16 @@ SelectableRow {
         horizontalAlignment: Text.AlignRight
     }
     SmallText {
+        id: type
         x: root.columns.type
-        width: root.columns.summary - x - Theme.gapSmall
+        width: root.columns.narrow ? undefined : root.columns.summary - x - Theme.gapSmall
         height: root.height
         text: root.row.type
         isData: true
         quiet: root.row.entry.length === 0 || root.row.overwritten
     }
     SpanLine {
-        x: root.columns.summary
+        x: type.x + type.width + Theme.gapSmall
         width: (root.row.result.length > 0 ? root.columns.result : root.columns.crc) - x - Theme.gap
         height: root.height
         spans: root.row.summary
