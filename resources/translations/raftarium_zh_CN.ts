@@ -5835,16 +5835,16 @@
         <translation>对 WAL 执行 fsync 的耗时</translation>
     </message>
     <message>
-        <source>No writes in the last minute.</source>
-        <translation>最近一分钟没有写入。</translation>
-    </message>
-    <message>
-        <source>No entries applied in the last minute.</source>
-        <translation>最近一分钟没有应用条目。</translation>
-    </message>
-    <message>
         <source>Time from when an entry is committed until it is applied to the store</source>
         <translation>条目从提交到应用至存储的耗时</translation>
+    </message>
+    <message>
+        <source>No writes seen in the last minute.</source>
+        <translation>最近一分钟未观察到写入。</translation>
+    </message>
+    <message>
+        <source>No applied entries seen in the last minute.</source>
+        <translation>最近一分钟未观察到条目被应用。</translation>
     </message>
 </context>
 <context>

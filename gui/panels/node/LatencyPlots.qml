@@ -71,13 +71,13 @@ Grid {
     Half {
         title: qsTr("fsync")
         hint: qsTr("Time taken to fsync the WAL")
-        nothing: qsTr("No writes in the last minute.")
+        nothing: qsTr("No writes seen in the last minute.")
         plot: root.latency.syncs
     }
     Half {
         title: qsTr("apply")
         hint: qsTr("Time from when an entry is committed until it is applied to the store")
-        nothing: qsTr("No entries applied in the last minute.")
+        nothing: qsTr("No applied entries seen in the last minute.")
         plot: root.latency.applies
     }
 }
