@@ -609,6 +609,10 @@
         <source>broken</source>
         <translation>已断开</translation>
     </message>
+    <message>
+        <source>Record %1, CRC %2</source>
+        <translation>记录 %1，CRC %2</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>

@@ -56,7 +56,7 @@ Column {
                     width: root.width - root.margin
                     height: 22 * Theme.u
                     visible: row.own || !root.brief
-                    Accessible.name: `${row.number} ${row.crc} ${row.text}`
+                    Accessible.name: qsTr("Record %1, CRC %2").arg(row.number).arg(row.crc)
                     onClicked: root.recordRequested(row.number)
 
                     Rectangle {
