@@ -10,7 +10,7 @@ target_link_libraries(raftarium_gui_precompiled PRIVATE Qt6::Quick raftarium_war
 target_precompile_headers(raftarium_gui_precompiled PRIVATE <QAbstractListModel> <QGuiApplication> <QPainterPath> <QPointer> <QQmlEngine>
   <QQuickItem> <QQuickWindow> <QSGGeometryNode> <QStringList> <QTimer> <QVariant> <QtQml/qqmlextensionplugin.h> <QtQml/qqmlprivate.h>
   <algorithm> <array> <chrono> <cstdint> <deque> <functional> <map> <memory> <mutex> <optional> <set> <string> <string_view> <thread>
-  <utility> <variant> <vector> <gui/models/session.h>)
+  <utility> <variant> <vector> <gui/session/models/session.h>)
 target_include_directories(raftarium_gui_precompiled PRIVATE ${PROJECT_SOURCE_DIR})
 
 # The same for the areas' plugins, whose macros change what Qt's headers say.
@@ -85,37 +85,37 @@ function(raftarium_gui_library name)
   target_precompile_headers(raftarium_gui_${name} REUSE_FROM raftarium_gui_precompiled)
 endfunction()
 
-add_subdirectory(theme)
-add_subdirectory(glyphs)
-add_subdirectory(view)
-add_subdirectory(models)
-add_subdirectory(files)
-add_subdirectory(stage)
-add_subdirectory(logs)
-add_subdirectory(spacetime)
-add_subdirectory(store)
-add_subdirectory(watch)
-add_subdirectory(disk)
-add_subdirectory(views)
-add_subdirectory(document)
-add_subdirectory(timeline)
-add_subdirectory(widgets)
-add_subdirectory(keys)
-add_subdirectory(wal)
-add_subdirectory(postmortem)
+add_subdirectory(kit/theme)
+add_subdirectory(kit/glyphs)
+add_subdirectory(kit/canvas)
+add_subdirectory(session/models)
+add_subdirectory(session/files)
+add_subdirectory(session/widgets)
+add_subdirectory(views/ring)
+add_subdirectory(views/logs)
+add_subdirectory(views/spacetime)
+add_subdirectory(views/store)
+add_subdirectory(views/watch)
+add_subdirectory(views/disk)
+add_subdirectory(views/host)
+add_subdirectory(views/timeline)
+add_subdirectory(workspaces/keys)
+add_subdirectory(workspaces/wal)
+add_subdirectory(workspaces/postmortem)
 add_subdirectory(panels)
-add_subdirectory(exercises)
-add_subdirectory(export)
-add_subdirectory(lessons)
-add_subdirectory(laboratory)
-add_subdirectory(guide)
-add_subdirectory(browser)
+add_subdirectory(teaching/exercises)
+add_subdirectory(teaching/lessons)
+add_subdirectory(teaching/laboratory)
+add_subdirectory(teaching/guide)
+add_subdirectory(teaching/browser)
+add_subdirectory(export/document)
+add_subdirectory(export/capture)
 add_subdirectory(app)
 raftarium_unoptimized(raftarium raftarium_gui_app raftarium_gui_browser raftarium_gui_document raftarium_gui_exercises
   raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_keys raftarium_gui_laboratory raftarium_gui_lessons
   raftarium_gui_panels raftarium_gui_postmortem raftarium_gui_wal raftarium_gui_widgets)
 
-# Translations (gui/models/text/language.h). The target update_translations takes the texts of all sources into the .ts files: those of
+# Translations (gui/session/models/text/language.h). The target update_translations takes the texts of all sources into the .ts files: those of
 # gui/ and, where RAFTARIUM_TEXT marks them, of cluster/. English has entries only for plural forms.
 set(RAFTARIUM_TRANSLATIONS ${PROJECT_SOURCE_DIR}/resources/translations)
 set(RAFTARIUM_LUPDATE $<TARGET_FILE:Qt6::lupdate> -silent -locations none -no-obsolete -extensions cpp,h,qml

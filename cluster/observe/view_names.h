@@ -29,7 +29,7 @@ inline std::span<const std::string_view> layersOfView(std::string_view view) {
     return {};
 }
 
-// The view that goes with a caption. gui/view/stage_view.h explains the options.
+// The view that goes with a caption. gui/kit/canvas/stage_view.h explains the options.
 struct ViewChoice {
     std::string view;  // one of kViewNames, or empty if none was recorded
     std::string node;  // the name of the selected node

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These functions export a session as a single HTML file that plays offline in a browser. The file contains the player
-// (resources/player, built from gui/page), the captions, the recording, which can be extracted again, and a document
-// for readers without scripts.
+// (resources/player, built from gui/export/page), the captions, the recording, which can be extracted again, and a
+// document for readers without scripts.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -32,7 +32,8 @@ struct PageContent {
     observe::TraceMarks marks;
     std::string recording;                 // the recording's bytes, uncompressed (observe::createMemoryWriter)
     std::string language{base::kEnglish};  // of the document
-    // The document's sections with their pictures (gui/document). If this is empty, the document has only the captions.
+    // The document's sections with their pictures (gui/export/document). If this is empty, the document has only the
+    // captions.
     std::string sectionsHtml;
 };
 // Fails if a browser cannot hold this many events.

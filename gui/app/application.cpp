@@ -5,8 +5,8 @@
 
 #include "cluster/base/clock.h"
 #include "gui/app/opening/parse_addresses.h"
-#include "gui/models/text/say.h"
-#include "gui/theme/theme.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/say.h"
 
 #include <QDir>
 #include <QSettings>

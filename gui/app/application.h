@@ -15,8 +15,8 @@
 #include "gui/app/picture_run.h"
 #include "gui/app/second_cluster.h"
 #include "gui/app/window.h"
-#include "gui/browser/browser_state.h"
-#include "gui/models/text/language.h"
+#include "gui/session/models/text/language.h"
+#include "gui/teaching/browser/browser_state.h"
 
 #include <memory>
 #include <optional>

@@ -4,7 +4,7 @@
 #include "gui/app/caption.h"
 
 #include "gui/app/leadership.h"
-#include "gui/models/quorum.h"
+#include "gui/session/models/quorum.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "gui/app/caption_replay.h"
-#include "gui/models/session_model.h"
+#include "gui/session/models/session_model.h"
 
 #include <QObject>
 #include <QString>

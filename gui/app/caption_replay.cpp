@@ -3,7 +3,7 @@
 
 #include "gui/app/caption_replay.h"
 
-#include "gui/stage/shown_flight.h"
+#include "gui/views/ring/shown_flight.h"
 
 #include <algorithm>
 #include <utility>

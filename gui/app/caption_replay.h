@@ -6,7 +6,7 @@
 // at the end. The cluster keeps running. Use it on the GUI thread.
 #pragma once
 
-#include "gui/models/session_model.h"
+#include "gui/session/models/session_model.h"
 
 #include <QObject>
 #include <QTimer>

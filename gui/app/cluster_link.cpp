@@ -13,7 +13,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/cluster_connector.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/text/say.h"
 
 #include <QFileInfo>
 

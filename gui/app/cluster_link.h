@@ -8,7 +8,7 @@
 #include "cluster/control/connect/connect.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/live_feed.h"
-#include "gui/models/session.h"
+#include "gui/session/models/session.h"
 
 #include <QObject>
 

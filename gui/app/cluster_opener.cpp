@@ -5,11 +5,11 @@
 
 #include "cluster/control/engine.h"
 #include "cluster/control/spec/paths.h"
-#include "gui/models/offline_paths.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/typed_path.h"
-#include "gui/view/size_text.h"
+#include "gui/kit/canvas/size_text.h"
+#include "gui/session/models/offline_paths.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/typed_path.h"
 
 #include <QDir>
 #include <QFileInfo>

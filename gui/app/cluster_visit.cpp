@@ -3,7 +3,7 @@
 
 #include "gui/app/cluster_visit.h"
 
-#include "gui/models/text/say.h"
+#include "gui/session/models/text/say.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "gui/app/exercise_host.h"
 
 #include "cluster/observe/trace/trace_file.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/text/say.h"
 
 #include <QCoreApplication>
 

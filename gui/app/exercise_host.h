@@ -6,8 +6,8 @@
 #pragma once
 
 #include "gui/app/window_content.h"
-#include "gui/exercises/student/exercise_runner.h"
-#include "gui/exercises/teacher/grade_book.h"
+#include "gui/teaching/exercises/student/exercise_runner.h"
+#include "gui/teaching/exercises/teacher/grade_book.h"
 
 #include <QObject>
 

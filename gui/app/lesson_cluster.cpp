@@ -4,7 +4,7 @@
 #include "gui/app/lesson_cluster.h"
 
 #include "cluster/control/temporary_cluster.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/text/say.h"
 
 #include <utility>
 

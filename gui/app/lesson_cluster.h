@@ -6,8 +6,8 @@
 
 #include "gui/app/second_cluster.h"
 #include "gui/app/window_content.h"
-#include "gui/laboratory/laboratory.h"
-#include "gui/lessons/lesson_player.h"
+#include "gui/teaching/laboratory/laboratory.h"
+#include "gui/teaching/lessons/lesson_player.h"
 
 #include <QObject>
 

@@ -11,9 +11,9 @@
 #include "gui/app/picture_run.h"
 #include "gui/app/quit_signals.h"
 #include "gui/app/window.h"
-#include "gui/document/draw_page_main.h"
-#include "gui/models/settings.h"
-#include "gui/models/text/language.h"
+#include "gui/export/document/draw_page_main.h"
+#include "gui/session/models/settings.h"
+#include "gui/session/models/text/language.h"
 
 #include <QGuiApplication>
 

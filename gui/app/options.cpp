@@ -5,10 +5,10 @@
 
 #include "gui/app/option_table.h"
 #include "gui/app/workspaces/workspace_navigator.h"
-#include "gui/files/path_kind.h"
-#include "gui/models/settings.h"
-#include "gui/models/text/typed_path.h"
-#include "gui/views/view_list.h"
+#include "gui/session/files/path_kind.h"
+#include "gui/session/models/settings.h"
+#include "gui/session/models/text/typed_path.h"
+#include "gui/views/host/view_list.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

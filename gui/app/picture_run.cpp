@@ -3,8 +3,8 @@
 
 #include "gui/app/picture_run.h"
 
-#include "gui/models/state_json.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/state_json.h"
+#include "gui/session/models/text/say.h"
 
 #include <QCoreApplication>
 #include <QTimer>

@@ -7,7 +7,7 @@
 
 #include "gui/app/options.h"
 #include "gui/app/window.h"
-#include "gui/export/exporter.h"
+#include "gui/export/capture/exporter.h"
 
 #include <QObject>
 

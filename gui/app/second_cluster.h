@@ -6,7 +6,7 @@
 #pragma once
 
 #include "gui/app/cluster_link.h"
-#include "gui/models/time/shared_clock.h"
+#include "gui/session/models/time/shared_clock.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>

@@ -4,10 +4,10 @@
 #include "gui/app/window.h"
 
 #include "gui/app/options.h"
-#include "gui/models/text/language.h"
-#include "gui/theme/clip.h"
-#include "gui/theme/theme.h"
-#include "gui/views/view_list.h"
+#include "gui/kit/theme/clip.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/host/view_list.h"
 
 #include <QGuiApplication>
 #include <QImage>

@@ -7,7 +7,7 @@
 #include "cluster/base/result.h"
 #include "gui/app/cluster_opener.h"
 #include "gui/app/key_places.h"
-#include "gui/models/session.h"
+#include "gui/session/models/session.h"
 
 #include <QJsonObject>
 #include <QQmlApplicationEngine>

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/client/etcd_client.h"
-#include "gui/models/node_knowledge.h"
+#include "gui/session/models/node_knowledge.h"
 
 #include <map>
 

@@ -5,7 +5,7 @@
 // million events. Times are processor times, which other programs disturb little. Without a window; what a frame costs
 // is measured by show_synthetic.
 #include "cluster/base/rng.h"
-#include "gui/models/session.h"
+#include "gui/session/models/session.h"
 #include "tests/bench/resident_memory.h"
 #include "tests/observe/synthetic_cluster.h"
 

@@ -11,7 +11,7 @@ target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic r
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
 target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplication> <QJsonDocument> <QJsonObject> <QQmlEngine> <QQuickItem>
-  <QQuickWindow> <gui/models/session.h>)
+  <QQuickWindow> <gui/session/models/session.h>)
 
 # It uses the namespace observe, whose names would clash with those of the sources after it.
 set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -4,9 +4,9 @@
 // These tests use the welcome screen, the lesson browser and the palette's topic search with the keyboard.
 #include "cluster/course/thumbnail.h"
 #include "gui/app/options.h"
-#include "gui/browser/browser_state.h"
-#include "gui/browser/thumbnail_icons.h"
-#include "gui/laboratory/laboratory.h"
+#include "gui/teaching/browser/browser_state.h"
+#include "gui/teaching/browser/thumbnail_icons.h"
+#include "gui/teaching/laboratory/laboratory.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

@@ -4,9 +4,9 @@
 // The app in Simplified Chinese: each text has a translation with the same places for values, typeset in one way, and
 // it fits wherever the English one does.
 #include "gui/app/window.h"
-#include "gui/models/text/language.h"
-#include "gui/models/text/say.h"
-#include "gui/theme/theme.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/language.h"
+#include "gui/session/models/text/say.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/observe/synthetic_cluster.h"

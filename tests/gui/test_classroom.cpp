@@ -4,7 +4,7 @@
 // What classrooms have: other keyboards, small screens, desktops that fall asleep.
 #include "gui/app/awake.h"
 #include "gui/app/key_places.h"
-#include "gui/models/text/typed_path.h"
+#include "gui/session/models/text/typed_path.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

@@ -4,9 +4,9 @@
 // Nobody needs to see all colours. Every sign is drawn as people without one kind of cone see it (Machado, Oliveira and
 // Fernandes 2009, severity 1), in both themes; any two signs must still look different, by what is left of their
 // colours or by their shapes.
-#include "gui/glyphs/legend_sign.h"
-#include "gui/glyphs/message_glyphs.h"
-#include "gui/theme/theme.h"
+#include "gui/kit/glyphs/legend_sign.h"
+#include "gui/kit/glyphs/message_glyphs.h"
+#include "gui/kit/theme/theme.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
 

@@ -4,11 +4,11 @@
 // These tests run the whole app with --connect against a real etcd.
 #include "cluster/client/http_get.h"
 #include "gui/app/application.h"
-#include "gui/keys/history/key_history.h"
-#include "gui/keys/tree/key_tree.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/snapshot/snapshot_saver.h"
 #include "gui/panels/watches/watch_model.h"
+#include "gui/workspaces/keys/history/key_history.h"
+#include "gui/workspaces/keys/tree/key_tree.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/shown_item.h"
 #include "tests/inspect/etcd_process.h"

@@ -8,7 +8,7 @@
 #include "cluster/storage/wal/wal.h"
 #include "gui/app/frame_stats.h"
 #include "gui/app/window.h"
-#include "gui/models/time/frame_pacing.h"
+#include "gui/session/models/time/frame_pacing.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

@@ -4,9 +4,9 @@
 // Playhead, queue, feed and session on made-up events and a cluster that only takes notes.
 #include "cluster/base/clock.h"
 #include "gui/app/options.h"
-#include "gui/models/session.h"
-#include "gui/models/state_json.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/session.h"
+#include "gui/session/models/state_json.h"
+#include "gui/session/models/text/time_text.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/observe/synthetic_cluster.h"

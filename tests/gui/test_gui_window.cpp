@@ -3,9 +3,9 @@
 
 // The whole window on a model cluster, without a display: it loads without a complaint, shows something, and its keys
 // and its pointer do what they say.
-#include "gui/stage/stage_item.h"
-#include "gui/theme/theme.h"
-#include "gui/timeline/timeline_item.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/stage_item.h"
+#include "gui/views/timeline/timeline_item.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

@@ -3,10 +3,10 @@
 
 // The people in front of the window: the palette finds everything and does what can be done, words are explained where
 // they stand, the class has a window of its own.
-#include "gui/guide/fuzzy_order.h"
-#include "gui/guide/glossary.h"
-#include "gui/guide/term_pointer.h"
-#include "gui/stage/stage_item.h"
+#include "gui/teaching/guide/fuzzy_order.h"
+#include "gui/teaching/guide/glossary.h"
+#include "gui/teaching/guide/term_pointer.h"
+#include "gui/views/ring/stage_item.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

@@ -3,9 +3,9 @@
 
 // All of the window goes without a mouse, and without seeing well: keys, focus, names for screen readers, less motion.
 #include "gui/app/options.h"
-#include "gui/stage/stage_item.h"
-#include "gui/theme/theme.h"
-#include "gui/timeline/timeline_item.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/stage_item.h"
+#include "gui/views/timeline/timeline_item.h"
 #include "tests/gui/text_walk.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"

@@ -6,10 +6,10 @@
 #include "cluster/base/rng.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/keys/recorded_store.h"
-#include "gui/keys/history/key_axis.h"
-#include "gui/keys/history/key_history.h"
-#include "gui/keys/tree/key_rows.h"
-#include "gui/keys/value/value_lines.h"
+#include "gui/workspaces/keys/history/key_axis.h"
+#include "gui/workspaces/keys/history/key_history.h"
+#include "gui/workspaces/keys/tree/key_rows.h"
+#include "gui/workspaces/keys/value/value_lines.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

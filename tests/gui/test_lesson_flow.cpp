@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check how a lesson moves on screen: the hidden setup, the queued Next key, and the steady stage.
-#include "gui/theme/theme.h"
+#include "gui/kit/theme/theme.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 

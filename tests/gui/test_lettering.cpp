@@ -3,7 +3,7 @@
 
 // Texts that are put together from letters: they look as if painted whole, stand on whole device pixels, and keep to
 // their boxes.
-#include "gui/theme/glyph_sheet.h"
+#include "gui/kit/theme/glyph_sheet.h"
 #include "tests/runner/test_class.h"
 
 #include <QPainter>

@@ -3,8 +3,8 @@
 
 // The picture of the logs: what it says of a state, and where it puts it.
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/logs/matrix_frame.h"
-#include "gui/views/view_item.h"
+#include "gui/views/host/view_item.h"
+#include "gui/views/logs/matrix_frame.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

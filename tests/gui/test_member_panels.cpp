@@ -4,7 +4,7 @@
 // What the Node, Members and Security tabs make of the observed state: whose majority is needed, how fast a member is,
 // what a terminal gets, which certificate ends soon.
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/models/text/language.h"
+#include "gui/kit/canvas/size_text.h"
 #include "gui/panels/members/member_words.h"
 #include "gui/panels/members/membership.h"
 #include "gui/panels/members/security_view.h"
@@ -12,7 +12,7 @@
 #include "gui/panels/node/node_facts.h"
 #include "gui/panels/node/process_figures.h"
 #include "gui/panels/node/terminal.h"
-#include "gui/view/size_text.h"
+#include "gui/session/models/text/language.h"
 #include "tests/runner/test_class.h"
 
 #include <QDateTime>

@@ -7,14 +7,14 @@
 #include "gui/app/caption.h"
 #include "gui/app/opening/new_cluster_form.h"
 #include "gui/app/options.h"
-#include "gui/models/state_json.h"
 #include "gui/panels/log/log_model.h"
 #include "gui/panels/members/members_view.h"
 #include "gui/panels/node/node_view.h"
 #include "gui/panels/rules/rule_model.h"
 #include "gui/panels/security/users_view.h"
 #include "gui/panels/watches/lease_view.h"
-#include "gui/widgets/cluster_capabilities.h"
+#include "gui/session/models/state_json.h"
+#include "gui/session/widgets/cluster_capabilities.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>

@@ -5,9 +5,9 @@
 #include "gui/app/cluster_opener.h"
 #include "gui/app/opening/parse_addresses.h"
 #include "gui/app/options.h"
-#include "gui/files/file_list.h"
-#include "gui/keys/source/retry_timer.h"
-#include "gui/models/api_endpoints.h"
+#include "gui/session/files/file_list.h"
+#include "gui/session/models/api_endpoints.h"
+#include "gui/workspaces/keys/source/retry_timer.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>

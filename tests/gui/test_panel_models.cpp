@@ -3,9 +3,9 @@
 
 // The models of the Watches and Rules tabs: rows change by the smallest steps, and say so rightly.
 #include "cluster/observe/feed/feed.h"
-#include "gui/models/feed_model.h"
 #include "gui/panels/rules/rule_model.h"
 #include "gui/panels/watches/watch_model.h"
+#include "gui/session/models/feed_model.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

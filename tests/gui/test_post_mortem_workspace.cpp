@@ -4,8 +4,8 @@
 // These tests drive the post-mortem workspace on data directories that are written for the purpose.
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/controller.h"
-#include "gui/postmortem/logs/log_layout.h"
-#include "gui/postmortem/post_mortem.h"
+#include "gui/workspaces/postmortem/logs/log_layout.h"
+#include "gui/workspaces/postmortem/post_mortem.h"
 #include "tests/gui/shown_item.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"

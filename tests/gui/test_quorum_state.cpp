@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/models/quorum.h"
+#include "gui/session/models/quorum.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>

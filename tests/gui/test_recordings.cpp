@@ -3,7 +3,7 @@
 
 // Recordings in the app: they play while they are read, and know the time of day.
 #include "cluster/observe/trace/history_copy.h"
-#include "gui/models/session.h"
+#include "gui/session/models/session.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that QML receives typed rows by name and is notified only of differences.
-#include "gui/models/row_model.h"
+#include "gui/session/models/row_model.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

@@ -5,8 +5,8 @@
 #include "cluster/telemetry/old_summaries.h"
 #include "gui/app/caption.h"
 #include "gui/app/leadership.h"
-#include "gui/stage/layout_search.h"
-#include "gui/stage/value_cells.h"
+#include "gui/views/ring/layout_search.h"
+#include "gui/views/ring/value_cells.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What is remembered comes back; what is not a value of a setting counts as not remembered.
-#include "gui/lessons/lesson_progress.h"
-#include "gui/models/settings.h"
+#include "gui/session/models/settings.h"
+#include "gui/teaching/lessons/lesson_progress.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 

@@ -3,7 +3,7 @@
 
 // These tests check that repainting only the changed tiles gives the same image as painting everything.
 #include "cluster/base/rng.h"
-#include "gui/theme/shape_raster.h"
+#include "gui/kit/theme/shape_raster.h"
 #include "tests/runner/test_class.h"
 
 #include <QPainter>

@@ -6,9 +6,9 @@
 #include "cluster/client/txn.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "gui/app/cluster_link.h"
-#include "gui/keys/history/key_axis.h"
-#include "gui/keys/tree/key_tree.h"
 #include "gui/panels/storage/storage_view.h"
+#include "gui/workspaces/keys/history/key_axis.h"
+#include "gui/workspaces/keys/tree/key_tree.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
 

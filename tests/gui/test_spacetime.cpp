@@ -3,8 +3,8 @@
 
 // The space-time picture: its scale, and what is lit, found and kept, on a model cluster.
 #include "cluster/base/clock.h"
-#include "gui/models/session.h"
-#include "gui/spacetime/spacetime_item.h"
+#include "gui/session/models/session.h"
+#include "gui/views/spacetime/spacetime_item.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

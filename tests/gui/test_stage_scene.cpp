@@ -3,8 +3,8 @@
 
 // The stage as it is drawn: every text on it is large enough, stands out from what is under it, and covers no other.
 #include "cluster/base/clock.h"
-#include "gui/stage/stage_item.h"
-#include "gui/theme/theme.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/stage_item.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/observe/synthetic_cluster.h"

@@ -4,13 +4,13 @@
 // The models of the Watches, Leases and Storage tabs, on recordings of a few events.
 #include "cluster/base/clock.h"
 #include "cluster/keys/lagging_read.h"
-#include "gui/models/app_watch_id.h"
 #include "gui/panels/storage/key_rows_view.h"
 #include "gui/panels/storage/storage_figures.h"
 #include "gui/panels/storage/storage_view.h"
 #include "gui/panels/watches/lease_view.h"
 #include "gui/panels/watches/watch_latency_plot.h"
 #include "gui/panels/watches/watch_view.h"
+#include "gui/session/models/app_watch_id.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

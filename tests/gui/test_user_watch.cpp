@@ -4,8 +4,8 @@
 // These tests check the watches of the Watches tab on real nodes.
 #include "cluster/base/clock.h"
 #include "gui/app/cluster_link.h"
-#include "gui/models/app_watch_id.h"
-#include "gui/models/session.h"
+#include "gui/session/models/app_watch_id.h"
+#include "gui/session/models/session.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
 

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The bytes that a person types or pastes are the bytes that are written.
-#include "gui/keys/edit/value_text.h"
-#include "gui/models/text/typed_bytes.h"
+#include "gui/session/models/text/typed_bytes.h"
+#include "gui/workspaces/keys/edit/value_text.h"
 #include "tests/runner/test_class.h"
 
 #include <QClipboard>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check what a session passes to the stage views: the options, the playback state and the selection.
-#include "gui/models/view_input.h"
+#include "gui/session/models/view_input.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/observe/synthetic_storage.h"
 #include "tests/runner/test_class.h"

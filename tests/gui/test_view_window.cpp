@@ -3,9 +3,9 @@
 
 // These tests check the registered views in the main window: the switch, the pointer, the keyboard and "Why?".
 #include "gui/app/options.h"
-#include "gui/theme/lettering.h"
-#include "gui/views/view_item.h"
-#include "gui/views/view_list.h"
+#include "gui/kit/theme/lettering.h"
+#include "gui/views/host/view_item.h"
+#include "gui/views/host/view_list.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

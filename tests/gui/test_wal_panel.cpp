@@ -8,11 +8,11 @@
 #include "cluster/telemetry/old_summaries.h"
 #include "gui/app/window.h"
 #include "gui/panels/log/log_model.h"
-#include "gui/wal/disk_moment.h"
-#include "gui/wal/record_bytes.h"
-#include "gui/wal/state_plot.h"
-#include "gui/wal/wal_model.h"
-#include "gui/wal/workspace/record_list.h"
+#include "gui/workspaces/wal/disk_moment.h"
+#include "gui/workspaces/wal/record_bytes.h"
+#include "gui/workspaces/wal/state_plot.h"
+#include "gui/workspaces/wal/wal_model.h"
+#include "gui/workspaces/wal/workspace/record_list.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests show that each check of the lesson layout test can fail, and that a sound layout passes.
-#include "gui/theme/shape_item.h"
+#include "gui/kit/theme/shape_item.h"
 #include "tests/gui/layout/window_faults.h"
 #include "tests/runner/test_class.h"
 

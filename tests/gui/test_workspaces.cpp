@@ -7,8 +7,8 @@
 #include "gui/app/opening/opening.h"
 #include "gui/app/options.h"
 #include "gui/app/workspaces/workspace_navigator.h"
-#include "gui/models/offline_paths.h"
-#include "gui/models/state_json.h"
+#include "gui/session/models/offline_paths.h"
+#include "gui/session/models/state_json.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 

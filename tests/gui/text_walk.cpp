@@ -3,7 +3,7 @@
 
 #include "tests/gui/text_walk.h"
 
-#include "gui/theme/shape_item.h"
+#include "gui/kit/theme/shape_item.h"
 #include "tests/runner/paths.h"
 
 #include <QAccessible>

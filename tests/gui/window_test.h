@@ -8,7 +8,7 @@
 
 #include "cluster/base/clock.h"
 #include "gui/app/window.h"
-#include "gui/lessons/lesson_player.h"
+#include "gui/teaching/lessons/lesson_player.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/observe/synthetic_cluster.h"
@@ -45,7 +45,8 @@ protected:
         qInstallMessageHandler(keepWarning);
         m_now = m_model.startNs + 10 * base::kSecond;
         m_session = std::make_unique<Session>([this] { return m_now; });
-        m_lessons = std::make_unique<LessonPlayer>(*m_session, [this] { return m_now; }, std::move(store));
+        m_lessons = std::make_unique<LessonPlayer>(
+            *m_session, [this] { return m_now; }, std::move(store));
         m_opener = std::make_unique<ClusterOpener>();
         m_cluster = std::make_shared<testing::FakeCluster>();
         if (withCluster) startModelCluster();

@@ -4,9 +4,9 @@
 // This program is a native build of the player's code, whose output must match the browser's.
 // Usage: answer_states RECORDING BEGIN_NS    reads lines of "TIME state" or "TIME VIEW" from stdin, and prints for each
 // the cluster's state or the view's text
-#include "gui/models/text/language.h"
-#include "gui/page/player/json.h"
-#include "gui/page/player/scene.h"
+#include "gui/export/page/player/json.h"
+#include "gui/export/page/player/scene.h"
+#include "gui/session/models/text/language.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "gui/page"))
+sys.path.insert(0, str(ROOT / "gui/export/page"))
 import player_inputs  # noqa: E402
 
 CHINESE = "resources/translations/raftarium_zh_CN.ts"
@@ -43,22 +43,22 @@ class PlayerInputsTest(unittest.TestCase):
         self.assertTrue(self.changes_checksum(catalog, "%n client is watching", "One client is watching"))
 
     def test_standin_header_without_extension(self) -> None:
-        self.assertTrue(self.changes_checksum("gui/page/standin/QObject", "Q_GADGET", "Q_GADGET public:"))
+        self.assertTrue(self.changes_checksum("gui/export/page/standin/QObject", "Q_GADGET", "Q_GADGET public:"))
 
     def test_header_that_is_only_included(self) -> None:
-        self.assertTrue(self.changes_checksum("gui/theme/lettering.h", "pixels = 15", "pixels = 16"))
+        self.assertTrue(self.changes_checksum("gui/kit/theme/lettering.h", "pixels = 15", "pixels = 16"))
 
     def test_proto(self) -> None:
         self.assertTrue(self.changes_checksum("proto/raftarium/trace.proto", "accent = 4", "accent = 14"))
 
     def test_space_in_a_string(self) -> None:
-        self.assertTrue(self.changes_checksum("gui/stage/ring_watchers.cpp", '" = "', '"="'))
+        self.assertTrue(self.changes_checksum("gui/views/ring/ring_watchers.cpp", '" = "', '"="'))
 
     def test_comment(self) -> None:
-        self.assertFalse(self.changes_checksum("gui/stage/ring_view.h", "// The Ring view", "//  This view"))
+        self.assertFalse(self.changes_checksum("gui/views/ring/ring_view.h", "// The Ring view", "//  This view"))
 
     def test_code_that_only_the_app_uses(self) -> None:
-        self.assertFalse(self.changes_checksum("gui/stage/stage_notes.cpp", "kLinksMost = 4", "kLinksMost = 5"))
+        self.assertFalse(self.changes_checksum("gui/views/ring/stage_notes.cpp", "kLinksMost = 4", "kLinksMost = 5"))
 
     def test_translation_that_only_the_app_uses(self) -> None:
         self.assertFalse(self.changes_checksum(CHINESE, "<source>Watch in slow motion<", "<source>Slow motion<"))

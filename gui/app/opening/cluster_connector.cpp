@@ -3,7 +3,7 @@
 
 #include "gui/app/opening/cluster_connector.h"
 
-#include "gui/models/on_pool.h"
+#include "gui/session/models/on_pool.h"
 
 #include <memory>
 #include <utility>

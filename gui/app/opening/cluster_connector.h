@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/control/connect/connect.h"
-#include "gui/models/latest_task.h"
+#include "gui/session/models/latest_task.h"
 
 #include <QObject>
 

@@ -4,9 +4,9 @@
 #include "gui/app/opening/etcd_choice.h"
 
 #include "cluster/control/etcd_program.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/typed_path.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/typed_path.h"
 
 namespace raftarium::gui {
 

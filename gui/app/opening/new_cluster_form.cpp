@@ -7,9 +7,9 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"
-#include "gui/models/text/pace_text.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/typed_path.h"
+#include "gui/session/models/text/pace_text.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/typed_path.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

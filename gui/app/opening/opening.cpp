@@ -8,10 +8,10 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/observe/trace/trace_file.h"
-#include "gui/exercises/student/exercise_runner.h"
-#include "gui/models/offline_paths.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/offline_paths.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
+#include "gui/teaching/exercises/student/exercise_runner.h"
 
 #include <QDir>
 #include <QFileInfo>

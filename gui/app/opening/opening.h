@@ -9,8 +9,8 @@
 #include "gui/app/cluster_visit.h"
 #include "gui/app/opening/cluster_connector.h"
 #include "gui/app/window_content.h"
-#include "gui/models/latest_task.h"
-#include "gui/models/settings.h"
+#include "gui/session/models/latest_task.h"
+#include "gui/session/models/settings.h"
 
 #include <QObject>
 #include <QSettings>

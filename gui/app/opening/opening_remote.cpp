@@ -3,7 +3,7 @@
 
 // This file holds the part of Opening that connects to a running cluster, joins it, and disconnects from it.
 #include "gui/app/opening/opening.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/text/say.h"
 
 #include <utility>
 

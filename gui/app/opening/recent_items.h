@@ -4,8 +4,8 @@
 // RecentItem describes a recently opened cluster, file or address so that it can be opened again.
 #pragma once
 
-#include "gui/files/path_kind.h"
-#include "gui/models/row_model.h"
+#include "gui/session/files/path_kind.h"
+#include "gui/session/models/row_model.h"
 
 #include <QString>
 #include <QStringList>

@@ -4,7 +4,7 @@
 // RemoteAccess controls writes to a remote cluster. The connection is read-only until the user allows writes.
 #pragma once
 
-#include "gui/models/session_model.h"
+#include "gui/session/models/session_model.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>

@@ -5,9 +5,9 @@
 
 #include "cluster/control/action/command_text.h"
 #include "gui/app/opening/parse_addresses.h"
-#include "gui/models/text/byte_text.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/typed_path.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/typed_path.h"
 
 #include <QFileInfo>
 

@@ -4,7 +4,7 @@
 // RunningNodes counts the nodes that are up at the playhead, and those that cannot be reached.
 #pragma once
 
-#include "gui/models/session_model.h"
+#include "gui/session/models/session_model.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>

@@ -5,7 +5,7 @@
 // the way back.
 #pragma once
 
-#include "gui/models/session_model.h"
+#include "gui/session/models/session_model.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>

@@ -4,8 +4,8 @@
 #include "gui/panels/console/console_model.h"
 
 #include "cluster/control/action/command_text.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

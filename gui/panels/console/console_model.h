@@ -7,9 +7,9 @@
 // GUI thread, and never waits.
 #pragma once
 
-#include "gui/models/followed_session.h"
 #include "gui/panels/console/command_tree.h"
 #include "gui/panels/console/console_text.h"
+#include "gui/session/models/followed_session.h"
 
 #include <QAbstractListModel>
 #include <QElapsedTimer>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/log/entry_holders.h"
 
-#include "gui/glyphs/entry_cell.h"
-#include "gui/theme/theme.h"
+#include "gui/kit/glyphs/entry_cell.h"
+#include "gui/kit/theme/theme.h"
 
 #include <algorithm>
 

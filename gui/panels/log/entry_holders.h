@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Who has a log entry: a cell for each member, which looks as everywhere (gui/glyphs/entry_cell.h).
+// Who has a log entry: a cell for each member, which looks as everywhere (gui/kit/glyphs/entry_cell.h).
 #pragma once
 
-#include "gui/theme/shape_item.h"
+#include "gui/kit/theme/shape_item.h"
 
 #include <QtQml/qqmlregistration.h>
 

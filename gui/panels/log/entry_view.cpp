@@ -5,9 +5,9 @@
 
 #include "cluster/observe/causes/why.h"
 #include "cluster/telemetry/operation_text.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/say.h"
-#include "gui/widgets/with_names.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/widgets/with_names.h"
 
 #include <algorithm>
 #include <vector>

@@ -4,7 +4,7 @@
 // The selected log entry in full: what it asks for, how far it has come, and why it is not committed. GUI thread.
 #pragma once
 
-#include "gui/models/session_model.h"
+#include "gui/session/models/session_model.h"
 
 #include <QElapsedTimer>
 #include <QObject>

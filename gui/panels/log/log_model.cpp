@@ -4,8 +4,8 @@
 #include "gui/panels/log/log_model.h"
 
 #include "cluster/telemetry/operation_text.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/widgets/with_names.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/widgets/with_names.h"
 
 #include <algorithm>
 #include <iterator>

@@ -4,7 +4,7 @@
 // The log of the selected member at the playhead: its entries, how far each has come, and who else has it. GUI thread.
 #pragma once
 
-#include "gui/models/followed_session.h"
+#include "gui/session/models/followed_session.h"
 
 #include <QAbstractListModel>
 #include <QElapsedTimer>

@@ -4,7 +4,7 @@
 // These value types carry the contents of the Members tab to QML.
 #pragma once
 
-#include "gui/models/node_process.h"
+#include "gui/session/models/node_process.h"
 
 #include <QObject>
 #include <QString>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/members/member_status_poller.h"
 
-#include "gui/models/node_knowledge.h"
-#include "gui/models/on_pool.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/on_pool.h"
 
 #include <utility>
 

@@ -4,12 +4,12 @@
 #include "gui/panels/members/members_view.h"
 
 #include "cluster/base/coding.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/role_text.h"
-#include "gui/models/text/say.h"
+#include "gui/kit/canvas/size_text.h"
 #include "gui/panels/members/member_words.h"
 #include "gui/panels/node/node_facts.h"
-#include "gui/view/size_text.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/role_text.h"
+#include "gui/session/models/text/say.h"
 
 #include <algorithm>
 

@@ -5,13 +5,13 @@
 // person does here acts on the cluster as it is now.
 #pragma once
 
-#include "gui/models/row_model.h"
 #include "gui/panels/members/member_rows.h"
 #include "gui/panels/members/member_status_poller.h"
 #include "gui/panels/members/membership.h"
 #include "gui/panels/members/promotion.h"
 #include "gui/panels/node/last_heard.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/models/row_model.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 namespace raftarium::gui {
 

@@ -4,8 +4,8 @@
 #include "gui/panels/members/promotion.h"
 
 #include "cluster/base/clock.h"
-#include "gui/models/text/time_text.h"
 #include "gui/panels/members/membership.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 // when the window is back at now.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/session/models/session.h"
 
 #include <QElapsedTimer>
 #include <QObject>

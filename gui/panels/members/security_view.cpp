@@ -4,9 +4,9 @@
 #include "gui/panels/members/security_view.h"
 
 #include "cluster/control/action/command_text.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
 
 #include <QDateTime>
 

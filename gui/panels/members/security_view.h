@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/control/tls_report.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QElapsedTimer>
 #include <QStringList>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/node/latency_plot.h"
 
+#include "gui/kit/theme/theme.h"
 #include "gui/panels/node/latency_window.h"
-#include "gui/theme/theme.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // Draws the bars of a LatencyView, and the line that 99 % of what they stand for does not pass.
 #pragma once
 
-#include "gui/theme/shape_item.h"
+#include "gui/kit/theme/shape_item.h"
 
 #include <QVariantMap>
 #include <QtQml/qqmlregistration.h>

@@ -3,7 +3,7 @@
 
 #include "gui/panels/node/latency_view.h"
 
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 #include <map>

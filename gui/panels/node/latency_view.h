@@ -6,7 +6,7 @@
 #pragma once
 
 #include "gui/panels/node/latency_window.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QVariantList>
 

@@ -3,10 +3,10 @@
 
 #include "gui/panels/node/node_view.h"
 
-#include "gui/models/text/role_text.h"
-#include "gui/models/text/time_text.h"
 #include "gui/panels/node/node_facts.h"
-#include "gui/stage/link_state.h"
+#include "gui/session/models/text/role_text.h"
+#include "gui/session/models/text/time_text.h"
+#include "gui/views/ring/link_state.h"
 
 #include <algorithm>
 #include <tuple>

@@ -4,11 +4,11 @@
 // The selected node at the playhead, as the panels show it.
 #pragma once
 
-#include "gui/models/node_process.h"
-#include "gui/models/row_model.h"
 #include "gui/panels/node/fact_sources.h"
 #include "gui/panels/node/last_heard.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/models/node_process.h"
+#include "gui/session/models/row_model.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QStringList>
 #include <QVariantList>
@@ -24,7 +24,7 @@ class NodeView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(QString endpoint READ endpoint NOTIFY changed)
     Q_PROPERTY(QString peerUrl READ peerUrl NOTIFY changed)  // by which the cluster knows it
     Q_PROPERTY(bool known READ known NOTIFY changed)         // it reports; else the rest is its last known state
-    Q_PROPERTY(QString role READ role NOTIFY changed)        // "leader", see gui/models/text/role_text.h
+    Q_PROPERTY(QString role READ role NOTIFY changed)        // "leader", see gui/session/models/text/role_text.h
     Q_PROPERTY(raftarium::gui::NodeProcess::State process READ process NOTIFY changed)
     Q_PROPERTY(QString processText READ processText NOTIFY changed)  // how it ended
     Q_PROPERTY(double term READ term NOTIFY changed)

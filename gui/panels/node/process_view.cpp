@@ -6,10 +6,10 @@
 #include "cluster/base/clock.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/time_text.h"
+#include "gui/kit/canvas/size_text.h"
 #include "gui/panels/node/terminal.h"
-#include "gui/view/size_text.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <QCoreApplication>
 

@@ -3,9 +3,9 @@
 
 #include "gui/panels/rules/rule_model.h"
 
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 

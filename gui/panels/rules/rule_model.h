@@ -6,8 +6,8 @@
 #pragma once
 
 #include "cluster/observe/rules/rule_book.h"
-#include "gui/models/row_model.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/models/row_model.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QVariantList>
 #include <QtQml/qqmlregistration.h>

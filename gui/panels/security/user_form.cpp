@@ -4,8 +4,8 @@
 #include "gui/panels/security/user_form.h"
 
 #include "cluster/client/etcd_client.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
 
 #include <QStringList>
 

@@ -5,8 +5,8 @@
 // and performs the change.
 #pragma once
 
-#include "gui/models/session.h"
 #include "gui/panels/security/user_command.h"
+#include "gui/session/models/session.h"
 
 #include <QObject>
 #include <QPointer>

@@ -6,8 +6,8 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/control/spec/login.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/say.h"
 
 #include <algorithm>
 

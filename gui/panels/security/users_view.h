@@ -8,10 +8,10 @@
 #pragma once
 
 #include "cluster/client/users_client.h"
-#include "gui/models/latest_task.h"
-#include "gui/models/row_model.h"
 #include "gui/panels/security/user_rows.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/models/latest_task.h"
+#include "gui/session/models/row_model.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <optional>
 #include <string>

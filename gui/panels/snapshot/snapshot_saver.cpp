@@ -4,11 +4,11 @@
 #include "gui/panels/snapshot/snapshot_saver.h"
 
 #include "cluster/control/action/command_text.h"
-#include "gui/files/private_file.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/typed_path.h"
-#include "gui/view/size_text.h"
+#include "gui/kit/canvas/size_text.h"
+#include "gui/session/files/private_file.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/typed_path.h"
 
 #include <QCryptographicHash>
 #include <QDate>

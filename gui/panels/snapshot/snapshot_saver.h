@@ -5,7 +5,7 @@
 // only by a complete, verified snapshot.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/session/models/session.h"
 
 #include <QObject>
 #include <QPointer>

@@ -3,7 +3,7 @@
 
 #include "gui/panels/storage/fill_bar.h"
 
-#include "gui/theme/theme.h"
+#include "gui/kit/theme/theme.h"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 // A bar of what fills a store: newest versions, old ones, the rest, and free pages, which are hatched.
 #pragma once
 
+#include "gui/kit/theme/shape_item.h"
 #include "gui/panels/storage/storage_rows.h"
-#include "gui/theme/shape_item.h"
 
 namespace raftarium::gui {
 

@@ -5,9 +5,9 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/observe/store_events.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/byte_text.h"
-#include "gui/models/text/say.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/say.h"
 
 #include <algorithm>
 

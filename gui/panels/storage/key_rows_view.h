@@ -8,7 +8,7 @@
 
 #include "cluster/client/store_reader.h"
 #include "gui/panels/storage/storage_rows.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QElapsedTimer>
 

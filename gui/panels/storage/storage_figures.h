@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/client/store_reader.h"
-#include "gui/view/size_text.h"
+#include "gui/kit/canvas/size_text.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 // This file defines the Storage tab's typed rows for QML (see models/row_model.h).
 #pragma once
 
-#include "gui/models/row_model.h"
+#include "gui/session/models/row_model.h"
 
 #include <QString>
 

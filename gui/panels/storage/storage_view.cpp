@@ -4,9 +4,9 @@
 #include "gui/panels/storage/storage_view.h"
 
 #include "cluster/observe/store_events.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/byte_text.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 

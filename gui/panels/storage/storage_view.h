@@ -8,7 +8,7 @@
 #include "gui/panels/storage/storage_figures.h"
 #include "gui/panels/storage/storage_rows.h"
 #include "gui/panels/storage/store_poll.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QTimer>
 

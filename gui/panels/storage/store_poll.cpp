@@ -4,10 +4,10 @@
 #include "gui/panels/storage/store_poll.h"
 
 #include "cluster/client/etcd_client.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/on_pool.h"
-#include "gui/models/text/say.h"
 #include "gui/panels/status_reader.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/say.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -7,7 +7,7 @@
 
 #include "cluster/client/etcd_types.h"
 #include "cluster/client/store_reader.h"
-#include "gui/models/roster.h"
+#include "gui/session/models/roster.h"
 
 #include <functional>
 #include <memory>

@@ -4,7 +4,7 @@
 #include "gui/panels/watches/lease_poll.h"
 
 #include "cluster/base/api_error.h"
-#include "gui/models/node_knowledge.h"
+#include "gui/session/models/node_knowledge.h"
 
 #include <algorithm>
 #include <utility>

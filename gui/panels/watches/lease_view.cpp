@@ -5,10 +5,10 @@
 
 #include "cluster/base/lease_id.h"
 #include "cluster/observe/store_events.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/byte_text.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 #include <utility>

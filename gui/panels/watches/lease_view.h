@@ -8,7 +8,7 @@
 #include "cluster/observe/store_events.h"
 #include "gui/panels/watches/lease_poll.h"
 #include "gui/panels/watches/watch_rows.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <QElapsedTimer>
 

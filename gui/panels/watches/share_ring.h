@@ -4,7 +4,7 @@
 // A ring that drains: its arc is the share that is left, from twelve o'clock on.
 #pragma once
 
-#include "gui/theme/shape_item.h"
+#include "gui/kit/theme/shape_item.h"
 
 #include <QColor>
 #include <QtQml/qqmlregistration.h>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/watches/watch_latency_plot.h"
 
-#include "gui/models/text/time_text.h"
-#include "gui/theme/theme.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 #include <cmath>

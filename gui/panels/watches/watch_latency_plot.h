@@ -5,8 +5,8 @@
 // factors of ten; a bar stands at the median. Hollow dots end at the member's queue, full ones at the client.
 #pragma once
 
+#include "gui/kit/theme/shape_item.h"
 #include "gui/panels/watches/watch_view.h"
-#include "gui/theme/shape_item.h"
 
 #include <QPointer>
 #include <QVariantList>

@@ -5,10 +5,10 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/telemetry/secret_key.h"
-#include "gui/models/app_watch_id.h"
-#include "gui/models/text/byte_text.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/app_watch_id.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 #include <utility>

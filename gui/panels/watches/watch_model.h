@@ -6,7 +6,7 @@
 
 #include "cluster/client/etcd_client.h"
 #include "cluster/observe/store_events.h"
-#include "gui/models/cluster_api.h"
+#include "gui/session/models/cluster_api.h"
 
 #include <QAbstractListModel>
 #include <QPointer>

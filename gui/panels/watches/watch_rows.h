@@ -4,7 +4,7 @@
 // This file defines the typed rows of watches and leases for QML (see models/row_model.h).
 #pragma once
 
-#include "gui/models/row_model.h"
+#include "gui/session/models/row_model.h"
 
 #include <QString>
 

@@ -6,10 +6,10 @@
 #include "cluster/base/clock.h"
 #include "cluster/observe/storage/storage_names.h"
 #include "cluster/observe/storage/watch_model.h"
-#include "gui/models/app_watch_id.h"
-#include "gui/models/node_knowledge.h"
-#include "gui/models/text/byte_text.h"
-#include "gui/models/text/time_text.h"
+#include "gui/session/models/app_watch_id.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/time_text.h"
 
 #include <algorithm>
 #include <array>

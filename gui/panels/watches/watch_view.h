@@ -5,10 +5,10 @@
 #pragma once
 
 #include "cluster/observe/store_events.h"
-#include "gui/models/text/byte_text.h"
 #include "gui/panels/watches/watch_model.h"
 #include "gui/panels/watches/watch_rows.h"
-#include "gui/widgets/playhead_follower.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/widgets/playhead_follower.h"
 
 #include <array>
 #include <vector>

@@ -4,8 +4,8 @@
 #include "tests/gui/layout/lesson_driver.h"
 
 #include "cluster/lesson/library.h"
-#include "gui/lessons/lesson_player.h"
-#include "gui/models/time/frame_pulse.h"
+#include "gui/session/models/time/frame_pulse.h"
+#include "gui/teaching/lessons/lesson_player.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>

@@ -4,7 +4,7 @@
 // These functions describe where text appears and check it for faults, whether a view drew it or QML laid it out.
 #pragma once
 
-#include "gui/theme/lettering.h"
+#include "gui/kit/theme/lettering.h"
 
 #include <QRectF>
 #include <QStringList>

@@ -3,10 +3,10 @@
 
 #include "tests/gui/layout/window_contents.h"
 
-#include "gui/stage/shown_flight.h"
-#include "gui/stage/stage_item.h"
-#include "gui/theme/theme.h"
-#include "gui/view/view_metrics.h"
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/shown_flight.h"
+#include "gui/views/ring/stage_item.h"
 
 #include <QJSValue>
 #include <QPointer>

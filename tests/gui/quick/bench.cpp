@@ -4,7 +4,7 @@
 #include "tests/gui/quick/bench.h"
 
 #include "cluster/base/clock.h"
-#include "gui/theme/shape_item.h"
+#include "gui/kit/theme/shape_item.h"
 #include "tests/observe/synthetic_cluster.h"
 
 #include <QFileInfo>

@@ -6,8 +6,8 @@
 
 #include "gui/app/cluster_link.h"
 #include "gui/app/cluster_opener.h"
-#include "gui/models/session.h"
-#include "gui/models/text/language.h"
+#include "gui/session/models/session.h"
+#include "gui/session/models/text/language.h"
 #include "tests/gui/fake_cluster.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "tests/gui/views/drawn_view.h"
 
-#include "gui/view/view_metrics.h"
+#include "gui/kit/canvas/view_metrics.h"
 #include "tests/gui/layout/text_boxes.h"
 
 #include <QPainter>

@@ -4,7 +4,7 @@
 // DrawnView draws a stage view outside any window, so that tests can inspect its text, its hit areas and its pixels.
 #pragma once
 
-#include "gui/view/stage_view.h"
+#include "gui/kit/canvas/stage_view.h"
 
 #include <QImage>
 #include <QStringList>

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests draw the Disk view for scripted nodes and check its text, hit areas, motion and layout.
-#include "gui/disk/disk_view.h"
-#include "gui/models/text/language.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/disk/disk_view.h"
 #include "tests/gui/views/drawn_view.h"
 #include "tests/observe/disk_script.h"
 #include "tests/runner/test_class.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests draw the Logs view without a window or a session.
-#include "gui/logs/logs_view.h"
-#include "gui/models/text/language.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/logs/logs_view.h"
 #include "tests/gui/views/synthetic_scene.h"
 #include "tests/runner/test_class.h"
 

@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that the views draw what is known of proxied, polled and unreachable nodes, and nothing more.
-#include "gui/stage/log_window.h"
-#include "gui/stage/ring_scene.h"
-#include "gui/view/short_names.h"
-#include "gui/view/view_metrics.h"
-#include "gui/views/view_registry.h"
+#include "gui/kit/canvas/short_names.h"
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/views/host/view_registry.h"
+#include "gui/views/ring/log_window.h"
+#include "gui/views/ring/ring_scene.h"
 #include "tests/gui/views/synthetic_scene.h"
 #include "tests/observe/synthetic_evidence.h"
 #include "tests/observe/synthetic_storage.h"

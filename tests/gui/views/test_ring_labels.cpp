@@ -3,9 +3,9 @@
 
 // These tests check the ring's ballots, quorum meters and clients.
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/stage/ring_scene.h"
-#include "gui/stage/ring_view.h"
-#include "gui/view/view_metrics.h"
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/views/ring/ring_scene.h"
+#include "gui/views/ring/ring_view.h"
 #include "tests/gui/views/synthetic_scene.h"
 #include "tests/runner/test_class.h"
 

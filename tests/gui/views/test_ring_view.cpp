@@ -3,8 +3,8 @@
 
 // These tests check the Ring view, mainly its watching clients and their events.
 #include "cluster/telemetry/app_watch.h"
-#include "gui/stage/ring_scene.h"
-#include "gui/stage/ring_view.h"
+#include "gui/views/ring/ring_scene.h"
+#include "gui/views/ring/ring_view.h"
 #include "tests/gui/views/drawn_view.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"

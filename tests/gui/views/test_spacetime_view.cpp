@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests draw the Space-time view without a window or a session.
-#include "gui/models/text/language.h"
-#include "gui/spacetime/spacetime_view.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/spacetime/spacetime_view.h"
 #include "tests/gui/views/synthetic_scene.h"
 #include "tests/runner/test_class.h"
 

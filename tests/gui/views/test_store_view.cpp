@@ -3,8 +3,8 @@
 
 #include "cluster/observe/view_names.h"
 #include "cluster/telemetry/compare_failed.h"
-#include "gui/models/text/language.h"
-#include "gui/store/store_view.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/store/store_view.h"
 #include "tests/gui/views/drawn_view.h"
 #include "tests/observe/store_script.h"
 #include "tests/runner/test_class.h"

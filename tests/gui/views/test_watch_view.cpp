@@ -4,8 +4,8 @@
 // These tests draw the Watch view for the steps of the watch lesson, for a busy node and for random scenes.
 #include "cluster/base/rng.h"
 #include "cluster/telemetry/app_watch.h"
-#include "gui/models/text/language.h"
-#include "gui/watch/watch_view.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/watch/watch_view.h"
 #include "tests/gui/views/drawn_view.h"
 #include "tests/observe/watch_script.h"
 #include "tests/runner/test_class.h"

@@ -1,1 +1,0 @@
-raftarium_gui_library(disk DEPS raftarium_gui_view)

@@ -1,0 +1,1 @@
+raftarium_gui_library(canvas DEPS raftarium_gui_glyphs raftarium_gui_theme raftarium_observe)

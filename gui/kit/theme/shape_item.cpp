@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/kit/theme/shape_item.h"
+
+#include "gui/kit/theme/raster_node.h"
+
+#include <QQuickWindow>
+#include <QSGRendererInterface>
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+
+ShapeItem::ShapeItem(QQuickItem* parent) : QQuickItem(parent) { setFlag(ItemHasContents); }
+
+void ShapeItem::updatePolish() {
+    std::swap(m_shapes, m_before);
+    m_shapes.clear();
+    if (width() > 0 && height() > 0) draw(m_shapes);
+    const auto now = m_shapes.parts(), before = m_before.parts();
+    m_revisions.parts.resize(std::max(m_revisions.parts.size(), now.size()));
+    for (std::size_t i = 0; i < now.size(); ++i)
+        if (i >= before.size() || !now[i].isLike(before[i])) ++m_revisions.parts[i];
+    if (m_shapes.texts() != m_before.texts()) ++m_revisions.texts;
+}
+
+void ShapeItem::setPictureTimes(qreal times) {
+    if (times == m_pictureTimes) return;
+    m_pictureTimes = times;
+    redraw();
+}
+
+void ShapeItem::geometryChange(const QRectF& now, const QRectF& before) {
+    QQuickItem::geometryChange(now, before);
+    redraw();
+}
+
+// The software renderer cannot draw meshes.
+QSGNode* ShapeItem::paintPicture(QSGNode* old) const {
+    auto* node = old ? static_cast<RasterNode*>(old) : new RasterNode;
+    node->show(m_shapes, m_revisions, *this,
+               m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio());
+    return node;
+}
+
+QSGNode* ShapeItem::updatePaintNode(QSGNode* old, UpdatePaintNodeData*) {
+    if (window()->rendererInterface()->graphicsApi() == QSGRendererInterface::Software) return paintPicture(old);
+    auto* node = old ? static_cast<ShapeNode*>(old) : new ShapeNode;
+    const qreal ratio = m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio();
+    node->show(m_shapes, m_revisions, *window(), ratio, mapToScene({}));
+    return node;
+}
+
+}  // namespace raftarium::gui

@@ -1,1 +1,0 @@
-raftarium_gui_library(logs DEPS raftarium_gui_models raftarium_gui_view)

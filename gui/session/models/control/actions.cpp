@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/session/models/control/actions.h"
+
+#include "cluster/control/action/command_text.h"
+#include "cluster/control/action/timer_actions.h"
+#include "cluster/control/pair.h"
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/store/import_keys.h"
+#include "cluster/control/why_not.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/byte_text.h"
+#include "gui/session/models/text/say.h"
+
+#include <QClipboard>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QRegularExpression>
+#include <QStandardPaths>
+
+namespace raftarium::gui {
+
+namespace {
+
+constexpr std::size_t kValueTyped = 64 << 10;  // bytes
+constexpr int kStemMax = 34;                   // a name has up to 40 characters
+
+// Of the value that it writes into a key.
+std::size_t valueSize(const control::Action& action) {
+    return std::visit(
+        [](const auto& one) {
+            if constexpr (requires { one.value; })
+                return one.value.size();
+            else
+                return std::size_t{0};
+        },
+        action);
+}
+
+// "demo-2", where there is none of that name yet; a copy of a copy is numbered on.
+QString freeNameLike(const QString& cluster) {
+    static const QRegularExpression kNumber(QStringLiteral("-\\d+$"));
+    const QString stem = QString(cluster).remove(kNumber).left(kStemMax);
+    for (int number = 2;; ++number) {
+        const QString name = stem + QLatin1Char('-') + QString::number(number);
+        if (!QFileInfo::exists(QString::fromStdString(control::clusterDirectory(name.toStdString())))) return name;
+    }
+}
+
+Actions::Outcome applyTo(control::Cluster& cluster, const QString& copy, const control::Action& action) {
+    if (copy.isEmpty() || !control::isForBoth(action)) return cluster.apply(action);
+    const auto other = control::joinCluster(copy.toStdString());
+    if (other) return control::applyToBoth(cluster, **other, action);
+    auto outcome = cluster.apply(action);
+    return outcome ? Actions::Outcome(other.error()) : outcome;
+}
+
+}  // namespace
+
+Actions::Actions(Player& player, Roster& roster, ClusterApi& api, QObject* parent)
+    : QObject(parent), m_player(player), m_roster(roster), m_api(api) {
+    m_workers.setMaxThreadCount(2);
+}
+
+Actions::~Actions() { m_workers.waitForDone(); }
+
+void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster) {
+    m_clusterName = name;
+    m_cluster = std::move(cluster);
+    m_pending.reset();
+    m_copy.clear();
+    m_both = false;
+    emit copyChanged();
+}
+
+void Actions::act(control::Action action, Done done) {
+    if (!m_cluster) {
+        emit toast(tr("This is a recording, so there is no cluster to control."), {}, true);
+        return;
+    }
+    for (const auto& [owner, objects] : m_objections) {
+        const QString objection = objects ? objects() : QString();
+        if (objection.isEmpty()) continue;
+        emit toast(objection, {}, true);
+        return;
+    }
+    if (!m_player.past()) {
+        start(action, done);
+        return;
+    }
+    m_pending = std::move(action);
+    m_pendingDone = std::move(done);
+    emit pastActionAsked(lineOf(*m_pending));
+}
+
+void Actions::confirmPast(bool goLive) {
+    const std::optional<control::Action> action = std::exchange(m_pending, std::nullopt);
+    const Done done = std::exchange(m_pendingDone, {});
+    if (!goLive || !action) return;
+    m_player.follow();
+    start(*action, done);
+}
+
+void Actions::start(const control::Action& action, const Done& done) {
+    ++m_running;
+    if (m_running == 1) emit busyChanged();
+    const bool isLong =
+        std::holds_alternative<control::PutBackKeys>(action) || std::holds_alternative<control::ImportKeys>(action);
+    const control::Progress progress = isLong && !m_work.active() ? m_work.begin() : control::Progress();
+    m_workers.start([this, action, done, progress, cluster = m_cluster, copy = m_both ? m_copy : QString(),
+                     command = lineOf(action)] {
+        const control::ProgressTold told(progress);
+        auto outcome = applyTo(*cluster, copy, action);
+        QMetaObject::invokeMethod(
+            this,
+            [this, action, done, command, worked = bool(progress), outcome = std::move(outcome)] {
+                if (worked) m_work.end();
+                if (done) done(outcome);
+                finish(action, command, outcome);
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void Actions::finish(const control::Action& action, const QString& command, const Outcome& outcome) {
+    --m_running;
+    if (m_running == 0) emit busyChanged();
+    emit finished(action, outcome);
+    tell(action, command, outcome);
+}
+
+void Actions::tell(const control::Action& action, const QString& command, const Outcome& outcome) {
+    if (!outcome.ok()) {
+        const auto* edit = std::get_if<control::EditKey>(&action);
+        if (edit && edit->modRevision == 0 && outcome.error().code == base::Errc::aborted)
+            emit toast(tr("%1 was not written because it already exists. To change it, use Edit in the Keys tab.")
+                           .arg(textOfBytes(edit->key)),
+                       command, true);
+        else
+            emit toast(gui::say(outcome.error()), command, true);
+        return;
+    }
+    if (const auto* made = std::get_if<control::Checkpoint>(&action)) {
+        m_copy = QString::fromStdString(made->name);
+        emit copyChanged();
+        emit toast(tr("Cluster %1 was forked from this cluster’s current state.").arg(m_copy), command, false);
+        emit copied(m_copy);
+        return;
+    }
+    const auto* deleted = std::get_if<control::DeleteKey>(&action);
+    if (outcome->sentOnce > 0) {
+        const int count = static_cast<int>(outcome->sentOnce);
+        emit toast(tr("%n messages were not duplicated, because a duplicated client write would be applied twice.",
+                      nullptr, count),
+                   command, false);
+        return;
+    }
+    if (!deleted) {
+        const QString text = keysText(action, *outcome);
+        emit toast(text.isEmpty() && command.isEmpty() ? tr("The change was applied.") : text, command, false);
+        return;
+    }
+    const QString key = textOfBytes(deleted->key);
+    if (outcome->keyDeleted)
+        emit toast(tr("%1 was deleted at revision %2.").arg(key, QString::number(outcome->revision)), command, false);
+    else
+        emit toast(tr("%1 was not deleted because another client changed or deleted it.").arg(key), {}, true);
+}
+
+// What came of an action on many keys; empty for others.
+QString Actions::keysText(const control::Action& action, const control::ActionOutcome& outcome) const {
+    const int count = static_cast<int>(outcome.keys);
+    const QString revision = QString::number(outcome.revision);
+    if (const auto* back = std::get_if<control::PutBackKeys>(&action)) {
+        if (count == 0) return tr("Nothing has changed since revision %1, so nothing was written.").arg(back->revision);
+        return tr("%n keys were restored to their state at revision %1.", nullptr, count).arg(back->revision);
+    }
+    if (std::holds_alternative<control::DeleteKeys>(action))
+        return tr("%n keys were deleted at revision %1.", nullptr, count).arg(revision);
+    if (std::holds_alternative<control::ImportKeys>(action)) {
+        QStringList lines;
+        if (count > 0 || outcome.keysSkipped == 0)
+            lines << tr("%n keys were written. The last write was at revision %1.", nullptr, count).arg(revision);
+        for (const base::Text& note : control::importNotes(outcome)) lines << gui::say(note);
+        return lines.join(u'\n');
+    }
+    if (valueSize(action) > kValueTyped) return tr("The value was written at revision %1.").arg(revision);
+    return {};
+}
+
+QString Actions::lineOf(const control::Action& action) const {
+    // Longer than a shell can pass on, and than anybody reads.
+    if (valueSize(action) > kValueTyped) return {};
+    // raftariumctl finds a cluster by its saved name, and a cluster that is only connected to is not saved.
+    const auto& members = m_roster.endpoints();
+    const bool saved =
+        members.empty() || std::ranges::any_of(members, [](const auto& one) { return one.can().localProcess; });
+    const bool usesEtcdctl =
+        std::holds_alternative<control::Put>(action) || std::holds_alternative<control::DeleteKey>(action);
+    if (!saved && !usesEtcdctl) return {};
+    control::ActionTarget target{m_clusterName.toStdString(), {}};
+    if (m_api.reachable())  // one endpoint: people read the line
+        target.servers = {{m_api.endpoints().front().toStdString()}, m_api.credentials()};
+    return QString::fromStdString(control::printAction(action, target));
+}
+
+control::Action Actions::actionOf(NodeAct act, const QString& name) {
+    const std::string node = name.toStdString();
+    switch (act) {
+        case Start:
+            return control::StartNode{node};
+        case Resume:
+            return control::ResumeNode{node};
+        case Pause:
+            return control::PauseNode{node};
+        case Restart:
+            return control::RestartNode{node};
+        case Stop:
+            return control::StopNode{node};
+        case Kill:
+            return control::KillNode{node};
+        case Campaign:
+            return control::Campaign{node};
+        case Transfer:
+            return control::TransferLeadership{node};
+        case Promote:
+            return control::PromoteNode{node};
+        case Wipe:
+            return control::WipeNode{node};
+        case Remove:
+            return control::RemoveNode{node};
+    }
+    Q_UNREACHABLE();
+}
+
+QString Actions::whyNot(const control::Action& action, const QString& name, NodeProcess::State process) const {
+    using observe::ProcessState;
+    control::ClusterStatus status = m_roster.status(nullptr);
+    status.spec.name = m_clusterName.toStdString();
+    status.spec.writesAllowed = m_cluster && m_cluster->writesAllowed();
+    for (control::NodeStatus& node : status.nodes)
+        if (node.spec.name == name.toStdString() && process != NodeProcess::Running)
+            node.process = static_cast<ProcessState>(process);
+    const std::optional<base::Error> reason = control::whyNot(action, status);
+    return reason ? gui::say(*reason) : QString();
+}
+
+void Actions::addNode(bool learner) { act(control::AddNode{learner}); }
+
+void Actions::cut(const QString& from, const QString& to, bool bothWays) {
+    act(control::CutLink{from.toStdString(), to.toStdString(), bothWays});
+}
+
+void Actions::heal(const QString& from, const QString& to, bool bothWays) {
+    act(control::HealLink{from.toStdString(), to.toStdString(), bothWays});
+}
+
+void Actions::hold(const QString& from, const QString& to) {
+    act(control::HoldLink{from.toStdString(), to.toStdString()});
+}
+
+void Actions::healAll() { act(control::HealAll{}); }
+
+void Actions::partition(const QVariantList& groups) {
+    control::Partition action;
+    for (const QVariant& group : groups) {
+        std::vector<std::string> named;
+        for (const QString& name : group.toStringList()) named.push_back(name.toStdString());
+        if (!named.empty()) action.groups.push_back(std::move(named));
+    }
+    act(std::move(action));
+}
+
+void Actions::isolate(const QString& name) {
+    QStringList others = m_roster.names();
+    others.removeAll(name);
+    partition({QVariant(QStringList{name}), QVariant(others)});
+}
+
+void Actions::staggerTimers(bool stagger) { act(control::staggerTimers(stagger)); }
+
+void Actions::delay(const QString& from, const QString& to, int ms) {
+    act(control::DelayLink{from.toStdString(), to.toStdString(), ms, 0});
+}
+
+void Actions::drop(const QString& from, const QString& to, qreal share) {
+    act(control::DropOnLink{from.toStdString(), to.toStdString(), share});
+}
+
+void Actions::setPace(const QString& preset) {
+    if (const auto known = control::pacePreset(preset.toStdString())) act(control::SetPace{control::paceOf(*known)});
+}
+
+void Actions::fork() { act(control::Checkpoint{freeNameLike(m_clusterName).toStdString()}); }
+
+void Actions::setBoth(bool both) {
+    if (both == m_both || m_copy.isEmpty()) return;
+    m_both = both;
+    emit copyChanged();
+}
+
+void Actions::setProtocol(bool preVote, bool checkQuorum) { act(control::SetProtocol{preVote, checkQuorum}); }
+
+void Actions::put(const QString& key, const QString& value) {
+    if (!m_api.reachable())
+        emit toast(tr("There is no running cluster to write to."), {}, true);
+    else if (isRemoteCluster(m_roster))  // a demo write must not replace real data
+        act(control::EditKey{"none", key.toStdString(), value.toStdString(), 0});
+    else
+        act(control::Put{key.toStdString(), value.toStdString()});
+}
+
+void Actions::deleteKey(const QByteArray& key, qint64 modRevision) {
+    act(control::DeleteKey{key.toStdString(), modRevision});
+}
+
+QString Actions::deleteCommand(const QByteArray& key, qint64 modRevision) const {
+    return m_api.reachable() ? lineOf(control::DeleteKey{key.toStdString(), modRevision}) : QString();
+}
+
+QString Actions::runnable(const QString& command) {
+    static const QString kProgram = QStringLiteral("raftariumctl ");
+    if (!command.startsWith(kProgram) || !QStandardPaths::findExecutable(kProgram.trimmed()).isEmpty()) return command;
+    const QString beside = QCoreApplication::applicationDirPath() + QLatin1Char('/') + kProgram.trimmed();
+    if (!QFileInfo(beside).isExecutable()) return command;
+    return QString::fromStdString(control::shellWord(beside.toStdString())) + command.mid(kProgram.size() - 1);
+}
+
+void Actions::copy(const QString& command) const {
+    if (QClipboard* clipboard = QGuiApplication::clipboard()) clipboard->setText(runnable(command));
+}
+
+}  // namespace raftarium::gui

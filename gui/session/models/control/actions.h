@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// What a person does to the running cluster. Each action has the command line that does the same. While the past is
+// shown, nothing is done before the person agrees to go live.
+//
+// Threads: lives on the GUI thread; the actions run on worker threads of its own.
+#pragma once
+
+#include "cluster/control/action/action.h"
+#include "cluster/control/controller.h"
+#include "gui/session/models/cluster_api.h"
+#include "gui/session/models/control/long_work.h"
+#include "gui/session/models/node_process.h"
+#include "gui/session/models/roster.h"
+#include "gui/session/models/summary.h"
+#include "gui/session/models/time/player.h"
+
+#include <QByteArray>
+#include <QObject>
+#include <QString>
+#include <QThreadPool>
+#include <QVariant>
+#include <QtQml/qqmlregistration.h>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace raftarium::gui {
+
+class Actions : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("belongs to the session")
+    Q_PROPERTY(bool busy READ busy NOTIFY busyChanged)             // an action is under way
+    Q_PROPERTY(raftarium::gui::LongWork* work READ work CONSTANT)  // of an action on many keys
+    // The copy that fork() made last, and whether it gets the same actions (control/pair.h).
+    Q_PROPERTY(QString copyName READ copyName NOTIFY copyChanged)
+    Q_PROPERTY(bool both READ both WRITE setBoth NOTIFY copyChanged)
+
+public:
+    Actions(Player& player, Roster& roster, ClusterApi& api, QObject* parent = nullptr);
+    ~Actions() override;  // waits for what is under way
+
+    void setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster);  // null: there is none to act on
+    control::Cluster* cluster() const { return m_cluster.get(); }
+    bool busy() const { return m_running > 0; }
+    LongWork* work() { return &m_work; }
+
+    // Says why nothing may be done now: a lesson has an open question, say. An empty text: nothing speaks against it.
+    // Each `owner` has one; null takes it back.
+    void setObjection(const QObject* owner, std::function<QString()> objection) {
+        m_objections[owner] = std::move(objection);
+    }
+    // Applies the action on a worker thread. A toast shows its command line, or the error.
+    void act(control::Action action) { act(std::move(action), {}); }
+    using Outcome = base::Result<control::ActionOutcome>;
+    // `done` gets what came of it, on the GUI thread, before the toast. It may be null, and is not called for what was
+    // never begun.
+    using Done = std::function<void(const Outcome& outcome)>;
+    void act(control::Action action, Done done);
+    QString commandOf(const control::Action& action) const { return lineOf(action); }
+    // What is done to one node. In QML: session.actions.node(Actions.Kill, "n2").
+    enum NodeAct { Start, Resume, Pause, Restart, Stop, Kill, Campaign, Transfer, Promote, Wipe, Remove };
+    Q_ENUM(NodeAct)
+    static control::Action actionOf(NodeAct act, const QString& name);
+    Q_INVOKABLE void node(NodeAct act, const QString& name) { this->act(actionOf(act, name)); }
+    Q_INVOKABLE QString nodeCommand(NodeAct act, const QString& name) const { return lineOf(actionOf(act, name)); }
+    // Why it cannot be tried on a node whose process is in this state, in a sentence
+    // that says what to do first; empty if it can be: control/why_not.h decides.
+    Q_INVOKABLE QString whyNot(NodeAct act, const QString& name, raftarium::gui::NodeProcess::State process) const {
+        return whyNot(actionOf(act, name), name, process);
+    }
+    // Of any action; where it is about no node that is there yet, the name is empty.
+    QString whyNot(const control::Action& action, const QString& name = {},
+                   NodeProcess::State process = NodeProcess::Running) const;
+    Q_INVOKABLE void addNode(bool learner);
+    Q_INVOKABLE void cut(const QString& from, const QString& to, bool bothWays);
+    Q_INVOKABLE void heal(const QString& from, const QString& to, bool bothWays);
+    Q_INVOKABLE void hold(const QString& from, const QString& to);  // each message of this direction waits for a hand
+    Q_INVOKABLE void healAll();
+    Q_INVOKABLE void partition(const QVariantList& groups);  // of lists of names
+    Q_INVOKABLE void isolate(const QString& name);           // it on one side, all others on the other
+    Q_INVOKABLE void delay(const QString& from, const QString& to, int ms);
+    Q_INVOKABLE void drop(const QString& from, const QString& to, qreal share);
+    Q_INVOKABLE void staggerTimers(bool stagger);
+    Q_INVOKABLE void setPace(const QString& preset);  // classroom, paper or etcd
+    Q_INVOKABLE void setProtocol(bool preVote, bool checkQuorum);
+    Q_INVOKABLE void put(const QString& key, const QString& value);  // as text
+    // Only if the key was last changed at this revision.
+    Q_INVOKABLE void deleteKey(const QByteArray& key, qint64 modRevision);
+    Q_INVOKABLE QString deleteCommand(const QByteArray& key, qint64 modRevision) const;
+
+    // Copies the cluster as it is now into a new one, which copied() names: it runs beside this one from here on.
+    Q_INVOKABLE void fork();
+    QString copyName() const { return m_copy; }
+    bool both() const { return m_both; }
+    void setBoth(bool both);
+
+    // The answer to pastActionAsked().
+    Q_INVOKABLE void confirmPast(bool goLive);
+    Q_INVOKABLE void say(const QString& text, const QString& command, bool bad) { emit toast(text, command, bad); }
+    // To the clipboard, as it runs in a terminal.
+    Q_INVOKABLE void copy(const QString& command) const;
+    // A command as it runs also where raftariumctl is not on the path.
+    static QString runnable(const QString& command);
+
+signals:
+    void busyChanged();
+    void copyChanged();
+    void copied(const QString& cluster);
+    void pastActionAsked(const QString& command);
+    void toast(const QString& text, const QString& command, bool bad);
+    // What was done, by whatever part of the window, and what came of it. Not for QML.
+    void finished(const raftarium::control::Action& action, const raftarium::gui::Actions::Outcome& outcome);
+
+private:
+    void start(const control::Action& action, const Done& done);
+    void finish(const control::Action& action, const QString& command, const Outcome& outcome);
+    void tell(const control::Action& action, const QString& command, const Outcome& outcome);
+    QString keysText(const control::Action& action, const control::ActionOutcome& outcome) const;
+    QString lineOf(const control::Action& action) const;
+
+    Player& m_player;
+    Roster& m_roster;
+    ClusterApi& m_api;
+    QString m_clusterName;
+    std::shared_ptr<control::Cluster> m_cluster;
+    QString m_copy;
+    bool m_both = false;
+    std::optional<control::Action> m_pending;  // until confirmPast()
+    Done m_pendingDone;
+    std::map<const QObject*, std::function<QString()>> m_objections;  // each may be null
+    LongWork m_work;
+    QThreadPool m_workers;
+    int m_running = 0;
+};
+
+}  // namespace raftarium::gui

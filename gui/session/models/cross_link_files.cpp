@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file completes the cross-links from a member's files: the exact position of a record, the entry in it, and the
+// revision of an entry that was written before the app started.
+#include "cluster/inspect/local_files.h"
+#include "cluster/inspect/wal_search.h"
+#include "gui/session/models/cross_links.h"
+#include "gui/session/models/entry_outcomes.h"
+#include "gui/session/models/on_pool.h"
+#include "gui/session/models/session.h"
+
+namespace raftarium::gui {
+
+// Of the selected member, else of the leader, else of any.
+const observe::PutTrail::Stored* CrossLinks::stored() const {
+    if (!m_write) return nullptr;
+    const observe::PutTrail::Stored* best = nullptr;
+    for (const observe::PutTrail::Stored& one : m_write->records) {
+        if (one.node == m_roster.selectedId()) return &one;
+        if (!best || one.node == m_write->leader) best = &one;
+    }
+    return best;
+}
+
+Session* CrossLinks::session() const { return qobject_cast<Session*>(parent()); }
+
+const OfflineSource* CrossLinks::offline() const {
+    return session() && session()->phase() == Session::Offline ? session()->offline() : nullptr;
+}
+
+std::string CrossLinks::folderOf(observe::NodeId node) const {
+    if (offline()) return offline()->walFolder().toStdString();
+    for (const Roster::Endpoint& member : m_roster.endpoints())
+        if (member.id == node) return member.dataDir.toStdString();
+    return {};
+}
+
+observe::NodeId CrossLinks::nodeWithFiles() const {
+    if (offline()) return offline()->info().memberId;
+    if (const auto* record = std::get_if<observe::WalRecordRef>(&m_selection.subject())) return record->node;
+    if (!folderOf(m_roster.selectedId()).empty()) return m_roster.selectedId();
+    for (const Roster::Endpoint& member : m_roster.endpoints())
+        if (!member.dataDir.isEmpty()) return member.id;
+    return 0;
+}
+
+EntryOutcomes* CrossLinks::outcomes() const {
+    const std::string folder = folderOf(nodeWithFiles());
+    return folder.empty() || !session() ? nullptr
+                                        : EntryOutcomes::of(session()->offline(), QString::fromStdString(folder));
+}
+
+void CrossLinks::filesChanged() {
+    if (std::holds_alternative<observe::WalRecordRef>(m_selection.subject())) m_selection.clear();
+    forget();
+    emit changed();
+    emit outcomesChanged();
+}
+
+void CrossLinks::readFiles() {
+    if (m_files) m_files->stop = true;
+    m_files = std::make_shared<FileSearch>();
+    const auto* chosen = std::get_if<observe::WalRecordRef>(&m_selection.subject());
+    if (chosen && !m_recordEntry) return readRecord(*chosen);
+    if (!m_write) requestOutcomes();
+    if (const auto known = entry(); known && !m_record && !chosen) readEntry(*known);
+}
+
+void CrossLinks::requestOutcomes() {
+    if (!entry() && !change()) return;
+    EntryOutcomes* source = m_files->outcomes = outcomes();
+    if (!source || readOutcomes()) return;
+    connect(source, &EntryOutcomes::changed, this, &CrossLinks::outcomesAdvanced, Qt::UniqueConnection);
+    source->update();
+}
+
+// Returns true if the entry and its outcome are known.
+bool CrossLinks::readOutcomes() {
+    FileSearch& files = *m_files;
+    if (const auto known = entry(); known && !files.entry) {
+        const auto outcome = files.outcomes->outcome(known->index, known->term);
+        files.resolved = outcome.has_value();
+        if (outcome && outcome->changedKeys) files.revision = outcome->revision;
+    } else if (const auto revision = change()) {
+        files.entry = files.outcomes->entryOfRevision(revision->main);
+        files.resolved = files.entry.has_value();
+    }
+    return files.resolved;
+}
+
+void CrossLinks::outcomesAdvanced() {
+    if (!m_files || m_files->outcomes != sender() || m_files->resolved) return;
+    if (readOutcomes() && m_files->entry) readEntry(*m_files->entry);
+    emit changed();
+}
+
+void CrossLinks::readRecord(const observe::WalRecordRef& record) {
+    const std::string folder = folderOf(record.node);
+    if (folder.empty()) return;
+    m_files->reading = true;
+    onPool(
+        this,
+        [folder, place = inspect::WalPlace{record.segment, record.offset}] {
+            return inspect::readWalEntry(inspect::localFiles(), folder, place);
+        },
+        [this, files = m_files](const std::optional<inspect::WalEntry>& held) {
+            if (files->stop) return;
+            files->reading = false;
+            if (held) {
+                m_recordEntry = observe::EntryRef{held->index, held->term};
+                m_write.reset();  // the events described only the last entry of that write
+                seek();
+                if (!m_write) requestOutcomes();
+            } else if (!m_write) {
+                m_recordIsNoEntry = true;
+            }
+            emit changed();
+        });
+}
+
+void CrossLinks::readEntry(const observe::EntryRef& entry) {
+    const observe::PutTrail::Stored* written = stored();
+    const observe::NodeId node = written ? written->node : nodeWithFiles();
+    const std::string folder = folderOf(node);
+    if (folder.empty()) return;
+    std::optional<inspect::WalPlace> from;
+    if (written) from = inspect::WalPlace{written->segment, written->beginOffset};
+    m_files->reading = true;
+    onPool(
+        this,
+        [folder, from, wanted = inspect::WalEntry{entry.index, entry.term}, files = m_files] {
+            return inspect::findWalEntry(inspect::localFiles(), folder, wanted, from, files->stop);
+        },
+        [this, node, files = m_files](const std::optional<inspect::WalPlace>& place) {
+            if (files->stop) return;
+            files->reading = false;
+            if (place) m_record = observe::WalRecordRef{node, place->segment, place->offset};
+            emit changed();
+        });
+}
+
+// The history has no events for the selection, so everything that is known comes from files.
+QString CrossLinks::whyNotInFiles(Chip chip) {
+    const bool inFiles = chip != Message && chip != WatchEvent;
+    if (offline() && !inFiles) return tr("Messages and watch events are not stored on disk.");
+    if (offline() && offline()->walFolder().isEmpty()) return tr("These files include no WAL.");
+    if (inFiles && m_files && m_files->reading && (chip == Record || !entry())) return tr("Searching the WAL…");
+    if (!inFiles || !m_files || !m_files->outcomes) return tr("No events were recorded at that time.");
+    const auto known = entry();
+    if (!known) return m_files->outcomes->whyNoEntry(static_cast<std::int64_t>(revision()));
+    if (chip == Record) return tr("This member’s WAL does not contain the entry.");
+    if (m_files->resolved) return tr("This entry changed no keys.");
+    return m_files->outcomes->whyUnknown(known->index, known->term);
+}
+
+bool CrossLinks::isCompacted(std::int64_t revision) const {
+    if (offline()) return revision < offline()->info().compactRevision;
+    const observe::NodeState* leader = m_history ? m_history->live().node(m_history->live().leader) : nullptr;
+    return leader && revision < leader->compactRevision;
+}
+
+}  // namespace raftarium::gui

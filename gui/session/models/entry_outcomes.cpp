@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/session/models/entry_outcomes.h"
+
+#include "cluster/inspect/local_files.h"
+#include "cluster/inspect/outcomes/outcome_replay.h"
+#include "cluster/inspect/wal_files.h"
+#include "gui/session/models/offline_source.h"
+#include "gui/session/models/progress_task.h"
+#include "gui/session/models/text/say.h"
+
+#include <QFileInfo>
+#include <QTimer>
+
+namespace raftarium::gui {
+namespace {
+
+// A store with this many versions takes up to about 200 MiB.
+constexpr std::uint64_t kLargeStoreVersions = 200'000;
+
+QString canonicalWalFolder(const QString& folder) {
+    const auto found = inspect::findWalDirectory(inspect::localFiles(), folder.toStdString());
+    return found ? QFileInfo(QString::fromStdString(*found)).canonicalFilePath() : folder;
+}
+
+bool isLargeStore(const inspect::OfflineInfo& info) {
+    return std::max(info.liveKeys, static_cast<std::uint64_t>(info.revision)) > kLargeStoreVersions;
+}
+
+}  // namespace
+
+// The replaying thread shares this with the GUI thread.
+struct EntryOutcomes::Job {
+    explicit Job(const QString& folder) : replay(folder.toStdString(), table) {}
+
+    const std::shared_ptr<inspect::OutcomeTable> table = std::make_shared<inspect::OutcomeTable>();
+    inspect::OutcomeReplay replay;
+};
+
+struct EntryOutcomes::Data {
+    OfflineSource* offline = nullptr;
+    QString folder, error;
+    std::shared_ptr<Job> job;
+    bool requested = false;  // update() was called, and its work has not started
+    bool running = false, replayed = false, canceled = false, limited = false;
+    bool storeUnloaded = false;  // by replayWholeLog()
+    QTimer pause;                // between two runs
+    ProgressTask task;
+};
+
+EntryOutcomes* EntryOutcomes::of(OfflineSource* offline, const QString& folder) {
+    const QString walFolder = canonicalWalFolder(folder);
+    for (EntryOutcomes* outcomes : offline->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly))
+        if (outcomes->m_data->folder == walFolder) return outcomes;
+    return new EntryOutcomes(offline, walFolder);
+}
+
+void EntryOutcomes::clearAll(OfflineSource* offline) {
+    const auto all = offline->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly);
+    for (EntryOutcomes* outcomes : all) outcomes->clear();
+}
+
+EntryOutcomes::EntryOutcomes(OfflineSource* offline, const QString& walFolder)
+    : QObject(offline), m_data(std::make_unique<Data>()) {
+    m_data->offline = offline;
+    m_data->folder = walFolder;
+    m_data->job = std::make_shared<Job>(walFolder);
+    m_data->pause.setSingleShot(true);
+    m_data->pause.setInterval(100);
+    const auto continueUpdate = [this] {
+        if (m_data->requested) update();
+    };
+    connect(&m_data->pause, &QTimer::timeout, this, continueUpdate);
+    connect(offline, &OfflineSource::stateChanged, this, continueUpdate, Qt::QueuedConnection);
+    connect(
+        &m_data->task, &ProgressTask::progressChanged, this,
+        [this] {
+            if (m_data->running && !m_data->replayed) emit changed();
+        },
+        Qt::QueuedConnection);
+}
+
+EntryOutcomes::~EntryOutcomes() = default;
+
+void EntryOutcomes::clear(bool notify) {
+    Data& data = *m_data;
+    data.task.reset();
+    data.job = std::make_shared<Job>(data.folder);
+    data.requested = data.running = data.replayed = data.canceled = data.limited = data.storeUnloaded = false;
+    data.error.clear();
+    if (notify) QMetaObject::invokeMethod(this, &EntryOutcomes::changed, Qt::QueuedConnection);
+}
+
+template <typename Work>
+void EntryOutcomes::run(Work work) {
+    m_data->requested = false;
+    m_data->running = true;
+    m_data->task.run([job = m_data->job, work = std::move(work)](
+                         const inspect::ProgressCallback& callback) { return work(job->replay, callback); },
+                     [this](const base::Status& status) { finish(status ? QString() : say(status.error())); });
+}
+
+void EntryOutcomes::finish(const QString& error) {
+    Data& data = *m_data;
+    data.running = false;
+    data.replayed = !data.canceled;
+    data.error = error;
+    data.pause.start(error.isEmpty() ? 100 : 2000);
+    if (std::exchange(data.storeUnloaded, false)) data.offline->resume();
+    emit changed();
+}
+
+bool EntryOutcomes::belongsToOfflineStore() const {
+    const OfflineSource* offline = m_data->offline;
+    if (offline->state() == OfflineSource::Failed) return false;  // the WAL may be readable without the database
+    return offline->hasStore() && QFileInfo(offline->walFolder()).canonicalFilePath() == m_data->folder;
+}
+
+void EntryOutcomes::releaseOtherStores() {
+    for (EntryOutcomes* other : parent()->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly)) {
+        const bool large = other->m_data->job->table->coverage().lastIndex > kLargeStoreVersions;
+        if (other != this && large) other->clear(false);
+    }
+}
+
+void EntryOutcomes::update() {
+    Data& data = *m_data;
+    if (data.canceled) return;
+    data.requested = true;
+    if (data.running || data.pause.isActive()) return;
+    if (belongsToOfflineStore()) return updateFromOfflineStore();
+    if (!data.replayed) releaseOtherStores();
+    run([](inspect::OutcomeReplay& replay, const inspect::ProgressCallback& progress) {
+        return replay.catchUp(progress);
+    });
+}
+
+void EntryOutcomes::updateFromOfflineStore() {
+    const OfflineSource* offline = m_data->offline;
+    if (m_data->replayed || offline->state() != OfflineSource::Loaded) return;
+    const inspect::OfflineInfo& info = offline->info();
+    const bool complete = info.consistentIndex == 0, large = isLargeStore(info);
+    m_data->limited = large && !complete && inspect::OutcomeReplay::hasFirstSegment(info.walDirectory);
+    base::Text why = inspect::OutcomeReplay::logStartsTooLate();
+    if (m_data->limited)
+        why = {RAFTARIUM_TEXT("Offline", "This store is large, so older entries are replayed only on request."), {}};
+    run([store = offline->store(), why, copyOnly = complete || large](
+            inspect::OutcomeReplay& replay, const inspect::ProgressCallback& progress) -> base::Status {
+        if (!copyOnly) {
+            const auto replayed = replay.replayWholeLog(store->info(), progress);
+            if (!replayed) return replayed.error();
+            if (*replayed) return {};
+        }
+        return replay.copyFrom(*store, why, progress);
+    });
+}
+
+void EntryOutcomes::replayWholeLog() {
+    if (!limited()) return;
+    OfflineSource* offline = m_data->offline;
+    const inspect::OfflineInfo info = offline->info();
+    clear();
+    m_data->storeUnloaded = true;
+    offline->unloadStore();
+    run([info, table = m_data->job->table](inspect::OutcomeReplay& replay,
+                                           const inspect::ProgressCallback& progress) -> base::Status {
+        releaseFreeMemory();
+        const auto replayed = replay.replayWholeLog(info, progress);
+        releaseFreeMemory();
+        if (!replayed) return replayed.error();
+        if (*replayed) return {};
+        table->restart(1, 1, {});
+        return base::sayError(base::Errc::outOfRange, inspect::OutcomeReplay::logStartsTooLate());
+    });
+    emit changed();
+}
+
+void EntryOutcomes::cancel() {
+    if (!loading()) return;
+    m_data->canceled = true;
+    m_data->requested = false;
+    m_data->task.cancel();
+    emit changed();
+}
+
+void EntryOutcomes::resume() {
+    if (!canceled()) return;
+    const bool storeUnloaded = m_data->storeUnloaded;
+    clear();
+    if (storeUnloaded) m_data->offline->resume();
+    update();
+    emit changed();
+}
+
+std::optional<inspect::EntryOutcome> EntryOutcomes::outcome(std::uint64_t index, std::uint64_t term) const {
+    const inspect::OutcomeTable& table = *m_data->job->table;
+    return term == 0 || table.termAt(index) == term ? table.outcome(index) : std::nullopt;
+}
+
+std::optional<observe::EntryRef> EntryOutcomes::entryOfRevision(std::int64_t revision) const {
+    const auto entry = m_data->job->table->entryOfRevision(revision);
+    if (!entry) return std::nullopt;
+    return observe::EntryRef{entry->index, entry->term};
+}
+
+QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const {
+    const inspect::OutcomeTable& table = *m_data->job->table;
+    if (const std::uint64_t found = table.termAt(index); found != 0 && term != 0 && found != term)
+        return tr("A later leader overwrote this entry, so it was never applied.");
+    return whyNotReplayed(index < table.coverage().firstIndex);
+}
+
+QString EntryOutcomes::whyNoEntry(std::int64_t revision) const {
+    if (revision <= 1) return tr("Revision 1 is the empty store, which no entry created.");
+    return whyNotReplayed(revision <= m_data->job->table->coverage().startRevision);
+}
+
+QString EntryOutcomes::whyNotReplayed(bool earlier) const {
+    if (canceled()) return tr("Replaying the WAL was canceled.");
+    if (loading()) return tr("Replaying the WAL…");
+    if (!m_data->error.isEmpty()) return m_data->error;
+    const inspect::OutcomeTable::Coverage coverage = m_data->job->table->coverage();
+    if (const auto& why = earlier ? coverage.whyNoEarlier : coverage.whyNoLater) return say(*why);
+    return tr("The WAL has not been replayed this far.");
+}
+
+bool EntryOutcomes::loading() const {
+    const Data& data = *m_data;
+    if (data.replayed || data.canceled) return false;
+    return data.running || (data.requested && data.offline->state() == OfflineSource::Loading);
+}
+
+bool EntryOutcomes::canceled() const { return m_data->canceled; }
+
+qreal EntryOutcomes::progress() const { return m_data->task.progress(); }
+
+bool EntryOutcomes::limited() const { return m_data->limited && m_data->replayed; }
+
+}  // namespace raftarium::gui

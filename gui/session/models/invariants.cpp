@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/session/models/invariants.h"
+
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/time_text.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+using observe::LightState;
+using observe::Property;
+
+void Invariants::clear() {
+    m_checker = {};
+    m_past = {};
+    m_lights = {};
+    m_stopped = false;
+    retranslate();
+}
+
+void Invariants::retranslate() {
+    emit dataChanged(index(0), index(rowCount() - 1));
+    emit changed();
+}
+
+void Invariants::showAt(observe::TimeNs time, bool isNow) {
+    isNow |= violation() && time >= violation()->later.event.atNs;
+    const observe::Lights* then = isNow ? nullptr : m_past.at(time);
+    const observe::Lights lights = then ? *then : isNow ? observe::lightsOf(m_checker) : observe::Lights();
+    bool differs = false;
+    for (std::size_t row = 0; row < m_lights.size(); ++row) {
+        const bool state = lights[row].state != m_lights[row].state;
+        const bool text = lights[row].text != m_lights[row].text;
+        if (!state && !text) continue;
+        m_lights[row] = lights[row];
+        differs |= state;
+        if (!state && !m_detailed) continue;
+        const QModelIndex place = index(static_cast<int>(row));
+        emit dataChanged(place, place);
+    }
+    if (differs) emit changed();
+}
+
+void Invariants::setDetailed(bool detailed) {
+    if (detailed == m_detailed) return;
+    m_detailed = detailed;
+    retranslate();
+}
+
+void Invariants::refresh(bool stop) {
+    if (m_stopped && !m_checker.violation()) {  // the cluster has begun anew
+        m_stopped = false;
+        emit changed();
+    }
+    if (!m_checker.violation() || m_stopped) return;
+    m_stopped = true;
+    emit changed();
+    const int row = static_cast<int>(violation()->property);
+    emit broke(violation()->later.event.atNs, tr("%1 is violated").arg(data(index(row), NameRole).toString()));
+    if (!stop || m_expected) return;
+    showLater();
+    emit justBroken();
+}
+
+void Invariants::checkOn(const observe::ClusterState& now) {
+    m_checker.beginAt(now);
+    m_past.look(now.nowNs, m_checker);
+    m_stopped = false;
+    emit changed();
+}
+
+int Invariants::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_lights.size());
+}
+
+QHash<int, QByteArray> Invariants::roleNames() const {
+    return {{NameRole, "name"}, {MeaningRole, "meaning"}, {StateRole, "state"}, {DetailRole, "detail"}};
+}
+
+QVariant Invariants::data(const QModelIndex& index, int role) const {
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) return {};
+    const auto row = static_cast<std::size_t>(index.row());
+    const auto property = static_cast<Property>(row);
+    if (role == StateRole) return static_cast<int>(m_lights[row].state);
+    if (role == DetailRole) return say(m_lights[row].text);
+    const auto text = [role](const QString& name, const QString& meaning) {
+        return role == NameRole ? name : role == MeaningRole ? meaning : QString();
+    };
+    switch (property) {
+        case Property::electionSafety:
+            return text(tr("Election safety"), tr("A term has at most one leader."));
+        case Property::leaderAppendOnly:
+            return text(tr("Leader append-only"),
+                        tr("A leader only appends to its log. It never removes or replaces an entry."));
+        case Property::logMatching:
+            return text(
+                tr("Log matching"),
+                tr("If two logs have an entry with the same index and term, the logs are identical up to that entry."));
+        case Property::leaderCompleteness:
+            return text(tr("Leader completeness"),
+                        tr("Once an entry is committed, every later leader has that entry in its log."));
+        case Property::stateMachineSafety:
+            return text(tr("State machine safety"), tr("All nodes apply the same entry at each index."));
+        case Property::linearizability:
+            return text(tr("Linearizability"), tr("To clients, the cluster behaves like a single store: each request "
+                                                  "sees the effects of all requests that completed before it began."));
+    }
+    return {};
+}
+
+bool Invariants::allKept() const {
+    return std::all_of(m_lights.begin(), m_lights.end(),
+                       [](const observe::Light& light) { return light.state == LightState::kept; });
+}
+
+QString Invariants::verdict() const {
+    const auto count = [this](State state) {
+        return std::ranges::count(m_lights, state, [](const auto& light) { return static_cast<State>(light.state); });
+    };
+    if (isBroken()) return tr("violated");
+    if (allKept()) return tr("all pass");
+    if (count(NotChecked) == rowCount()) return tr("not checked");
+    return count(Unknown) > 0 ? tr("checking") : tr("no violations");
+}
+
+bool Invariants::isBroken() const {
+    return std::any_of(m_lights.begin(), m_lights.end(),
+                       [](const observe::Light& light) { return light.state == LightState::broken; });
+}
+
+QString Invariants::rule() const { return violation() ? say(violation()->rule) : QString(); }
+QString Invariants::earlier() const { return violation() ? say(violation()->earlier.text) : QString(); }
+QString Invariants::later() const { return violation() ? say(violation()->later.text) : QString(); }
+QString Invariants::earlierTime() const { return violation() ? timeOf(violation()->earlier) : QString(); }
+QString Invariants::laterTime() const { return violation() ? timeOf(violation()->later) : QString(); }
+
+QString Invariants::timeOf(const observe::Fact& fact) const {
+    return timeText(std::max<observe::TimeNs>(fact.event.atNs - m_player.beginNs(), 0), 3);
+}
+
+void Invariants::showEarlier() {
+    if (violation()) show(violation()->earlier);
+}
+
+void Invariants::showLater() {
+    if (violation()) show(violation()->later);
+}
+
+void Invariants::show(const observe::Fact& fact) {
+    m_player.pause();
+    m_player.seek(fact.event.atNs);
+    m_selection.select(fact.event);
+    if (const QString name = m_roster.nameOf(fact.event.node); !name.isEmpty()) m_roster.select(name);
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/session/models/offline_paths.h"
+
+#include "cluster/inspect/local_files.h"
+#include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/wal_files.h"
+
+#include <QFileInfo>
+
+namespace raftarium::gui {
+namespace {
+
+struct OfflinePaths {
+    QStringList dataDirectories, others;
+};
+
+base::Status addOfflinePath(const QString& path, OfflinePaths& found) {
+    const QFileInfo info(path);
+    const bool isSegment = info.isFile() && info.suffix() == QLatin1String("wal");
+    const std::string place = (isSegment ? info.absolutePath() : path).toStdString();
+    if (info.exists() && !info.isReadable())
+        return base::sayError(base::Errc::ioError,
+                              {RAFTARIUM_TEXT("Offline", "cannot open {0}: permission denied"), {path.toStdString()}});
+    const auto files = inspect::findMemberFiles(place);
+    if (files) {
+        if (files->dataDirectory.empty()) {
+            found.others.append(QString::fromStdString(files->database));
+        } else {
+            found.dataDirectories.append(QString::fromStdString(files->dataDirectory));
+        }
+        return {};
+    }
+    if (files.error().code != base::Errc::notFound) return files.error();
+    if (const auto wal = inspect::findWalDirectory(inspect::localFiles(), place)) {
+        found.others.append(QFileInfo(QString::fromStdString(*wal)).canonicalFilePath());
+        return {};
+    }
+    const std::vector<std::string> directories = inspect::findDataDirectories(place);
+    if (directories.empty()) return files.error();
+    for (const std::string& directory : directories) found.dataDirectories.append(QString::fromStdString(directory));
+    return {};
+}
+
+}  // namespace
+
+base::Result<QStringList> resolveOfflinePaths(const QStringList& paths) {
+    OfflinePaths found;
+    for (const QString& path : paths)
+        if (const base::Status added = addOfflinePath(path, found); !added) return added.error();
+    QStringList all = found.dataDirectories + found.others;
+    all.removeDuplicates();
+    if (all.size() > 1 && !found.others.isEmpty())
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Offline", "only data directories can be opened together; open {0} by itself"),
+             {found.others.front().toStdString()}});
+    return all;
+}
+
+}  // namespace raftarium::gui

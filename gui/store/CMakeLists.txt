@@ -1,1 +1,0 @@
-raftarium_gui_library(store DEPS raftarium_gui_view)

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/browser/browser_state.h"
+
+#include <utility>
+
+namespace raftarium::gui {
+namespace {
+
+constexpr QLatin1String kCompletedSetting("browser/completed");
+
+}  // namespace
+
+BrowserState::BrowserState(StartScreen startScreen, std::unique_ptr<QSettings> store)
+    : m_startScreen(startScreen), m_store(std::move(store)) {
+    if (m_store) m_completed = m_store->value(kCompletedSetting).toStringList();
+}
+
+void BrowserState::markCompleted(const QString& key) {
+    if (m_completed.contains(key)) return;
+    m_completed.append(key);
+    if (m_store) m_store->setValue(kCompletedSetting, m_completed);
+    emit completedChanged();
+}
+
+}  // namespace raftarium::gui

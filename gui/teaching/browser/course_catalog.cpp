@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/browser/course_catalog.h"
+
+#include "cluster/course/built_in.h"
+#include "cluster/course/search.h"
+#include "cluster/lesson/lesson_file.h"
+#include "gui/session/models/text/say.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+namespace {
+
+static_assert(CourseCatalog::Schedule == static_cast<int>(course::ItemKind::schedule) &&
+              CourseCatalog::Exercise == static_cast<int>(course::ItemKind::exercise));
+
+std::vector<course::Match> searchCourse(const QString& query) {
+    static const course::SearchIndex index(course::builtInCourse());
+    return index.search(query.toStdString());
+}
+
+QString courseKeyAt(std::size_t index) { return QString::fromStdString(course::builtInCourse().items[index].id()); }
+
+QString courseText(const base::LocalizedText& text, const QString& language) {
+    return QString::fromStdString(text.in(language.toStdString()));
+}
+
+}  // namespace
+
+const course::Item* findCourseItem(const QString& key) {
+    const std::vector<course::Item>& items = course::builtInCourse().items;
+    const auto found = std::ranges::find(items, key.toStdString(), &course::Item::id);
+    return found == items.end() ? nullptr : &*found;
+}
+
+QVariantList CourseCatalog::chapters() const {
+    QVariantList rows;
+    for (const course::Chapter& chapter : course::builtInCourse().chapters) {
+        CourseChapter row;
+        row.number = chapter.part;
+        row.title = courseText(chapter.title, m_language);
+        row.summary = courseText(chapter.summary, m_language);
+        for (const std::size_t index : chapter.items) row.keys.append(courseKeyAt(index));
+        rows.append(QVariant::fromValue(row));
+    }
+    return rows;
+}
+
+QVariantMap CourseCatalog::items() const {
+    QVariantMap rows;
+    for (const course::Item& item : course::builtInCourse().items)
+        rows.insert(QString::fromStdString(item.id()), QVariant::fromValue(toRow(item)));
+    return rows;
+}
+
+QStringList CourseCatalog::keys() const {
+    QStringList keys;
+    for (std::size_t index = 0; index < course::builtInCourse().items.size(); ++index) keys.append(courseKeyAt(index));
+    return keys;
+}
+
+QStringList CourseCatalog::search(const QString& query) const {
+    QStringList keys;
+    for (const course::Match& match : searchCourse(query)) keys.append(courseKeyAt(match.item));
+    return keys;
+}
+
+int CourseCatalog::countExactMatches(const QString& query) const {
+    const std::vector<course::Match> matches = searchCourse(query);
+    return static_cast<int>(std::ranges::find(matches, false, &course::Match::exact) - matches.begin());
+}
+
+QString CourseCatalog::checkLessonFile(const QString& path) const {
+    const auto parsed = lesson::readLesson(path.toStdString());
+    return parsed ? QString() : say(parsed.error());
+}
+
+CourseItem CourseCatalog::toRow(const course::Item& item) const {
+    const auto localized = [this](const base::LocalizedText& text) { return courseText(text, m_language); };
+    CourseItem row;
+    row.key = QString::fromStdString(item.id());
+    row.kind = static_cast<int>(item.kind);
+    row.name = QString::fromStdString(item.name);
+    row.tag = row.kind == Schedule   ? tr("Break Raft")
+              : row.kind == Exercise ? tr("Exercise")
+              : item.label.empty()   ? tr("Lesson")
+                                     : tr("Lesson %1").arg(QString::fromStdString(item.label));
+    row.title = localized(item.title);
+    row.summary = localized(item.summary);
+    row.about = localized(item.about.empty() ? item.summary : item.about);
+    if (item.minutes > 0)
+        row.duration = tr("%1 min").arg(item.minutes);
+    else if (item.steps > 0)
+        row.duration = tr("%n step(s)", nullptr, item.steps);
+    row.questions = item.questions;
+    row.canSwitchToEtcd = item.canSwitchToEtcd;
+    if (row.kind == Schedule) row.disabledRule = say(base::Text{item.disabledRule, {}});
+    for (const base::LocalizedText& goal : item.goals) row.goals.append(localized(goal));
+    for (const course::Item::PlanPart& part : item.plan)
+        row.plan.append(
+            QVariantMap{{QStringLiteral("minutes"), part.minutes}, {QStringLiteral("text"), localized(part.text)}});
+    for (const course::Item::Misconception& belief : item.misconceptions)
+        row.misconceptions.append(QVariantMap{{QStringLiteral("wrong"), localized(belief.wrong)},
+                                              {QStringLiteral("right"), localized(belief.right)}});
+    return row;
+}
+
+}  // namespace raftarium::gui

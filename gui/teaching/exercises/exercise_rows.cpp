@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/exercises/exercise_rows.h"
+
+#include "cluster/exercise/exercise_file.h"
+#include "cluster/exercise/grader.h"
+#include "gui/session/models/text/language.h"
+
+namespace raftarium::gui {
+
+QString localized(const base::LocalizedText& text) {
+    return QString::fromStdString(text.in(Language::current().toStdString()));
+}
+
+std::vector<GoalRow> goalRows(const std::vector<exercise::GoalResult>& goals) {
+    std::vector<GoalRow> rows;
+    rows.reserve(goals.size());
+    for (const exercise::GoalResult& goal : goals)
+        rows.push_back({localized(goal.goal), localized(goal.reason), goal.points, goal.reached});
+    return rows;
+}
+
+std::vector<ExerciseChoice> builtInExerciseChoices() {
+    static const auto titles = [] {
+        std::vector<std::pair<std::string, base::LocalizedText>> all;
+        for (const auto& file : exercise::embeddedFiles())
+            if (const auto one = exercise::builtInExercise(file.name)) all.emplace_back(one->name, one->title);
+        return all;
+    }();
+    std::vector<ExerciseChoice> choices;
+    choices.reserve(titles.size());
+    for (const auto& [name, title] : titles) choices.push_back({QString::fromStdString(name), localized(title)});
+    return choices;
+}
+
+QString singleLine(const std::string& text) {
+    constexpr qsizetype kLengthMax = 1000;
+    QString line = QString::fromStdString(text).left(kLengthMax);
+    for (QChar& character : line)
+        if (character.category() == QChar::Other_Control || character.category() == QChar::Other_Format)
+            character = u' ';
+    return line.simplified();
+}
+
+}  // namespace raftarium::gui

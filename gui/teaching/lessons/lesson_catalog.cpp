@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/lessons/lesson_catalog.h"
+
+#include "cluster/lesson/library.h"
+#include "gui/teaching/lessons/lesson_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+
+LessonCatalog::LessonCatalog(std::unique_ptr<QSettings> store, QObject* parent)
+    : QObject(parent), m_progress(std::move(store)), m_fewerStops(m_progress.fewerStops()) {}
+
+void LessonCatalog::setLanguage(const std::string& language) {
+    if (language == m_language) return;
+    m_language = language;
+    invalidateRows();
+}
+
+QList<LessonRow> LessonCatalog::lessons() const {
+    if (m_rows) return *m_rows;
+    if (m_course.empty()) {
+        if (auto all = lesson::allLessons()) m_course = std::move(*all);
+        std::erase_if(m_course, [](const lesson::Lesson& one) { return one.part == 0; });
+    }
+    QList<LessonRow> rows;
+    for (const lesson::Lesson& one : m_course) rows.append(describe(one));
+    m_rows = rows;
+    return rows;
+}
+
+LessonRow LessonCatalog::describe(const lesson::Lesson& source) const {
+    const LessonProgress::Place place = m_progress.of(source.name);
+    LessonRow row;
+    row.name = QString::fromStdString(source.name);
+    row.label = QString::fromStdString(source.label());
+    row.title = lessonText(source.title, m_language);
+    row.about = lessonText(source.about, m_language);
+    row.minutes = source.minutes;
+    row.steps = static_cast<int>(source.steps.size());
+    const auto hasText = [](const lesson::Step& step) {
+        return !step.say.empty() || !step.first.empty() || !step.ask.empty() || !step.task.empty();
+    };
+    row.setupSteps = static_cast<int>(std::ranges::find_if(source.steps, hasText) - source.steps.begin());
+    row.questions = static_cast<int>(source.questions());
+    row.done = place.done;
+    row.leftAt = std::min(place.step, row.steps);
+    for (const lesson::PlanPart& part : source.plan) row.plan.append({part.minutes, lessonText(part.text, m_language)});
+    for (const lesson::Misconception& one : source.misconceptions)
+        row.misconceptions.append({lessonText(one.wrong, m_language), lessonText(one.right, m_language)});
+    return row;
+}
+
+LessonRow LessonCatalog::lessonAfter(const QString& name) const {
+    const QList<LessonRow> rows = lessons();
+    for (qsizetype i = 0; i + 1 < rows.size(); ++i)
+        if (rows[i].name == name) return rows[i + 1];
+    return {};
+}
+
+void LessonCatalog::saveProgress(const std::string& name, LessonProgress::Place place) {
+    m_progress.keep(name, std::move(place));
+    invalidateRows();
+}
+
+void LessonCatalog::setFewerStops(bool on) {
+    if (on == m_fewerStops) return;
+    m_fewerStops = on;
+    m_progress.setFewerStops(on);
+    emit fewerStopsChanged();
+}
+
+void LessonCatalog::declineOffer() {
+    if (!offering()) return;
+    m_progress.setOffered();
+    emit offeringChanged();
+}
+
+void LessonCatalog::invalidateRows() {
+    m_rows.reset();
+    emit lessonsChanged();
+}
+
+}  // namespace raftarium::gui

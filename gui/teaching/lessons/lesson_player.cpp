@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/lessons/lesson_player.h"
+
+#include "cluster/lesson/etcd_support.h"
+#include "cluster/lesson/library.h"
+#include "gui/session/models/text/say.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+namespace {
+
+constexpr int kLessonPollMs = 100;
+// A key press this soon after a change on screen was not a response to that change.
+constexpr observe::TimeNs kReactionNs = 500'000'000;
+
+}  // namespace
+
+LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_ptr<QSettings> store, QObject* parent)
+    : QObject(parent),
+      m_session(session),
+      m_clock(std::move(clock)),
+      m_catalog(std::move(store), this),
+      m_question(this),
+      m_view(session) {
+    m_worker.setMaxThreadCount(1);  // commands run in order
+    m_timer.setInterval(kLessonPollMs);
+    connect(&m_timer, &QTimer::timeout, this, &LessonPlayer::poll);
+    connect(&m_question, &QuestionModel::saveFailed, this,
+            [this](const QString& message) { m_session.actions()->say(message, {}, true); });
+    connect(&m_question, &QuestionModel::choicesChanged, this, [this] {
+        if (std::exchange(m_playback.skipPromptNs, std::nullopt)) publish();
+    });
+    m_session.actions()->setObjection(this, [this] { return whyNoAction(); });
+}
+
+LessonPlayer::~LessonPlayer() {
+    m_session.actions()->setObjection(this, {});
+    m_runner.reset();
+    m_worker.waitForDone();
+}
+
+void LessonPlayer::setLanguage(const QString& name) {
+    m_catalog.setLanguage(name.toStdString());
+    if (m_runner) m_playback.row = m_catalog.describe(m_runner->run().lesson());
+    publish();
+}
+
+void LessonPlayer::open(const QString& source, int step, bool onEtcd) {
+    if (const base::Status opened = tryOpen(source, step, onEtcd); !opened)
+        m_session.actions()->say(say(opened.error()), {}, true);
+}
+
+base::Status LessonPlayer::tryOpen(const QString& source, int step, bool onEtcd) {
+    auto found = lesson::findLesson(source.toStdString());
+    if (!found) return found.error();
+    if (onEtcd || found->usesEtcd())
+        if (auto usable = lesson::useEtcd(*found, m_etcdProgram.toStdString()); !usable) return usable;
+    drop();
+    m_view.reset();
+    m_playback.source = source;
+    m_playback.row = m_catalog.describe(*found);
+    const auto resumeStep = static_cast<std::size_t>(std::clamp(step, 1, m_playback.row.steps) - 1);
+    std::vector<lesson::Answer> answers = m_catalog.progressOf(found->name).marks;
+    m_runner = std::make_unique<LessonRunner>(std::move(*found), resumeStep, std::move(answers), m_worker);
+    connect(m_runner.get(), &LessonRunner::commandFinished, this, &LessonPlayer::poll);
+    m_catalog.declineOffer();
+    publish();
+    emit clusterRequested(m_runner->clusterOptions());
+    return {};
+}
+
+std::optional<control::CreateOptions> LessonPlayer::besideCluster() const {
+    if (!m_runner || !m_runner->run().lesson().besideEtcd) return std::nullopt;
+    return lesson::etcdClusterBeside(m_runner->clusterOptions());
+}
+
+void LessonPlayer::start(Session* beside) {
+    if (!m_runner || m_runner->connected()) return;
+    m_playback.beside = beside;
+    if (const base::Status connected = m_runner->connectToCluster(); !connected) {
+        m_session.fail(say(connected.error()));
+        return;
+    }
+    m_timer.start();
+}
+
+void LessonPlayer::leave() {
+    if (!m_runner) return;
+    drop();
+    emit left();
+}
+
+void LessonPlayer::drop() {
+    if (!m_runner) return;
+    saveProgress();
+    m_timer.stop();
+    const auto runner = std::move(m_runner);  // the question model points to its run until publish()
+    m_playback = {};
+    m_view.reset();
+    publish();
+}
+
+void LessonPlayer::saveProgress() {
+    const std::string& lessonName = m_runner->run().lesson().name;
+    LessonProgress::Place place{.done = true, .step = 0, .marks = {}};
+    if (m_runner->run().phase() != Phase::ended) {
+        const bool started = m_runner->step() > 0 && (m_runner->resuming() || !m_runner->settingUp());
+        const int reached = static_cast<int>(m_runner->step()) + 1;  // step() is lower after going back
+        place = {m_catalog.progressOf(lessonName).done, started ? reached : 0, m_runner->answers()};
+    }
+    m_catalog.saveProgress(lessonName, std::move(place));
+}
+
+void LessonPlayer::poll() {
+    if (!m_runner || !m_runner->connected()) return;
+    m_runner->update(m_session.history().live(), m_clock(),
+                     m_playback.beside ? &m_playback.beside->history().live() : nullptr);
+    followRun();
+    publish();
+    if (!m_runner) return;  // a receiver closed the lesson
+    m_runner->replayStep();
+    if (m_playback.queue.due(m_clock())) advance();
+}
+
+// Brings the session up to date with the run.
+void LessonPlayer::followRun() {
+    const lesson::Run& run = m_runner->run();
+    const auto position = std::pair(run.step(), run.phase());
+    const auto previous = std::exchange(m_playback.position, position);
+    const auto isBusy = [](Phase phase) { return phase == Phase::executing || phase == Phase::waiting; };
+    const bool newStep = position.first != previous.first || previous.second == Phase::starting;
+    const observe::TimeNs edgeNs = m_session.player()->edgeNs();
+    if (!isBusy(previous.second) && (isBusy(run.phase()) || newStep)) m_playback.stepStartNs = edgeNs;
+    if (!m_runner->settingUp() && !std::exchange(m_playback.setupEnded, true)) {
+        m_session.beginAt(edgeNs);
+        if (m_playback.beside) m_playback.beside->beginAt(edgeNs);
+        m_playback.stepStartNs = run.phase() == Phase::caption ? 0 : edgeNs;
+    }
+    if (auto recorded = m_playback.setupEnded ? m_playback.log.look(run, m_clock()) : std::nullopt) {
+        m_playback.recorded.push_back(std::move(*recorded));
+        m_session.views()->setCaptions(m_playback.recorded);
+    }
+    if (position == previous) return;
+    // A step without text can begin and end within one update. Its view still applies to the steps after it.
+    const std::size_t firstUnseen = previous.first + (previous.second == Phase::starting ? 0 : 1);
+    if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();
+    if (run.phase() == Phase::caption) addCaption();
+}
+
+void LessonPlayer::beginStep() {
+    const lesson::View view = m_runner->run().view();
+    const bool task = m_runner->run().phase() != Phase::starting && !m_runner->run().current().task.empty();
+    m_playback.solving = false;
+    if (!view.picture.empty() || !view.tab.empty())
+        emit viewRequested(QString::fromStdString(view.picture), QString::fromStdString(view.tab), task);
+    else if (task)
+        emit viewRequested(QStringLiteral("ring"), {}, task);  // the ring has nodes to click
+    m_view.beginStep(view);
+}
+
+void LessonPlayer::addCaption() {
+    lesson::Run& run = m_runner->run();
+    const observe::TimeNs edgeNs = m_session.player()->edgeNs();
+    m_playback.captions.add(run, m_playback.stepStartNs, edgeNs);
+    m_view.select(run.view());
+    if (m_runner->resuming()) return;
+    if (m_catalog.fewerStops() && m_playback.captions.mergeWithNext(run)) {
+        run.next();
+    } else if (run.view().pause && !m_playback.captions.reviewing()) {
+        m_session.player()->pause();
+        m_session.player()->seek(edgeNs);  // the playhead was a moment behind
+    }
+}
+
+void LessonPlayer::next() {
+    const bool justAppeared = m_playback.afterWait && m_clock() - m_playback.stateSinceNs < kReactionNs;
+    if (state() == Running || (state() == Task && m_playback.solving) || (state() == Reading && justAppeared))
+        queueNext();
+    else if (state() == Reading || state() == Reviewing)
+        advance();
+    else if (state() == Asking && (m_question.settleAnswer() || skipConfirmed()))
+        reveal();
+    else if (state() == Task && skipConfirmed())
+        showSolution();
+}
+
+void LessonPlayer::queueNext() {
+    m_playback.queue.push();
+    m_runner->run().skipReadingTime();
+    poll();
+}
+
+// The first call shows a prompt. A later call confirms, unless it comes too soon for the prompt to have been seen.
+bool LessonPlayer::skipConfirmed() {
+    if (m_playback.skipPromptNs && m_clock() - *m_playback.skipPromptNs >= kReactionNs) return true;
+    m_playback.skipPromptNs = m_clock();
+    publish();
+    return false;
+}
+
+void LessonPlayer::advance() {
+    if (state() != Reading && state() != Reviewing) return;
+    m_playback.queue.clear();
+    if (state() == Reading) m_runner->run().next();
+    m_playback.captions.goForward();
+    if (m_playback.captions.reviewing())
+        m_session.player()->seek(m_playback.captions.shown()->endNs);
+    else
+        m_session.player()->follow();
+    publish();
+    poll();
+}
+
+void LessonPlayer::goBack() {
+    if (!canGoBack()) return;
+    if (m_playback.queue.queued()) {
+        m_playback.queue.clear();
+    } else {
+        m_playback.captions.goBack(isPrompt(state()));
+        m_session.player()->pause();
+        m_session.player()->seek(m_playback.captions.shown()->endNs);
+    }
+    publish();
+}
+
+void LessonPlayer::reveal() {
+    if (state() != Asking) return;
+    if (!m_question.settleAnswer() && !m_playback.skipPromptNs) {
+        m_playback.skipPromptNs = m_clock();
+        publish();
+        return;
+    }
+    m_session.player()->follow();
+    m_runner->run().revealAnyway();
+    poll();
+}
+
+void LessonPlayer::showSolution() {
+    if (state() != Task) return;
+    m_playback.solving = true;
+    m_playback.skipPromptNs.reset();
+    m_runner->run().showSolution();
+    poll();
+}
+
+void LessonPlayer::retry() {
+    if (state() != Failed) return;
+    m_runner->run().retry();
+    poll();
+}
+
+void LessonPlayer::restartStep() {
+    if (!m_runner) return;
+    const QString source = m_playback.source;  // open() resets m_playback
+    open(source, step(), m_runner->run().lesson().usesEtcd());
+}
+
+double LessonPlayer::replayStart() const {
+    return canReplay() ? static_cast<double>(m_playback.captions.shown()->startNs) : 0;
+}
+
+double LessonPlayer::replayEnd() const {
+    return canReplay() ? static_cast<double>(m_playback.captions.shown()->endNs) : 0;
+}
+
+// An action during a question could give the answer away or change it.
+QString LessonPlayer::whyNoAction() const {
+    if (!m_runner) return {};
+    if (state() == Preparing) return tr("The lesson is still preparing the cluster.");
+    if (state() == Resuming) return tr("The lesson is still replaying up to the step where you left off.");
+    if (!m_runner->run().lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
+    if (m_runner->run().phase() == Phase::question)
+        return tr("Answer the question first. You can control the cluster once the answer is revealed.");
+    return {};
+}
+
+}  // namespace raftarium::gui

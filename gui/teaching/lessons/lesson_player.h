@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// LessonPlayer plays one lesson in the window, for example after open("election"). Each lesson gets a cluster of its
+// own, which gui/app/lesson_cluster.h creates and deletes. The player is used on the GUI thread.
+//
+//   Closed ─open─▶ Preparing or Resuming ─▶ Running ─▶ Reading ─next─▶ the next step … ─▶ Finished
+//
+// A step may start with Asking (reveal leads to Running) or be a Task (which leads to Reading). A step that times out
+// leads to Failed. Back leads to Reviewing, while the lesson itself stays where it is.
+#pragma once
+
+#include "cluster/lesson/caption_log.h"
+#include "gui/session/models/looks.h"
+#include "gui/session/models/session.h"
+#include "gui/teaching/lessons/caption_history.h"
+#include "gui/teaching/lessons/lesson_catalog.h"
+#include "gui/teaching/lessons/lesson_runner.h"
+#include "gui/teaching/lessons/lesson_view.h"
+#include "gui/teaching/lessons/next_queue.h"
+#include "gui/teaching/lessons/question_model.h"
+
+#include <QObject>
+#include <QPointer>
+#include <QStringList>
+#include <QThreadPool>
+#include <QTimer>
+#include <QtQml/qqmlregistration.h>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace raftarium::gui {
+
+class LessonPlayer : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("created by the application")
+    Q_PROPERTY(raftarium::gui::LessonCatalog* catalog READ catalog CONSTANT)
+    Q_PROPERTY(raftarium::gui::QuestionModel* question READ question CONSTANT)
+
+    Q_PROPERTY(bool active READ active NOTIFY lessonChanged)
+    Q_PROPERTY(QString name READ name NOTIFY lessonChanged)
+    Q_PROPERTY(raftarium::gui::LessonRow lesson READ lessonRow NOTIFY lessonChanged)
+    Q_PROPERTY(bool sheet READ sheet NOTIFY lessonChanged)  // show only the caption, the stage and the step buttons
+    Q_PROPERTY(bool ruleDisabled READ ruleDisabled NOTIFY lessonChanged)  // the nodes lack one of Raft's rules
+    // A failed safety check is part of the lesson, so it does not interrupt it.
+    Q_PROPERTY(bool violationExpected READ violationExpected NOTIFY lessonChanged)
+
+    Q_PROPERTY(State state READ state NOTIFY stateChanged)
+    Q_PROPERTY(bool preparing READ preparing NOTIFY stateChanged)  // Preparing or Resuming: the stage is hidden
+    Q_PROPERTY(int step READ step NOTIFY stepChanged)              // from 1
+    Q_PROPERTY(raftarium::gui::UpcomingText upcoming READ upcoming NOTIFY upcomingChanged)
+
+    Q_PROPERTY(QString caption READ caption NOTIFY captionChanged)
+    Q_PROPERTY(QStringList terms READ terms NOTIFY captionChanged)  // the new terms in the caption
+    Q_PROPERTY(QString hint READ hint NOTIFY captionChanged)
+    Q_PROPERTY(bool announcing READ announcing NOTIFY captionChanged)  // the caption says what is being done now
+    Q_PROPERTY(bool waiting READ waiting NOTIFY captionChanged)        // an unannounced step takes noticeably long
+
+    Q_PROPERTY(int looks READ looks NOTIFY displayChanged)                              // see StageItem::looks
+    Q_PROPERTY(QStringList mentionedValues READ mentionedValues NOTIFY displayChanged)  // see CaptionHistory
+    Q_PROPERTY(bool timersShown READ timersShown NOTIFY displayChanged)
+
+    Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY navigationChanged)
+    Q_PROPERTY(bool canGoNext READ canGoNext NOTIFY navigationChanged)
+    Q_PROPERTY(bool canReplay READ canReplay NOTIFY navigationChanged)
+    Q_PROPERTY(bool confirmingSkip READ confirmingSkip NOTIFY navigationChanged)  // of a question or a task
+    Q_PROPERTY(bool nextQueued READ nextQueued NOTIFY navigationChanged)
+    Q_PROPERTY(qreal queueProgress READ queueProgress NOTIFY queueProgressChanged)  // see NextQueue::progress
+
+public:
+    enum State { Closed, Preparing, Resuming, Running, Asking, Task, Reading, Reviewing, Failed, Finished };
+    Q_ENUM(State)
+
+    // `clock` returns CLOCK_MONOTONIC. `store` may be null; see LessonProgress.
+    LessonPlayer(Session& session, Session::Clock clock, std::unique_ptr<QSettings> store = nullptr,
+                 QObject* parent = nullptr);
+    ~LessonPlayer() override;
+
+    void setLanguage(const QString& name);                              // "en" or "zh_CN"
+    void setEtcdProgram(const QString& path) { m_etcdProgram = path; }  // empty for the one on the PATH
+
+    // Opens a lesson by name, number or path, and replays it up to `step`. open() shows errors as a notice.
+    Q_INVOKABLE void open(const QString& source, int step = 1, bool onEtcd = false);
+    base::Status tryOpen(const QString& source, int step = 1, bool onEtcd = false);
+    // Returns the options for the etcd cluster if the open lesson shows one beside its own cluster.
+    std::optional<control::CreateOptions> besideCluster() const;
+    // Call this once the requested cluster is up and the session shows it. `beside` shows the etcd cluster, if any.
+    void start(Session* beside = nullptr);
+    Q_INVOKABLE void leave();
+    void drop();  // like leave(), but without left(), because another cluster is taking over
+
+    // Handles the Next key. Depending on the state, it advances, queues the press, reveals the answer or shows the
+    // solution. Skipping a question or a task takes a second press.
+    Q_INVOKABLE void next();
+    Q_INVOKABLE void advance();  // leaves the current caption at once
+    Q_INVOKABLE void goBack();   // cancels a queued Next, or else shows the previous caption
+    Q_INVOKABLE void reveal();   // without an answer, the first call only asks for one
+    Q_INVOKABLE void showSolution();
+    Q_INVOKABLE void retry();        // keeps waiting for a step that has failed
+    Q_INVOKABLE void restartStep();  // replays the lesson up to this step on a new cluster
+    // The period that the caption describes, on the clock of Player::time.
+    Q_INVOKABLE double replayStart() const;
+    Q_INVOKABLE double replayEnd() const;
+
+    LessonCatalog* catalog() { return &m_catalog; }
+    QuestionModel* question() { return &m_question; }
+    bool active() const { return m_shown.lesson.active; }
+    QString name() const { return m_shown.lesson.row.name; }
+    LessonRow lessonRow() const { return m_shown.lesson.row; }
+    bool sheet() const { return m_shown.lesson.sheet; }
+    bool violationExpected() const;
+    bool ruleDisabled() const { return m_shown.lesson.ruleDisabled; }
+    State state() const { return m_shown.state; }
+    bool preparing() const { return state() == Preparing || state() == Resuming; }
+    int step() const { return m_shown.step; }
+    UpcomingText upcoming() const { return m_shown.upcoming; }
+    QString caption() const { return m_shown.caption.text; }
+    QStringList terms() const { return m_shown.caption.terms; }
+    QString hint() const { return m_shown.caption.hint; }
+    bool announcing() const { return m_shown.caption.announcing; }
+    bool waiting() const { return m_shown.caption.waiting; }
+    Looks looks() const { return m_shown.display.looks; }
+    QStringList mentionedValues() const { return m_shown.display.mentionedValues; }
+    bool timersShown() const { return m_shown.display.timersShown; }
+    bool canGoBack() const { return m_shown.navigation.canGoBack; }
+    bool canGoNext() const { return m_shown.navigation.canGoNext; }
+    bool canReplay() const { return m_shown.navigation.canReplay; }
+    bool confirmingSkip() const { return m_shown.navigation.confirmingSkip; }
+    bool nextQueued() const { return m_shown.navigation.nextQueued; }
+    qreal queueProgress() const { return m_shown.queueProgress; }
+
+signals:
+    void lessonChanged();
+    void stateChanged();
+    void stepChanged();
+    void upcomingChanged();
+    void captionChanged();
+    void displayChanged();
+    void navigationChanged();
+    void queueProgressChanged();
+
+    void clusterRequested(const raftarium::control::CreateOptions& cluster);
+    void ready();  // the first caption, question or task since open() is shown
+    // A step names a view (as --view does), an inspector tab, or both. `task` is true if the student has to act.
+    void viewRequested(const QString& view, const QString& tab, bool task);
+    void handoutRequested();
+    void left();  // the lesson's cluster can be deleted
+
+private:
+    using Phase = lesson::Run::Phase;
+
+    static bool isPrompt(State state) { return state == Asking || state == Task || state == Failed; }
+
+    // The property values, grouped by their change signals.
+    struct Snapshot {
+        struct Lesson {
+            bool active = false, sheet = false, ruleDisabled = false;
+            LessonRow row;
+            bool operator==(const Lesson&) const = default;
+        } lesson;
+        State state = Closed;
+        int step = 0;
+        UpcomingText upcoming;
+        struct Caption {
+            QString text, hint;
+            QStringList terms;
+            bool announcing = false, waiting = false;
+            bool operator==(const Caption&) const = default;
+        } caption;
+        struct Display {
+            Looks looks = 0;
+            QStringList mentionedValues;
+            bool timersShown = false;
+            bool operator==(const Display&) const = default;
+        } display;
+        struct Navigation {
+            bool canGoBack = false, canGoNext = false, canReplay = false, confirmingSkip = false, nextQueued = false;
+            bool operator==(const Navigation&) const = default;
+        } navigation;
+        qreal queueProgress = 0;
+    };
+
+    // What the player keeps while one lesson is open.
+    struct Playback {
+        QString source;  // as passed to open()
+        QPointer<Session> beside;
+        LessonRow row;
+        CaptionHistory captions;
+        lesson::CaptionLog log;
+        std::vector<observe::Caption> recorded;  // for exports
+        NextQueue queue;
+        State state = Closed;
+        observe::TimeNs stateSinceNs = 0, captionSinceNs = 0;
+        std::pair<std::size_t, Phase> position{};  // the step and phase that were handled last
+        observe::TimeNs stepStartNs = 0;           // when the step began to act on the cluster
+        std::optional<observe::TimeNs> skipPromptNs;
+        bool afterWait = false;  // the caption appeared after a noticeable wait
+        bool solving = false, setupEnded = false, ready = false;
+    };
+
+    void poll();
+    void followRun();
+    void beginStep();
+    void addCaption();
+    void saveProgress();
+    void queueNext();
+    bool skipConfirmed();
+    QString whyNoAction() const;
+
+    // These are in lesson_player_state.cpp.
+    State currentState() const;
+    void enter(State entered);
+    void publish();
+    Snapshot snapshot() const;
+    Snapshot::Caption currentCaption() const;
+
+    Session& m_session;
+    const Session::Clock m_clock;
+    LessonCatalog m_catalog;
+    QuestionModel m_question;
+    LessonView m_view;
+    QString m_etcdProgram;
+    QTimer m_timer;
+    QThreadPool m_worker;
+    std::unique_ptr<LessonRunner> m_runner;  // null if no lesson is open
+    Playback m_playback;
+    Snapshot m_shown;
+};
+
+}  // namespace raftarium::gui

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file holds LessonPlayer's state machine, and derives the player's properties from it.
+#include "gui/teaching/lessons/lesson_player.h"
+#include "gui/teaching/lessons/lesson_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+namespace {
+
+constexpr observe::TimeNs kNoticeableWaitNs = 600'000'000;
+
+// A question's view appears before the question's own caption, and the previous caption does not describe that view.
+// Above a review question, the previous caption would read as its answer.
+bool questionHidesCaption(const lesson::Run& run, const CaptionHistory::Entry* previous) {
+    if (!run.currentAnswer()) return false;
+    if (!previous || run.current().review) return true;
+    observe::ViewChoice view = previous->view;
+    view.pendingRequest.clear();  // it disappeared when its own question was revealed
+    return view != run.viewChoice();
+}
+
+}  // namespace
+
+LessonPlayer::State LessonPlayer::currentState() const {
+    if (!m_runner) return Closed;
+    if (m_runner->resuming()) return Resuming;
+    if (m_playback.captions.reviewing()) return Reviewing;
+    switch (m_runner->run().phase()) {
+        case Phase::starting:
+        case Phase::executing:
+        case Phase::waiting:
+            return m_runner->settingUp() ? Preparing : Running;
+        case Phase::question:
+            return Asking;
+        case Phase::task:
+            return Task;
+        case Phase::caption:
+            return Reading;
+        case Phase::failed:
+            return Failed;
+        case Phase::ended:
+            return Finished;
+    }
+    return Closed;
+}
+
+void LessonPlayer::enter(State entered) {
+    const observe::TimeNs nowNs = m_clock();
+    const State previous = std::exchange(m_playback.state, entered);
+    const observe::TimeNs previousSinceNs = std::exchange(m_playback.stateSinceNs, nowNs);
+    m_playback.afterWait = previous == Running && nowNs - previousSinceNs > kNoticeableWaitNs;
+    m_playback.skipPromptNs.reset();
+    m_playback.queue.stopReading();
+    // A queued Next only ever passes a caption. It never passes a question, a task or an error.
+    if (entered != Running && entered != Reading) m_playback.queue.clear();
+    if (entered == Reading) {
+        const QString text = currentCaption().text;
+        // A sheet has shown its caption since the start of the step.
+        const observe::TimeNs shownNs = text == caption() && announcing() ? nowNs - m_playback.captionSinceNs : 0;
+        const observe::TimeNs readingNs = captionReadingNs(text);
+        m_playback.queue.startReading(nowNs, std::max(readingNs - shownNs, readingNs / 4));
+    }
+    if (entered == Finished) saveProgress();
+}
+
+LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
+    const lesson::Run& run = m_runner->run();
+    const std::string& language = m_catalog.language();
+    const State now = m_playback.state;
+    const CaptionHistory::Entry* const entry = m_playback.captions.shown();
+    Snapshot::Caption out;
+    out.announcing = now == Running && run.isAnnouncing();
+    out.waiting = now == Running && !out.announcing && m_clock() - m_playback.stateSinceNs > kNoticeableWaitNs;
+    if (now == Task || now == Failed || out.announcing) {
+        out.text = lessonText(run.text(), language);
+        if (const auto due = run.hint()) out.hint = lessonText(*due, language);
+    } else if ((now == Asking || now == Running) && questionHidesCaption(run, entry)) {
+        out.text = now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
+    } else if (now == Resuming || !entry) {
+        out.text = m_playback.row.about;
+    } else {
+        out.text = lessonText(entry->text, language);
+        for (const base::LocalizedText& term : entry->terms) out.terms.append(lessonText(term, language));
+    }
+    return out;
+}
+
+// A cluster that is forced to continue from one node discards committed entries.
+bool LessonPlayer::violationExpected() const {
+    const auto forcesNewCluster = [](const lesson::Step& one) {
+        return std::ranges::any_of(one.commands, [](const lesson::Command& command) {
+            return command.action<control::ForceNewCluster>() != nullptr;
+        });
+    };
+    return ruleDisabled() || (m_runner && std::ranges::any_of(m_runner->run().lesson().steps, forcesNewCluster));
+}
+
+LessonPlayer::Snapshot LessonPlayer::snapshot() const {
+    Snapshot out;
+    if (!m_runner) return out;
+    const lesson::Run& run = m_runner->run();
+    const State now = m_playback.state;
+    const CaptionHistory& captions = m_playback.captions;
+    const bool atCaption = now == Reading || now == Reviewing;
+    out.lesson = {true, run.lesson().looks == "sheet", !run.lesson().cluster.missingRule.empty(), m_playback.row};
+    out.state = now;
+    out.step = static_cast<int>(now == Reviewing ? captions.shown()->step : m_runner->step()) + 1;
+    if (now != Resuming) out.upcoming = upcomingTextOf(run, m_catalog.language());
+    out.caption = currentCaption();
+    out.display.looks = m_view.looks(run);
+    if (now != Resuming) out.display.mentionedValues = captions.mentionedValues();
+    out.display.timersShown = now == Reading && run.view().timers;
+    out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack(isPrompt(now)));
+    out.navigation.canGoNext = atCaption || now == Running || now == Asking || now == Task;
+    out.navigation.canReplay = atCaption && captions.shown() && captions.shown()->startNs > 0;
+    out.navigation.confirmingSkip = m_playback.skipPromptNs.has_value();
+    out.navigation.nextQueued = m_playback.queue.queued();
+    out.queueProgress = m_playback.queue.progress(m_clock());
+    return out;
+}
+
+// Enters the state that the run is in, and signals the properties that have changed.
+void LessonPlayer::publish() {
+    const State now = currentState();
+    if (now != m_playback.state) enter(now);
+    if (m_runner) {
+        observe::ViewChoice options =
+            now == Reviewing ? m_playback.captions.shown()->view : m_runner->run().viewChoice();
+        if (now != Asking) options.pendingRequest.clear();
+        m_view.showOptions(std::move(options));
+    }
+    const Snapshot previous = std::exchange(m_shown, snapshot());
+    if (previous.caption.text != caption()) m_playback.captionSinceNs = m_clock();
+    const bool questionVisible = now != Resuming && now != Reviewing && now != Finished;
+    m_question.refresh(m_runner ? &m_runner->run() : nullptr, questionVisible, m_catalog.language());
+    if (previous.lesson != m_shown.lesson) emit lessonChanged();
+    if (previous.step != m_shown.step) emit stepChanged();
+    if (previous.upcoming != m_shown.upcoming) emit upcomingChanged();
+    if (previous.caption != m_shown.caption) emit captionChanged();
+    if (previous.display != m_shown.display) emit displayChanged();
+    if (previous.navigation != m_shown.navigation) emit navigationChanged();
+    if (previous.queueProgress != m_shown.queueProgress) emit queueProgressChanged();
+    if (previous.state != m_shown.state) emit stateChanged();
+    const bool stopped = now == Asking || now == Task || now == Reading || now == Failed;
+    if (stopped && !std::exchange(m_playback.ready, true)) emit ready();
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/lessons/lesson_runner.h"
+
+#include "cluster/control/spec/pace.h"
+#include "cluster/lesson/etcd_support.h"
+
+#include <QMetaObject>
+#include <QPointer>
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+namespace {
+
+// Returns the condition if the lesson starts by silently waiting for a calm cluster, and null otherwise.
+const lesson::Expression* initialCalmCondition(const lesson::Lesson& source) {
+    const lesson::Step& step = source.steps.front();
+    if (!step.first.empty() || !step.ask.empty() || !step.task.empty() || step.view.timers) return nullptr;
+    const lesson::Expression* const wait = step.wait ? &*step.wait : nullptr;
+    const lesson::Expression* const condition = step.commands.empty() ? wait : step.commands.front().until();
+    return condition && condition->text() == "calm" ? condition : nullptr;
+}
+
+// A schedule sets its own pace, and etcd cannot change its pace while it runs.
+bool canChangePace(const lesson::Lesson& source) { return source.played.empty() && !source.usesEtcd(); }
+
+}  // namespace
+
+LessonRunner::LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::vector<lesson::Answer> savedAnswers,
+                           QThreadPool& worker)
+    : m_run(std::move(source)), m_resumeStep(resumeStep), m_savedAnswers(std::move(savedAnswers)), m_worker(worker) {
+    m_run.setFastForward(resuming());
+    const lesson::Lesson& opened = m_run.lesson();
+    if (!resuming() && !opened.usesEtcd() && opened.cluster.pace == control::PacePreset::classroom &&
+        initialCalmCondition(opened))
+        m_pace = Pace::fastStart;
+}
+
+// The performer's destructor may wait for requests that only end with the cluster, so it runs on the worker.
+LessonRunner::~LessonRunner() {
+    m_worker.start([performer = std::move(m_performer), beside = std::move(m_besidePerformer)]() mutable {
+        performer.reset();
+        beside.reset();
+    });
+}
+
+control::CreateOptions LessonRunner::clusterOptions() const {
+    control::CreateOptions options = m_run.lesson().cluster;
+    if (m_pace == Pace::fastStart || (resuming() && canChangePace(m_run.lesson())))
+        options.pace = control::PacePreset::etcd;
+    return options;
+}
+
+base::Status LessonRunner::connectToCluster() {
+    auto cluster = control::joinCluster(m_run.lesson().cluster.name);
+    if (!cluster) return cluster.error();
+    if (m_run.lesson().besideEtcd) {
+        auto beside = control::joinCluster(lesson::etcdClusterBeside(m_run.lesson().cluster).name);
+        if (!beside) return beside.error();
+        m_besidePerformer = std::make_shared<lesson::CommandExecutor>(std::move(*beside));
+    }
+    m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster));
+    return {};
+}
+
+void LessonRunner::update(const observe::ClusterState& state, observe::TimeNs nowNs,
+                          const observe::ClusterState* beside) {
+    if (m_pace == Pace::fastStart) finishFastStart(state, nowNs);
+    if (m_pace != Pace::asIs || nowNs < m_settledNs) return;
+    m_run.update(state, nowNs, beside);
+    if (showsText()) m_settingUp = false;
+    if (resuming() && (m_run.step() >= m_resumeStep || m_run.phase() == lesson::Run::Phase::failed)) {
+        m_resumeStep = 0;
+        m_run.setFastForward(false);
+        if (canChangePace(m_run.lesson())) restorePace();
+    }
+    if (auto command = m_run.takeCommand())
+        perform(std::move(*command), [this](const lesson::CommandResult& outcome) { m_run.finishCommand(outcome); });
+}
+
+void LessonRunner::replayStep() {
+    if (!resuming()) return;
+    if (m_run.phase() == lesson::Run::Phase::caption) {
+        m_run.next();
+    } else if (m_run.phase() == lesson::Run::Phase::task) {
+        m_run.showSolution();
+    } else if (m_run.phase() == lesson::Run::Phase::question) {
+        const std::size_t question = m_run.answers().size() - 1;
+        const lesson::Answer saved = question < m_savedAnswers.size() ? m_savedAnswers[question] : lesson::Answer();
+        for (std::size_t i = 0; i < saved.before.size(); ++i) m_run.setVotes(i, false, saved.before[i]);
+        for (std::size_t i = 0; i < saved.after.size(); ++i) m_run.setVotes(i, true, saved.after[i]);
+        if (saved.chosen) m_run.answer(*saved.chosen);
+        m_run.revealAnyway();
+    }
+}
+
+std::size_t LessonRunner::step() const { return std::max(m_run.step(), m_resumeStep); }
+
+std::vector<lesson::Answer> LessonRunner::answers() const {
+    std::vector<lesson::Answer> all = m_run.answers();
+    for (std::size_t i = all.size(); i < m_savedAnswers.size(); ++i) all.push_back(m_savedAnswers[i]);
+    return all;
+}
+
+bool LessonRunner::showsText() const {
+    const lesson::Run::Phase phase = m_run.phase();
+    if (phase == lesson::Run::Phase::question || phase == lesson::Run::Phase::task ||
+        phase == lesson::Run::Phase::caption)
+        return true;
+    if (phase == lesson::Run::Phase::starting) return false;
+    if (m_run.view().timers) return true;  // the step is about an election, which has to be seen
+    // A sheet shows each caption from the start of its step, but its first caption describes the finished setup.
+    return m_run.isAnnouncing() && (m_run.step() > 0 || !m_run.current().first.empty());
+}
+
+// If the cluster does not settle in time, the lesson starts anyway, and its first step reports the problem.
+void LessonRunner::finishFastStart(const observe::ClusterState& state, observe::TimeNs nowNs) {
+    constexpr observe::TimeNs kMaxFastStartNs = 15'000'000'000;
+    if (m_startedNs == 0) m_startedNs = nowNs;
+    const lesson::Expression* const calm = initialCalmCondition(m_run.lesson());
+    if (calm && !calm->holds(state, {}) && nowNs - m_startedNs < kMaxFastStartNs) return;
+    // The stage shows the ballots of an election for three seconds, and they belong to the setup.
+    constexpr observe::TimeNs kBallotsShownNs = 3'000'000'000, kTelemetryDelayNs = 400'000'000;
+    m_settledNs = nowNs + (state.nodes.size() > 1 ? kBallotsShownNs : kTelemetryDelayNs);
+    m_pace = Pace::restoring;
+    restorePace();
+}
+
+void LessonRunner::restorePace() {
+    lesson::Command command(control::Action(control::SetPace{control::paceOf(m_run.lesson().cluster.pace)}));
+    perform(std::move(command), [this](const lesson::CommandResult&) { m_pace = Pace::asIs; });
+}
+
+void LessonRunner::perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished) {
+    // The result is delivered through the pool object, which lives on this thread and outlasts the runner.
+    m_worker.start([pool = &m_worker, runner = QPointer(this), performer = m_performer, beside = m_besidePerformer,
+                    command = std::move(command), onFinished = std::move(onFinished)]() mutable {
+        const lesson::CommandResult outcome = lesson::executeOnBoth(command, *performer, beside.get());
+        performer.reset();
+        beside.reset();
+        const auto deliver = [runner, onFinished, outcome] {
+            if (!runner) return;
+            onFinished(outcome);
+            emit runner->commandFinished();
+        };
+        QMetaObject::invokeMethod(pool, deliver, Qt::QueuedConnection);
+    });
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions prepare a lesson's texts for display.
+#pragma once
+
+#include "cluster/lesson/run.h"
+#include "gui/teaching/lessons/lesson_rows.h"
+
+#include <QString>
+
+#include <string_view>
+
+namespace raftarium::gui {
+
+// Returns the text in this language, with no-break spaces that keep "x = 5" on one line.
+QString lessonText(const base::LocalizedText& text, std::string_view language);
+
+// Returns the width of a text in columns. A letter takes one column, and a Han character takes two.
+int captionColumns(const QString& text);
+
+// Returns how long a class needs to read a caption.
+observe::TimeNs captionReadingNs(const QString& caption);
+
+UpcomingText upcomingTextOf(const lesson::Run& run, std::string_view language);
+
+}  // namespace raftarium::gui

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/lessons/lesson_view.h"
+
+#include "cluster/schedule/library.h"
+#include "gui/teaching/lessons/schedule_looks.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+
+void LessonView::reset() {
+    m_selected = {};
+    m_options = {};
+    m_disc.clear();
+    m_session.views()->clear();
+    m_session.roster()->select({});
+}
+
+void LessonView::beginStep(const lesson::View& view) {
+    if (!view.disc.empty()) m_disc = view.disc;
+    if (m_selected.entry != 0 && view.entry == 0) m_session.selection()->clear();
+    m_selected = {};
+    select(view);
+}
+
+void LessonView::select(const lesson::View& view) {
+    if (!view.select.empty() && view.select != m_selected.select)
+        m_session.roster()->select(QString::fromStdString(view.select));
+    if (view.entry != 0 && view.entry != m_selected.entry) {
+        std::uint64_t term = 0;
+        for (const auto& [id, node] : m_session.history().live().nodes)
+            if (const auto* entry = node.log.find(static_cast<std::uint64_t>(view.entry)))
+                term = std::max(term, entry->term);
+        m_session.selection()->selectEntry(view.entry, static_cast<qint64>(term));
+    }
+    m_selected = view;
+}
+
+// A caption about a storage view makes no sense in another view, so the view also follows Back and Next.
+void LessonView::showOptions(observe::ViewChoice choice) {
+    if (choice == m_options) return;
+    const observe::ViewChoice previous = std::exchange(m_options, choice);
+    const auto isStorageView = [](const observe::ViewChoice& one) { return !observe::layersOfView(one.view).empty(); };
+    if (!isStorageView(choice) && !isStorageView(previous) && choice.accent == previous.accent) return;
+    if (choice.node == previous.node) choice.node.clear();  // keep the node that the student has selected
+    m_session.views()->show(choice);
+}
+
+Looks LessonView::looks(const lesson::Run& run) const {
+    if (const schedule::Schedule* played = schedule::builtInSchedule(run.lesson().played))
+        return looksForSchedule(*played);
+    if (run.lesson().looks.empty()) return {};
+    Looks looks{look::Values};
+    if (run.lesson().looks == "sheet") looks |= look::Sheet;
+    if (m_disc != "term") looks |= look::DiscValue;
+    if (run.phase() != lesson::Run::Phase::task) looks |= look::Arranged;
+    return looks;
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// LessonView applies the "show" part of a lesson's steps to the session: the view, its options and the selection.
+#pragma once
+
+#include "cluster/lesson/run.h"
+#include "gui/session/models/looks.h"
+#include "gui/session/models/session.h"
+
+#include <QStringList>
+
+#include <string>
+
+namespace raftarium::gui {
+
+class LessonView {
+public:
+    explicit LessonView(Session& session) : m_session(session) {}
+
+    void reset();
+    void beginStep(const lesson::View& view);
+    // Selects the step's node and log entry. Call it again with the caption, because the entry may be new by then.
+    void select(const lesson::View& view);
+    void showOptions(observe::ViewChoice choice);
+
+    // Returns the stage's display options (StageItem::looks).
+    Looks looks(const lesson::Run& run) const;
+
+private:
+    Session& m_session;
+    lesson::View m_selected;
+    observe::ViewChoice m_options;
+    std::string m_disc;  // what the nodes' discs show, from the latest step that set it
+};
+
+}  // namespace raftarium::gui

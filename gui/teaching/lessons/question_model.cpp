@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/teaching/lessons/question_model.h"
+
+#include "gui/session/models/text/say.h"
+#include "gui/teaching/lessons/answer_sheet.h"
+#include "gui/teaching/lessons/lesson_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::gui {
+namespace {
+
+int votesFor(const std::vector<int>& votes, std::size_t choice) { return choice < votes.size() ? votes[choice] : -1; }
+
+// Returns the winner of the latest vote that had a single winner.
+std::optional<std::size_t> mostVotedChoice(const lesson::Answer& mark) {
+    for (const std::vector<int>& votes : {mark.after, mark.before}) {
+        const auto max = std::max_element(votes.begin(), votes.end());
+        if (max != votes.end() && *max > 0 && std::count(votes.begin(), votes.end(), *max) == 1)
+            return static_cast<std::size_t>(max - votes.begin());
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+void QuestionModel::refresh(lesson::Run* run, bool visible, const std::string& language) {
+    m_run = run;
+    m_visible = visible;
+    m_language = language;
+    publish();
+}
+
+int QuestionModel::chosen() const {
+    const auto found = std::ranges::find_if(choices(), &ChoiceRow::chosen);
+    return found == choices().end() ? -1 : static_cast<int>(found - choices().begin());
+}
+
+int QuestionModel::maxVotes() const {
+    int max = -1;
+    for (const ChoiceRow& row : choices()) max = std::max({max, row.votesBefore, row.votesAfter});
+    return max;
+}
+
+bool QuestionModel::revealed() const {
+    return std::ranges::any_of(choices(), [](const ChoiceRow& row) { return row.correct; });
+}
+
+void QuestionModel::choose(int choice) {
+    if (!shownMark() || choice < 0) return;
+    m_run->answer(static_cast<std::size_t>(choice));
+    publish();
+}
+
+void QuestionModel::setVotes(int choice, bool afterDiscussion, int votes) {
+    if (!shownMark() || choice < 0) return;
+    m_run->setVotes(static_cast<std::size_t>(choice), afterDiscussion, votes);
+    publish();
+}
+
+bool QuestionModel::settleAnswer() {
+    const lesson::Answer* const mark = shownMark();
+    if (!mark) return false;
+    if (mark->chosen) return true;
+    const auto winner = mostVotedChoice(*mark);
+    if (winner) choose(static_cast<int>(*winner));
+    return winner.has_value();
+}
+
+QString QuestionModel::resultsText(const QString& student) const {
+    if (!m_run || m_run->answers().empty()) return {};
+    return answerSheetText(*m_run, m_language, student.trimmed(), QDateTime::currentDateTime());
+}
+
+QString QuestionModel::saveResults(const QString& student) {
+    if (!m_run) return {};
+    const QDateTime now = QDateTime::currentDateTime();
+    const QString sheet = answerSheetText(*m_run, m_language, student.trimmed(), now);
+    const auto path = saveAnswerSheet(sheet, m_run->lesson().name, now);
+    if (path) return *path;
+    emit saveFailed(say(path.error()));
+    return {};
+}
+
+QuestionModel::Question QuestionModel::readQuestion() const {
+    const lesson::Answer* const mark = shownMark();
+    if (!mark) return {};
+    const auto isAlwaysCorrect = [](const lesson::Choice& choice) { return choice.right.text() == "1"; };
+    return {lessonText(mark->question, m_language), static_cast<int>(m_run->answers().size()),
+            std::ranges::none_of(m_run->lesson().steps[mark->step].choices, isAlwaysCorrect)};
+}
+
+std::vector<ChoiceRow> QuestionModel::readChoices() const {
+    std::vector<ChoiceRow> rows;
+    const lesson::Answer* const mark = shownMark();
+    for (std::size_t i = 0; mark && i < mark->choices.size(); ++i)
+        rows.push_back({letterOf(i), lessonText(mark->choices[i], m_language), mark->chosen == i, mark->actual == i,
+                        votesFor(mark->before, i), votesFor(mark->after, i)});
+    return rows;
+}
+
+QList<ResultRow> QuestionModel::readResults() const {
+    QList<ResultRow> rows;
+    if (!m_run) return rows;
+    for (const lesson::Answer& mark : m_run->answers())
+        rows.append({lessonText(mark.question, m_language), letterOf(mark.chosen), letterOf(mark.actual),
+                     mark.actual ? lessonText(mark.choices[*mark.actual], m_language) : QString(), mark.right(),
+                     m_run->lesson().steps[mark.step].review});
+    return rows;
+}
+
+void QuestionModel::publish() {
+    const Question question = std::exchange(m_question, readQuestion());
+    const QList<ResultRow> results = std::exchange(m_results, readResults());
+    if (std::vector<ChoiceRow> rows = readChoices(); rows != choices()) {
+        m_choices.show(std::move(rows));
+        emit choicesChanged();
+    }
+    if (question != m_question) emit questionChanged();
+    if (results != m_results) emit resultsChanged();
+}
+
+}  // namespace raftarium::gui

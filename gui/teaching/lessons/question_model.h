@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// QuestionModel presents the current question of a lesson and the results of all its questions, and records answers and
+// votes. It is used on the GUI thread.
+#pragma once
+
+#include "cluster/lesson/run.h"
+#include "gui/session/models/row_model.h"
+#include "gui/teaching/lessons/lesson_rows.h"
+
+#include <QObject>
+#include <QtQml/qqmlregistration.h>
+
+#include <string>
+#include <vector>
+
+namespace raftarium::gui {
+
+class QuestionModel : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("belongs to the lesson player")
+    // A question is shown from when it is asked until the lesson moves on. The text is empty at other times.
+    Q_PROPERTY(QString text READ text NOTIFY questionChanged)
+    Q_PROPERTY(int number READ number NOTIFY questionChanged)  // from 1
+    // True if the cluster decides the answer, and false for a question of knowledge.
+    Q_PROPERTY(bool prediction READ prediction NOTIFY questionChanged)
+    Q_PROPERTY(raftarium::gui::Rows* choices READ choiceModel CONSTANT)  // of choiceRow
+    Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)             // -1 if no choice is
+    Q_PROPERTY(int maxVotes READ maxVotes NOTIFY choicesChanged)         // of any choice; -1 if no votes were counted
+    Q_PROPERTY(bool revealed READ revealed NOTIFY choicesChanged)
+    Q_PROPERTY(QList<raftarium::gui::ResultRow> results READ results NOTIFY resultsChanged)
+
+public:
+    using QObject::QObject;
+
+    // `run` is null if no lesson is open, and must otherwise live until the next call. The run's question is presented
+    // only if `visible` is true.
+    void refresh(lesson::Run* run, bool visible, const std::string& language);
+
+    QString text() const { return m_question.text; }
+    int number() const { return m_question.number; }
+    bool prediction() const { return m_question.prediction; }
+    Rows* choiceModel() { return &m_choices; }
+    const std::vector<ChoiceRow>& choices() const { return m_choices.rows(); }
+    int chosen() const;
+    int maxVotes() const;
+    bool revealed() const;
+    QList<ResultRow> results() const { return m_results; }
+
+    Q_INVOKABLE void choose(int choice);
+    Q_INVOKABLE void setVotes(int choice, bool afterDiscussion, int votes);
+    // If nothing is chosen, chooses what most of the class voted for. Returns whether the question now has an answer.
+    bool settleAnswer();
+
+    // Returns the answer sheet as text, which is empty if no question has been asked.
+    Q_INVOKABLE QString resultsText(const QString& student = {}) const;
+    // Saves the answer sheet in the Documents folder and returns its path. On failure, emits saveFailed().
+    Q_INVOKABLE QString saveResults(const QString& student);
+
+signals:
+    void questionChanged();
+    void choicesChanged();
+    void resultsChanged();
+    void saveFailed(const QString& message);
+
+private:
+    struct Question {
+        QString text;
+        int number = 0;
+        bool prediction = false;
+        friend bool operator==(const Question&, const Question&) = default;
+    };
+
+    const lesson::Answer* shownMark() const { return m_run && m_visible ? m_run->currentAnswer() : nullptr; }
+    Question readQuestion() const;
+    std::vector<ChoiceRow> readChoices() const;
+    QList<ResultRow> readResults() const;
+    void publish();
+
+    lesson::Run* m_run = nullptr;
+    bool m_visible = false;
+    std::string m_language;
+    Question m_question;
+    RowModel<ChoiceRow> m_choices;
+    QList<ResultRow> m_results;
+};
+
+}  // namespace raftarium::gui

@@ -1,1 +1,0 @@
-raftarium_gui_library(view DEPS raftarium_gui_glyphs raftarium_gui_theme raftarium_observe)

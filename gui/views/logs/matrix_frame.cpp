@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/logs/matrix_frame.h"
+
+#include "gui/kit/canvas/short_names.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+namespace {
+
+// A name that is too long for its disc is written beside it, if the layout has room there.
+void shortenRowNames(MatrixView& view, const MatrixLayout& layout) {
+    std::vector<QString> names;
+    for (const MatrixRow& row : view.rows) names.push_back(row.name);
+    const Lettering look{.color = {}, .pixels = static_cast<int>(layout.metrics.body), .weight = QFont::DemiBold};
+    names =
+        shortNames(names, look, layout.rolesShown ? 7.2 * layout.metrics.body - 2 * layout.unit : 0.7 * layout.discs);
+    for (std::size_t row = 0; row < names.size(); ++row) view.rows[row].shortName = names[row];
+}
+
+}  // namespace
+
+void MatrixFrame::read(const ViewInput& input, const MatrixMetrics& metrics) {
+    palette = input.palette;
+    view = matrixView(*input.state, input.nodes);
+    layout = layOutMatrix(input.size, view.rows.size() - view.learners(), view.learners(), metrics);
+    selected = {};
+    for (const observe::Subject& subject : input.selection)
+        if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) selected = *entry;
+    selectedRow = -1;
+    rowTops.clear();
+    shortenRowNames(view, layout);
+    for (std::size_t row = 0; row < view.rows.size(); ++row) {
+        rowTops.push_back(layout.rowTop(row));
+        if (view.rows[row].id == (input.host ? input.host->markedNode : input.selectedNode))
+            selectedRow = static_cast<int>(row);
+    }
+}
+
+std::uint64_t MatrixFrame::maxFirstIndex() const {
+    const auto others = static_cast<std::uint64_t>(std::max(layout.count, 1) - 1);
+    return std::max(view.firstIndex, view.lastIndex - std::min(view.lastIndex, others));
+}
+
+IndexRange MatrixFrame::visibleFrom(std::uint64_t first) const {
+    return {first, std::min(view.lastIndex, first + static_cast<std::uint64_t>(std::max(layout.count, 1)) - 1)};
+}
+
+std::uint64_t MatrixFrame::wideIndex(const IndexRange& visible, std::uint64_t hovered) const {
+    if (visible.contains(hovered)) return hovered;
+    return visible.contains(selected.index) ? selected.index : visible.last;
+}
+
+qreal MatrixFrame::rowMiddle(std::size_t row) const {
+    return rowTops[row] + layout.cellTop + layout.cellHeight / 2 + 2 * layout.unit;
+}
+
+const MatrixColumn* MatrixFrame::column(std::uint64_t index) const {
+    const auto found =
+        std::find_if(columns.begin(), columns.end(), [index](const MatrixColumn& each) { return each.index == index; });
+    return found == columns.end() ? nullptr : &*found;
+}
+
+QRectF MatrixFrame::cell(std::size_t row, const MatrixColumn& at) const {
+    return {at.left, rowTops[row] + layout.cellTop, at.width, layout.cellHeight};
+}
+
+bool MatrixFrame::edgeAfter(std::uint64_t index, qreal& x) const {
+    if (const MatrixColumn* at = column(index)) {
+        x = at->right();
+        return true;
+    }
+    if (columns.empty() || columns.front().index != index + 1) return false;
+    x = columns.front().left - layout.gap;
+    return true;
+}
+
+}  // namespace raftarium::gui

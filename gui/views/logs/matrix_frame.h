@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// MatrixFrame holds everything that one frame of the Logs view is drawn from.
+#pragma once
+
+#include "gui/kit/canvas/stage_view.h"
+#include "gui/views/logs/matrix_cuts.h"
+#include "gui/views/logs/matrix_layout.h"
+#include "gui/views/logs/matrix_view.h"
+
+namespace raftarium::gui {
+
+struct IndexRange {
+    std::uint64_t first = 1, last = 0;
+    bool contains(std::uint64_t index) const { return index >= first && index <= last; }
+};
+
+struct MatrixFrame {
+    MatrixView view;
+    MatrixLayout layout;
+    std::vector<MatrixColumn> columns;
+    std::vector<qreal> rowTops;  // rows that change places glide
+    std::uint64_t atHand = 0;    // the index whose column is wide
+    observe::EntryRef selected;  // index 0: none
+    int selectedRow = -1;
+    MatrixCuts cuts;
+    const Palette* palette = nullptr;
+
+    // Sets the rows, the layout and the selection. The caller then sets `columns` and `atHand`.
+    void read(const ViewInput& input, const MatrixMetrics& metrics);
+
+    // The leftmost index when the view is scrolled to the newest entry.
+    std::uint64_t maxFirstIndex() const;
+    IndexRange visibleFrom(std::uint64_t first) const;
+    // The hovered index, or else the selected one, or else the newest one in `visible`.
+    std::uint64_t wideIndex(const IndexRange& visible, std::uint64_t hovered = 0) const;
+
+    const MatrixColumn* column(std::uint64_t index) const;
+    QRectF cell(std::size_t row, const MatrixColumn& column) const;
+    QRectF rowRect(std::size_t row) const { return {0, rowTops[row], layout.width, layout.rowHeight}; }
+    qreal rowMiddle(std::size_t row) const;  // the y of the row's disc and labels
+    // Right edge of a column, also of one just before or behind those in view. False: further away.
+    bool edgeAfter(std::uint64_t index, qreal& x) const;
+};
+
+// Draws the shapes and the labels.
+void drawMatrix(ShapeList& shapes, const MatrixFrame& frame);
+void drawMatrixLabels(ShapeList& shapes, const MatrixFrame& frame);
+
+}  // namespace raftarium::gui

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/logs/matrix_view.h"
+
+#include "gui/kit/glyphs/node_knowledge.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace raftarium::gui {
+
+namespace {
+
+int rankOfRow(const MatrixRow& row, observe::NodeId leader) { return row.id == leader ? 0 : row.learner ? 2 : 1; }
+
+}  // namespace
+
+std::size_t MatrixView::learners() const {
+    return static_cast<std::size_t>(
+        std::count_if(rows.begin(), rows.end(), [](const MatrixRow& row) { return row.learner; }));
+}
+
+bool MatrixView::hasLogs() const {
+    return std::ranges::any_of(nodes, [](const observe::NodeState& node) { return node.has(observe::Facet::log); });
+}
+
+std::uint64_t conflictOf(const observe::NodeState& node, const observe::NodeState& other, bool otherLeads) {
+    std::uint64_t from = 0;
+    for (std::uint64_t index = node.log.lastIndex; index > node.log.commitIndex; --index) {
+        if (!otherLeads && index > other.log.commitIndex) continue;
+        const observe::LogEntry* own = node.log.find(index);
+        const observe::LogEntry* theirs = other.log.find(index);
+        if (!own || (!theirs && index <= other.log.lastIndex)) break;
+        // Behind the leader's end stands what a former leader wrote, or what this leader wrote and has not reported
+        // yet.
+        if (theirs ? theirs->term == own->term : own->term >= other.term) break;
+        from = index;
+    }
+    return from;
+}
+
+MatrixView matrixView(const observe::ClusterState& state, const std::vector<ViewNode>& members) {
+    MatrixView view;
+    view.nodes.reserve(members.size());
+    for (const ViewNode& member : members)
+        if (const observe::NodeState* node = state.node(member.id)) view.nodes.push_back(*node);
+    const auto find = [&view](observe::NodeId id) -> const observe::NodeState* {
+        const auto found =
+            std::find_if(view.nodes.begin(), view.nodes.end(), [id](const auto& node) { return node.id == id; });
+        return found == view.nodes.end() ? nullptr : &*found;
+    };
+    // The other logs cannot be compared with a leader whose log is not visible.
+    if (hasFacet(find(state.leader), observe::Facet::log)) view.leader = find(state.leader);
+    view.term = state.term;
+    view.polled = isPolledCluster(state);
+    view.commitIndex = state.commitIndex;
+    // Without a leader, whoever has committed most says what will stay.
+    const observe::NodeState* measure = view.leader;
+    for (const observe::NodeState& node : view.nodes)
+        if (!view.leader && node.has(observe::Facet::log) &&
+            (!measure || node.log.commitIndex > measure->log.commitIndex))
+            measure = &node;
+    std::uint64_t first = std::numeric_limits<std::uint64_t>::max();
+    for (const ViewNode& member : members) {
+        MatrixRow row;
+        row.id = member.id;
+        row.name = member.name;
+        row.node = find(member.id);
+        const auto& learners = state.configuration.learners;
+        row.learner = (row.node && row.node->role == observe::Role::learner) ||
+                      std::find(learners.begin(), learners.end(), member.id) != learners.end();
+        row.namedLeader = isNamedLeader(row.node, state);
+        if (hasFacet(row.node, observe::Facet::log)) {
+            const observe::LogView& log = row.node->log;
+            if (log.lastIndex > 0) first = std::min(first, log.firstIndex);
+            view.lastIndex = std::max(view.lastIndex, log.lastIndex);
+            if (measure && row.node != measure)
+                row.conflictFrom = conflictOf(*row.node, *measure, view.leader != nullptr);
+            row.hasCommitted =
+                log.lastIndex >= view.commitIndex && (row.conflictFrom == 0 || row.conflictFrom > view.commitIndex);
+        }
+        if (view.leader && member.id != view.leader->id)
+            for (const observe::Progress& progress : view.leader->progress)
+                if (progress.peer == member.id) row.progress = &progress;
+        view.rows.push_back(row);
+    }
+    view.firstIndex = view.lastIndex == 0 || first < 2 ? 1 : first - 1;
+    std::stable_sort(view.rows.begin(), view.rows.end(), [&state](const MatrixRow& a, const MatrixRow& b) {
+        return rankOfRow(a, state.leader) < rankOfRow(b, state.leader);
+    });
+    return view;
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/card_placement.h"
+
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/free_place.h"
+
+#include <QFontMetricsF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::gui {
+
+CardSizes measureCard(const QVariantMap& card, bool hasButtons) {
+    const Theme& theme = *Theme::instance();
+    const qreal em = theme.bodySize(), padding = 1.5 * theme.gapLarge();
+    const auto widthOf = [&](const QString& text, int weight, bool fixed) {
+        const QFont font = fontOf({.color = {}, .pixels = theme.bodySize(), .weight = weight, .fixed = fixed});
+        return std::ceil(QFontMetricsF(font).horizontalAdvance(text) + padding) + 2;
+    };
+    const QStringList lines = card.value(QStringLiteral("lines")).toStringList();
+    const QStringList inside = hasButtons ? card.value(QStringLiteral("inside")).toStringList() : QStringList();
+    const qreal heading = widthOf(card.value(QStringLiteral("heading")).toString(), QFont::DemiBold, false);
+    qreal width = std::max(heading, hasButtons ? 16 * em : 0);
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        const bool isEntry = i < card.value(QStringLiteral("entries")).toInt();
+        width = std::max(width, std::min(widthOf(lines[i], QFont::Normal, isEntry), 30 * em));
+    }
+    for (const QString& line : inside) width = std::max(width, widthOf(line, QFont::Normal, false));
+
+    const qreal textRow = 1.46 * em + theme.gapSmall();  // Chinese needs taller lines than English
+    const qreal buttonRow = hasButtons ? theme.controlHeight() + theme.gap() : 0;
+    const bool hasMore = card.value(QStringLiteral("more")).toInt() > 0;
+    const auto rows = static_cast<qreal>(1 + std::max(lines.size(), inside.size()) + (hasMore ? 1 : 0));
+    return {{width, padding + rows * textRow + 2 * buttonRow},
+            {std::max(heading, hasButtons ? 19 * em : 0), padding + textRow + buttonRow}};
+}
+
+std::vector<QRectF> cardObstacles(const StageFrame& frame, std::vector<QRectF> notes) {
+    std::vector<QRectF> all = std::move(notes);
+    for (const auto& [key, held] : frame.heldPlaces) all.push_back(held.rect);
+    const QPointF half(frame.layout->clientRadius, frame.layout->clientRadius);
+    for (std::size_t i = 0; i < frame.ids.size(); ++i) {
+        if (!frame.calls.contains(frame.ids[i])) continue;
+        const NodePlace& place = frame.layout->places[i];
+        all.push_back(place.clientWords);
+        all.emplace_back(place.client - half, place.client + half);
+    }
+    return all;
+}
+
+QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor, const std::vector<QRectF>& obstacles,
+                 bool mayCover) {
+    std::vector<QRectF> taken = transferPlaces(frame);
+    taken.insert(taken.end(), obstacles.begin(), obstacles.end());
+    StageLayout fewer = *frame.layout;  // without the places that are only reserved for clients
+    for (NodePlace& place : fewer.places) {
+        place.clientWords = {};
+        place.client = {};
+    }
+    for (const QSizeF& size : {sizes.whole, sizes.flat})
+        for (const StageLayout* layout : {frame.layout, static_cast<const StageLayout*>(&fewer)})
+            if (const auto place = freePlace(*layout, size, anchor, taken)) return {*place, size};
+    if (!mayCover) return {};
+    // It is better to cover text than a node.
+    for (NodePlace& place : fewer.places) place.block = {};
+    const auto place = freePlace(fewer, sizes.flat, anchor, {});
+    return {place.value_or(QPointF(12, frame.layout->corner.bottom())), sizes.flat};
+}
+
+}  // namespace raftarium::gui

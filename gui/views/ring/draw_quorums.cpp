@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A leader and a candidate have a meter with one box per voter. A stroke marks how many boxes make a quorum.
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/views/ring/log_window.h"
+#include "gui/views/ring/stage_frame.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+namespace draw_quorums {
+
+// Returns the wordings, longest first.
+std::vector<QString> labelsOf(const Quorum& quorum, bool forBeginners) {
+    const auto counted = [&quorum](const QString& text) { return text.arg(quorum.agreed).arg(quorum.voters); };
+    if (quorum.counts == Quorum::Counts::reachable)
+        return {counted(QCoreApplication::translate("StageModel", "%1 of %2 reachable"))};
+    const QString plain =
+        counted(quorum.counts == Quorum::Counts::votes ? QCoreApplication::translate("StageModel", "%1 of %2 votes")
+                                                       : QCoreApplication::translate("StageModel", "%1 of %2 disks"));
+    if (forBeginners) return {plain};
+    return {counted(QCoreApplication::translate("StageModel", "%1 of %2 (need %3)")).arg(quorum.needed), plain};
+}
+
+void drawBoxes(ShapeList& shapes, const StageFrame& frame, QPointF start, qreal pitch, const Quorum& quorum,
+               const QColor& fill) {
+    const qreal u = frame.layout->unit, side = 0.8 * pitch, split = pitch / 2, top = start.y() - side / 2;
+    for (int i = 0; i < quorum.voters; ++i) {
+        const QRectF box(start.x() + i * pitch + (i >= quorum.needed ? split : 0), top, side, side);
+        if (i < quorum.agreed)
+            shapes.roundRect(box, 0.2 * side, fill);
+        else
+            shapes.roundFrame(box, 0.2 * side, 1.3 * u, frame.palette->stoppedEdge);
+    }
+    const qreal x = start.x() + quorum.needed * pitch + (split - pitch + side) / 2;
+    shapes.line({x, top - 0.25 * side}, {x, top + 1.25 * side}, 2 * u, frame.palette->ring);
+}
+
+// The text keeps its size. If room is scarce, the boxes shrink and then disappear.
+void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& place, const Quorum& quorum) {
+    const bool lost = quorum.counts == Quorum::Counts::reachable && quorum.agreed < quorum.needed;
+    const Lettering look{.color = lost ? frame.palette->danger : frame.palette->text,
+                         .pixels = frame.bodySize,
+                         .across = Qt::AlignLeft,
+                         .isData = false};
+    const qreal em = frame.bodySize, pitches = quorum.voters + 0.8;
+    const auto pitchBeside = [&](const QString& label) {
+        return std::min(em, (place.meter.width() - textWidth(label, look)) / pitches);
+    };
+    const std::vector<QString> labels = labelsOf(quorum, frame.looks.values);
+    const auto roomy = std::find_if(labels.begin(), labels.end(),
+                                    [&](const QString& label) { return pitchBeside(label) >= 0.55 * em; });
+    const QString& label = roomy == labels.end() ? labels.back() : *roomy;
+    const qreal pitch = roomy == labels.end() ? 0 : pitchBeside(label);
+    const QRectF rect = place.nearDisc(place.meter, pitches * pitch + textWidth(label, look));
+    if (pitch > 0)
+        drawBoxes(shapes, frame, {rect.left(), rect.center().y()}, pitch, quorum,
+                  lost ? frame.palette->danger : frame.palette->accent);
+    shapes.text(rect.adjusted(pitches * pitch, 0, 0, 0), label, look);
+}
+
+}  // namespace draw_quorums
+
+void drawQuorums(ShapeList& shapes, const StageFrame& frame) {
+    for (std::size_t place = 0; place < frame.ids.size(); ++place) {
+        const observe::NodeState* node = frame.node(place);
+        const NodePlace& at = frame.layout->places[place];
+        if (!node || at.meter.isNull()) continue;
+        // Next to ballots, a leader's count of disks would be read as a count of votes.
+        if (frame.looks.ballots && (node->role == observe::Role::leader || frame.firstVotes.contains(node->id)))
+            continue;
+        if (const auto quorum = quorumOf(*node, *frame.state)) draw_quorums::drawMeter(shapes, frame, at, *quorum);
+    }
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/layout_plan.h"
+
+#include <QtMath>
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+namespace raftarium::gui {
+
+namespace {
+
+constexpr qreal kFar = std::numeric_limits<qreal>::max();
+constexpr qreal kRoomMost = 30;  // what room between the nodes counts at most
+
+// Seen from the disc's centre; `out` is 1 for nodes on the right, -1 on the left.
+QRectF blockAt(BlockSide side, qreal out, const QSizeF& block, qreal reach, qreal crown) {
+    const qreal w = block.width(), h = block.height();
+    const qreal beside = out > 0 ? reach : -reach - w;
+    switch (side) {
+        case BlockSide::beside:
+            return {beside, -h / 2, w, h};
+        case BlockSide::besideHigh:
+            return {beside, -reach, w, h};
+        case BlockSide::besideLow:
+            return {beside, reach - h, w, h};
+        case BlockSide::below:
+            return {-w / 2, reach, w, h};
+        case BlockSide::belowOut:
+            return {out > 0 ? -reach * 0.35 : reach * 0.35 - w, reach, w, h};
+        case BlockSide::above:
+            return {-w / 2, -reach - crown - h, w, h};
+    }
+    return {};
+}
+
+// The largest radius with which all spans [factor * radius + low, factor * radius + high] fit into `room`; negative if
+// none does.
+struct Span {
+    qreal factor, low, high;
+};
+qreal radiusFor(const std::vector<Span>& spans, qreal room) {
+    qreal radius = kFar;
+    for (const Span& a : spans)
+        for (const Span& b : spans) {
+            const qreal left = room - (a.high - b.low);
+            if (const qreal apart = a.factor - b.factor; apart > 1e-6)
+                radius = std::min(radius, left / apart);
+            else if (apart > -1e-6 && left < 0)
+                return -1;
+        }
+    return radius;
+}
+qreal shiftFor(const std::vector<Span>& spans, qreal radius, qreal from, qreal to) {
+    qreal low = kFar, high = -kFar;
+    for (const Span& span : spans) {
+        low = std::min(low, span.factor * radius + span.low);
+        high = std::max(high, span.factor * radius + span.high);
+    }
+    return (from + to - low - high) / 2;
+}
+
+qreal distance(QPointF a, QPointF b) { return std::hypot(a.x() - b.x(), a.y() - b.y()); }
+
+// The room below the strip, for the dots of applied entries or for a note.
+qreal dotsHeight(const StageLayout& layout, const StageMetrics& m) {
+    if (m.cellNotes) return std::ceil(1.7 * m.text);
+    if (layout.detail != NodeDetail::full) return 9 * m.unit;
+    return std::max(14 * m.unit, std::ceil(layout.cell * 0.34 + 2 * m.unit));
+}
+
+QSizeF logSize(const StageLayout& layout, const StageMetrics& m) {
+    return {layout.columns * (layout.cell + layout.cellGap) - layout.cellGap,
+            layout.rulerHeight + layout.cell + dotsHeight(layout, m)};
+}
+
+QSizeF blockSize(const StageLayout& layout, const StageMetrics& m) {
+    const QSizeF log = logSize(layout, m);
+    switch (layout.detail) {
+        case NodeDetail::full:
+            return {std::max(log.width(), m.text * (m.values ? 11 : 14.4)), 2 * m.line() + log.height()};
+        case NodeDetail::shortWords:
+        case NodeDetail::noRuler:
+            return {std::max(log.width(), m.text * 7.4), m.line() + log.height()};
+        case NodeDetail::logOnly:
+            return log;
+        case NodeDetail::noLog:
+            return {m.text * 7.4, m.line()};
+        case NodeDetail::discOnly:
+            break;
+    }
+    return {0, 0};
+}
+
+// The role is always the line closest to the disc, so a block above its disc has the reverse order.
+void fillBlock(NodePlace& place, const QRectF& block, const StageLayout& layout, const StageMetrics& m) {
+    if (layout.detail == NodeDetail::discOnly) return;
+    place.block = block.translated(place.centre);
+    place.block.moveTopLeft({std::round(place.block.x()), std::round(place.block.y())});
+    const bool reversed = block.bottom() < -layout.ringRadius;
+    qreal used = 0;
+    const auto nextRow = [&](qreal height) {
+        used += height;
+        const qreal top = reversed ? place.block.bottom() - used : place.block.top() + used - height;
+        return QRectF(place.block.x(), top, place.block.width(), height);
+    };
+    if (layout.detail != NodeDetail::logOnly) place.words = nextRow(m.line());
+    if (layout.columns == 0) return;
+    const QSizeF log = logSize(layout, m);
+    place.log = nextRow(log.height());
+    place.strip = place.nearDisc(
+        {place.log.x(), std::round(place.log.y() + layout.rulerHeight), place.log.width(), layout.cell}, log.width());
+    if (layout.detail == NodeDetail::full) place.meter = nextRow(m.line());
+}
+
+// The room between the nearest two discs; negative if one covers another, or one or its crown the switches.
+qreal gapOf(const StageLayout& layout) {
+    qreal gap = kFar;
+    for (std::size_t a = 0; a < layout.places.size(); ++a) {
+        const QPointF& centre = layout.places[a].centre;
+        const qreal half = layout.discRadius * 0.4, crown = layout.ringRadius + layout.discRadius * 0.5;
+        if (discTouches(centre, layout.ringRadius + 4 * layout.unit, layout.corner)) return -1;
+        if (QRectF(centre.x() - half, centre.y() - crown, 2 * half, crown).intersects(layout.corner)) return -1;
+        for (std::size_t b = a + 1; b < layout.places.size(); ++b)
+            gap = std::min(gap, distance(layout.places[a].centre, layout.places[b].centre) - 2 * layout.ringRadius);
+    }
+    return gap;
+}
+
+// On a crowded stage, a client lies next to its node, even on a link, wherever it covers least. Returns its area.
+QRectF squeezeInClient(const StageLayout& layout, NodePlace& place, const std::vector<QRectF>& taken) {
+    const qreal r = layout.clientRadius;
+    const QRectF stage(QPointF(r, r), layout.size - QSizeF(2 * r, 2 * r));
+    qreal fewest = kFar;
+    for (int step = 0; step < 72; ++step) {
+        const qreal radians = qDegreesToRadians(place.degrees + 10 * step);
+        const qreal reach = layout.ringRadius + r + (step < 36 ? 10 : 30) * layout.unit;
+        const QPointF at = place.centre + QPointF(std::sin(radians), -std::cos(radians)) * reach;
+        qreal covered = stage.contains(at) ? 0 : 10;
+        for (const QRectF& rect : taken)
+            if (!rect.contains(place.centre) && discTouches(at, r, rect)) ++covered;
+        if (covered >= fewest) continue;
+        fewest = covered;
+        place.client = at;
+    }
+    return {place.client - QPointF(r, r), QSizeF(2 * r, 2 * r)};
+}
+
+// Whether no block covers anything, and no link passes one.
+bool blocksAreClear(const StageLayout& layout) {
+    const qreal u = layout.unit, lane = layout.laneOffset + layout.messageRadius;
+    const auto& places = layout.places;
+    for (std::size_t a = 0; a < places.size(); ++a) {
+        const QRectF& block = places[a].block;
+        if (block.isNull()) continue;
+        if (block.adjusted(-4 * u, -4 * u, 4 * u, 4 * u).intersects(layout.corner)) return false;
+        const QRectF roomy = block.adjusted(-7 * u, -4 * u, 7 * u, 4 * u);
+        for (std::size_t b = 0; b < places.size(); ++b) {
+            if (b > a && roomy.intersects(places[b].block)) return false;
+            if (b != a && discTouches(places[b].centre, layout.ringRadius + 10 * u, block)) return false;
+            // No link leaves the polygon of the nodes.
+            const QPointF from = places[b].centre, to = places[(b + 1) % places.size()].centre;
+            if (places.size() > 1 && touches(from, to, block.adjusted(-lane, -lane, lane, lane))) return false;
+        }
+    }
+    return true;
+}
+
+}  // namespace
+
+bool discTouches(QPointF centre, qreal radius, const QRectF& rect) {
+    const QPointF nearest(std::clamp(centre.x(), rect.left(), rect.right()),
+                          std::clamp(centre.y(), rect.top(), rect.bottom()));
+    return distance(centre, nearest) < radius;
+}
+
+bool touches(QPointF a, QPointF b, const QRectF& rect) {
+    qreal from = 0, to = 1;  // the part of the way that is inside, by Liang and Barsky
+    const auto cut = [&](qreal step, qreal room) {
+        if (step == 0) return room >= 0;
+        const qreal at = room / step;
+        if (step < 0)
+            from = std::max(from, at);
+        else
+            to = std::min(to, at);
+        return from <= to;
+    };
+    const QPointF way = b - a;
+    return cut(-way.x(), a.x() - rect.left()) && cut(way.x(), rect.right() - a.x()) &&
+           cut(-way.y(), a.y() - rect.top()) && cut(way.y(), rect.bottom() - a.y());
+}
+
+std::vector<NodeDirection> nodeDirections(int nodes) {
+    std::vector<NodeDirection> all;
+    const qreal start = nodes % 2 == 0 ? -180.0 / nodes : 0;
+    for (int i = 0; i < nodes; ++i) {
+        const qreal radians = qDegreesToRadians(start + 360.0 * i / nodes);
+        const qreal x = std::sin(radians), up = std::cos(radians);
+        all.push_back({x, -up, up > 0.99 ? 0U : up > 0.4 ? 1U : up > -0.4 ? 2U : 3U});
+    }
+    return all;
+}
+
+qreal LayoutPlan::scoreMost(qreal unit) const {
+    return disc / unit + 4.5 * std::min(columns, 6) + 1.2 * std::max(0, columns - 6) + kRoomMost;
+}
+
+std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size, const std::vector<NodeDirection>& ways,
+                                     const StageMetrics& m) {
+    const std::size_t nodes = ways.size();
+    const qreal u = m.unit;
+    StageLayout layout;
+    layout.detail = plan.detail;
+    layout.size = size;
+    layout.unit = u;
+    layout.text = static_cast<int>(std::lround(m.text));
+    layout.columns = plan.detail <= NodeDetail::logOnly ? plan.columns : 0;
+    layout.discRadius = std::round(plan.disc);
+    layout.ringRadius = layout.discRadius + std::max(8.0, layout.discRadius * 0.24);
+    const qreal cellLeast = m.text * (plan.detail == NodeDetail::logOnly ? 1.35 : 1.6);
+    layout.cell =
+        std::round(std::clamp(layout.discRadius * (m.values ? 0.5 : 0.6), cellLeast, (nodes == 1 ? 60 : 44) * u));
+    layout.cellGap = std::round(std::max(3.0, layout.cell * 0.12));
+    layout.rulerHeight = plan.detail <= NodeDetail::shortWords && !m.values ? std::round(m.text * 1.2) : 0;
+    layout.messageRadius = std::clamp(layout.discRadius * 0.24, 8 * u, 14 * u);
+    layout.laneOffset = layout.messageRadius * 0.75;
+    layout.clientRadius = std::clamp(layout.discRadius * 0.36, 15 * u, 21 * u);
+    layout.corner = {QPointF(0, 0), m.corner};
+    layout.legend = {0, size.height() - m.bottom, size.width(), m.bottom};
+
+    const qreal crown = layout.discRadius * 0.5, reach = layout.ringRadius + 9 * u, edge = 12 * u;
+    const qreal top = plan.underSwitches ? m.corner.height() : edge * 0.75,
+                bottom = size.height() - m.bottom - edge * 0.75;
+    const QSizeF block = blockSize(layout, m);
+    std::vector<QRectF> blocks;
+    std::vector<Span> across, down;
+    for (const NodeDirection& way : ways) {
+        const QRectF own = blockAt(plan.sides[way.group], way.x >= -1e-6 ? 1 : -1, block, reach, crown);
+        const qreal ring = layout.ringRadius + 7 * u;
+        const QRectF disc(-ring, -ring - crown, 2 * ring, 2 * ring + crown);
+        const QRectF whole = plan.detail == NodeDetail::discOnly ? disc : disc.united(own);
+        blocks.push_back(own);
+        across.push_back({way.x, whole.left(), whole.right()});
+        down.push_back({way.y, whole.top(), whole.bottom()});
+    }
+    const qreal left = edge + plan.aside * m.corner.width();
+    qreal radiusX = radiusFor(across, size.width() - edge - left);
+    qreal radiusY = radiusFor(down, bottom - top);
+    if (radiusX < 0 || radiusY < 0) return std::nullopt;
+    if (nodes == 1) radiusX = radiusY = 0;
+    // Many need a flatter ellipse, so that those at its sides stand apart.
+    const qreal flat = nodes == 2 ? kFar : nodes < 7 ? 1.9 : 2.6;
+    radiusX = std::min({radiusX, radiusY * flat, layout.ringRadius * (nodes == 2 ? 3.6 : nodes < 7 ? 7 : 10)});
+    radiusY = std::min(radiusY, radiusX * 1.1);
+    layout.middle = {shiftFor(across, radiusX, left, size.width() - edge), shiftFor(down, radiusY, top, bottom)};
+    for (std::size_t i = 0; i < ways.size(); ++i) {
+        NodePlace place;
+        place.degrees = qRadiansToDegrees(std::atan2(ways[i].x, -ways[i].y));
+        place.centre = layout.middle + QPointF(ways[i].x * radiusX, ways[i].y * radiusY);
+        place.centre = {std::round(place.centre.x()), std::round(place.centre.y())};
+        fillBlock(place, blocks[i], layout, m);
+        layout.places.push_back(place);
+    }
+    const qreal gap = gapOf(layout);
+    const qreal gapLeast = plan.detail == NodeDetail::full ? 5 : plan.detail == NodeDetail::discOnly ? 0 : 2.6;
+    if (gap < gapLeast * layout.messageRadius || !blocksAreClear(layout)) return std::nullopt;
+    const qreal room =
+        nodes == 1 ? 0 : std::min(gap / u, 150.0) * 0.12 + std::min(12.0, (radiusX + radiusY) / u * 0.02);
+    return PlannedLayout{std::move(layout), plan.scoreMost(u) - kRoomMost + room};
+}
+
+void placeClients(StageLayout& layout, const StageMetrics& m) {
+    const qreal u = layout.unit, r = layout.clientRadius;
+    std::vector<QRectF> taken = layout.taken();
+    const QRectF stage(QPointF(4 * u, 4 * u), layout.size - QSizeF(8 * u, 8 * u));
+    const auto isFree = [&](const QRectF& rect) {
+        if (!stage.contains(rect)) return false;
+        for (const QRectF& one : taken)
+            if (one.intersects(rect)) return false;
+        const QRectF roomy = rect.adjusted(-r, -r, r, r);
+        for (std::size_t a = 0; a < layout.places.size(); ++a)
+            for (std::size_t b = a + 1; b < layout.places.size(); ++b)
+                if (touches(layout.places[a].centre, layout.places[b].centre, roomy)) return false;
+        return true;
+    };
+    // Its line to the node passes no text.
+    const auto isOpen = [&](QPointF at, QPointF centre) {
+        return std::none_of(layout.places.begin(), layout.places.end(), [&](const NodePlace& one) {
+            return !one.block.isNull() && touches(at, centre, one.block.adjusted(-3 * u, -3 * u, 3 * u, 3 * u));
+        });
+    };
+    for (NodePlace& place : layout.places) {
+        const qreal out = layout.places.size() == 1 ? 50 : place.degrees;
+        bool found = false;
+        for (const qreal wide : {m.text * 16, m.text * 11.5, m.text * 8, qreal(0)}) {
+            for (int turn = 0; turn <= 22 && !found; ++turn) {
+                const int tens = (turn % 2 ? 1 : -1) * (turn + 1) / 2;  // 0, 1, -1, 2, -2 …
+                const qreal degrees = out + 10 * tens;
+                for (const qreal far : {26.0, 44.0, 12.0, 72.0}) {
+                    const qreal radians = qDegreesToRadians(degrees);
+                    const QPointF at = place.centre + QPointF(std::sin(radians), -std::cos(radians)) *
+                                                          (layout.ringRadius + r + far * u);
+                    // Others may stand behind the newest.
+                    const QRectF sign(at.x() - r - 2, at.y() - r - 2 - 10 * u, 2 * r + 4, 2 * r + 4 + 10 * u);
+                    for (const bool left : {at.x() < place.centre.x(), at.x() >= place.centre.x()}) {
+                        const qreal high = 2 * m.line();
+                        const QRectF words(left ? sign.left() - 5 * u - wide : sign.right() + 5 * u, at.y() - high / 2,
+                                           wide, high);
+                        const QRectF whole = wide > 0 ? sign.united(words) : sign;
+                        if (found || !isFree(whole) || !isOpen(at, place.centre)) continue;
+                        found = true;
+                        place.client = at;
+                        if (wide > 0) place.clientWords = words;
+                        taken.push_back(whole);
+                    }
+                }
+            }
+            if (found) break;
+        }
+        if (!found) taken.push_back(squeezeInClient(layout, place, taken));
+    }
+}
+
+}  // namespace raftarium::gui

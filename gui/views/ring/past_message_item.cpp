@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/past_message_item.h"
+
+#include "gui/kit/glyphs/message_glyphs.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/time_text.h"
+#include "gui/views/ring/flight_path.h"
+#include "gui/views/ring/free_place.h"
+#include "gui/views/ring/shown_flight.h"
+
+#include <QFontMetricsF>
+
+#include <cmath>
+
+namespace raftarium::gui {
+
+void PastMessageItem::followSession() {
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &PastMessageItem::frame);
+        connect(session()->links(), &CrossLinks::changed, this, &PastMessageItem::frame);
+    }
+    frame();
+}
+
+void PastMessageItem::setScene(StageItem* scene) {
+    if (scene == m_scene) return;
+    if (m_scene) m_scene->disconnect(this);
+    m_scene = scene;
+    if (scene) connect(scene, &StageItem::layoutChanged, this, &PastMessageItem::frame);
+    emit sceneChanged();
+    frame();
+}
+
+int PastMessageItem::placeOf(observe::NodeId id) const {
+    const auto& nodes = session()->roster()->nodes();
+    for (std::size_t place = 0; place < nodes.size(); ++place)
+        if (nodes[place].id == id) return static_cast<int>(place);
+    return -1;
+}
+
+void PastMessageItem::frame() {
+    std::optional<observe::Flight> flight;
+    if (session() && m_scene && isVisible() && session()->selection()->any()) flight = session()->links()->message();
+    const observe::TimeNs now = session() ? session()->player()->atNs() : 0;
+    if (flight && flight->sentNs <= now && (flight->endNs == 0 || now <= flight->endNs)) flight.reset();
+    const int from = flight ? placeOf(flight->message.from) : -1, to = flight ? placeOf(flight->message.to) : -1;
+    const StageLayout* layout = m_scene ? &m_scene->layout() : nullptr;
+    const auto places = layout ? static_cast<int>(layout->places.size()) : 0;
+    if (from < 0 || to < 0 || from >= places || to >= places) flight.reset();
+    if (!flight && !m_flight) return;
+    QPointF begin, end;
+    if (flight) {
+        const FlightPath path = FlightPath::between(layout->places[static_cast<std::size_t>(from)].centre,
+                                                    layout->places[static_cast<std::size_t>(to)].centre,
+                                                    layout->ringRadius + 2, layout->laneOffset);
+        begin = path.from;
+        end = path.to;
+    }
+    if (flight == m_flight && begin == m_from && end == m_to) return;
+    m_flight = flight;
+    m_from = begin;
+    m_to = end;
+    m_text = flight ? say(*flight) : QString();
+    if (flight) {
+        QFont font(Theme::instance()->sans());
+        font.setPixelSize(Theme::instance()->bodySize());
+        const QFontMetricsF letters(font);
+        const QSizeF size(std::ceil(letters.horizontalAdvance(m_text)) + 4, std::ceil(letters.height()));
+        const QPointF middle = (begin + end) / 2;
+        const qreal r = layout->messageRadius * 2;
+        const auto place = freePlace(*layout, size, middle, {QRectF(middle.x() - r, middle.y() - r, 2 * r, 2 * r)});
+        m_textPlace = QRectF(place.value_or(middle + QPointF(r, r)), size);
+    }
+    redraw();
+    emit told();
+}
+
+QString PastMessageItem::say(const observe::Flight& flight) const {
+    const observe::Message& message = flight.message;
+    const QString when = timeText(flight.sentNs - session()->player()->beginNs(), 3);
+    if (message.entryCount == 0) return tr("%1, %2").arg(when, messageTitle(message.kind));
+    if (message.entryCount == 1) return tr("%1, entry %2").arg(when).arg(message.firstEntry);
+    return tr("%1, entries %2 to %3")
+        .arg(when)
+        .arg(message.firstEntry)
+        .arg(message.firstEntry + message.entryCount - 1);
+}
+
+void PastMessageItem::draw(ShapeList& shapes) {
+    if (!m_flight || !m_scene) return;
+    const Palette& palette = Theme::instance()->color();
+    const qreal unit = m_scene->layout().unit, r = m_scene->layout().messageRadius;
+    const QPointF middle = (m_from + m_to) / 2;
+    shapes.dashedLine(m_from, m_to, 2.4 * unit, 2.4 * unit, 6 * unit, palette.accent);
+    shapes.disc(middle, r * 1.9, palette.stage);
+    drawGlyph(shapes, m_flight->message.kind, middle, r, palette, glyphLook(m_flight->message.kind, palette).body);
+    shapes.ring(middle, r * 1.9, 2 * unit, palette.accent);
+}
+
+}  // namespace raftarium::gui

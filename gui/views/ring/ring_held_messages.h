@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions find a place for each held message where it covers neither a node nor another held message.
+#pragma once
+
+#include "gui/views/ring/stage_frame.h"
+
+namespace raftarium::gui {
+
+// Messages that a frame does not show, or that find no room, are left out.
+std::map<telemetry::MessageKey, HeldPlace> placeHeldMessages(const StageFrame& frame);
+
+bool coversHeldMessage(const StageFrame& frame, std::span<const QRectF> rects);
+
+}  // namespace raftarium::gui

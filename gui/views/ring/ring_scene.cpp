@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/ring_scene.h"
+
+#include "cluster/observe/cluster_reset.h"
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/kit/glyphs/node_disc.h"
+#include "gui/views/ring/layout_search.h"
+#include "gui/views/ring/partition_shape.h"
+#include "gui/views/ring/ring_held_messages.h"
+#include "gui/views/ring/watch_slots.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+namespace raftarium::gui {
+
+namespace ring_scene {
+
+constexpr observe::TimeNs kEmphasisNs = 3'000'000'000;  // of a new value, or of the result of an election
+constexpr std::size_t kMaxEventsVisited = 5000;
+constexpr qreal kWidthBesideWatchers = 0.52;  // the nodes' share of the stage while watching clients are enlarged
+
+// A node can vote twice in a term if a rule is switched off. Returns the first vote of each node that did.
+std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input) {
+    std::map<observe::NodeId, observe::NodeId> votes;
+    const auto kinds = observe::kindSet<observe::VoteCast, observe::ActionTaken>();
+    input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
+        const auto* vote = std::get_if<observe::VoteCast>(&event.kind);
+        const observe::NodeState* voter = input.state->node(event.node);
+        if (vote && voter && !vote->preVote && vote->result == observe::VoteResult::granted &&
+            vote->term == voter->term && voter->votedFor != 0 && vote->candidate != voter->votedFor)
+            votes[event.node] = vote->candidate;
+        return !observe::isClusterReset(event);
+    });
+    return votes;
+}
+
+void takeSelection(StageFrame& frame, const ViewInput& input) {
+    frame.selected = frame.looks.sheet ? -1 : frame.placeOf(input.selectedNode);
+    frame.selectedMessage.reset();
+    frame.selectedIndex = 0;
+    for (const observe::Subject& subject : input.selection) {
+        const auto* message = std::get_if<telemetry::MessageKey>(&subject);
+        const auto* entry = std::get_if<observe::EntryRef>(&subject);
+        if (message && !frame.selectedMessage) frame.selectedMessage = *message;
+        if (entry && frame.selectedIndex == 0) frame.selectedIndex = entry->index;
+    }
+}
+
+}  // namespace ring_scene
+
+bool isElectionShown(const ViewInput& input) {
+    const observe::ClusterState& state = *input.state;
+    bool shown = std::any_of(state.nodes.begin(), state.nodes.end(), [&state](const auto& node) {
+        return !isDown(&node.second) && node.second.role == observe::Role::candidate &&
+               node.second.term == state.term && node.second.tally && !node.second.tally->preVote;
+    });
+    const auto kinds = observe::kindSet<observe::VoteTally>();
+    input.history->visitBack(input.now, kinds, ring_scene::kMaxEventsVisited, [&](const observe::Event& event) {
+        if (input.now - event.atNs >= ring_scene::kEmphasisNs) return false;
+        const auto& tally = std::get<observe::VoteTally>(event.kind);
+        shown = shown || (!tally.preVote && tally.term == state.term);
+        return !shown;
+    });
+    return shown;
+}
+
+RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const RingStyle& style) {
+    const StageLooks& looks = style.looks;
+    // A sheet is read from the back row, so it is larger.
+    const LayoutKey key{input.size,
+                        input.nodes.size(),
+                        {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
+                         style.bottomReserve, looks.values, looks.scripted ? 1.3 : 2, looks.sheet},
+                        input.options.accent == "watchers" && !isNarrow(input)};
+    const bool isNew = m_layoutKey != key;
+    if (isNew) {
+        m_layoutKey = key;
+        const qreal width = key.size.width() * (key.largeWatchers ? ring_scene::kWidthBesideWatchers : 1);
+        m_layout = layOut({width, key.size.height()}, static_cast<int>(key.nodes), key.metrics);
+        m_layout.size = key.size;
+        if (key.nodes == 0) m_layout.places.clear();
+    }
+    std::vector<std::size_t> counts = ringWatchSlotCounts(input);
+    if (!isNew && counts == m_watchSlotCounts) return LayoutChange::none;
+    m_watchSlotCounts = std::move(counts);
+    placeWatchSlots(m_layout, m_watchSlotCounts, key.largeWatchers);
+    return isNew ? LayoutChange::all : LayoutChange::watchSlots;
+}
+
+void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown) {
+    m_frame.looks = style.looks;
+    if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
+    m_frame.focus = style.focus;
+    m_frame.state = input.state;
+    m_frame.now = input.now;
+    m_frame.speed = input.speed;
+    m_frame.layout = &shown;
+    m_frame.palette = input.palette;
+    m_frame.reducedMotion = input.reducedMotion;
+    m_frame.bodySize = shown.text;
+    m_frame.ids.clear();
+    m_frame.names.clear();
+    // On a stage that is too small for any layout, no node is shown.
+    for (std::size_t place = 0; place < std::min(input.nodes.size(), shown.places.size()); ++place) {
+        m_frame.ids.push_back(input.nodes[place].id);
+        m_frame.names.append(input.nodes[place].name);
+    }
+    m_frame.calls = callsShown(*input.state, input.now);
+    if (style.looks.lesson && m_frame.calls.empty())
+        if (const observe::ClientCall* call = m_lastCall.at(*input.history, input.now);
+            call && !isDown(input.state->node(call->node)))
+            m_frame.calls[call->node].call = call;
+    m_frame.transfers.clear();
+    if (input.timeline) m_frame.transfers = input.timeline->transfers().at(input.now);
+    m_frame.links = stageLinks(*input.state, m_frame.ids, m_frame.names);
+    if (!style.showsHolds) hideHolds(m_frame.links);
+    ring_scene::takeSelection(m_frame, input);
+    m_frame.takeFlights(*input.history);
+    updateValues(input);
+    updateElection(input, style);
+    m_frame.heldPlaces = placeHeldMessages(m_frame);
+    m_frame.watchClients = ringWatchClients(input, shown);
+    m_groups = groupsOf(*input.state, m_frame.ids);
+    m_frame.takeWalls(m_groups);
+}
+
+void RingScene::updateValues(const ViewInput& input) {
+    m_frame.cells = m_frame.looks.values ? valueCells(*input.state, *m_frame.layout) : std::vector<ValueCell>();
+    m_frame.fresh.clear();
+    if (!m_frame.looks.discValue) return;
+    for (const auto& [id, earlier] : input.history->seek(input.now - ring_scene::kEmphasisNs).nodes) {
+        const observe::NodeState* node = input.state->node(id);
+        const QString earlierValue = valueOf(earlier.log);
+        if (node && !earlierValue.isEmpty() && valueOf(node->log) != earlierValue) m_frame.fresh.insert(id);
+    }
+}
+
+void RingScene::updateElection(const ViewInput& input, const RingStyle& style) {
+    m_frame.firstVotes.clear();
+    // A schedule is about votes from its beginning to its end, or not at all.
+    if (style.looks.scripted) {
+        m_frame.looks.quiet = true;
+        if (style.looks.ballots) m_frame.firstVotes = ring_scene::replacedVotes(input);
+        return;
+    }
+    // Heartbeats are shown because they reset the timers, so the timers appear with them.
+    m_frame.looks.quiet =
+        style.looks.quiet && style.focus != MessageFocus::all && !isDown(input.state->node(input.state->leader));
+    // Ballots are left out if the election is over before anyone could read them.
+    m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input);
+}
+
+void RingScene::drawLinksAndWalls(ShapeList& shapes) const {
+    drawLinks(shapes, m_frame);
+    drawWalls(shapes, m_frame);
+}
+
+void RingScene::drawForeground(ShapeList& shapes) const {
+    shapes.beginPart();
+    drawClients(shapes, m_frame);
+    drawRingWatchers(shapes, m_frame);
+    shapes.beginPart();
+    drawNodes(shapes, m_frame);
+    drawEtcdBadges(shapes, m_frame);
+    shapes.beginPart();
+    if (m_frame.looks.ballots)
+        drawBallots(shapes, m_frame);
+    else
+        drawLogs(shapes, m_frame);
+    drawQuorums(shapes, m_frame);
+    shapes.beginPart();
+    drawDeadlines(shapes, m_frame);
+    drawAlarms(shapes, m_frame);
+    drawFlights(shapes, m_frame);
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RingScene lays out the ring and builds its frames from a ViewInput. The ring view (ring_view.h) and the app's
+// interactive stage (stage_item.h) both draw through it. A frame never depends on earlier frames.
+#pragma once
+
+#include "gui/kit/canvas/stage_view.h"
+#include "gui/views/ring/stage_frame.h"
+
+#include <optional>
+#include <vector>
+
+namespace raftarium::gui {
+
+// These are the choices that only the ring has.
+struct RingStyle {
+    // Here, `quiet` hides the election timers only while there is a leader, and `ballots` applies only to a schedule.
+    StageLooks looks;
+    MessageFocus focus = MessageFocus::context;
+    bool showsHolds = true;   // marks the links that hold messages
+    qreal bottomReserve = 0;  // kept free for the legend
+};
+
+class RingScene {
+public:
+    enum class LayoutChange { none, watchSlots, all };
+
+    LayoutChange updateLayout(const ViewInput& input, const RingStyle& style);
+    const StageLayout& layout() const { return m_layout; }
+
+    // `shown` is layout(), or a copy of it whose nodes are still moving into place. It must outlive the frame.
+    void updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown);
+    const StageFrame& frame() const { return m_frame; }
+    StageFrame& frame() { return m_frame; }  // for the fields that only the app sets, such as `hovered`
+    const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }  // the sides of a partition
+
+    void drawLinksAndWalls(ShapeList& shapes) const;
+    void drawForeground(ShapeList& shapes) const;
+
+private:
+    struct LayoutKey {
+        QSizeF size;
+        std::size_t nodes = 0;
+        StageMetrics metrics;
+        bool largeWatchers = false;
+        friend bool operator==(const LayoutKey&, const LayoutKey&) = default;
+    };
+    void updateElection(const ViewInput& input, const RingStyle& style);
+    void updateValues(const ViewInput& input);
+
+    std::optional<LayoutKey> m_layoutKey;
+    std::vector<std::size_t> m_watchSlotCounts;
+    StageLayout m_layout;
+    LastCall m_lastCall;
+    StageFrame m_frame;
+    std::vector<std::vector<std::size_t>> m_groups;
+};
+
+// True during an election and for a moment after it, so that the result can be read.
+bool isElectionShown(const ViewInput& input);
+
+}  // namespace raftarium::gui

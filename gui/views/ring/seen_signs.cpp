@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/seen_signs.h"
+
+#include "gui/kit/canvas/log_position.h"
+#include "gui/kit/glyphs/entry_cell.h"
+#include "gui/kit/glyphs/node_disc.h"
+#include "gui/views/ring/log_window.h"
+#include "gui/views/ring/shown_flight.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace raftarium::gui {
+
+namespace {
+
+constexpr qint64 kExplainedMs = 8000;
+
+// In the legend's order.
+constexpr std::string_view kNames[] = {"append",
+                                       "appendAck",
+                                       "appendReject",
+                                       "voteRequest",
+                                       "preVoteRequest",
+                                       "voteGranted",
+                                       "voteRefused",
+                                       "snapshot",
+                                       "timeoutNow",
+                                       "proposal",
+                                       "heartbeat",
+                                       "held",
+                                       "lost",
+                                       "unknown",
+                                       "cut",
+                                       "open",
+                                       "holding",
+                                       "lossy",
+                                       "slow",
+                                       "inLog",
+                                       "onDisk",
+                                       "committed",
+                                       "committedElsewhere",
+                                       "applied",
+                                       "missing",
+                                       "compacted",
+                                       "position",
+                                       "unreachable",
+                                       "learner",
+                                       "deadline",
+                                       "alarm",
+                                       "watcher",
+                                       "watchEvent",
+                                       "victim"};
+
+const char* nameOf(observe::MessageKind kind) {
+    using Kind = observe::MessageKind;
+    switch (kind) {
+        case Kind::append:
+            return "append";
+        case Kind::appendAck:
+            return "appendAck";
+        case Kind::appendReject:
+            return "appendReject";
+        case Kind::heartbeat:
+            return "heartbeat";
+        case Kind::voteRequest:
+            return "voteRequest";
+        case Kind::preVoteRequest:
+            return "preVoteRequest";
+        case Kind::voteGranted:
+            return "voteGranted";
+        case Kind::voteRefused:
+            return "voteRefused";
+        case Kind::snapshot:
+            return "snapshot";
+        case Kind::timeoutNow:
+            return "timeoutNow";
+        case Kind::proposal:
+            return "proposal";
+        default:
+            return "";
+    }
+}
+
+const char* nameOf(LaneKind kind) {
+    switch (kind) {
+        case LaneKind::plain:
+            return "";
+        case LaneKind::open:
+            return "open";
+        case LaneKind::cut:
+            return "cut";
+        case LaneKind::holding:
+            return "holding";
+        case LaneKind::lossy:
+            return "lossy";
+        case LaneKind::slow:
+            return "slow";
+    }
+    return "";
+}
+
+}  // namespace
+
+SeenSigns::SeenSigns() {
+    static_assert(std::size(kNames) == kSigns);
+    m_seenMs.fill(-1);
+    m_clock.start();
+}
+
+void SeenSigns::see(const char* name) {
+    const auto found = std::find(std::begin(kNames), std::end(kNames), name);
+    if (found != std::end(kNames)) m_seenMs[static_cast<std::size_t>(found - std::begin(kNames))] = m_nowMs;
+}
+
+void SeenSigns::lookAtMessages(const StageFrame& frame, bool blurred) {
+    std::array<bool, static_cast<std::size_t>(observe::MessageKind::other) + 1> kinds{};
+    bool held = false, lost = false, unknown = false;
+    for (const observe::Flight& flight : frame.flights) {
+        if (blurred && flight.heldNs == 0) continue;
+        const auto shown = shownFlight(frame, flight);
+        if (!shown) continue;
+        kinds[static_cast<std::size_t>(flight.message.kind)] = true;
+        held |= shown->instant.held;
+        lost |= shown->instant.lost;
+        unknown |= shown->instant.unknown;
+    }
+    for (std::size_t kind = 0; kind < kinds.size(); ++kind)
+        if (kinds[kind]) see(nameOf(static_cast<observe::MessageKind>(kind)));
+    if (held) see("held");
+    if (lost) see("lost");
+    if (unknown) see("unknown");
+    if (!frame.transfers.empty()) see("snapshot");
+    for (const StageLink& link : frame.links) {
+        if (link.isPlain()) continue;
+        see(nameOf(link.forth));
+        see(nameOf(link.back));
+    }
+}
+
+void SeenSigns::lookAtLogs(const StageFrame& frame) {
+    std::array<bool, 6> states{};  // by EntryState
+    bool applied = false;
+    const LogWindow window = logWindow(*frame.state, frame.layout->columns);
+    for (std::size_t place = 0; place < frame.ids.size(); ++place) {
+        const observe::NodeState* node = frame.node(place);
+        if (!node) continue;
+        const bool showsTimer = !frame.looks.quiet && isCurrent(node) && node->has(observe::Facet::timer);
+        if (showsTimer && node->deadline.deadlineNs > 0 && node->role != observe::Role::leader) see("deadline");
+        if (node->role == observe::Role::learner) see("learner");
+        if (!node->alarms.empty()) see("alarm");
+        if (isUnreachable(node)) see("unreachable");
+        if (hasOnlyLogPosition(node) && frame.layout->columns > 0) see("position");
+        if (!node->has(observe::Facet::log) || frame.looks.ballots) continue;
+        for (std::uint64_t index = window.first; index <= window.highest && frame.layout->columns > 0; ++index) {
+            const EntryLook look = entryLook(*node, index);
+            states[static_cast<std::size_t>(look.state)] = true;
+            applied |= look.applied;
+        }
+    }
+    static constexpr const char* kStates[] = {"missing", "compacted", "inLog",
+                                              "onDisk",  "committed", "committedElsewhere"};
+    for (std::size_t state = 0; state < states.size(); ++state)
+        if (states[state]) see(kStates[state]);
+    if (applied && !frame.looks.values) see("applied");
+}
+
+bool SeenSigns::look(const StageFrame& frame, bool blurred) {
+    m_nowMs = m_clock.elapsed();
+    lookAtMessages(frame, blurred);
+    lookAtLogs(frame);
+    for (const RingWatchClient& client : frame.watchClients) see(client.victims > 0 ? "victim" : "watcher");
+    if (frame.hasMovingWatchEvents()) see("watchEvent");
+    qsizetype count = 0;
+    bool same = true;
+    const auto isShown = [this](std::size_t sign) {
+        return m_seenMs[sign] >= 0 && m_nowMs - m_seenMs[sign] < kExplainedMs;
+    };
+    for (std::size_t sign = 0; sign < kSigns; ++sign) {
+        if (!isShown(sign)) continue;
+        same &=
+            count < m_names.size() && m_names[count] == QLatin1String(kNames[sign].data(), int(kNames[sign].size()));
+        ++count;
+    }
+    if (same && count == m_names.size()) return false;
+    m_names.clear();
+    for (std::size_t sign = 0; sign < kSigns; ++sign)
+        if (isShown(sign)) m_names.append(QString::fromLatin1(kNames[sign].data(), qsizetype(kNames[sign].size())));
+    return true;
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Which signs are on the stage, for the legend. It explains one for some seconds after it was last seen.
+#pragma once
+
+#include "gui/views/ring/stage_frame.h"
+
+#include <QElapsedTimer>
+#include <QStringList>
+
+#include <array>
+
+namespace raftarium::gui {
+
+class SeenSigns {
+public:
+    SeenSigns();
+    // `blurred`: messages are too quick to be seen, but for those that are held. True if names() differ from before.
+    bool look(const StageFrame& frame, bool blurred);
+    const QStringList& names() const { return m_names; }  // as Legend.qml has them
+
+private:
+    static constexpr std::size_t kSigns = 34;
+    void see(const char* name);
+    void lookAtMessages(const StageFrame& frame, bool blurred);
+    void lookAtLogs(const StageFrame& frame);
+
+    std::array<qint64, kSigns> m_seenMs;  // by m_clock; negative: never
+    qint64 m_nowMs = 0;
+    QElapsedTimer m_clock;
+    QStringList m_names;
+};
+
+}  // namespace raftarium::gui

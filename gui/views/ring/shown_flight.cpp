@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/shown_flight.h"
+
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/session/models/text/time_text.h"
+#include "gui/views/ring/link_state.h"
+#include "gui/views/ring/partition_shape.h"
+#include "gui/views/ring/stage_frame.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace raftarium::gui {
+
+using observe::DropReason;
+using observe::Flight;
+using observe::FlightEnd;
+using observe::MessageKind;
+
+std::optional<FlightPath> flightPathOf(const StageFrame& frame, const observe::Message& message) {
+    const int from = frame.placeOf(message.from), to = frame.placeOf(message.to);
+    if (from < 0 || to < 0 || from == to) return {};
+    const StageLayout& layout = *frame.layout;
+    return FlightPath::between(layout.places[static_cast<std::size_t>(from)].centre,
+                               layout.places[static_cast<std::size_t>(to)].centre, layout.ringRadius + 2,
+                               layout.laneOffset);
+}
+
+int capsuleTextPixels(const StageLayout& layout) {
+    return std::max(layout.text, static_cast<int>(std::lround(layout.cell * 0.4)));
+}
+
+QSizeF capsuleSize(const StageLayout& layout, const QString& label, bool waiting) {
+    const int pixels = capsuleTextPixels(layout);
+    return {(textWidthInEm(label) + 1.2) * pixels, (waiting ? 1.6 : 1.9) * pixels};
+}
+
+QString capsuleLabel(const StageFrame& frame, const observe::Message& message) {
+    constexpr qreal kMaxWidthEm = 9;
+    const QString label = frame.looks.values ? valueOf(*frame.state, message) : QString();
+    return textWidthInEm(label) <= kMaxWidthEm ? label : QString();
+}
+
+std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& flight) {
+    const auto path = flightPathOf(frame, flight.message);
+    if (!path) return {};
+    const bool matters = changesSomething(flight.message) || flight.heldNs > 0;
+    if (!matters && frame.focus == MessageFocus::focus) return {};
+    ShownFlight shown;
+    shown.flight = &flight;
+    shown.pale = !matters && frame.focus == MessageFocus::context;
+    shown.path = *path;
+    FlightTiming timing;
+    const auto place = frame.heldPlaces.find(flight.message.key);
+    const bool hasPlace = place != frame.heldPlaces.end();
+    if (hasPlace) timing.holdShare = place->second.share;
+    const observe::TimeNs delay = faultsOf(*frame.state, flight.message.from, flight.message.to).delayNs;
+    timing.expectedNs = delay > 0 ? delay : frame.typicalFlightNs;
+    if (flight.end == FlightEnd::dropped) {
+        if (flight.dropReason == DropReason::linkCut) timing.breakShare = kGateShare - 0.04;
+        const std::array way{shown.path.from, shown.path.to};
+        timing.breakShare = crossing(way, frame.walls, timing.breakShare);
+    }
+    // An end is to be read, so it stays for a while; at fast paces there are too many for that.
+    const double speed = std::min(1.0, frame.speed);
+    shown.lingerS = (static_cast<double>(timing.expectedNs) / 1e9 > 0.2 * speed ? 1.2 : 0.4) * speed;
+    const auto instant = instantOf(flight, frame.now, timing, shown.lingerS);
+    if (!instant || (instant->held && !hasPlace)) return {};
+    shown.instant = *instant;
+    shown.parked = instant->held && instant->share >= timing.holdShare;
+    if (!instant->held || place->second.labeled) shown.label = capsuleLabel(frame, flight.message);
+    // A store comes in pieces: it is as far as they are.
+    const observe::Transfer* transfer = frame.transferOf(flight.message);
+    if (transfer && instant->ending < 0) shown.instant.share = transfer->share();
+    shown.at = shown.path.at(shown.instant.share);
+    return shown;
+}
+
+QString messageTitle(MessageKind kind) {
+    switch (kind) {
+        case MessageKind::voteRequest:
+            return QCoreApplication::translate("Message", "vote request");
+        case MessageKind::preVoteRequest:
+            return QCoreApplication::translate("Message", "pre-vote request");
+        case MessageKind::voteGranted:
+            return QCoreApplication::translate("Message", "vote granted");
+        case MessageKind::voteRefused:
+            return QCoreApplication::translate("Message", "vote rejected");
+        case MessageKind::append:
+            return QCoreApplication::translate("Message", "append");
+        case MessageKind::appendAck:
+            return QCoreApplication::translate("Message", "append accepted");
+        case MessageKind::appendReject:
+            return QCoreApplication::translate("Message", "append rejected");
+        case MessageKind::heartbeat:
+            return QCoreApplication::translate("Message", "heartbeat");
+        case MessageKind::heartbeatAck:
+            return QCoreApplication::translate("Message", "response to a heartbeat");
+        case MessageKind::snapshot:
+            return QCoreApplication::translate("Message", "snapshot");
+        case MessageKind::timeoutNow:
+            return QCoreApplication::translate("Message", "campaign now");
+        case MessageKind::readIndex:
+            return QCoreApplication::translate("Message", "read index");
+        case MessageKind::readIndexAnswer:
+            return QCoreApplication::translate("Message", "read index response");
+        case MessageKind::proposal:
+            return QCoreApplication::translate("Message", "forwarded request");
+        case MessageKind::transferRequest:
+            return QCoreApplication::translate("Message", "leadership transfer request");
+        case MessageKind::other:
+            break;
+    }
+    return QCoreApplication::translate("Message", "message");
+}
+
+QString endText(const Flight& flight, const QString& receiver) {
+    if (flight.held) return QCoreApplication::translate("Message", "This message is held until you release it.");
+    switch (flight.end) {
+        case FlightEnd::received:
+            if (flight.untold == observe::UntoldEnd::arrival)
+                return QCoreApplication::translate("Message", "%1 does not report when the message arrived.")
+                    .arg(receiver);
+            if (flight.untold == observe::UntoldEnd::sending)
+                return QCoreApplication::translate("Message",
+                                                   "%1 received the message. The sender does not report the send time.")
+                    .arg(receiver);
+            return flight.duplicated
+                       ? QCoreApplication::translate("Message", "%1 received the message twice.").arg(receiver)
+                       : QCoreApplication::translate("Message", "%1 received the message after %2.")
+                             .arg(receiver, durationText(flight.endNs - flight.sentNs));
+        case FlightEnd::flying:
+            return QCoreApplication::translate("Message", "In flight.");
+        case FlightEnd::unknown:
+            return QCoreApplication::translate("Message", "Delivery unknown.");
+        case FlightEnd::dropped:
+            break;
+    }
+    switch (flight.dropReason) {
+        case DropReason::linkCut:
+            return QCoreApplication::translate("Message", "Lost because the link is cut.");
+        case DropReason::loss:
+            return QCoreApplication::translate("Message", "Lost because the link is dropping messages.");
+        case DropReason::unreachable:
+            return QCoreApplication::translate("Message", "Lost because %1 is unreachable.").arg(receiver);
+        case DropReason::queueFull:
+            return QCoreApplication::translate("Message", "Lost because the queue was full.");
+        case DropReason::byHand:
+            return QCoreApplication::translate("Message", "Dropped manually.");
+        case DropReason::stepRefused:
+            return QCoreApplication::translate("Message", "%1 rejected the message.").arg(receiver);
+        case DropReason::unknown:
+            break;
+    }
+    return QCoreApplication::translate("Message", "Lost.");
+}
+
+}  // namespace raftarium::gui

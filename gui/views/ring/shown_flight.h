@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A message as it stands on the stage at an instant: for drawing it, for finding it under the pointer, and for saying
+// what became of it.
+#pragma once
+
+#include "gui/views/ring/flight_path.h"
+
+#include <QSizeF>
+#include <QString>
+
+namespace raftarium::gui {
+
+struct StageFrame;
+struct StageLayout;
+
+struct ShownFlight {
+    const observe::Flight* flight = nullptr;  // of the frame
+    FlightPath path;
+    FlightInstant instant;
+    QPointF at;
+    qreal lingerS = 0.5;  // how long its end stays
+    bool pale = false;
+    bool parked = false;  // it is held, and has reached the place where it waits
+    QString label;        // of its capsule; empty if it is drawn as an icon
+};
+// Nothing if it is not to be seen.
+std::optional<ShownFlight> shownFlight(const StageFrame& frame, const observe::Flight& flight);
+
+// Returns nothing unless both ends are on the stage.
+std::optional<FlightPath> flightPathOf(const StageFrame& frame, const observe::Message& message);
+// While the stage shows values, a message that carries a write is a capsule with this label. Otherwise it is empty.
+QString capsuleLabel(const StageFrame& frame, const observe::Message& message);
+int capsuleTextPixels(const StageLayout& layout);
+QSizeF capsuleSize(const StageLayout& layout, const QString& label, bool waiting);
+
+QString messageTitle(observe::MessageKind kind);                          // "append"
+QString endText(const observe::Flight& flight, const QString& receiver);  // "lost: the link is cut"
+
+}  // namespace raftarium::gui

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/stage_frame.h"
+
+#include "gui/views/ring/flight_path.h"
+#include "gui/views/ring/log_window.h"
+#include "gui/views/ring/partition_shape.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+namespace {
+
+constexpr std::size_t kLookBackEvents = 2000;
+constexpr observe::TimeNs kLookBackMaxNs = 1'800'000'000;
+constexpr observe::TimeNs kLookBackMinNs = 20'000'000;
+
+// Returns the time since the event that lies kLookBackEvents back. Looking no further bounds the work per frame.
+observe::TimeNs affordableLookBack(const observe::History& history, observe::TimeNs now) {
+    if (history.size() == 0) return 0;
+    const std::size_t end = history.positionAt(now);
+    if (end > kLookBackEvents) return now - history.at(end - kLookBackEvents).atNs;
+    return std::max(kLookBackMaxNs, now - history.beginNs());
+}
+
+// Under load, finished messages disappear sooner.
+observe::TimeNs flightLookBack(const observe::History& history, observe::TimeNs now) {
+    return std::clamp(affordableLookBack(history, now), kLookBackMinNs, kLookBackMaxNs);
+}
+
+// Returns the median latency of the delivered messages, if there are enough.
+std::optional<observe::TimeNs> medianLatency(const std::vector<observe::Flight>& flights) {
+    std::vector<observe::TimeNs> times;
+    for (const observe::Flight& flight : flights)
+        if (flight.end == observe::FlightEnd::received && flight.heldNs == 0)
+            times.push_back(flight.endNs - flight.sentNs);
+    if (times.size() < 3) return std::nullopt;
+    const auto middle = times.begin() + static_cast<std::ptrdiff_t>(times.size() / 2);
+    std::nth_element(times.begin(), middle, times.end());
+    return std::max<observe::TimeNs>(*middle, 100'000);
+}
+
+}  // namespace
+
+observe::TimeNs typicalFlightAt(const observe::History& history, observe::TimeNs now) {
+    constexpr observe::TimeNs kAssumedNs = 1'000'000;
+    const observe::TimeNs limit = affordableLookBack(history, now);
+    for (observe::TimeNs lookBack = flightLookBack(history, now);; lookBack = std::min(limit, 8 * lookBack)) {
+        if (const auto latency = medianLatency(history.flights(now - lookBack, now))) return *latency;
+        if (lookBack >= limit) return kAssumedNs;
+    }
+}
+
+bool StageFrame::messagesAreVisible() const {
+    constexpr double kVisibleNs = 120e6;
+    return static_cast<double>(typicalFlightNs) >= kVisibleNs * std::min(1.0, speed);
+}
+
+bool StageFrame::hasMovingWatchEvents() const {
+    return std::any_of(watchClients.begin(), watchClients.end(), [](const RingWatchClient& client) {
+        return !client.busy && !client.events.empty() && client.events.front().progress < 1;
+    });
+}
+
+int StageFrame::placeOf(observe::NodeId id) const {
+    const auto found = std::find(ids.begin(), ids.end(), id);
+    return found == ids.end() ? -1 : static_cast<int>(found - ids.begin());
+}
+
+const observe::NodeState* StageFrame::node(std::size_t place) const {
+    const auto found = state->nodes.find(ids[place]);
+    return found == state->nodes.end() ? nullptr : &found->second;
+}
+
+void StageFrame::lineUpHeld() {
+    held.clear();
+    std::map<std::pair<observe::NodeId, observe::NodeId>, int> rows;
+    for (const bool matters : {true, false})
+        for (const observe::Flight& flight : flights) {
+            const bool waits = flight.heldNs > 0 && flight.heldNs <= now &&
+                               (flight.end == observe::FlightEnd::flying || flight.endNs > now);
+            if (waits && changesSomething(flight.message) == matters)
+                held[flight.message.key] = rows[{flight.message.from, flight.message.to}]++;
+        }
+}
+
+const observe::Transfer* StageFrame::transferOf(const observe::Message& message) const {
+    if (message.kind != observe::MessageKind::snapshot) return nullptr;
+    for (const observe::Transfer& one : transfers)
+        if (one.from == message.from && one.to == message.to) return &one;
+    return nullptr;
+}
+
+void StageFrame::takeFlights(const observe::History& history) {
+    flights = history.flights(now - flightLookBack(history, now), now);
+    // A schedule first drops the remaining heartbeats. That is not one of its steps, so they are hidden.
+    if (looks.scripted)
+        std::erase_if(flights, [](const observe::Flight& one) {
+            return one.dropReason == observe::DropReason::byHand &&
+                   (one.message.kind == observe::MessageKind::heartbeat ||
+                    one.message.kind == observe::MessageKind::heartbeatAck);
+        });
+    lineUpHeld();
+    const auto latency = medianLatency(flights);
+    typicalFlightNs = latency ? *latency : typicalFlightAt(history, now);
+}
+
+void StageFrame::takeWalls(const std::vector<std::vector<std::size_t>>& groups) {
+    walls = wallsFor(groups, *layout);
+    questionColumn = -1;
+    const observe::NodeState* leader = state->node(state->leader);
+    if (!leader || layout->columns <= 0) return;
+    const LogWindow window = logWindow(*state, layout->columns);
+    const std::uint64_t next = selectedIndex > 0 ? selectedIndex : leader->log.commitIndex + 1;
+    if (next >= window.first && next <= window.highest) questionColumn = static_cast<int>(next - window.first);
+}
+
+}  // namespace raftarium::gui

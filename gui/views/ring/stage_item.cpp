@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/stage_item.h"
+
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/kit/glyphs/node_knowledge.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/view_input.h"
+#include "gui/views/ring/ring_labels.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::gui {
+
+StageItem::StageItem(QQuickItem* parent) : SessionItem(parent) {
+    connect(Theme::instance(), &Theme::changed, this, [this] {
+        m_notes.forget();
+        m_card.forget();
+        requestFrame();
+    });
+    connect(this, &StageItem::roomChanged, this, &StageItem::requestFrame);
+}
+
+void StageItem::followSession() {
+    m_scene.frame().ids.clear();
+    m_scene.frame().state = nullptr;
+    if (session()) {
+        connect(session(), &Session::frameAdvanced, this, &StageItem::frame);
+        // What is shown of another cluster is gone by now.
+        connect(session(), &Session::phaseChanged, this, [this] {
+            m_scene.frame().state = nullptr;
+            frame();
+        });
+        connect(session()->selection(), &Selection::changed, this, &StageItem::frame);
+        connect(session()->roster(), &Roster::selectionChanged, this, &StageItem::frame);
+        connect(session()->views(), &ViewControl::optionsChanged, this, &StageItem::frame);
+    }
+    frame();
+}
+
+void StageItem::setMessageFocus(int focus) {
+    const auto wanted = static_cast<MessageFocus>(std::clamp(focus, 0, 2));
+    if (wanted == m_style.focus) return;
+    m_style.focus = wanted;
+    emit messageFocusChanged();
+    frame();
+}
+
+void StageItem::setLooks(Looks looks) {
+    if (looks == m_looks) return;
+    m_looks = looks;
+    const auto has = [looks](look::Flag flag) { return (looks & flag) != 0; };
+    m_style.looks = {.values = has(look::Values),
+                     .discValue = has(look::DiscValue),
+                     .ballots = has(look::Ballots),
+                     .sheet = has(look::Sheet),
+                     .quiet = has(look::Sheet),
+                     .scripted = has(look::Scripted),
+                     .arranged = has(look::Arranged),
+                     .lesson = has(look::Lesson)};
+    m_style.showsHolds = !m_style.looks.sheet && !m_style.looks.scripted;
+    m_notes.forget();
+    m_card.forget();
+    emit looksChanged();
+    frame();
+}
+
+void StageItem::geometryChange(const QRectF& now, const QRectF& before) {
+    requestFrame();
+    ShapeItem::geometryChange(now, before);
+}
+
+// A resize changes the width, height, margins and text size one by one. Searching for a layout is slow, so it waits
+// until all of them are known.
+void StageItem::requestFrame() {
+    if (!hasFrame() || window() == nullptr) return frame();
+    m_frameRequested = true;
+    redraw();
+}
+
+void StageItem::updatePolish() {
+    if (m_frameRequested) frame();
+    ShapeItem::updatePolish();
+}
+
+void StageItem::itemChange(ItemChange change, const ItemChangeData& data) {
+    ShapeItem::itemChange(change, data);
+    if (change == ItemVisibleHasChanged) frame();
+}
+
+void StageItem::updateScene(const ViewInput& input) {
+    const std::vector<observe::NodeId>& idsBefore = m_scene.frame().ids;
+    std::vector<observe::NodeId> ids;
+    for (const ViewNode& node : input.nodes) ids.push_back(node.id);
+    const bool sameRoom = layout().size == size() && qFuzzyCompare(layout().unit, input.unit);
+    const RingScene::LayoutChange change = m_scene.updateLayout(input, m_style);
+    ids.resize(std::min(ids.size(), layout().places.size()));
+    if (change != RingScene::LayoutChange::none || ids != idsBefore) {
+        if (sameRoom && ids != idsBefore && !input.reducedMotion)
+            m_glide.start(m_shown, idsBefore, layout(), ids);
+        else if (change != RingScene::LayoutChange::watchSlots)
+            m_glide.stop();
+        m_shown = layout();
+        m_notes.forget();
+        m_card.forget();
+    }
+    if (m_glide.moving()) {
+        m_shown = m_glide.advance(layout(), ids, 1 / 60.0);
+        session()->keepMoving(0.1);
+    }
+    m_scene.frame().leaving = m_glide.leaving();
+    m_scene.updateFrame(input, m_style, m_shown);
+    if (change == RingScene::LayoutChange::all) emit layoutChanged();
+}
+
+void StageItem::frame() {
+    m_frameRequested = false;
+    if (!session() || width() <= 0 || height() <= 0 || !isVisible()) {
+        // The frame points into the session's state, which moves on. Qt redraws even a hidden item when it is resized.
+        m_scene.frame().state = nullptr;
+        return;
+    }
+    ViewInput input = viewInputOf(*session(), size());
+    input.selectedNode = session()->roster()->markedId();
+    input.corner = m_corner;
+    input.options = session()->views()->optionsOf("ring");
+    m_style.bottomReserve = m_bottomReserve;
+    const bool wasDivided = divided();
+    m_scene.frame().canAct = session()->controllable();
+    updateScene(input);
+    const StageFrame& current = m_scene.frame();
+    if (current.hasMovingWatchEvents()) session()->keepMoving(0.1);
+    updateSlowMotion();
+    if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
+    if (divided() != wasDivided) emit sceneChanged();
+    describeNodes();
+    if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
+    if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
+    redraw();
+    if (const bool polled = isPolledCluster(*input.state); polled != m_polled) {
+        m_polled = polled;
+        emit polledChanged();
+    }
+}
+
+void StageItem::describeNodes() {
+    const StageFrame& current = m_scene.frame();
+    std::vector<SpokenArea> areas;
+    for (std::size_t place = 0; place < current.ids.size(); ++place) {
+        const RingLabel label = ringLabel(*current.state, current.ids[place], m_shown, *current.palette, current.looks);
+        const observe::NodeState* node = current.node(place);
+        QStringList parts{label.status, label.termText, label.stopReason,
+                          node ? inferredNodeDetails(*node, *current.state) : QString()};
+        parts.removeAll(QString());
+        areas.push_back({centeredRect(m_shown.places[place].centre, 2 * discRadius(), 2 * discRadius()),
+                         tr("%1, %2").arg(nameAt(place), parts.join(tr(", ")))});
+    }
+    m_nodeAreas.show(std::move(areas));
+}
+
+void StageItem::updateSlowMotion() {
+    constexpr double kWatchableS = 0.7;
+    const StageFrame& current = m_scene.frame();
+    const double takesS = static_cast<double>(current.typicalFlightNs) / 1e9;
+    const bool blurred = !current.looks.scripted && !current.flights.empty() && !current.messagesAreVisible();
+    // A round number, so that it does not change with every message.
+    const double slow = blurred ? std::pow(10, std::round(std::log10(takesS / kWatchableS) * 2) / 2) : 0;
+    if (qFuzzyCompare(1 + slow, 1 + m_slowMotion)) return;
+    m_slowMotion = slow;
+    emit slowMotionChanged();
+}
+
+bool StageItem::hasFrame() const {
+    return m_scene.frame().state != nullptr && m_shown.places.size() == m_scene.frame().ids.size();
+}
+
+void StageItem::draw(ShapeList& shapes) {
+    if (!hasFrame()) return;
+    const Palette& palette = *m_scene.frame().palette;
+    m_scene.drawLinksAndWalls(shapes);
+    if (const QVariantMap& card = m_card.shown(); card.value(QStringLiteral("held")).toBool()) {
+        const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
+        const QRectF place = m_card.place();
+        // It ends under the card, which may be less high than its place.
+        const qreal inset = 14 * m_shown.unit;
+        const QPointF nearest(std::clamp(from.x(), place.left() + inset, place.right() - inset),
+                              std::clamp(from.y(), place.top() + inset, place.top() + 0.55 * place.height()));
+        shapes.line(from, nearest, 1.4 * m_shown.unit, palette.warning);
+    }
+    m_scene.drawForeground(shapes);
+    drawRingLabels(shapes, m_scene.frame());
+    if (m_stroke.size() > 1) {
+        shapes.polyline(m_stroke, 10 * m_shown.unit, withAlpha(palette.danger, 0.25F));
+        // It divides the whole stage: that shows while it is drawn.
+        const QPointF first = m_stroke.front(), last = m_stroke.back();
+        const qreal length = std::hypot(last.x() - first.x(), last.y() - first.y());
+        if (length > 20) {
+            const QPointF far = (last - first) / length * (width() + height());
+            for (const auto& [from, to] : {std::pair(first, first - far), std::pair(last, last + far)})
+                shapes.dashedLine(from, to, 2 * m_shown.unit, 5, 9, withAlpha(palette.danger, 0.6F));
+        }
+        shapes.dashedPolyline(m_stroke, 2.5 * m_shown.unit, 9, 7, palette.danger);
+    }
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/stage_notes.h"
+
+#include "gui/kit/theme/distance.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/free_place.h"
+#include "gui/views/ring/layout_plan.h"
+#include "gui/views/ring/ring_held_messages.h"
+#include "gui/views/ring/shown_flight.h"
+
+#include <QCoreApplication>
+#include <QFontMetricsF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::gui {
+
+namespace {
+constexpr std::size_t kLinksMost = 4;  // more of them are told when the pointer rests on them
+constexpr std::size_t kLossesMost = 2;
+constexpr qreal kReach = 130;  // scaled pixels
+
+// A note on the line of a link seems to tell of that one.
+bool liesOnAnother(const StageLayout& layout, const QRectF& rect, std::pair<std::size_t, std::size_t> link) {
+    for (std::size_t a = 0; a < layout.places.size(); ++a)
+        for (std::size_t b = a + 1; b < layout.places.size(); ++b)
+            if (std::pair(a, b) != link && touches(layout.places[a].centre, layout.places[b].centre, rect)) return true;
+    return false;
+}
+
+// So does one that stands nearer to another link to which something is done.
+bool standsAtAnother(const StageFrame& frame, const QRectF& rect, std::pair<std::size_t, std::size_t> link) {
+    const auto& places = frame.layout->places;
+    const auto to = [&](std::size_t a, std::size_t b) {
+        return distanceToLine(rect.center(), places[a].centre, places[b].centre);
+    };
+    const qreal own = to(link.first, link.second);
+    return std::any_of(frame.links.begin(), frame.links.end(), [&](const StageLink& other) {
+        return !other.isPlain() && std::pair(other.a, other.b) != link && to(other.a, other.b) < own;
+    });
+}
+
+QFont noteFont() {
+    QFont font(Theme::instance()->sans());
+    font.setPixelSize(Theme::instance()->bodySize());
+    return font;
+}
+}  // namespace
+
+std::vector<StageNotes::Note> StageNotes::collect(const StageFrame& frame,
+                                                  const std::vector<std::vector<std::size_t>>& groups,
+                                                  const QStringList& names) const {
+    std::vector<Note> notes;
+    if (!frame.walls.empty()) {
+        QStringList sides;
+        for (const auto& group : groups) {
+            QStringList members;
+            for (const std::size_t place : group) members.append(names.value(static_cast<int>(place)));
+            sides.append(members.join(QLatin1Char(' ')));
+        }
+        notes.push_back(
+            {QCoreApplication::translate("StageNotes", "Partition: %1").arg(sides.join(QStringLiteral(" ┃ "))),
+             frame.canAct ? QCoreApplication::translate("StageNotes", "Drag the line away to heal") : QString(),
+             frame.walls.front().front(), true});
+    }
+    std::size_t links = 0;
+    for (const StageLink& link : frame.links) {
+        const bool walled = !frame.walls.empty() && link.forth == LaneKind::cut && link.back == LaneKind::cut;
+        if (link.words.isEmpty() || walled || ++links > kLinksMost) continue;
+        const bool backFirst = link.forth == LaneKind::open;  // the fault before the whole direction
+        const QPointF middle = (frame.layout->places[link.a].centre + frame.layout->places[link.b].centre) / 2;
+        const LaneKind worst = backFirst ? link.back : link.forth;
+        notes.push_back({link.words[backFirst && link.words.size() > 1 ? 1 : 0],
+                         link.words.size() > 1 ? link.words[backFirst ? 0 : 1] : QString(), middle,
+                         worst == LaneKind::cut || worst == LaneKind::lossy, false, std::pair(link.a, link.b)});
+    }
+    std::size_t losses = 0;
+    for (auto flight = frame.flights.rbegin(); flight != frame.flights.rend() && losses < kLossesMost; ++flight) {
+        if (flight->end != observe::FlightEnd::dropped || flight->endNs > frame.now + 1'000'000'000) continue;
+        if (flight->dropReason == observe::DropReason::linkCut && !frame.walls.empty()) continue;  // the wall says it
+        const auto shown = shownFlight(frame, *flight);
+        if (!shown || shown->instant.ending < 0 || shown->lingerS < 0.9 * std::min(1.0, frame.speed)) continue;
+        const int to = frame.placeOf(flight->message.to);
+        const QString text = endText(*flight, names.value(to));
+        if (std::any_of(notes.begin(), notes.end(), [&](const Note& note) { return note.text == text; })) continue;
+        const auto from = static_cast<std::size_t>(frame.placeOf(flight->message.from)),
+                   end = static_cast<std::size_t>(to);
+        notes.push_back({text, {}, shown->at, true, true, std::pair(std::min(from, end), std::max(from, end))});
+        ++losses;
+    }
+    return notes;
+}
+
+bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<std::size_t>>& groups,
+                         const QStringList& names) {
+    const std::vector<Note> notes = collect(frame, groups, names);
+    QStringList said;
+    for (const Note& note : notes) said << note.text << note.more;
+    if (said == m_said && !coversHeldMessage(frame, m_places) && (!said.isEmpty() || m_list.isEmpty()))
+        return false;  // forget() leaves what is shown
+    m_said = said;
+    const bool hadAny = !m_list.isEmpty();
+    m_list.clear();
+    m_places.clear();
+    const QFontMetricsF letters(noteFont());
+    std::vector<QRectF> taken;
+    const qreal r = frame.layout->messageRadius * 2;
+    for (const auto& wall : frame.walls)
+        for (const QPointF& point : wall) taken.emplace_back(point.x() - r, point.y() - r, 2 * r, 2 * r);
+    for (const QRectF& place : transferPlaces(frame)) taken.push_back(place);
+    for (const auto& [key, held] : frame.heldPlaces) taken.push_back(held.rect);
+    for (const Note& note : notes)
+        if (note.spot) taken.emplace_back(note.near.x() - r, note.near.y() - r, 2 * r, 2 * r);
+    for (const Note& note : notes) {
+        const qreal wide = std::max(letters.horizontalAdvance(note.text), letters.horizontalAdvance(note.more)) + 4;
+        const QSizeF size(std::ceil(wide), std::ceil(letters.height() * (note.more.isEmpty() ? 1 : 2)));
+        const auto place = freePlace(*frame.layout, size, note.near, taken, [&](const QRectF& rect) {
+            return !note.link || (!liesOnAnother(*frame.layout, rect, *note.link) &&
+                                  (note.spot || !standsAtAnother(frame, rect, *note.link)));
+        });
+        // Far from what it tells of, a note puzzles: then it is told when the pointer rests there.
+        const QPointF away = QRectF(place.value_or(QPointF()), size).center() - note.near;
+        if (!place || std::hypot(away.x(), away.y()) > kReach * frame.layout->unit + size.width() / 2) continue;
+        m_places.emplace_back(*place, size);
+        taken.push_back(m_places.back());
+        m_list.append(
+            QVariantMap{{QStringLiteral("text"), note.text},
+                        {QStringLiteral("more"), note.more},
+                        {QStringLiteral("x"), place->x()},
+                        {QStringLiteral("y"), place->y()},
+                        {QStringLiteral("width"), size.width()},
+                        {QStringLiteral("tone"), note.danger ? QStringLiteral("danger") : QStringLiteral("warning")}});
+    }
+    return hadAny || !m_list.isEmpty();
+}
+
+}  // namespace raftarium::gui

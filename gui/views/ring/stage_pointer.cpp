@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The part of StageItem that answers the pointer: what is under it, what it selects, the wall it draws.
+#include "gui/kit/glyphs/node_disc.h"
+#include "gui/kit/glyphs/node_knowledge.h"
+#include "gui/kit/theme/distance.h"
+#include "gui/session/models/node_process.h"
+#include "gui/session/models/text/role_text.h"
+#include "gui/views/ring/partition_shape.h"
+#include "gui/views/ring/ring_hit_areas.h"
+#include "gui/views/ring/ring_labels.h"
+#include "gui/views/ring/stage_item.h"
+
+#include <QLineF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::gui {
+
+QString StageItem::nameAt(std::size_t place) const { return session()->roster()->nodes()[place].name; }
+
+StageItem::Hit StageItem::hitAt(QPointF point) const {
+    struct Layer {
+        const char* kind;
+        void (*addAreas)(const StageFrame&, ViewOutput&);
+        bool isRound;
+    };
+    static constexpr Layer kFromTop[] = {{"message", addRingMessageAreas, true},
+                                         {"node", addRingNodeAreas, true},
+                                         {"watcher", addRingWatcherAreas, false},
+                                         {"cell", addRingCellAreas, false}};
+    const auto distance = [point](const HitArea& area) { return QLineF(point, area.rect.center()).length(); };
+    for (const Layer& layer : kFromTop) {
+        ViewOutput output;
+        layer.addAreas(m_scene.frame(), output);
+        const HitArea* nearest = nullptr;
+        for (const HitArea& area : output.hitAreas) {
+            const bool isInside = layer.isRound ? distance(area) <= area.rect.width() / 2 : area.rect.contains(point);
+            if (isInside && (!nearest || distance(area) <= distance(*nearest))) nearest = &area;
+        }
+        if (nearest) return {QString::fromLatin1(layer.kind), *nearest};
+    }
+    return {};
+}
+
+QVariantMap StageItem::linkAt(QPointF point) const {
+    qreal nearest = 9 * m_shown.unit;
+    const StageLink* under = nullptr;
+    for (const StageLink& link : m_scene.frame().links) {
+        const qreal distance = distanceToLine(point, m_shown.places[link.a].centre, m_shown.places[link.b].centre);
+        if (distance >= nearest) continue;
+        nearest = distance;
+        under = &link;
+    }
+    if (!under || !(can(nameAt(under->a), LinkFaults) || can(nameAt(under->b), LinkFaults))) return {};
+    return {{QStringLiteral("kind"), QStringLiteral("link")},
+            {QStringLiteral("from"), nameAt(under->a)},
+            {QStringLiteral("to"), nameAt(under->b)},
+            {QStringLiteral("a"), static_cast<int>(under->a)},
+            {QStringLiteral("b"), static_cast<int>(under->b)},
+            {QStringLiteral("text"), under->words.join(QLatin1Char('\n'))}};
+}
+
+QVariantMap StageItem::at(qreal x, qreal y) {
+    if (m_frameRequested) frame();
+    if (!hasFrame()) return {};
+    const QPointF point(x, y);
+    if (const Hit hit = hitAt(point); !hit.kind.isEmpty()) {
+        QVariantMap found{{QStringLiteral("kind"), hit.kind}, {QStringLiteral("text"), hit.area.tooltip}};
+        const int place = m_scene.frame().placeOf(hit.area.node);
+        if (place < 0) return found;
+        const bool isNode = hit.kind == QLatin1String("node");
+        found[isNode ? QStringLiteral("name") : QStringLiteral("node")] = m_scene.frame().names.value(place);
+        found[QStringLiteral("place")] = place;
+        const observe::NodeState* node = m_scene.frame().state->node(hit.area.node);
+        if (isNode && !isDown(node) && !node->alarms.empty())
+            found[QStringLiteral("text")] = tr("%1 See the Storage tab.").arg(hit.area.tooltip);
+        return found;
+    }
+    // A miss would draw another wall: it is easier to take than a link.
+    for (const auto& wall : m_scene.frame().walls)
+        for (std::size_t i = 0; i + 1 < wall.size(); ++i)
+            if (distanceToLine(point, wall[i], wall[i + 1]) < 16 * m_shown.unit)
+                return {{QStringLiteral("kind"), QStringLiteral("wall")}};
+    return linkAt(point);
+}
+
+void StageItem::hover(qreal x, qreal y) {
+    const QVariantMap under = x < 0 ? QVariantMap() : at(x, y);
+    const QString kind = under.value(QStringLiteral("kind")).toString();
+    const int node = kind == QLatin1String("node") ? under.value(QStringLiteral("place")).toInt() : -1;
+    std::pair<int, int> link{-1, -1};
+    if (kind == QLatin1String("link"))
+        link = {under.value(QStringLiteral("a")).toInt(), under.value(QStringLiteral("b")).toInt()};
+    if (node == m_scene.frame().hovered && link == m_scene.frame().hoveredLink) return;
+    m_scene.frame().hovered = node;
+    m_scene.frame().hoveredLink = link;
+    redraw();
+}
+
+void StageItem::select(qreal x, qreal y) {
+    const observe::Subject subject = hasFrame() ? hitAt({x, y}).area.subject : observe::Subject();
+    if (!std::holds_alternative<std::monostate>(subject))
+        session()->selection()->select(subject);
+    else
+        session()->selection()->clear();
+}
+
+void StageItem::stroke(qreal x, qreal y) {
+    const QPointF point(x, y);
+    if (!m_stroke.empty() && std::hypot(point.x() - m_stroke.back().x(), point.y() - m_stroke.back().y()) < 6) return;
+    m_stroke.push_back(point);
+    redraw();
+}
+
+QVariantList StageItem::endStroke() {
+    const auto halves = split(m_stroke, m_shown, size());
+    QVariantList named;
+    if (!halves.empty() && m_scene.frame().state)
+        for (const auto& group : refine(groupsOf(*m_scene.frame().state, m_scene.frame().ids), halves)) {
+            QStringList names;
+            for (const std::size_t place : group) names.append(nameAt(place));
+            named.append(QVariant(names));
+        }
+    m_stroke.clear();
+    redraw();
+    return named;
+}
+
+QVariant StageItem::linksOf(const QString& name) const {
+    const int place = m_scene.frame().placeOf(session()->roster()->idOf(name));
+    int all = 0, cut = 0, faulty = 0;
+    for (const StageLink& link : m_scene.frame().links) {
+        if (place != static_cast<int>(link.a) && place != static_cast<int>(link.b)) continue;
+        ++all;
+        cut += link.forth == LaneKind::cut && link.back == LaneKind::cut;
+        faulty += !link.isPlain();
+    }
+    return QVariantMap{{QStringLiteral("cutOff"), all > 0 && cut == all}, {QStringLiteral("faulty"), faulty > 0}};
+}
+
+QVariant StageItem::statusOf(const QString& name) const {
+    if (!hasFrame()) return QVariantMap();
+    const StageFrame& current = m_scene.frame();
+    const observe::NodeId id = session()->roster()->idOf(name);
+    const observe::NodeState* node = current.state->node(id);
+    return QVariantMap{
+        {QStringLiteral("process"), static_cast<int>(node ? NodeProcess::of(node->process) : NodeProcess::Stopped)},
+        {QStringLiteral("role"),
+         node ? roleWord(isNamedLeader(node, *current.state) ? observe::Role::leader : node->role) : QString()},
+        {QStringLiteral("line"), ringLabel(*current.state, id, m_shown, *current.palette, current.looks).status}};
+}
+
+bool StageItem::can(const QString& name, Capability capability) const {
+    if (!session()) return false;
+    const control::Capabilities& capabilities = session()->roster()->capabilitiesOf(name);
+    switch (capability) {
+        case LocalProcess:
+            return capabilities.localProcess;
+        case LinkFaults:
+            return capabilities.linkFaults;
+        case TimerControl:
+            return capabilities.timerControl;
+        case DiskFaults:
+            return capabilities.diskFaults;
+    }
+    return false;
+}
+
+bool StageItem::canPartition() const {
+    const QStringList& names = m_scene.frame().names;
+    return std::any_of(names.begin(), names.end(), [this](const QString& name) { return can(name, LinkFaults); });
+}
+
+QPointF StageItem::centreOf(const QString& name) {
+    if (m_frameRequested) frame();
+    for (std::size_t i = 0; i < m_shown.places.size() && i < session()->roster()->nodes().size(); ++i)
+        if (nameAt(i) == name) return m_shown.places[i].centre;
+    return m_shown.middle;
+}
+
+}  // namespace raftarium::gui

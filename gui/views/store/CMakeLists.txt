@@ -1,0 +1,1 @@
+raftarium_gui_library(store DEPS raftarium_gui_canvas)

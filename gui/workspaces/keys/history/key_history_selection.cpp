@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file holds the part of KeyHistory that chooses versions A and B and keeps them in step with the window.
+#include "cluster/observe/store_events.h"
+#include "gui/workspaces/keys/history/key_history.h"
+
+#include <utility>
+
+namespace raftarium::gui {
+
+double KeyHistory::a() const {
+    if (m_a != 0 || !m_comparesWithPrevious) return static_cast<double>(m_a);
+    const client::KeyValue* current = putAt(m_b);
+    return current && current->version > 1 ? static_cast<double>(neighborOf(m_b, -1)) : 0;
+}
+
+void KeyHistory::setComparesWithPrevious(bool compares) {
+    if (std::exchange(m_comparesWithPrevious, compares) == compares) return;
+    m_a = 0;
+    emit pairChanged();
+}
+
+void KeyHistory::choosePair() {
+    const auto before = std::pair(m_a, m_b);
+    if (m_follows || !putAt(m_b)) {
+        m_b = 0;
+        for (const client::KeyValue& kv : m_past.changes) {
+            if (kv.version == 0 || (m_asOf != 0 && kv.modRevision > m_asOf)) continue;
+            m_b = kv.modRevision;
+            break;
+        }
+    }
+    if (m_a == m_b || !putAt(m_a)) m_a = 0;
+    if (before != std::pair(m_a, m_b)) emit pairChanged();
+}
+
+void KeyHistory::choose(const QByteArray& key) {
+    if (key == m_key) return;
+    setKey(key);
+    m_selectsWhenLoaded = true;
+}
+
+void KeyHistory::followAsOf() {
+    m_follows = true;
+    if (m_comparesWithPrevious) m_a = 0;
+    choosePair();
+    emit pairChanged();
+}
+
+void KeyHistory::chooseB(double revision) {
+    const auto wanted = static_cast<std::int64_t>(revision);
+    if (putAt(wanted)) {  // a deletion has no value to show, but it can be selected
+        m_follows = m_asOf == 0 && revision == newest();
+        if (wanted == m_a || m_comparesWithPrevious) m_a = 0;
+        m_b = wanted;
+        emit pairChanged();
+    }
+    selectInWindow(wanted);
+}
+
+void KeyHistory::chooseA(double revision) {
+    const auto wanted = static_cast<std::int64_t>(revision);
+    if (wanted == m_b || (wanted != 0 && !putAt(wanted))) return;
+    m_a = wanted == m_a ? 0 : wanted;
+    emit pairChanged();
+}
+
+std::int64_t KeyHistory::neighborOf(std::int64_t revision, int direction) const {
+    std::int64_t newer = 0;
+    for (const client::KeyValue& kv : m_past.changes) {  // newest first
+        if (kv.version == 0) continue;
+        if (kv.modRevision > revision) newer = kv.modRevision;
+        if (direction < 0 && kv.modRevision < revision) return kv.modRevision;
+    }
+    return direction > 0 ? newer : 0;
+}
+
+void KeyHistory::step(int direction) {
+    if (const std::int64_t next = neighborOf(m_b, direction); next != 0) chooseB(static_cast<double>(next));
+}
+
+void KeyHistory::stepA(int direction) {
+    std::int64_t next = neighborOf(a() > 0 ? static_cast<std::int64_t>(a()) : m_b, direction);
+    if (next == m_b) next = neighborOf(m_b, direction);
+    if (next != 0) chooseA(static_cast<double>(next));
+}
+
+void KeyHistory::selectInWindow(std::int64_t revision) {
+    if (!m_source || !m_source->selection()) return;
+    m_source->selection()->handledRevision = revision;
+    m_source->session()->selection()->select(observe::RevisionRef{revision, 0});
+}
+
+void KeyHistory::saveSelection() {
+    if (!m_active || !m_source || !m_source->selection()) return;
+    KeySelection::State& saved = *m_source->selection();
+    saved.key = m_key;
+    saved.a = m_a;
+    saved.b = m_wanted != 0 ? m_wanted : m_follows ? 0 : m_b;
+}
+
+void KeyHistory::restoreSelection() {
+    if (!m_active || !m_source || !m_source->selection()) return;
+    const KeySelection::State saved = *m_source->selection();
+    if (saved.key.isEmpty()) return saveSelection();
+    setKey(saved.key);
+    m_a = saved.a;
+    m_follows = saved.b == 0;
+    if (putAt(saved.b))
+        m_b = saved.b;
+    else
+        m_wanted = saved.b;
+    if (m_known) choosePair();
+    emit pairChanged();
+}
+
+// Shows the key of the revision, log entry or WAL record that was selected elsewhere, once per selection.
+void KeyHistory::followSelection() {
+    if (!m_active || !m_source || !m_source->selection() || !m_source->ready()) return;
+    const auto* revision = std::get_if<observe::RevisionRef>(&m_source->session()->selection()->subject());
+    const std::int64_t now =
+        revision ? revision->main : static_cast<std::int64_t>(m_source->session()->links()->revision());
+    if (m_source->offline() && static_cast<double>(now) > m_source->offlineRevision()) return;  // not replayed yet
+    if (std::exchange(m_source->selection()->handledRevision, now) != now) findRevision(static_cast<double>(now));
+}
+
+void KeyHistory::findRevision(double revision) {
+    const auto wanted = static_cast<std::int64_t>(revision);
+    m_find.cancel();
+    if (!m_source || wanted <= 0 || wanted == m_b) return;
+    if (putAt(wanted)) {
+        m_b = wanted;
+        m_follows = false;
+        emit pairChanged();
+        return;
+    }
+    m_source->run<QByteArray>(
+        this,
+        [wanted](const keys::KeyReader& reader) { return QByteArray::fromStdString(reader.keyChangedAt(wanted)); },
+        [this, wanted, ticket = m_find.ticket()](QByteArray key) {
+            if (ticket.expired()) return;
+            // A range request cannot find a deletion, but the telemetry may have reported it.
+            if (const Session* session = m_source ? m_source->session() : nullptr; session && key.isEmpty())
+                key = QByteArray::fromStdString(
+                    observe::keyChangedAt(session->history(), {wanted, 0}, session->history().endNs()));
+            if (key.isEmpty()) return;
+            setKey(key);
+            m_wanted = wanted;
+            m_reload = true;  // the key may be the one that is already shown
+            refresh();
+        });
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// VersionList lists the versions of a key with a summary of each change. It reads the values only of the rows in view,
+// in the background.
+#pragma once
+
+#include "gui/session/models/latest_task.h"
+#include "gui/workspaces/keys/history/key_history.h"
+#include "gui/workspaces/keys/history/version_rows.h"
+
+#include <QPointer>
+
+#include <map>
+#include <vector>
+
+namespace raftarium::gui {
+
+class VersionList : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(raftarium::gui::KeyHistory* history READ history WRITE setHistory NOTIFY changed)
+    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // VersionRow
+    Q_PROPERTY(int versions READ versions NOTIFY changed)
+    Q_PROPERTY(int generations READ generations NOTIFY changed)
+
+public:
+    enum Origin { Database, WalCommitted, WalBeyondCommit };  // as inspect::ChangeOrigin
+    Q_ENUM(Origin)
+
+    using QObject::QObject;
+    KeyHistory* history() const { return m_history; }
+    void setHistory(KeyHistory* history);
+    RowModel<VersionRow>* rows() { return &m_rows; }
+    int versions() const { return countOf(version_kind::Put); }
+    int generations() const { return countOf(version_kind::Generation); }
+
+    Q_INVOKABLE void setVisibleRows(int first, int last);
+    Q_INVOKABLE int rowOf(double revision) const;  // -1 if the key did not change at this revision
+    Q_INVOKABLE void reload();                     // reads the summaries again, as needed for another language
+
+signals:
+    void changed();
+
+private:
+    using Details = std::map<double, VersionRow>;  // by revision
+    static Details readDetails(const keys::KeyReader& reader, const std::string& key, std::vector<VersionRow> rows,
+                               std::int64_t compactRevision);
+    int countOf(version_kind::Kind kind) const;
+    void rebuild();
+    void readVisibleRows();
+
+    QPointer<KeyHistory> m_history;
+    RowModel<VersionRow> m_rows;
+    Details m_details;
+    int m_first = 0, m_last = 20;
+    LatestTask m_read;
+    bool m_reading = false;
+};
+
+}  // namespace raftarium::gui

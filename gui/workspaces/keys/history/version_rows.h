@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// versionRows() turns the history of a key into the rows of the version list, newest first.
+#pragma once
+
+#include "cluster/client/key_past.h"
+#include "gui/session/models/row_model.h"
+
+#include <QString>
+
+#include <utility>
+#include <vector>
+
+namespace raftarium::gui {
+
+namespace version_kind {
+Q_NAMESPACE
+QML_NAMED_ELEMENT(VersionKind)
+enum Kind { Generation, Put, Tombstone, Compaction, Older };  // Older stands for changes that are not loaded
+Q_ENUM_NS(Kind)
+}  // namespace version_kind
+
+struct VersionRow {
+    Q_GADGET
+    QML_VALUE_TYPE(versionRow)
+    Q_PROPERTY(int kind MEMBER kind CONSTANT)
+    Q_PROPERTY(double revision MEMBER revision CONSTANT)
+    Q_PROPERTY(double version MEMBER version CONSTANT)
+    Q_PROPERTY(double previous MEMBER previous CONSTANT)
+    Q_PROPERTY(int generation MEMBER generation CONSTANT)
+    Q_PROPERTY(double created MEMBER created CONSTANT)
+    Q_PROPERTY(double deleted MEMBER deleted CONSTANT)
+    Q_PROPERTY(QString lease MEMBER lease CONSTANT)
+    Q_PROPERTY(double ttlSeconds MEMBER ttlSeconds CONSTANT)
+    Q_PROPERTY(QString size MEMBER size CONSTANT)
+    Q_PROPERTY(QString summary MEMBER summary CONSTANT)
+    Q_PROPERTY(int origin MEMBER origin CONSTANT)
+    Q_PROPERTY(double entryIndex MEMBER entryIndex CONSTANT)
+
+public:
+    int kind = 0;         // a version_kind::Kind
+    double revision = 0;  // for a generation, that of its newest change
+    double version = 0;
+    double previous = 0;  // the revision of the version before; 0 if that is not loaded
+    int generation = 0;   // counted from the oldest stored one; 0 if older changes are not loaded
+    double created = 0;
+    double deleted = 0;     // 0 if the generation has not ended
+    QString lease;          // hex; empty if there is none
+    double ttlSeconds = 0;  // 0 if it is unknown. This and the next fields are read later
+    QString size;
+    QString summary;
+    int origin = 0;         // a VersionList::Origin
+    double entryIndex = 0;  // 0 if it is unknown
+    std::pair<double, int> key() const { return {revision, kind}; }
+    friend bool operator==(const VersionRow&, const VersionRow&) = default;
+};
+
+std::vector<VersionRow> versionRows(const client::KeyPast& past);
+
+}  // namespace raftarium::gui
