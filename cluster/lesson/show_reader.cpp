@@ -10,7 +10,7 @@
 namespace raftarium::lesson {
 namespace {
 
-// The inspector's tabs; tests/gui holds them against gui/app/options.h.
+// The inspector's tabs; tests/gui holds them against gui/app/startup/options.h.
 constexpr std::array<std::string_view, 11> kTabs{"node",    "log",     "keys",     "watches", "leases", "wal",
                                                  "storage", "members", "security", "console", "rules"};
 constexpr std::array<std::string_view, 2> kDiscs{"value", "term"};

@@ -11,7 +11,7 @@
 #include "cluster/tools/manual/completion.h"
 #include "cluster/tools/manual/man_page.h"
 #ifdef RAFTARIUM_HAS_GUI
-#include "gui/app/option_table.h"
+#include "gui/app/startup/option_table.h"
 #endif
 
 #include <cstdio>

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "cluster/base/clock.h"
-#include "gui/app/lesson_cluster.h"
-#include "gui/app/window.h"
+#include "gui/app/content/lesson_cluster.h"
+#include "gui/app/window/window.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/shown_item.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Nothing of the machine it runs on: no display, the plain renderer.
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "tests/runner/test_class.h"
 
 #include <QGuiApplication>

@@ -3,7 +3,7 @@
 
 // This program plays lessons in the real window, without a display. At every announcement, caption, question and task,
 // it checks the window's layout at two sizes and in both languages. It prints the faults and fails if there are any.
-#include "gui/app/application.h"
+#include "gui/app/startup/application.h"
 #include "gui/kit/theme/theme.h"
 #include "tests/gui/layout/lesson_driver.h"
 #include "tests/gui/layout/window_faults.h"

@@ -6,9 +6,9 @@
 // Saves a picture with --screenshot, then says the state and what a frame cost (FrameStats). With --measure SECONDS it
 // only says the latter, in a line; with --pause, of a view that stands still. --keys N and --watchers N add the events
 // that the storage views draw. --etcd, --mixed, --connected and --joined show only what is known of such a cluster.
-#include "gui/app/frame_stats.h"
-#include "gui/app/options.h"
-#include "gui/app/window.h"
+#include "gui/app/startup/options.h"
+#include "gui/app/window/frame_stats.h"
+#include "gui/app/window/window.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/state_json.h"
 #include "gui/session/models/text/language.h"

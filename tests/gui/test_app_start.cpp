@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What the app does before its window: a recording that is named alone, the fonts that came with it, its icon.
-#include "gui/app/app_icon.h"
-#include "gui/app/options.h"
-#include "gui/app/own_fonts.h"
+#include "gui/app/startup/app_icon.h"
+#include "gui/app/startup/options.h"
+#include "gui/app/startup/own_fonts.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>

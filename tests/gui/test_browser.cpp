@@ -3,7 +3,7 @@
 
 // These tests use the welcome screen, the lesson browser and the palette's topic search with the keyboard.
 #include "cluster/course/thumbnail.h"
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/teaching/browser/browser_state.h"
 #include "gui/teaching/browser/thumbnail_icons.h"
 #include "gui/teaching/laboratory/laboratory.h"

@@ -3,7 +3,7 @@
 
 // The app in Simplified Chinese: each text has a translation with the same places for values, typeset in one way, and
 // it fits wherever the English one does.
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/language.h"
 #include "gui/session/models/text/say.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What classrooms have: other keyboards, small screens, desktops that fall asleep.
-#include "gui/app/awake.h"
-#include "gui/app/key_places.h"
+#include "gui/app/commands/key_places.h"
+#include "gui/app/window/awake.h"
 #include "gui/session/models/text/typed_path.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"

@@ -4,8 +4,8 @@
 // raftarium --join: the question, the learner in a running cluster as the window shows it, and what is left at the end.
 #include "cluster/base/clock.h"
 #include "cluster/control/controller.h"
-#include "gui/app/cluster_link.h"
-#include "gui/app/cluster_visit.h"
+#include "gui/app/content/cluster_link.h"
+#include "gui/app/content/cluster_visit.h"
 #include "gui/app/opening/remote_access.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/storage/store_poll.h"

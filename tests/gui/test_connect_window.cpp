@@ -3,7 +3,7 @@
 
 // These tests run the whole app with --connect against a real etcd.
 #include "cluster/client/http_get.h"
-#include "gui/app/application.h"
+#include "gui/app/startup/application.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/snapshot/snapshot_saver.h"
 #include "gui/panels/watches/watch_model.h"

@@ -3,8 +3,8 @@
 
 // One write under all its names: message, log entry, WAL record, revision, watch event; from any to any.
 #include "cluster/base/clock.h"
-#include "gui/app/cluster_link.h"
-#include "gui/app/window.h"
+#include "gui/app/content/cluster_link.h"
+#include "gui/app/window/window.h"
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/session.h"
 #include "tests/gui/scene.h"

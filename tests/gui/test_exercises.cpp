@@ -5,10 +5,10 @@
 // real window.
 #include "cluster/base/clock.h"
 #include "cluster/exercise/attempt.h"
-#include "gui/app/exercise_host.h"
-#include "gui/app/lesson_cluster.h"
+#include "gui/app/content/exercise_host.h"
+#include "gui/app/content/lesson_cluster.h"
 #include "gui/app/opening/opening.h"
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "tests/exercise/released_recordings.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"

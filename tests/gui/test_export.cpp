@@ -5,7 +5,7 @@
 // texts, a stretch of time, the recording.
 #include "cluster/base/clock.h"
 #include "cluster/observe/trace/trace_file.h"
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "gui/export/capture/exporter.h"
 #include "gui/export/capture/handout.h"
 #include "tests/gui/fake_cluster.h"

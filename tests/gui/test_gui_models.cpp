@@ -3,7 +3,7 @@
 
 // Playhead, queue, feed and session on made-up events and a cluster that only takes notes.
 #include "cluster/base/clock.h"
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/session/models/session.h"
 #include "gui/session/models/state_json.h"
 #include "gui/session/models/text/time_text.h"

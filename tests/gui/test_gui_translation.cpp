@@ -4,9 +4,9 @@
 // Every text that a person reads can be translated: the whole window is shown in a made-up language (text_walk.h), and
 // no text of it may be in English.
 #include "cluster/base/clock.h"
-#include "gui/app/cluster_link.h"
-#include "gui/app/options.h"
-#include "gui/app/window.h"
+#include "gui/app/content/cluster_link.h"
+#include "gui/app/startup/options.h"
+#include "gui/app/window/window.h"
 #include "gui/session/models/node_process.h"
 #include "gui/session/models/settings.h"
 #include "gui/session/models/text/language.h"

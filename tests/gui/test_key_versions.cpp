@@ -5,7 +5,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/keys/offline_reader.h"
 #include "cluster/observe/trace/trace_file.h"
-#include "gui/app/cluster_link.h"
+#include "gui/app/content/cluster_link.h"
 #include "gui/workspaces/keys/edit/key_acts.h"
 #include "gui/workspaces/keys/history/version_list.h"
 #include "gui/workspaces/keys/tree/key_tree.h"

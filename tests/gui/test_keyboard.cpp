@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // All of the window goes without a mouse, and without seeing well: keys, focus, names for screen readers, less motion.
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/ring/stage_item.h"
 #include "gui/views/timeline/timeline_item.h"

@@ -3,7 +3,7 @@
 
 // These tests run Break Raft in the whole app, on real processes and by keyboard alone. They also run a lesson that
 // enables a rule again.
-#include "gui/app/application.h"
+#include "gui/app/startup/application.h"
 #include "gui/teaching/lessons/timer_race.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/shown_item.h"

@@ -4,9 +4,9 @@
 // These tests check that the header, the panels and the controls show what is unknown as unknown, for a Raftarium node,
 // a proxied etcd, a polled remote member and an unreachable one.
 #include "cluster/base/clock.h"
-#include "gui/app/caption.h"
+#include "gui/app/classroom/caption.h"
 #include "gui/app/opening/new_cluster_form.h"
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/panels/log/log_model.h"
 #include "gui/panels/members/members_view.h"
 #include "gui/panels/node/node_view.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check how the app detects and parses what users type, paste or drop to open something.
-#include "gui/app/cluster_opener.h"
+#include "gui/app/content/cluster_opener.h"
 #include "gui/app/opening/parse_addresses.h"
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/session/files/file_list.h"
 #include "gui/session/models/api_endpoints.h"
 #include "gui/workspaces/keys/source/retry_timer.h"

@@ -3,8 +3,8 @@
 
 // These tests cover what a beginner sees: the caption, the step buttons and the values on the stage.
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/app/caption.h"
-#include "gui/app/leadership.h"
+#include "gui/app/classroom/caption.h"
+#include "gui/app/header/leadership.h"
 #include "gui/views/ring/layout_search.h"
 #include "gui/views/ring/value_cells.h"
 #include "tests/gui/window_test.h"

@@ -5,7 +5,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/txn.h"
 #include "cluster/telemetry/compare_failed.h"
-#include "gui/app/cluster_link.h"
+#include "gui/app/content/cluster_link.h"
 #include "gui/panels/storage/storage_view.h"
 #include "gui/workspaces/keys/history/key_axis.h"
 #include "gui/workspaces/keys/tree/key_tree.h"

@@ -3,7 +3,7 @@
 
 // These tests check the watches of the Watches tab on real nodes.
 #include "cluster/base/clock.h"
-#include "gui/app/cluster_link.h"
+#include "gui/app/content/cluster_link.h"
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/session.h"
 #include "tests/gui/scene.h"

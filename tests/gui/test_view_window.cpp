@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the registered views in the main window: the switch, the pointer, the keyboard and "Why?".
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/kit/theme/lettering.h"
 #include "gui/views/host/view_item.h"
 #include "gui/views/host/view_list.h"

@@ -6,7 +6,7 @@
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "gui/panels/log/log_model.h"
 #include "gui/workspaces/wal/disk_moment.h"
 #include "gui/workspaces/wal/record_bytes.h"

@@ -5,7 +5,7 @@
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "gui/app/opening/opening.h"
-#include "gui/app/options.h"
+#include "gui/app/startup/options.h"
 #include "gui/app/workspaces/workspace_navigator.h"
 #include "gui/session/models/offline_paths.h"
 #include "gui/session/models/state_json.h"

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "cluster/base/clock.h"
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "gui/teaching/lessons/lesson_player.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"

@@ -5,10 +5,10 @@
 // closed and any lesson ends. A remote cluster is contacted first, and nothing is closed until it responds.
 #pragma once
 
-#include "gui/app/cluster_opener.h"
-#include "gui/app/cluster_visit.h"
+#include "gui/app/content/cluster_opener.h"
+#include "gui/app/content/cluster_visit.h"
+#include "gui/app/content/window_content.h"
 #include "gui/app/opening/cluster_connector.h"
-#include "gui/app/window_content.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/session/models/settings.h"
 

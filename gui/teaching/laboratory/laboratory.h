@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Laboratory is the model behind Break Raft. It plays a schedule on real processes with one rule disabled, and then
-// again with the rule enabled. The application opens and removes the cluster (gui/app/lesson_cluster.h).
+// again with the rule enabled. The application opens and removes the cluster (gui/app/content/lesson_cluster.h).
 //
 // It lives on the GUI thread and waits for the nodes on the thread pool.
 #pragma once

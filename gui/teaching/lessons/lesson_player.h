@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // LessonPlayer plays one lesson in the window, for example after open("election"). Each lesson gets a cluster of its
-// own, which gui/app/lesson_cluster.h creates and deletes. The player is used on the GUI thread.
+// own, which gui/app/content/lesson_cluster.h creates and deletes. The player is used on the GUI thread.
 //
 //   Closed ─open─▶ Preparing or Resuming ─▶ Running ─▶ Reading ─next─▶ the next step … ─▶ Finished
 //

@@ -4,8 +4,8 @@
 // What the tests in QML stand on: a session on a model cluster whose handle only takes notes, or on one real node.
 #pragma once
 
-#include "gui/app/cluster_link.h"
-#include "gui/app/cluster_opener.h"
+#include "gui/app/content/cluster_link.h"
+#include "gui/app/content/cluster_opener.h"
 #include "gui/session/models/session.h"
 #include "gui/session/models/text/language.h"
 #include "tests/gui/fake_cluster.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Runs the tst_*.qml of this folder, without a display and with the plain renderer.
-#include "gui/app/window.h"
+#include "gui/app/window/window.h"
 #include "tests/gui/quick/bench.h"
 #include "tests/runner/claims.h"
 #include "tests/runner/paths.h"

@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/content/cluster_link.h"
+
+#include "cluster/base/clock.h"
+#include "cluster/client/etcd_client.h"
+#include "cluster/control/etcd_program.h"
+#include "cluster/control/join/join.h"
+#include "cluster/control/join/learner_checks.h"
+#include "cluster/control/snapshot_cluster.h"
+#include "cluster/control/spec/login.h"
+#include "cluster/control/spec/paths.h"
+#include "cluster/observe/trace/without_values.h"
+#include "gui/app/opening/cluster_connector.h"
+#include "gui/session/models/text/say.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <optional>
+#include <utility>
+
+namespace raftarium::gui {
+
+namespace {
+
+constexpr int kFirstWriteTries = 60;
+constexpr int kFirstWritePauseMs = 700;
+
+// Some first writes into a new cluster, so that a newcomer sees entries travel before doing anything.
+class FirstWrites {
+public:
+    explicit FirstWrites(const control::ClusterStatus& status) {
+        client::ClientOptions options;
+        options.background = true;
+        options.requestTimeoutMs = 8000;
+        options.credentials = status.spec.credentials();
+        for (const control::NodeStatus& node : status.nodes) options.endpoints.push_back(node.spec.clientUrl());
+        m_client = client::EtcdClient::create(options);
+    }
+    // One request; false when there is nothing left to do.
+    bool goOn() {
+        static constexpr std::pair<const char*, const char*> kKeys[] = {
+            {"greeting", "hello"}, {"course/room", "H-104"}, {"course/students", "40"}, {"greeting", "hello again"}};
+        if (++m_tries > kFirstWriteTries) return false;
+        if (!m_asked) {
+            const auto there = m_client->range("greeting");
+            if (!there.ok()) return true;
+            if (there->header.revision > 1) return false;  // somebody has written to it
+            m_asked = true;
+        }
+        if (m_client->put(kKeys[m_written].first, kKeys[m_written].second).ok()) ++m_written;
+        return m_written < std::size(kKeys);
+    }
+
+private:
+    std::unique_ptr<client::EtcdClient> m_client;
+    std::size_t m_written = 0;
+    int m_tries = 0;
+    bool m_asked = false;
+};
+
+template <typename Work>
+void onGuiThread(QObject* owner, Work work) {
+    QMetaObject::invokeMethod(owner, std::move(work), Qt::QueuedConnection);
+}
+
+}  // namespace
+
+ClusterLink::ClusterLink(Session* session, QObject* parent) : QObject(parent), m_session(session) {
+    // While a cluster is shown, its recording is made already, or there is none.
+    connect(session->marks(), &Marks::written, this, [this](qint64 atNs, const QString& name) {
+        if (m_session->phase() == Session::Live && m_recording) m_recording->addMark(atNs, name.toStdString());
+    });
+    connect(session->load(), &LoadControl::began, this, &ClusterLink::tell);
+}
+
+ClusterLink::~ClusterLink() { close(); }
+
+void ClusterLink::close() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_ending = true;
+    }
+    m_wake.notify_all();
+    if (m_thread.joinable()) m_thread.join();
+    ++m_closed;
+    m_feed.reset();
+    m_recording.reset();  // and what is left of it is written
+    // The session may hold the cluster longer; a learner leaves only when nobody supervises it any more.
+    const bool visiting = m_visiting.exchange(false);
+    if (visiting && m_cluster) (void)m_cluster->apply(control::StopAll{});
+    if (m_request.remote && m_cluster) control::Logins::set(m_cluster->status().spec.name, {});  // forgets the password
+    m_request.remote.reset();
+    m_cluster.reset();
+    if (!visiting) return;
+    if (const base::Status left = control::leave(m_request.name); !left)
+        std::fprintf(stderr, "raftarium: %s\n", qPrintable(gui::say(left.error())));
+}
+
+void ClusterLink::open(const OpenRequest& request, std::shared_ptr<control::Cluster> connected) {
+    close();
+    m_request = request;
+    // An existing cluster never gets sample keys, even if it is empty.
+    if (QFileInfo::exists(QString::fromStdString(control::specFile(control::clusterDirectory(request.name)))))
+        m_request.firstWrites = false;
+    m_ending = false;
+    m_session->opening(QString::fromStdString(request.name),
+                       request.remote ? tr("Connecting") : tr("Looking for the cluster’s files"));
+    m_thread = std::thread([this, request = m_request, connected = std::move(connected)] { run(request, connected); });
+}
+
+void ClusterLink::setKeyPrefix(const std::string& prefix) {
+    if (m_request.remote) m_request.remote->credentials.keyPrefix = prefix;
+}
+
+void ClusterLink::say(const std::string& name, const QString& text) {
+    onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(name), text] {
+        if (closed == m_closed) m_session->opening(name, text);
+    });
+}
+
+void ClusterLink::tell(const QString& line) {
+    observe::ActionTaken taken;
+    taken.line = line.toStdString();
+    taken.by = "app";
+    const observe::Event event{base::SystemClock().monotonicNow(), 0, 0, std::move(taken)};
+    if (m_recording) m_recording->add(event);
+    m_session->post({event});
+}
+
+base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenRequest& request) {
+    if (request.remote) {
+        control::ConnectResult result = connectForBrowsing(*request.remote);
+        if (!result.cluster) return result.error;
+        return std::shared_ptr<control::Cluster>(std::move(result.cluster));
+    }
+    const auto clusters = control::listClusters();
+    if (!clusters.ok()) return clusters.error();
+    const bool known =
+        std::any_of(clusters->begin(), clusters->end(), [&](const auto& one) { return one.spec.name == request.name; });
+    if (!known && request.mustExist)
+        return base::sayError(base::Errc::notFound,
+                              {RAFTARIUM_TEXT("Opening", "The cluster {0} no longer exists."), {request.name}});
+    if (!known) {
+        say(request.name,
+            tr("Creating data directories and reserving ports for a %1-node cluster").arg(request.create.nodes));
+        control::CreateOptions create = request.create;
+        create.name = request.name;
+        const auto made = request.snapshot.empty() ? control::createCluster(create)
+                                                   : control::createClusterFromSnapshot(create, request.snapshot);
+        if (!made.ok()) return made.error();
+    }
+    say(request.name, tr("Starting the nodes"));
+    auto opened = control::openCluster(request.name, {});
+    if (!opened.ok()) return opened.error();
+    return std::shared_ptr<control::Cluster>(std::move(*opened));
+}
+
+base::Result<std::shared_ptr<control::Recording>> ClusterLink::record(const OpenRequest& request) {
+    if (request.recordFile.isEmpty()) return std::shared_ptr<control::Recording>();
+    const base::SystemClock clock;
+    auto trace = observe::TraceWriter::create(request.recordFile.toStdString(), request.name, clock.wallNow(),
+                                              clock.monotonicNow());
+    if (!trace.ok()) return trace.error();
+    if (!request.recordValues) *trace = observe::withoutValues(std::move(*trace));
+    return std::make_shared<control::Recording>(std::move(*trace), [this](const base::Error& error) {
+        const QString text = tr("Recording stopped: %1").arg(gui::say(error));
+        onGuiThread(m_session, [session = m_session, text] { session->actions()->say(text, {}, true); });
+    });
+}
+
+void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
+    FirstWrites writes(status);
+    std::unique_lock lock(m_mutex);
+    const auto ending = [this] { return m_ending; };
+    while (!m_wake.wait_for(lock, std::chrono::milliseconds(kFirstWritePauseMs), ending)) {
+        lock.unlock();
+        const bool more = writes.goOn();
+        lock.lock();
+        if (!more) return;
+    }
+}
+
+control::LiveFeed::Observer ClusterLink::feedObserver() const {
+    control::LiveFeed::Observer observer;
+    observer.onEvents = [session = m_session](std::vector<observe::Event> events) { session->post(std::move(events)); };
+    observer.onMembers = [session = m_session](const control::ClusterStatus& now) {
+        onGuiThread(session, [session, now] {
+            if (session->clusterName() != QString::fromStdString(now.spec.name)) return;
+            // The user may have chosen another key prefix since the cluster was opened.
+            std::vector<Roster::Endpoint> endpoints = Roster::endpointsOf(now);
+            for (Roster::Endpoint& endpoint : endpoints)
+                endpoint.credentials.keyPrefix = session->api()->credentials().keyPrefix;
+            session->setEndpoints(std::move(endpoints));
+        });
+    };
+    observer.onEnded = [session = m_session] {
+        onGuiThread(session, [session] {
+            session->actions()->say(tr("The cluster was stopped externally. Start a node to resume."), {}, true);
+        });
+    };
+    return observer;
+}
+
+void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected) {
+    const auto give = [this](const base::Error& error) {
+        const QString text = gui::say(error);
+        onGuiThread(m_session, [this, closed = m_closed, text] {
+            if (closed != m_closed) return;
+            m_session->fail(text);
+            emit failed(text);
+        });
+    };
+    auto cluster = connected ? base::Result<std::shared_ptr<control::Cluster>>(connected) : start(request);
+    if (!cluster.ok()) return give(cluster.error());
+    m_cluster = *cluster;
+    const control::ClusterStatus status = m_cluster->status();
+    // Closing an earlier connection to the same address has removed the login.
+    if (request.remote)
+        control::Logins::set(status.spec.name,
+                             {request.remote->credentials.user, request.remote->credentials.password});
+    m_visiting = !request.remote && status.spec.joined && status.ownedHere;
+    auto recording = record(request);
+    if (!recording.ok()) return give(recording.error());
+    m_recording = *recording;
+    m_feed = std::make_unique<control::LiveFeed>(m_cluster, feedObserver(), std::move(*recording));
+    // If another process runs the cluster, its nodes stay as they are: in an exercise, a stopped node may be the task.
+    const bool startsNodes = !request.remote && (!status.running || status.ownedHere);
+    // This must finish before opened() is emitted, because Break Raft then kills and wipes the nodes at once.
+    QString startError;
+    if (startsNodes)
+        if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok())
+            startError = gui::say(started.error());
+    for (const control::NodeStatus& node : m_cluster->status().nodes)
+        if (const auto warning = control::untestedEtcdWarning(node.version); warning && startError.isEmpty())
+            startError = gui::say(*warning);
+    onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError] {
+        if (closed != m_closed) return;
+        m_session->startLive(name, m_cluster);
+        emit opened();
+        if (!startError.isEmpty()) m_session->actions()->say(startError, {}, true);
+    });
+    if (startsNodes && request.firstWrites && request.snapshot.empty() && !status.spec.joined)
+        writeFirstKeys(m_cluster->status());
+    if (m_visiting) leaveIfLearnerIsStuck();
+}
+
+void ClusterLink::leaveIfLearnerIsStuck() {
+    const base::Status caughtUp = control::awaitCatchUp(*m_cluster, [this](std::chrono::milliseconds time) {
+        std::unique_lock lock(m_mutex);
+        return !m_wake.wait_for(lock, time, [this] { return m_ending; });
+    });
+    if (caughtUp) return;
+    onGuiThread(m_session, [this, closed = m_closed, text = gui::say(caughtUp.error())] {
+        if (closed != m_closed) return;
+        close();
+        m_session->fail(text);
+        emit failed(text);
+    });
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/startup/application.h"
+
+#include "cluster/base/clock.h"
+#include "gui/app/opening/parse_addresses.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/say.h"
+
+#include <QDir>
+#include <QSettings>
+#include <QStandardPaths>
+
+namespace raftarium::gui {
+namespace {
+
+observe::TimeNs machineNow() { return base::SystemClock().monotonicNow(); }
+
+// Returns a cache folder on disk, because /tmp may be backed by memory. Returns an empty string if there is none.
+std::string cacheFolder() {
+    const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
+    return QDir().mkpath(cache) ? cache.toStdString() : std::string();
+}
+
+OpenRequest requestFrom(const Options& options, const Settings& settings) {
+    OpenRequest request;
+    request.name = (options.open.isEmpty() ? settings.cluster() : options.open).toStdString();
+    request.create.nodes = options.nodes;
+    if (options.pace == QLatin1String("paper")) request.create.pace = control::PacePreset::paper;
+    if (options.pace == QLatin1String("etcd")) request.create.pace = control::PacePreset::etcd;
+    if (options.engine == QLatin1String("etcd")) request.create.engine = control::EngineKind::etcd;
+    request.create.etcdProgram = options.etcdProgram.toStdString();
+    if (options.tls) request.create.tls = control::ClientTls::server;
+    if (options.clientCertAuth) request.create.tls = control::ClientTls::mutual;
+    request.recordFile = options.record;
+    request.recordValues = !options.redactValues;
+    return request;
+}
+
+// Applies the theme from the command line or the settings, and saves later changes by the user to the settings.
+void bindTheme(const Options& options, Settings& settings) {
+    Theme* theme = Theme::instance();
+    const bool projector =
+        options.theme.isEmpty() ? settings.look() == Settings::Projector : options.theme == QLatin1String("projector");
+    theme->setName(projector ? Theme::Projector : Theme::Night);
+    theme->setScale(options.scale > 0 ? options.scale : settings.scale());
+    if (settings.reducedMotion()) theme->setReducedMotion(true);
+    QObject::connect(theme, &Theme::changed, &settings, [&settings, theme] {
+        settings.setLook(theme->dark() ? Settings::Night : Settings::Projector);
+        settings.setScale(theme->scale());
+        if (!forcesReducedMotion()) settings.setReducedMotion(theme->reducedMotion());
+    });
+}
+
+std::vector<control::JoinRequest> visitFrom(const RemoteOptions& options) {
+    const auto addresses = parseAddresses(options.join);
+    std::vector<control::JoinRequest> all;
+    for (const std::string& url : addresses ? *addresses : std::vector{options.join.toStdString()})
+        all.push_back({url, options.credentials, options.peerFiles, options.peerCaFile.toStdString(),
+                       options.peerUrl.toStdString()});
+    return all;
+}
+
+// Applies the view options from the command line. This runs again whenever something is opened.
+void applyViewOptions(const Options& options, Session& session) {
+    if (!options.select.isEmpty()) session.roster()->select(options.select);
+    if (options.seek < 0) return;
+    session.player()->pause();
+    session.player()->seek(session.player()->beginNs() + static_cast<observe::TimeNs>(options.seek * 1e9));
+}
+
+}  // namespace
+
+Application::Application(Options options, Language& language)
+    : m_options(std::move(options)),
+      m_language(language),
+      m_historyFolder(cacheFolder()),
+      m_settings(store()),
+      m_session(machineNow, &m_settings),
+      m_link(&m_session),
+      m_second(m_session, machineNow, m_historyFolder),
+      m_lessons(m_session, machineNow, store()),
+      m_laboratory(m_session, machineNow),
+      m_lessonCluster(m_lessons, m_laboratory, m_content, m_session) {
+    useLanguage(m_options.language.isEmpty() ? m_settings.language() : m_options.language);
+    connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
+    bindTheme(m_options, m_settings);
+    m_session.setHistoryFolder(m_historyFolder);
+    m_session.views()->setPinned(m_options.viewPinned);
+    m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_content, m_visit},
+                      requestFrom(m_options, m_settings), store());
+    connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
+    m_lessonCluster.setSecondCluster(m_second);
+    m_lessons.setEtcdProgram(m_options.etcdProgram);
+    connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
+    connect(&m_link, &ClusterLink::opened, this, [this] {
+        if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);
+    });
+
+    // A screenshot has the requested size regardless of the screen.
+    const bool isPicture = PictureRun::isAsked(m_options);
+    m_window = std::make_unique<MainWindow>(&m_session, &m_opener,
+                                            isPicture && !m_options.size.isValid() ? kWindowSize : m_options.size);
+    if (window() == nullptr) return;
+    for (const auto& [name, value] : windowProperties()) window()->setProperty(name, value);
+    if (!m_options.frameStats.isEmpty()) m_stats.emplace(window());
+    if (isPicture) preparePicture();
+}
+
+// A screenshot run uses only the command line and never changes the settings.
+std::unique_ptr<QSettings> Application::store() const {
+    return PictureRun::isAsked(m_options) ? nullptr : std::make_unique<QSettings>();
+}
+
+void Application::useLanguage(const QString& name) {
+    m_language.use(name);
+    m_lessons.setLanguage(m_language.name());
+    m_laboratory.setLanguage(m_language.name());
+    m_exercises.retranslate();
+}
+
+Application::Properties Application::windowProperties() {
+    Properties all{{"second", QVariant::fromValue(&m_second)},
+                   {"lessons", QVariant::fromValue(&m_lessons)},
+                   {"laboratory", QVariant::fromValue(&m_laboratory)},
+                   {"exercises", QVariant::fromValue(&m_exercises.runner())},
+                   {"grades", QVariant::fromValue(&m_exercises.grades())},
+                   {"browserState", QVariant::fromValue(&m_browserState)},
+                   {"visit", QVariant::fromValue(&m_visit)},
+                   {"picture", m_options.view}};
+    if (m_options.tab >= 0) all.insert(all.end(), {{"tab", m_options.tab}, {"tabBeside", m_options.tabBeside}});
+    if (m_options.tab >= 0 || m_options.inspect) all.emplace_back("inspectorShown", true);
+    if (m_options.inspect) all.emplace_back("inspecting", true);
+    if (!m_options.workspace.isEmpty()) all.emplace_back("workspace", m_options.workspace);
+    return all;
+}
+
+void Application::preparePicture() {
+    PictureRun* const picture = &m_picture.emplace(m_options, m_session, *m_window);
+    const auto fail = [picture](const QString& text) { picture->fail({base::Errc::internal, text.toStdString()}); };
+    if (m_options.lesson.isEmpty() && m_options.schedule.isEmpty())
+        connect(&m_link, &ClusterLink::opened, picture, &PictureRun::begin);
+    connect(&m_lessons, &LessonPlayer::ready, picture, &PictureRun::begin);
+    connect(&m_laboratory, &Laboratory::arrived, picture, &PictureRun::begin);
+    if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
+    connect(&*m_opening, &Opening::connectFailed, &m_session, &Session::fail);
+    connect(&*m_opening, &Opening::connectFailed, picture, fail);
+    connect(&m_laboratory, &Laboratory::failed, picture, fail);
+    connect(&m_second, &SecondCluster::failed, picture, fail);
+    m_laboratory.setHurried(true);
+    connect(&m_exercises.runner(), &ExerciseRunner::failed, picture, fail);
+    connect(&m_exercises.runner(), &ExerciseRunner::clusterEnded, picture, &PictureRun::begin);
+    connect(&m_exercises.grades(), &GradeBook::graded, picture, &PictureRun::begin);
+}
+
+OpenRequest Application::homeRequest() const {
+    OpenRequest home = requestFrom(m_options, m_settings);
+    if (ExerciseRunner::isExerciseCluster(home.name)) home.name = m_settings.cluster().toStdString();
+    return home;
+}
+
+base::Status Application::openExercises() {
+    if (m_options.submissions.isEmpty()) {
+        // Nobody can answer the question for a name during a screenshot run.
+        if (m_picture && m_options.student.isEmpty()) m_exercises.runner().setStudent(QStringLiteral("student"));
+        return m_exercises.runner().tryOpen(m_options.exercise);
+    }
+    GradeBook& grades = m_exercises.grades();
+    grades.grade(m_options.submissions, m_options.exercise);
+    if (grades.error().isEmpty()) return {};
+    return base::Error{base::Errc::invalidArgument, grades.error().toStdString()};
+}
+
+base::Status Application::open() {
+    m_exercises.runner().setStudent(m_options.student);
+    if (!m_picture) m_exercises.runner().findUnsavedAttempt();
+    if (!m_options.exercise.isEmpty() || !m_options.submissions.isEmpty()) return openExercises();
+    if (!m_options.offlinePaths.isEmpty()) {
+        const base::Status opened = m_opening->openFiles(m_options.offlinePaths, m_options.workspace);
+        if (!opened && m_picture) return opened;  // there is nothing to capture
+        if (!opened) m_session.fail(say(opened.error()));
+        if (m_picture) m_picture->begin();
+    } else if (!m_options.lesson.isEmpty()) {
+        return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep, m_options.engine == QLatin1String("etcd"));
+    } else if (!m_options.schedule.isEmpty()) {
+        if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
+        if (m_picture) m_laboratory.togglePlayback();
+    } else if (!m_options.remote.connect.empty()) {
+        return connectToCluster();
+    } else if (!m_options.remote.join.isEmpty()) {
+        m_opening->join(visitFrom(m_options.remote), m_options.remote.yes);
+    } else if (!m_options.replay.isEmpty()) {
+        return openRecording();
+    } else if (m_browserState.startScreen() != BrowserState::Stage) {
+        connect(&m_browserState, &BrowserState::clusterRequested, this, &Application::openCluster);
+        if (m_picture) m_picture->begin();
+    } else {
+        openCluster();
+    }
+    return {};
+}
+
+BrowserState::StartScreen Application::startScreen() {
+    if (m_options.browseLessons) return BrowserState::Lessons;
+    return m_options.plainStart && m_lessons.catalog()->offering() ? BrowserState::Welcome : BrowserState::Stage;
+}
+
+void Application::openCluster() {
+    m_opening->openCluster(requestFrom(m_options, m_settings));
+    if (!m_picture) m_visit.lookBehind();
+}
+
+base::Status Application::connectToCluster() {
+    const client::Credentials& credentials = m_options.remote.credentials;
+    if (m_picture && !credentials.user.empty() && credentials.password.empty())
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Options", "--user {0} needs a password: set ETCDCTL_PASSWORD"), {credentials.user}});
+    m_opening->connectTo({m_options.remote.connect, credentials});
+    return {};
+}
+
+base::Status Application::openRecording() {
+    if (base::Status shown = m_opening->openRecording(m_options.replay); !shown) {
+        if (m_picture) return shown;  // there is nothing to capture
+        m_session.fail(say(shown.error()));
+        return {};
+    }
+    if (!m_options.select.isEmpty()) m_session.roster()->select(m_options.select);
+    connect(&m_session, &Session::recordingRead, this, [this] {
+        applyViewOptions(m_options, m_session);
+        if (m_picture) m_picture->begin();
+    });
+    return {};
+}
+
+base::Status Application::close() {
+    m_link.close();
+    m_exercises.runner().shutDown();
+    m_content.replace(WindowContent::Kind::none);
+    m_second.close();
+    if (m_stats) {
+        window()->hide();  // makes the render thread stop using it
+        if (auto written = m_stats->write(m_options.frameStats); !written) return written;
+    }
+    if (m_picture && !m_picture->done())
+        return base::sayError(base::Errc::internal,
+                              {RAFTARIUM_TEXT("Main", "The app exited before the screenshot was taken."), {}});
+    return {};
+}
+
+}  // namespace raftarium::gui

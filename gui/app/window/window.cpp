@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/window/window.h"
+
+#include "gui/app/startup/options.h"
+#include "gui/kit/theme/clip.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/session/models/text/language.h"
+#include "gui/views/host/view_list.h"
+
+#include <QGuiApplication>
+#include <QImage>
+#include <QMouseEvent>
+#include <QOffscreenSurface>
+#include <QOpenGLContext>
+#include <QOpenGLFunctions>
+#include <QQuickItem>
+#include <QScreen>
+#include <QtQml/qqmlextensionplugin.h>
+
+#include <cstdio>
+
+Q_IMPORT_QML_PLUGIN(Raftarium_AppPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_BrowserPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_ExportPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_FilesPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_GlyphsPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_GuidePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_KeysPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_LaboratoryPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_LessonsPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_ModelsPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_PanelsPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_PostMortemPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_SpaceTimePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_StagePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_ThemePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_TimelinePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_ViewsPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_WalPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_WidgetsPlugin)
+
+namespace raftarium::gui {
+
+namespace {
+
+void leaveTextField(const QQuickWindow& window, QPointF pressed) {
+    QQuickItem* item = window.activeFocusItem();
+    if (!item || !item->flags().testFlag(QQuickItem::ItemAcceptsInputMethod)) return;
+    if (!item->contains(item->mapFromScene(pressed))) item->setFocus(false, Qt::MouseFocusReason);
+}
+
+// OpenGL that is emulated on the CPU repaints the whole window for every frame, whereas Qt's software renderer repaints
+// only what has changed.
+bool hasAcceleratedOpenGl() {
+    QOpenGLContext context;
+    if (!context.create()) return false;
+    QOffscreenSurface surface;
+    surface.setFormat(context.format());
+    surface.create();
+    if (!surface.isValid() || !context.makeCurrent(&surface) || context.format().majorVersion() < 2) return false;
+    const QByteArray renderer(reinterpret_cast<const char*>(context.functions()->glGetString(GL_RENDERER)));
+    return !renderer.contains("llvmpipe") && !renderer.contains("softpipe");
+}
+
+}  // namespace
+
+void chooseRenderer() {
+    const bool display = qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY");
+    const bool offscreen = qEnvironmentVariable("QT_QPA_PLATFORM").startsWith(QLatin1String("offscreen"));
+    if (!offscreen || display || qEnvironmentVariableIsSet("QSG_RHI_BACKEND")) return;
+    QQuickWindow::setGraphicsApi(QSGRendererInterface::Software);
+}
+
+void checkRenderer() {
+    const auto api = QQuickWindow::graphicsApi();
+    const bool chosen = qEnvironmentVariableIsSet("QSG_RHI_BACKEND") || qEnvironmentVariableIsSet("QT_QUICK_BACKEND");
+    if (chosen || (api != QSGRendererInterface::Unknown && api != QSGRendererInterface::OpenGL)) return;
+    if (hasAcceleratedOpenGl()) return;
+    QQuickWindow::setGraphicsApi(QSGRendererInterface::Software);
+}
+
+bool forcesReducedMotion() {
+    return QGuiApplication::platformName() == QLatin1String("offscreen") &&
+           QQuickWindow::graphicsApi() == QSGRendererInterface::Software;
+}
+
+FirstPlace firstPlaceIn(const QRect& room) {
+    constexpr QSize kFrame(16, 48);  // that a desktop draws around a window
+    const QSize whole = kWindowSize + kFrame;
+    if (room.width() < whole.width() || room.height() < whole.height()) return {room, true};
+    QRect place(QPoint(), kWindowSize);
+    place.moveCenter(room.center());
+    return {place, false};
+}
+
+MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& size) : m_session(session) {
+    QCoreApplication::instance()->installEventFilter(this);
+    Clip::setRunnable(&Actions::runnable);
+    if (forcesReducedMotion()) Theme::instance()->setReducedMotion(true);
+    m_engine.addImportPath(QStringLiteral("qrc:/qt/qml"));
+    QVariantMap properties{{QStringLiteral("session"), QVariant::fromValue(session)},
+                           {QStringLiteral("opener"), QVariant::fromValue(opener)}};
+    const auto set = [&properties](const char* name, int value) {
+        properties.insert(QString::fromLatin1(name), value);
+    };
+    if (size.isValid()) {
+        set("width", size.width());
+        set("height", size.height());
+    } else {
+        const FirstPlace first = firstPlaceIn(QGuiApplication::primaryScreen()->availableGeometry());
+        set("x", first.place.x());
+        set("y", first.place.y());
+        set("width", first.place.width());
+        set("height", first.place.height());
+        if (first.filled) set("visibility", QWindow::Maximized);
+    }
+    m_engine.setUiLanguage(Language::current());
+    m_engine.setInitialProperties(properties);
+    m_engine.load(QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
+    if (!m_engine.rootObjects().isEmpty()) m_window = qobject_cast<QQuickWindow*>(m_engine.rootObjects().first());
+}
+
+bool MainWindow::eventFilter(QObject* object, QEvent* event) {
+    if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance()) {
+        m_engine.setUiLanguage(Language::current());
+        m_engine.retranslate();
+        m_session->retranslate();
+    }
+    if (event->type() == QEvent::MouseButtonPress && m_window && object == m_window)
+        leaveTextField(*m_window, static_cast<QMouseEvent*>(event)->position());
+    return QObject::eventFilter(object, event);
+}
+
+QJsonObject MainWindow::shown() const {
+    const QString workspace = m_window->property("workspace").toString();
+    QJsonObject shown{
+        {QStringLiteral("workspace"), workspace},
+        {QStringLiteral("view"), ViewList::names().value(m_window->property("picture").toInt())},
+        {QStringLiteral("theme"), Theme::instance()->dark() ? QStringLiteral("night") : QStringLiteral("projector")}};
+    // Scripts that predate the workspaces expect "tab": "wal" after --wal.
+    if (tabNames().contains(workspace))
+        shown[QStringLiteral("tab")] = workspace;
+    else if (m_window->property("inspectorShown").toBool())
+        shown[QStringLiteral("tab")] = tabNames().value(m_window->property("tab").toInt());
+    return shown;
+}
+
+bool MainWindow::isLoading() const {
+    const EntryOutcomes* outcomes = m_session->links()->outcomes();
+    const auto* workspace = m_window->property("workspaceItem").value<QQuickItem*>();
+    return m_session->offline()->state() == OfflineSource::Loading || (outcomes && outcomes->loading()) ||
+           (workspace && workspace->property("busy").toBool());
+}
+
+base::Status MainWindow::save(const QString& path) const {
+    const QImage image = m_window->grabWindow();
+    if (image.isNull())
+        return base::sayError(base::Errc::internal,
+                              {RAFTARIUM_TEXT("Window", "The window could not be drawn. Is a display available?"), {}});
+    if (!image.save(path))
+        return base::sayError(
+            base::Errc::ioError,
+            {RAFTARIUM_TEXT("Window",
+                            "Cannot write {0}. Check that the folder exists and that the file name ends in .png."),
+             {path.toStdString()}});
+    return {};
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The main window on a session, and pictures of it.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "gui/app/commands/key_places.h"
+#include "gui/app/content/cluster_opener.h"
+#include "gui/session/models/session.h"
+
+#include <QJsonObject>
+#include <QQmlApplicationEngine>
+#include <QQuickWindow>
+#include <QSize>
+
+#include <memory>
+
+namespace raftarium::gui {
+
+// To be called before the QGuiApplication is made: without a display server the software renderer draws.
+void chooseRenderer();
+// Call this after that, before the first window. It selects the software renderer unless OpenGL is accelerated by a
+// GPU.
+void checkRenderer();
+// True for a window that nobody sees. This is not the user's choice, so it is not saved.
+bool forcesReducedMotion();
+
+inline constexpr QSize kWindowSize(1600, 1000);
+// Where the first window stands on a screen that has this room for windows: in the middle of it, or all over it.
+// `filled`: there it is maximized.
+struct FirstPlace {
+    QRect place;
+    bool filled = false;
+};
+FirstPlace firstPlaceIn(const QRect& room);
+
+class MainWindow : public QObject {
+public:
+    // Without a valid size it is as large as is good to look at, or fills a smaller screen.
+    MainWindow(Session* session, ClusterOpener* opener, const QSize& size);
+    QQuickWindow* window() const { return m_window; }  // null if the QML failed to load; the reason is on stderr
+    base::Status save(const QString& path) const;
+    // Returns "workspace", "view", "theme" and, if a panel or the Keys or WAL workspace is shown, "tab" for
+    // stateJson().
+    QJsonObject shown() const;
+    bool isLoading() const;  // the workspace is still reading files
+
+protected:
+    // When the language changes, all texts are read again. A press beside a text field ends the typing in it.
+    bool eventFilter(QObject* object, QEvent* event) override;
+
+private:
+    Session* const m_session;
+    KeyPlaces m_places;
+    QQmlApplicationEngine m_engine;
+    QQuickWindow* m_window = nullptr;
+};
+
+}  // namespace raftarium::gui
