@@ -1,0 +1,1 @@
+raftarium_gui_area(app MODULE Raftarium.App)
