@@ -17788,6 +17788,21 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::RecordBytes</name>
+    <message>
+        <source>length</source>
+        <translation>长度</translation>
+    </message>
+    <message>
+        <source>padding</source>
+        <translation>填充</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>类型</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::RecordDetails</name>
     <message numerus="yes">
         <source>%Ln bytes at 0x%1</source>

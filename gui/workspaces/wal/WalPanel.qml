@@ -20,8 +20,11 @@ Item {
     readonly property bool narrow: width < 32 * Theme.bodySize
     readonly property bool detailed: wal.chosen >= 0 && content.any
     readonly property bool replays: true  // the panel explains why a recording has no WAL
+    readonly property string cluster: session.clusterName
 
     signal openRequested()
+
+    onClusterChanged: records.filter = ""
 
     WalModel { id: wal; session: root.session; active: root.visible }
     DiskMoment { id: disk; log: wal }
@@ -124,7 +127,7 @@ Item {
             list: records
             status: WalStatus { log: wal }
             moment: disk
-            compact: width < 620 * Theme.u
+            compact: width < 520 * Theme.u
             framed: false
             rowHeight: Math.round(22 * Theme.u)
             onCopyRequested: Clip.copy(content.text)
@@ -142,7 +145,7 @@ Item {
 
             RecordDetail {
                 id: record
-                width: detail.width
+                width: detail.innerWidth
                 list: records
                 log: wal
                 moment: disk

@@ -29,6 +29,15 @@ int framePartAt(const inspect::WalRecordInfo& record, std::uint32_t byte) {
                                            : 3;
 }
 
+// The fields around the data are named as in the legend. Those inside keep their protobuf names.
+QString fieldName(const inspect::WalRecordInfo& record, const inspect::WalNode& node) {
+    const std::uint32_t first = node.span.offset;
+    if (first == 0) return RecordBytes::tr("length");
+    if (node.layer == inspect::WalLayer::frame || node.layer == inspect::WalLayer::padding)
+        return RecordBytes::tr("padding");
+    return first == record.typeField.offset ? RecordBytes::tr("type") : QString::fromStdString(node.name);
+}
+
 }  // namespace
 
 int RecordBytes::rowCount(const QModelIndex& parent) const {
@@ -77,7 +86,7 @@ QList<WalByteLabel> RecordBytes::meaningsOf(std::uint32_t begin, std::uint32_t e
         const std::uint32_t from = std::max(at, node.payload().offset), to = std::min(end, node.span.end());
         QString text;
         if (node.span.offset == at) {
-            text = (QString::fromStdString(node.name) + u' ' + say(node.value)).trimmed();
+            text = (fieldName(m_shown->record, node) + u' ' + say(node.value)).trimmed();
         } else if (node.lengthBytes > 0 && from < to && tree.owners[from] == tree.owners[at]) {
             text = QStringLiteral("…") + middleText(shownBytes(from, to));
         }

@@ -78,6 +78,26 @@ Item {
             verify(said(wal, "type 2 entryType") !== null)
             compare(bytes.bytes.fieldBegin, 8)
         }
+        function test_1b_resizingKeepsColumnsAligned() {
+            const misaligned = item => item.struckOut !== undefined && item.parent.columns !== undefined
+                && item.x < item.parent.columns.summary - 1
+            wal = createTemporaryObject(walComponent, root, { width: 340 })
+            for (let round = 0; round < 3; ++round) {
+                wal.width = 340
+                tryVerify(() => record("put course/room = H-106")?.columns.narrow === true, patience)
+                wal.width = 600
+                tryVerify(() => Find.first(wal, misaligned) === null)
+            }
+        }
+        function test_1c_aLinkClearsAFilterThatHidesItsRecord() {
+            const text = "put course/room = H-106", records = findChild(wal, "recordList")
+            bench.session.selection.clear()
+            records.filter = "type:confchange"
+            tryVerify(() => records.window.count > 0 && records.progress === 1 && Find.label(log, text) !== null, patience)
+            mouseClick(Find.label(log, text))
+            tryVerify(() => records.filter === "" && record(text) !== null, patience)
+            bench.session.selection.clear()
+        }
         function test_2_killedAndDamaged() {
             bench.session.selection.clear()
             tryVerify(() => Find.beginning(wal, "Record ") === null)

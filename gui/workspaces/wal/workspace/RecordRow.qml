@@ -66,15 +66,14 @@ SelectableRow {
     }
     SmallText {
         id: type
-        x: root.columns.type
-        width: root.columns.narrow ? undefined : root.columns.summary - x - Theme.gapSmall
+        x: root.columns.narrow && !root.row.entry ? root.columns.index + root.columns.letter : root.columns.type
         height: root.height
         text: root.row.type
         isData: true
         quiet: root.row.entry.length === 0 || root.row.overwritten
     }
     SpanLine {
-        x: type.x + type.width + Theme.gapSmall
+        x: Math.max(root.columns.narrow ? 0 : root.columns.summary, type.x + type.width + Theme.gapSmall)
         width: (root.row.result.length > 0 ? root.columns.result : root.columns.crc) - x - Theme.gap
         height: root.height
         spans: root.row.summary

@@ -34,7 +34,7 @@ void RecordList::setLog(WalModel* log) {
         connect(log, &WalModel::restarted, this, &RecordList::restart);
         connect(log, &WalModel::stateChanged, this, &RecordList::extend);
         connect(log, &WalModel::detailsChanged, this, &RecordList::refreshRows);
-        connect(log, &WalModel::chosenChanged, this, &RecordList::revealSelection);
+        connect(log, &WalModel::chosenChanged, this, &RecordList::showChosen);
     }
     emit logChanged();
     restart();
@@ -154,6 +154,13 @@ void RecordList::revealSelection() {
     const auto row = static_cast<int>(m_shown.countBefore(static_cast<std::size_t>(chosen)));
     m_window.reveal(row);
     m_holdsPosition = row + 1 < m_window.count() && m_window.end() == m_window.count();
+}
+
+// A record that a link or a lesson selects must not stay hidden by the filter.
+void RecordList::showChosen() {
+    const auto chosen = static_cast<std::size_t>(std::max(0.0, m_log->chosen()));
+    if (m_log->chosen() >= 0 && chosen < m_shown.size() && !m_shown.contains(chosen)) setFilter({});
+    revealSelection();
 }
 
 void RecordList::step(int rows) {

@@ -90,6 +90,7 @@ signals:
     void scrolled();
 
 private:
+    void showChosen();
     void restart();
     void extend();
     void searchBatch();
