@@ -83,6 +83,7 @@ ViewItem {
         y: legendRow.y - Theme.gap - 16 * Theme.u
         width: legendRow.width
         orientation: Qt.Horizontal
+        background: Rectangle { radius: height / 2; color: Qt.alpha(Theme.color.line, 0.5) }
         size: root.scrollSize
         position: root.scrollPosition
         onPositionChanged: if (pressed) root.scrollTo(position)
@@ -113,9 +114,11 @@ ViewItem {
         border.color: Theme.color.text
     }
     Item {
-        x: root.tooltipRect.x
+        readonly property bool atPointer: pointer.containsMouse && root.tooltipRect.width > root.width / 2
+
+        x: atPointer ? pointer.mouseX : root.tooltipRect.x
         y: root.tooltipRect.y
-        width: root.tooltipRect.width
+        width: atPointer ? 1 : root.tooltipRect.width
         height: root.tooltipRect.height
 
         Hint {
