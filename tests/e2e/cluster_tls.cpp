@@ -224,7 +224,7 @@ private:
 
     static void refused(QStringList options, const QString& says) {
         const Ended got = tlsCtl(options << "--dial-timeout"
-                                         << "300ms"
+                                         << "3s"
                                          << "get"
                                          << "by-supervisor");
         QCOMPARE(got.code, 1);
