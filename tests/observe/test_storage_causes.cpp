@@ -109,6 +109,14 @@ private slots:
         }
     }
 
+    void catchingUpIsNotTakenForTheWrite() {
+        const NodeId learner = 99;
+        const TimeNs later = m_history->endNs() + 600'000'000'000;
+        m_history->append({Event{later, learner, 1, LogAppended{{}, 1, m_index, 1}}});
+        append(WalSynced{m_history->live().commitIndex, 1, 24, 1, 1000, 0, 1 << 20});
+        QVERIFY(!putTrail(*m_history, EntryRef{m_index, 1}, m_history->endNs()));
+    }
+
     void aHardStateIsNoEntry() {
         const std::uint64_t offset = 1 << 20;
         const EventRef written =

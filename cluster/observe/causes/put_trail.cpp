@@ -213,6 +213,9 @@ private:
     NodeId creator() const {
         const NodeId first = m_event->node;
         const ClusterState state = m_history.stateBefore(m_position);
+        // A node that catches up on a committed entry says nothing about how the entry was written.
+        const NodeState* const current = state.leader == first ? nullptr : state.node(state.leader);
+        if (current && current->evidence.isAllReported() && current->log.commitIndex >= m_trail.index) return 0;
         const NodeState* const node = state.node(first);
         const NodeState* const leader = node ? state.node(node->leader) : nullptr;
         return leader && !leader->evidence.isAllReported() ? leader->id : first;
