@@ -28,6 +28,11 @@ using namespace raftarium;
 
 namespace {
 
+bool isSelected(std::string_view name, const std::vector<std::string>& filter) {
+    return filter.empty() ||
+           std::ranges::any_of(filter, [name](const std::string& part) { return name.find(part) != name.npos; });
+}
+
 struct Row {
     const char* name;
     int members;
@@ -170,25 +175,25 @@ bool compareRow(const std::vector<Peer>& peers, const Row& row, const std::strin
 }
 
 // Compares three members of `etcd` with and without proxies. The ratios are proxied to direct.
-int compareProxied(const Peer& etcd, const std::string& node, const std::string& filter, const std::string& directory,
-                   std::uint64_t scale, int rounds) {
+int compareProxied(const Peer& etcd, const std::string& node, const std::vector<std::string>& filter,
+                   const std::string& directory, std::uint64_t scale, int rounds) {
     const std::string raftariumctl = std::filesystem::path(node).replace_filename("raftariumctl");
     const std::vector<Peer> peers = {{"proxied", etcd.program, raftariumctl}, etcd};
     int failures = 0;
     for (const Row& row : {Row{"proxy: put, 1 client", 3, spec(load::LoadKind::put, 1, 1, 3'000 * scale)},
                            Row{"proxy: put, 100 / 10", 3, spec(load::LoadKind::put, 100, 10, 30'000 * scale)}}) {
-        if (std::string(row.name).find(filter) == std::string::npos) continue;
+        if (!isSelected(row.name, filter)) continue;
         if (!compareRow(peers, row, directory, {}, rounds)) ++failures;
     }
     return failures;
 }
 
 // Rows in columns of their own.
-int compareLongWork(const std::vector<Peer>& peers, const std::string& filter, const std::string& directory,
-                    std::uint64_t scale, std::uint64_t stallKeys) {
+int compareLongWork(const std::vector<Peer>& peers, const std::vector<std::string>& filter,
+                    const std::string& directory, std::uint64_t scale, std::uint64_t stallKeys) {
     int failures = 0;
     const auto row = [&](const char* name, const auto& measure) {
-        if (std::string(name).find(filter) == std::string::npos) return;
+        if (!isSelected(name, filter)) return;
         for (const Peer& peer : peers) {
             std::printf("%-29s %-8s %3d | ", name, peer.name, 1);
             if (const std::string error = measure(peer.program); !error.empty()) {
@@ -260,7 +265,8 @@ int main(int argc, char** argv) {
     if (argc > 1 && std::string_view(argv[1]) == "--subscribe") return bench::runSubscriber({argv + 2, argv + argc});
     CLI::App app("Our node beside real etcd under the same load");
     std::string node, etcd = "/usr/bin/etcd", etcd35, earlier,
-                      directory = std::filesystem::temp_directory_path() / "raftarium-bench", filter;
+                      directory = std::filesystem::temp_directory_path() / "raftarium-bench";
+    std::vector<std::string> filter;
     int rounds = 3;
     std::uint64_t scale = 1, stallKeys = 2'000'000;
     bool alone = false, telemetry = false, noLimits = false, no34 = false;
@@ -270,7 +276,7 @@ int main(int argc, char** argv) {
     app.add_option("--earlier", earlier, "path of an earlier raftarium-node, which is measured instead of etcd")
         ->check(CLI::ExistingFile);
     app.add_option("--directory", directory, "where the data directories go (the disk that is measured)");
-    app.add_option("--only", filter, "only rows whose name contains this");
+    app.add_option("--only", filter, "Run only the rows whose names contain one of these strings");
     app.add_option("--rounds", rounds, "rounds a row; the median counts")->check(CLI::Range(1, 100));
     app.add_option("--scale", scale, "multiplies the number of operations")->check(CLI::Range(1, 1000));
     app.add_option("--stall-keys", stallKeys, "Number of keys for the row \"Raft loop stalls\"")
@@ -315,14 +321,14 @@ int main(int argc, char** argv) {
         "40 %% (*), the generator is the limit, and only the servers' CPU says something.\n");
     int failures = 0;
     for (const auto& row : rows(scale)) {
-        if (std::string(row.name).find(filter) == std::string::npos) continue;
+        if (!isSelected(row.name, filter)) continue;
         if (!compareRow(peers, row, directory, tls, rounds)) ++failures;
     }
     if (peers.size() > 1 && earlier.empty())
         failures += compareProxied(peers.back(), node, filter, directory, scale, rounds);
     failures += compareLongWork(peers, filter, directory, scale, stallKeys);
     std::filesystem::remove_all(directory + "-tls");
-    if (std::string("open 1M keys").find(filter) != std::string::npos)
+    if (isSelected("open 1M keys", filter))
         for (const int keysPerTxn : {100, 1}) failures += compareOpening(node, etcd, directory, alone, keysPerTxn);
     return failures == 0 ? 0 : 1;
 }
