@@ -207,6 +207,13 @@ private Q_SLOTS:
         QVERIFY(tabTo("options") && !item("discardWarning"));
         press(Qt::Key_Down);
         QVERIFY(item("discardWarning")->property("text").toString().contains("34–35"));
+        m_model->selectOption(m_model->options()->count() - 1);
+        const QString source = m_model->member().name;
+        m_model->selectOption(0);
+        m_model->selectMember((m_model->selectedMember() + 1) % 3);
+        m_model->selectOption(m_model->options()->count() - 1);
+        QCOMPARE(m_model->member().name, source);
+        m_model->selectOption(1);
         QVERIFY(tabTo("command") && tabTo("command"));
         press(Qt::Key_C, Qt::ControlModifier);
         const QString command = QGuiApplication::clipboard()->text();

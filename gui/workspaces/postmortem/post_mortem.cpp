@@ -167,7 +167,7 @@ ReportMemberRow PostMortem::member() const {
 void PostMortem::selectOption(int position) {
     if (position == m_selectedOption || position < 0 || position >= m_options.count()) return;
     m_selectedOption = position;
-    if (const auto& option = m_report->options[static_cast<std::size_t>(position)]; option.rebuilds())
+    if (const auto& option = m_report->options[static_cast<std::size_t>(position)]; !option.members.empty())
         selectMember(static_cast<int>(option.members.front()));
     emit optionSelected();
 }
