@@ -33,6 +33,8 @@ Column {
 
     spacing: Theme.gapSmall
 
+    onVisibleChanged: if (visible) paths.refresh()
+
     FileList { id: paths; path: typed.text }
     Row {
         width: parent.width

@@ -58,6 +58,10 @@ void FileList::setAll(bool all) {
 void FileList::look() {
     m_known = false;
     emit looked();
+    refresh();
+}
+
+void FileList::refresh() {
     m_listing.run(
         this, [path = whole(), all = m_all] { return find(path, all); },
         [this](Found found) {

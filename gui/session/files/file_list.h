@@ -64,7 +64,8 @@ public:
     QString place() const { return m_known ? m_found.seen.place : QString(); }
     bool known() const { return m_known; }
     int others() const { return m_found.others; }
-    Q_INVOKABLE void look();  // again
+    Q_INVOKABLE void look();     // again
+    Q_INVOKABLE void refresh();  // keeps the last result until the new one arrives
 
 signals:
     void pathChanged();
