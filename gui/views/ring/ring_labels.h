@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These functions produce the text on and next to each node of the ring. The app shows it in QML (NodeLabel.qml), and
-// the ring view draws it with the shapes.
+// These functions produce the text on and next to each node of the ring.
 #pragma once
 
 #include "gui/views/ring/stage_frame.h"
