@@ -71,7 +71,7 @@ base::Result<Command> parseWith(std::string_view line, const std::vector<std::st
     const bool withRule = isPlay && std::erase(*words, "--with-rule") > 0;
     const std::string resultName = takeResultName(*words);
     if (isPlay) return commandOf(parsePlay(*words, withRule), resultName);
-    return commandOf(parseClientRequest(std::move(*words), !resultName.empty()), resultName);
+    return commandOf(control::parseClientRequest(std::move(*words), !resultName.empty()), resultName);
 }
 
 // A placeholder is a string unless the line parses only with a number in its place. Strings get their marker as a

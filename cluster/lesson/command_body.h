@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/control/action/action.h"
-#include "cluster/lesson/client_request.h"
+#include "cluster/control/requests/client_request.h"
 #include "cluster/lesson/expression.h"
 
 #include <cstdint>
@@ -13,6 +13,8 @@
 #include <variant>
 
 namespace raftarium::lesson {
+
+using control::ClientRequest;
 
 // "play two-leaders 4" plays a schedule (resources/schedules) on the lesson's nodes, up to and including step 4. Step 0
 // only sets up the nodes. The result is the name of the failed safety check, or ''.

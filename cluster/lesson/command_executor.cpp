@@ -122,7 +122,7 @@ std::vector<std::string> CommandExecutor::backgroundErrors() const {
     return m_backgroundErrors;
 }
 
-base::Result<Response> CommandExecutor::executeOnce(const Command& command, std::int64_t timeoutMs) {
+base::Result<control::ClientResponse> CommandExecutor::executeOnce(const Command& command, std::int64_t timeoutMs) {
     if (const auto* schedule = std::get_if<PlaySchedule>(&command.body)) return play(*schedule);
     if (const ClientRequest* request = command.request()) return send(*request, command.resultName, timeoutMs);
     const auto applied = m_cluster->apply(std::get<control::Action>(command.body));
@@ -130,8 +130,8 @@ base::Result<Response> CommandExecutor::executeOnce(const Command& command, std:
     return Response{std::string(), applied->revision};
 }
 
-base::Result<Response> CommandExecutor::send(const ClientRequest& request, const std::string& resultName,
-                                             std::int64_t timeoutMs) {
+base::Result<control::ClientResponse> CommandExecutor::send(const ClientRequest& request, const std::string& resultName,
+                                                            std::int64_t timeoutMs) {
     using enum ClientRequest::Verb;
     if (request.verb == hold || request.verb == read || request.verb == await || request.verb == cancel)
         return m_watches.control(request, timeoutMs);
@@ -154,7 +154,7 @@ base::Result<Response> CommandExecutor::send(const ClientRequest& request, const
 }
 
 // Continues the current schedule if possible, and otherwise starts the requested one from its beginning.
-base::Result<Response> CommandExecutor::play(const PlaySchedule& play) {
+base::Result<control::ClientResponse> CommandExecutor::play(const PlaySchedule& play) {
     const schedule::Schedule& wanted = *schedule::builtInSchedule(play.schedule);
     const auto steps = static_cast<std::size_t>(play.steps);
     if (steps > wanted.steps.size())  // from a placeholder

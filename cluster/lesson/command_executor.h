@@ -6,9 +6,9 @@
 #pragma once
 
 #include "cluster/control/controller.h"
+#include "cluster/control/requests/watch_set.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/lesson/command.h"
-#include "cluster/lesson/watch_set.h"
 
 #include <memory>
 #include <mutex>
@@ -38,6 +38,8 @@ public:
     std::vector<std::string> backgroundErrors() const;
 
 private:
+    using Response = control::ClientResponse;
+
     void executeInBackground(const Command& command);
     base::Result<Response> executeOnce(const Command& command, std::int64_t timeoutMs);
     base::Result<Response> send(const ClientRequest& request, const std::string& resultName, std::int64_t timeoutMs);
@@ -46,7 +48,7 @@ private:
     const std::shared_ptr<control::Cluster> m_cluster;
     const std::int64_t m_retryForMs;
     std::mutex m_mutex;  // held during execute()
-    WatchSet m_watches;
+    control::WatchSet m_watches;
     std::vector<std::thread> m_background;
     mutable std::mutex m_errorsMutex;
     std::vector<std::string> m_backgroundErrors;

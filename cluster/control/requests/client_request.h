@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A ClientRequest is a lesson command that a client sends to one node:
+// A ClientRequest is a request that a client sends to one node. Lessons write it like this:
 //
 //     at n1 put x 5
 //     at n1 get x as seen                    saves the value, or '' if the key does not exist; the options are
@@ -31,7 +31,7 @@
 #include <utility>
 #include <vector>
 
-namespace raftarium::lesson {
+namespace raftarium::control {
 
 struct ClientRequest {
     enum class Verb : std::uint8_t {
@@ -78,4 +78,4 @@ struct ClientRequest {
 // Parses the words between "at" and "as NAME". `hasResultName` says whether the line ended with "as NAME".
 base::Result<ClientRequest> parseClientRequest(std::vector<std::string> words, bool hasResultName);
 
-}  // namespace raftarium::lesson
+}  // namespace raftarium::control

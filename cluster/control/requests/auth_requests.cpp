@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/lesson/auth_requests.h"
+#include "cluster/control/requests/auth_requests.h"
 
 #include "cluster/base/api_error.h"
 #include "cluster/client/etcd_client.h"
 
-namespace raftarium::lesson {
+namespace raftarium::control {
 namespace {
 
 base::Status statusOf(const base::Result<client::Header>& changed) {
@@ -40,4 +40,4 @@ base::Status sendAuthRequest(const ClientRequest& request, const client::ClientO
     return statusOf(request.enable ? client::enableWithRoot(*client) : client->disable());
 }
 
-}  // namespace raftarium::lesson
+}  // namespace raftarium::control

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/lesson/client_request.h"
+#include "cluster/control/requests/client_request.h"
 
 #include "cluster/client/etcd_client.h"
 
@@ -11,7 +11,7 @@
 #include <array>
 #include <deque>
 
-namespace raftarium::lesson {
+namespace raftarium::control {
 namespace {
 
 using Verb = ClientRequest::Verb;
@@ -198,4 +198,4 @@ base::Result<ClientRequest> parseClientRequest(std::vector<std::string> words, b
     return request;
 }
 
-}  // namespace raftarium::lesson
+}  // namespace raftarium::control

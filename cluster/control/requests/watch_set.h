@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/client/etcd_client.h"
-#include "cluster/lesson/request_sender.h"
+#include "cluster/control/requests/request_sender.h"
 
 #include <condition_variable>
 #include <cstdint>
@@ -14,14 +14,14 @@
 #include <mutex>
 #include <string>
 
-namespace raftarium::lesson {
+namespace raftarium::control {
 
 class WatchSet {
 public:
     // Handles "watch". An existing watch with this name is replaced.
     void create(const std::string& name, const ClientRequest& request, client::ClientOptions options);
     // Handles "hold", "read", "await" and "cancel".
-    base::Result<Response> control(const ClientRequest& request, std::int64_t timeoutMs);
+    base::Result<ClientResponse> control(const ClientRequest& request, std::int64_t timeoutMs);
 
 private:
     struct Watch {
@@ -36,4 +36,4 @@ private:
     std::map<std::string, std::shared_ptr<Watch>> m_watches;
 };
 
-}  // namespace raftarium::lesson
+}  // namespace raftarium::control

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/lesson/request_sender.h"
+#include "cluster/control/requests/request_sender.h"
 
 #include "cluster/base/api_error.h"
 #include "cluster/base/coding.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/key_writer.h"
-#include "cluster/lesson/auth_requests.h"
+#include "cluster/control/requests/auth_requests.h"
 
 #include <algorithm>
 #include <atomic>
@@ -17,14 +17,14 @@
 #include <thread>
 #include <unistd.h>
 
-namespace raftarium::lesson {
+namespace raftarium::control {
 namespace {
 
 constexpr std::int64_t kSnapshotTimeoutMs = 20'000;
 constexpr int kFillers = 8;
 
 // Writes from several threads, because sequential puts would each wait for their own fsync.
-base::Result<Response> fillKeys(client::EtcdClient& client, const ClientRequest& request) {
+base::Result<ClientResponse> fillKeys(client::EtcdClient& client, const ClientRequest& request) {
     const std::string value(static_cast<std::size_t>(std::min<std::int64_t>(request.bytes, 1'000'000)), 'x');
     std::atomic<std::int64_t> next{0};
     std::mutex mutex;
@@ -46,10 +46,10 @@ base::Result<Response> fillKeys(client::EtcdClient& client, const ClientRequest&
     for (int i = 0; i < kFillers; ++i) threads.emplace_back(work);
     for (std::thread& thread : threads) thread.join();
     if (!failed) return failed.error();
-    return Response{std::string(), revision};
+    return ClientResponse{std::string(), revision};
 }
 
-base::Result<Response> transact(const client::ClientOptions& options, const ClientRequest& request) {
+base::Result<ClientResponse> transact(const client::ClientOptions& options, const ClientRequest& request) {
     client::KeyWriter writer(options);
     base::Status done;
     for (const auto& [key, value] : request.writes) {
@@ -58,36 +58,37 @@ base::Result<Response> transact(const client::ClientOptions& options, const Clie
         if (done) done = writer.add(std::move(write));
     }
     if (done) done = writer.finish();
-    if (done) return Response{std::int64_t{1}, writer.revision()};
-    if (done.error().code == base::Errc::aborted) return Response{std::int64_t{0}};
+    if (done) return ClientResponse{std::int64_t{1}, writer.revision()};
+    if (done.error().code == base::Errc::aborted) return ClientResponse{std::int64_t{0}};
     return done.error();
 }
 
-base::Result<Response> getKey(client::EtcdClient& client, const ClientRequest& request) {
+base::Result<ClientResponse> getKey(client::EtcdClient& client, const ClientRequest& request) {
     client::RangeOptions range;
     range.serializable = request.serializable;
     range.revision = request.revision;
     const auto found = client.range(request.key, range);
     if (!found) return found.error();
-    return Response{found->kvs.empty() ? std::string() : found->kvs.front().value, found->header.revision};
+    return ClientResponse{found->kvs.empty() ? std::string() : found->kvs.front().value, found->header.revision};
 }
 
-base::Result<Response> deleteKeys(client::EtcdClient& client, const ClientRequest& request) {
+base::Result<ClientResponse> deleteKeys(client::EtcdClient& client, const ClientRequest& request) {
     const auto [key, rangeEnd] = request.keyRange();
     const auto deleted = client.remove(key, rangeEnd);
     if (!deleted) return deleted.error();
-    return Response{std::string(), deleted->header.revision};
+    return ClientResponse{std::string(), deleted->header.revision};
 }
 
 // The client chooses the ID, so if the lease already exists, an earlier try succeeded and its response was lost.
-base::Result<Response> grantLease(client::EtcdClient& client, const ClientRequest& request) {
+base::Result<ClientResponse> grantLease(client::EtcdClient& client, const ClientRequest& request) {
     const auto lease = client.leaseGrant(request.number, request.lease);
     if (!lease && !isApiError(lease.error(), base::ApiError::leaseExists)) return lease.error();
-    return Response{base::hexId(static_cast<std::uint64_t>(request.lease))};
+    return ClientResponse{base::hexId(static_cast<std::uint64_t>(request.lease))};
 }
 
 // Discards the snapshot if `name` is empty.
-base::Result<Response> saveSnapshot(client::EtcdClient& client, const std::string& directory, const std::string& name) {
+base::Result<ClientResponse> saveSnapshot(client::EtcdClient& client, const std::string& directory,
+                                          const std::string& name) {
     if (name.find('/') != std::string::npos)  // from a placeholder
         return base::Error{base::Errc::invalidArgument, "the file name \"" + name + "\" must not contain a slash"};
     const std::string path = name.empty() ? std::string() : directory + "/" + name;
@@ -103,18 +104,18 @@ base::Result<Response> saveSnapshot(client::EtcdClient& client, const std::strin
         kSnapshotTimeoutMs);
     if (!saved) return saved.error();
     if (!path.empty() && !file.flush()) return base::Error{base::Errc::ioError, "cannot write " + path};
-    return Response{static_cast<std::int64_t>(bytes)};
+    return ClientResponse{static_cast<std::int64_t>(bytes)};
 }
 
 }  // namespace
 
-base::Result<Response> sendRequest(const ClientRequest& request, const client::ClientOptions& options,
-                                   const std::string& directory) {
+base::Result<ClientResponse> sendRequest(const ClientRequest& request, const client::ClientOptions& options,
+                                         const std::string& directory) {
     using enum ClientRequest::Verb;
     if (request.verb == txn) return transact(options, request);
     if (request.verb == role || request.verb == user || request.verb == auth) {
         if (auto sent = sendAuthRequest(request, options); !sent) return sent.error();
-        return Response{};
+        return ClientResponse{};
     }
     const auto client = client::EtcdClient::create(options);
     if (request.verb == get) return getKey(*client, request);
@@ -124,16 +125,16 @@ base::Result<Response> sendRequest(const ClientRequest& request, const client::C
     if (request.verb == save) return saveSnapshot(*client, directory, request.name);
     if (request.verb == compact) {
         if (auto compacted = client->compact(request.revision, false); !compacted) return compacted.error();
-        return Response{};
+        return ClientResponse{};
     }
     if (request.verb == put) {
         const auto written = client->put(request.key, request.value);
         if (!written) return written.error();
-        return Response{std::string(), written->header.revision};
+        return ClientResponse{std::string(), written->header.revision};
     }
     const auto status = client->status();
     if (!status) return status.error();
-    return Response{request.verb == size ? status->dbSize : status->dbSizeInUse};
+    return ClientResponse{request.verb == size ? status->dbSize : status->dbSizeInUse};
 }
 
-}  // namespace raftarium::lesson
+}  // namespace raftarium::control

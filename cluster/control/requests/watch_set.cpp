@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/lesson/watch_set.h"
+#include "cluster/control/requests/watch_set.h"
 
 #include <chrono>
 
-namespace raftarium::lesson {
+namespace raftarium::control {
 
 void WatchSet::create(const std::string& name, const ClientRequest& request, client::ClientOptions options) {
     auto watch = std::make_shared<Watch>();
@@ -30,7 +30,7 @@ void WatchSet::create(const std::string& name, const ClientRequest& request, cli
     m_watches[name] = std::move(watch);
 }
 
-base::Result<Response> WatchSet::control(const ClientRequest& request, std::int64_t timeoutMs) {
+base::Result<ClientResponse> WatchSet::control(const ClientRequest& request, std::int64_t timeoutMs) {
     std::shared_ptr<Watch> watch;
     {
         const std::lock_guard lock(m_mutex);
@@ -44,14 +44,14 @@ base::Result<Response> WatchSet::control(const ClientRequest& request, std::int6
         std::unique_lock lock(watch->mutex);
         if (watch->changed.wait_for(lock, std::chrono::milliseconds(timeoutMs),
                                     [&] { return watch->events >= request.number; }))
-            return Response{watch->events};
+            return ClientResponse{watch->events};
         return base::Error{base::Errc::timeout, "the watch \"" + request.name + "\" received " +
                                                     std::to_string(watch->events) + " events instead of " +
                                                     std::to_string(request.number)};
     }
     if (request.verb != ClientRequest::Verb::cancel)
         watch->handle->setPaused(request.verb == ClientRequest::Verb::hold);
-    return Response{};
+    return ClientResponse{};
 }
 
-}  // namespace raftarium::lesson
+}  // namespace raftarium::control
