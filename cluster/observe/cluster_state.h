@@ -61,6 +61,8 @@ struct NodeState {
     TimeNs deadlineSetNs = 0;
     std::optional<VoteTally> tally;  // while candidate
     LogView log;
+    LogEntry overwritten;            // the newest write that a leader replaced in this log
+    TimeNs overwrittenNs = 0;        // 0 if there is none
     std::vector<Progress> progress;  // leader only
     Configuration configuration;
     std::int64_t revision = 0, compactRevision = 0;
@@ -94,6 +96,7 @@ struct ClientCall {
     std::int64_t revision = 0;
     std::string error;
     NodeId forwardedTo = 0;
+    bool named = false;  // one of ClusterState::clients sent it
     friend bool operator==(const ClientCall&, const ClientCall&) = default;
 };
 
@@ -101,6 +104,7 @@ struct ClusterState {
     TimeNs nowNs = 0;  // of the last event in it
     std::map<NodeId, NodeState> nodes;
     std::map<std::uint64_t, ClientCall> calls;  // open, and the last 256 that ended, for 5 s
+    std::vector<ClientStatus> clients;          // in the order of their first request
     std::uint64_t term = 0;                     // highest known
     NodeId leader = 0;                          // of that term, 0 = none known
     std::uint64_t commitIndex = 0;              // highest known

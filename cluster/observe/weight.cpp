@@ -27,6 +27,7 @@ struct WeightVisitor {
     Weight operator()(const PaceChanged&) const { return Weight::meaningful; }
     Weight operator()(const DiskChanged&) const { return Weight::meaningful; }
     Weight operator()(const Holds&) const { return Weight::meaningful; }
+    Weight operator()(const Shared<ClientStatus>&) const { return Weight::message; }
     Weight operator()(const KeyRead&) const { return Weight::message; }
     Weight operator()(const AlarmChanged&) const { return Weight::meaningful; }
     Weight operator()(const Compacted&) const { return Weight::meaningful; }

@@ -5,6 +5,7 @@
 // the codec (codec.h) carries them.
 #pragma once
 
+#include "cluster/telemetry/client_status.h"
 #include "cluster/telemetry/events.h"
 #include "cluster/telemetry/full_state.h"
 #include "cluster/telemetry/supervisor_events.h"
@@ -20,7 +21,8 @@ using EventVariant =
                  LogTruncated, LogCompacted, WalSynced, CommitAdvanced, Applied, ProgressChanged, ConfigurationChanged,
                  SnapshotProgress, KeyChanged, WatcherMoved, WatchDelivered, LeaseChanged, Compacted, AlarmChanged,
                  ClientRequest, FaultsChanged, PaceChanged, Lifecycle, Lost, ActionTaken, RuleFired, ReadServed,
-                 DiskChanged, KeyRead, WalWritten, BackendSaved, WatcherAdvanced, WatchQueue, Holds>;
+                 DiskChanged, KeyRead, WalWritten, BackendSaved, WatcherAdvanced, WatchQueue, Holds,
+                 Shared<ClientStatus>>;
 
 // Copied, moved and destroyed in one place: the code for so many alternatives takes the compiler seconds, which every
 // source that keeps events would spend again.

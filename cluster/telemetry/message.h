@@ -40,6 +40,7 @@ struct Message {
     NodeId from = 0, to = 0;
     std::uint64_t term = 0, logTerm = 0, index = 0, commit = 0, rejectHint = 0;
     bool reject = false, preVote = false, transfer = false;
+    bool confirmsRead = false;  // a heartbeat or its response that carries a ReadIndex request
     std::uint32_t entryCount = 0;
     std::uint64_t firstEntry = 0, lastEntryTerm = 0;
     std::uint32_t bytes = 0;  // encoded

@@ -139,6 +139,10 @@ inline std::string keyPreview(std::string_view key) {
 }
 inline std::string valuePreview(std::string_view value) { return std::string(value.substr(0, kOperationPreviewBytes)); }
 
+inline bool changesKeys(OperationKind kind) {
+    return kind == OperationKind::put || kind == OperationKind::deleteRange || kind == OperationKind::txn;
+}
+
 inline bool isMemberChange(OperationKind kind) {
     return kind >= OperationKind::addMember && kind <= OperationKind::updateMember;
 }

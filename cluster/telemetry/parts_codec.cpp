@@ -49,6 +49,7 @@ void toProto(const Message& message, v1::MessageInfo& out) {
     out.set_last_entry_term(message.lastEntryTerm);
     out.set_bytes(message.bytes);
     out.set_transfer(message.transfer);
+    out.set_confirms_read(message.confirmsRead);
 }
 
 Message fromProto(const v1::MessageInfo& in) {
@@ -66,6 +67,7 @@ Message fromProto(const v1::MessageInfo& in) {
     out.reject = in.reject();
     out.preVote = isPreVote(in.type());
     out.transfer = in.transfer();
+    out.confirmsRead = in.confirms_read();
     out.entryCount = in.entry_count();
     out.firstEntry = in.first_entry();
     out.lastEntryTerm = in.last_entry_term();

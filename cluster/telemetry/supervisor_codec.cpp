@@ -4,13 +4,70 @@
 #include "cluster/telemetry/codec.h"
 #include "cluster/telemetry/codec_enums.h"
 #include "cluster/telemetry/old_summaries.h"
+#include "cluster/telemetry/operation_codec.h"
 
 #include <utility>
 #include <variant>
 
 namespace raftarium::telemetry {
 
+namespace {
+
+using ClientRecord = trace::v1::ClientStatus;
+
+void encodeClient(const ClientStatus& client, ClientRecord& out) {
+    out.set_name(client.name);
+    out.set_node_id(client.node);
+    out.set_sent_ns(client.sentNs);
+    out.set_changed_ns(client.changedNs);
+    out.set_verb(static_cast<ClientRecord::Verb>(client.verb));
+    toProto(client.operation, *out.mutable_operation());
+    out.set_serializable(client.serializable);
+    out.set_phase(static_cast<ClientRecord::Phase>(client.phase));
+    out.set_revision(client.revision);
+    for (const BasicOperation& result : client.results) toProto(Operation(result), *out.add_results());
+    out.set_count(client.count);
+    out.set_error(client.error);
+    out.set_request_id(client.findings.requestId);
+    out.set_entry_index(client.findings.entryIndex);
+    out.set_entry_term(client.findings.entryTerm);
+    out.set_appended_by(client.findings.appendedBy);
+    out.set_fate(static_cast<ClientRecord::EntryFate>(client.findings.fate));
+    out.set_key_revision(client.findings.keyRevision);
+}
+
+// A client in a phase that only a newer version knows is not shown.
+ClientStatus decodeClient(const ClientRecord& in) {
+    ClientStatus client;
+    client.name = in.name();
+    client.node = in.node_id();
+    client.sentNs = in.sent_ns();
+    client.changedNs = in.changed_ns();
+    if (ClientRecord::Verb_IsValid(in.verb())) client.verb = static_cast<ClientVerb>(in.verb());
+    client.operation = fromProto(in.operation(), {});
+    client.serializable = in.serializable();
+    client.phase = ClientRecord::Phase_IsValid(in.phase()) ? static_cast<ClientPhase>(in.phase()) : ClientPhase::gone;
+    client.revision = in.revision();
+    for (const v1::Operation& result : in.results()) client.results.push_back(fromProto(result, {}));
+    client.count = in.count();
+    client.error = in.error();
+    client.findings = {in.request_id(),
+                       in.entry_index(),
+                       in.entry_term(),
+                       in.appended_by(),
+                       ClientRecord::EntryFate_IsValid(in.fate()) ? static_cast<EntryFate>(in.fate()) : EntryFate::open,
+                       in.key_revision()};
+    return client;
+}
+
+}  // namespace
+
 bool encodeSupervisorEvent(const Event& event, trace::v1::TraceRecord& out) {
+    if (const auto* client = std::get_if<Shared<ClientStatus>>(&event.kind)) {
+        out.mutable_client()->set_at_ns(event.atNs);
+        encodeClient(**client, *out.mutable_client());
+        return true;
+    }
     if (const auto* process = std::get_if<ProcessChanged>(&event.kind)) {
         trace::v1::ProcessChanged& record = *out.mutable_process();
         record.set_at_ns(event.atNs);
@@ -65,6 +122,9 @@ bool decodeSupervisorEvent(const trace::v1::TraceRecord& in, Event& out) {
                                fromProto(record.outcome(), ActionOutcome::done), record.error()}};
             return true;
         }
+        case trace::v1::TraceRecord::kClient:
+            out = {in.client().at_ns(), 0, 0, Shared<ClientStatus>(decodeClient(in.client()))};
+            return true;
         default:
             return false;
     }

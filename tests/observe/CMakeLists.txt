@@ -6,7 +6,8 @@ target_precompile_headers(raftarium_synthetic REUSE_FROM raftarium_base)
 target_include_directories(raftarium_synthetic PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(raftarium_synthetic PUBLIC raftarium_observe PRIVATE raftarium_warnings)
 
-raftarium_tests(observe LABEL unit SOURCES random_telemetry.cpp test_causes.cpp test_checks.cpp test_decode.cpp test_feed.cpp test_history.cpp test_history_copy.cpp test_reduce.cpp
+raftarium_tests(observe LABEL unit SOURCES random_telemetry.cpp test_causes.cpp test_checks.cpp test_decode.cpp test_feed.cpp test_history.cpp test_history_copy.cpp test_named_clients.cpp
+  test_reduce.cpp
   test_shared_map.cpp test_storage_causes.cpp test_watch_model.cpp
   test_disk_model.cpp
   test_facets.cpp test_inferred_checks.cpp test_recorded_evidence.cpp

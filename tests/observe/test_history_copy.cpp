@@ -96,6 +96,9 @@ void TestHistoryCopy::valuesAreLeftOut() {
     ClientRequest request;
     request.requestId = 7;
     request.operation = parseOldSummary("put card = secret-3 lease 12");
+    ClientStatus client;
+    client.results = {{.kind = OperationKind::put, .key = "card", .value = "secret-7"}};
+    client.operation = Operation(client.results.front());
     const std::vector<Event> events{
         {1, 1, 1, Shared<FullState>(full)},
         {2, 1, 2, request},
@@ -108,7 +111,8 @@ void TestHistoryCopy::valuesAreLeftOut() {
          ActionTaken{"raftariumctl cluster attach 7b card secret-5",
                      R"({"action":"putWithLease","key":"card","lease":"7b","value":"secret-5"})", "app",
                      telemetry::ActionOutcome::done, ""}},
-        {7, 0, 0, ActionTaken{"put card secret-6, which is very long", "", "app", telemetry::ActionOutcome::done, ""}}};
+        {7, 0, 0, ActionTaken{"put card secret-6, which is very long", "", "app", telemetry::ActionOutcome::done, ""}},
+        {8, 0, 0, Shared<ClientStatus>(client)}};
     for (const bool stripped : {false, true}) {
         History history;
         history.append(events);
@@ -117,7 +121,7 @@ void TestHistoryCopy::valuesAreLeftOut() {
         QVERIFY(done.ok() && *done);
         const QByteArray bytes = allRecords();
         // Each of the three operations is stored twice: as fields and as a summary.
-        QCOMPARE(bytes.count("secret-"), stripped ? 0 : 12);
+        QCOMPARE(bytes.count("secret-"), stripped ? 0 : 14);
         QVERIFY(bytes.contains("card"));
         const auto read = readTrace(path());
         QVERIFY(read.ok());

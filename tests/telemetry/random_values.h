@@ -43,6 +43,9 @@ constexpr CompareTarget lastOf(CompareTarget) { return CompareTarget::lease; }
 constexpr CompareResult lastOf(CompareResult) { return CompareResult::notEqual; }
 constexpr ReadOutcome lastOf(ReadOutcome) { return ReadOutcome::future; }
 constexpr WalRecordType lastOf(WalRecordType) { return WalRecordType::snapshot; }
+constexpr ClientVerb lastOf(ClientVerb) { return ClientVerb::backup; }
+constexpr ClientPhase lastOf(ClientPhase) { return ClientPhase::disconnected; }
+constexpr EntryFate lastOf(EntryFate) { return EntryFate::overwritten; }
 constexpr Rule lastOf(Rule) { return Rule::successorHasAll; }
 
 class RandomValues {
@@ -119,9 +122,9 @@ private:
     }
     void fill(Message& value) {
         auto& [key, kind, type, from, to, term, logTerm, index, commit, rejectHint, reject, preVote, transfer,
-               entryCount, firstEntry, lastEntryTerm, bytes] = value;
-        all(key, type, from, to, term, logTerm, index, commit, rejectHint, reject, transfer, entryCount, firstEntry,
-            lastEntryTerm, bytes);
+               confirmsRead, entryCount, firstEntry, lastEntryTerm, bytes] = value;
+        all(key, type, from, to, term, logTerm, index, commit, rejectHint, reject, transfer, confirmsRead, entryCount,
+            firstEntry, lastEntryTerm, bytes);
         if (m_rng.chance(0.8)) type = static_cast<std::uint8_t>(m_rng.below(20));
         kind = messageKindOf(type, reject);
         preVote = isPreVote(type);
@@ -216,6 +219,14 @@ private:
     void fill(ActionTaken& value) {
         auto& [line, json, by, outcome, error] = value;
         all(line, json, by, outcome, error);
+    }
+    void fill(ClientStatus& value) {
+        auto& [name, node, sentNs, changedNs, verb, operation, serializable, phase, revision, results, count, error,
+               findings] = value;
+        auto& [requestId, entryIndex, entryTerm, appendedBy, fate, keyRevision] = findings;
+        all(name, node, sentNs, changedNs, verb, serializable, phase, revision, results, count, error);
+        all(requestId, entryIndex, entryTerm, appendedBy, fate, keyRevision);
+        operation = Operation(make<BasicOperation>());
     }
     void fill(RoleChanged& value) {
         auto& [role, term, leader, cause, causedBy] = value;

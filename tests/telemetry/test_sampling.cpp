@@ -21,7 +21,7 @@ private slots:
             SnapshotProgress{},  WatcherMoved{},  ConfigurationChanged{}, LeaseChanged{}, Compacted{},
             AlarmChanged{},      FaultsChanged{}, PaceChanged{},          Lifecycle{},    Lost{},
             ActionTaken{},       DiskChanged{},   WalWritten{},           BackendSaved{}, WatcherAdvanced{},
-            WatchQueue{},        Holds{}};
+            WatchQueue{},        Holds{},         Shared<ClientStatus>{}};
         const EventKind others[] = {MessageSent{},   MessageReceived{}, MessageDropped{}, MessageDelayed{},
                                     ClientRequest{}, KeyChanged{},      WatchDelivered{}, RuleFired{},
                                     ReadServed{},    KeyRead{}};

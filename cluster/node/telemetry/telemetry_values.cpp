@@ -50,6 +50,8 @@ telemetry::Message valueOf(const raft::Message& message, const telemetry::Messag
     out.reject = message.reject;
     out.preVote = telemetry::isPreVote(type);
     out.transfer = message.type == raft::MessageType::vote && message.context.view() == kTransferContext;
+    out.confirmsRead = !message.context.view().empty() && (out.kind == telemetry::MessageKind::heartbeat ||
+                                                           out.kind == telemetry::MessageKind::heartbeatAck);
     out.entryCount = static_cast<std::uint32_t>(message.entries.size());
     if (!message.entries.empty()) {
         out.firstEntry = message.entries.front().index;

@@ -96,6 +96,7 @@ void reduce(ClusterState& state, const Event& event) {
     if (isClusterReset(event)) forgetData(state);
     // What came of an action is told by the events that follow; it may be about no node at all.
     if (std::holds_alternative<ActionTaken>(event.kind)) return;
+    if (const auto* client = std::get_if<Shared<ClientStatus>>(&event.kind)) return reduceClient(state, **client);
     auto [it, isNew] = state.nodes.try_emplace(event.node);
     NodeState& node = it->second;
     if (isNew) {
@@ -111,6 +112,7 @@ void reduce(ClusterState& state, const Event& event) {
         node.known = true;
     std::visit([&](const auto& kind) { reducePart(state, node, event, kind); }, event.kind);
     reduceStorage(node, event);
+    followClients(state, node, event);
     if (state.nowNs - state.sweptNs >= kSweepPeriod) {
         state.sweptNs = state.nowNs;
         sweepCalls(state);

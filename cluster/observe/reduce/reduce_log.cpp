@@ -18,6 +18,17 @@ void dropFrom(LogView& log, std::uint64_t index) {
         log.entries.keepFirst(index - log.entries.front().index);
 }
 
+void rememberOverwritten(NodeState& node, std::uint64_t fromIndex, TimeNs atNs) {
+    for (std::uint64_t index = node.log.lastIndex; index >= fromIndex; --index) {
+        const LogEntry* entry = node.log.find(index);
+        if (entry == nullptr) return;
+        if (!changesKeys(entry->operation->kind)) continue;
+        node.overwritten = *entry;
+        node.overwrittenNs = atNs;
+        return;
+    }
+}
+
 void appendEntries(LogView& log, const std::vector<LogEntry>& entries) {
     for (const auto& entry : entries) {
         // Entries that were not sent to us leave a gap: what is before it is let go, the view stays gapless.
@@ -56,7 +67,8 @@ void reducePart(ClusterState&, NodeState& node, const Event&, const LogAppended&
     log.lastIndex = appended.lastIndex;
 }
 
-void reducePart(ClusterState&, NodeState& node, const Event&, const LogTruncated& cut) {
+void reducePart(ClusterState&, NodeState& node, const Event& event, const LogTruncated& cut) {
+    rememberOverwritten(node, cut.fromIndex, event.atNs);
     LogView& log = node.log;
     dropFrom(log, cut.fromIndex);
     const std::uint64_t last = cut.fromIndex == 0 ? 0 : cut.fromIndex - 1;

@@ -61,6 +61,12 @@ inline void reducePart(ClusterState&, NodeState&, const Event&, const MessageRec
 inline void reducePart(ClusterState&, NodeState&, const Event&, const MessageDropped&) {}
 inline void reducePart(ClusterState&, NodeState&, const Event&, const MessageDelayed&) {}
 
+// reduce_clients.cpp
+void reduceClient(ClusterState& state, ClientStatus client);
+// Updates the named clients' findings after `event` was applied to `node`.
+void followClients(ClusterState& state, const NodeState& node, const Event& event);
+inline void reducePart(ClusterState&, NodeState&, const Event&, const ClientStatus&) {}
+
 // reduce_store.cpp
 void reducePart(ClusterState&, NodeState&, const Event&, const KeyChanged&);
 void reducePart(ClusterState&, NodeState&, const Event&, const WatcherMoved&);

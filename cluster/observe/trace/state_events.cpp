@@ -19,6 +19,7 @@ std::vector<Event> eventsOf(const ClusterState& state, TimeNs at) {
             events.push_back(
                 {at - 1, id, 0, ProcessChanged{node.process, node.name, 0, node.exitSignal, node.processText}});
     }
+    for (const ClientStatus& client : state.clients) events.push_back({at - 1, 0, 0, Shared<ClientStatus>(client)});
     std::stable_sort(events.begin(), events.end(), [](const Event& a, const Event& b) { return a.atNs < b.atNs; });
     return events;
 }

@@ -95,6 +95,12 @@ public:
         return m_writer->add(node, stripped);
     }
     base::Status add(const Event& event) override {
+        if (const auto* status = std::get_if<Shared<ClientStatus>>(&event.kind)) {
+            ClientStatus client = **status;
+            client.operation = redacted(client.operation);
+            for (BasicOperation& result : client.results) redactOperation(result);
+            return m_writer->add({event.atNs, 0, 0, Shared<ClientStatus>(std::move(client))});
+        }
         const auto* action = std::get_if<ActionTaken>(&event.kind);
         // Of a large value only the beginning of the line is there, and no JSON.
         if (!action || (!action->json.empty() && action->json.find("\"value\":") == std::string::npos))
