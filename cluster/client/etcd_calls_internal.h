@@ -81,20 +81,23 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
     Tries tries(endpoints, options.requestTimeoutMs, retry, kAnybodyMayAsk<Request>);
     const bool requiresLeader = tries.hasOthers() && needsLeader(request);
     base::Error last;
+    std::atomic<bool> stopped = false;
+    const std::stop_callback stopDialing(options.stop, [&stopped] { stopped = true; });
     for (bool first = true;; first = false) {
-        const auto endpoint = endpoints.choose(options.dialTimeoutMs);
+        const auto endpoint = endpoints.choose(options.dialTimeoutMs, &stopped);
         if (!endpoint.ok()) return first ? endpoint.error() : last;
         Response response;
         const auto stub = Service::NewStub((*endpoint)->channel);
-        const grpc::Status status =
-            endpoints.session().run((*endpoint)->channel, tries.timeoutMs(),
-                                    [&](grpc::ClientContext& context) {
-                                        if (requiresLeader) Session::requireLeader(context);
-                                        if (options.background)
-                                            context.AddMetadata(telemetry::kBackgroundMetadata, "true");
-                                        return (*stub.*method)(&context, request, &response);
-                                    },
-                                    kAnybodyMayAsk<Request>);
+        const grpc::Status status = endpoints.session().run(
+            (*endpoint)->channel, tries.timeoutMs(),
+            [&](grpc::ClientContext& context) {
+                if (requiresLeader) Session::requireLeader(context);
+                if (options.background) context.AddMetadata(telemetry::kBackgroundMetadata, "true");
+                if (options.onSend) options.onSend();
+                const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
+                return (*stub.*method)(&context, request, &response);
+            },
+            kAnybodyMayAsk<Request>);
         if constexpr (requires { response.header().cluster_id(); }) {
             // A proxy may forward each request on one connection to a different server.
             if (status.ok() && endpoints.group() && endpoints.group()->isOtherCluster(response.header().cluster_id()))

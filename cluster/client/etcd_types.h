@@ -7,6 +7,8 @@
 #include "cluster/client/credentials.h"
 
 #include <cstdint>
+#include <functional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -110,6 +112,8 @@ struct WatchOptions {
     bool prevKv = false, progressNotify = false;
     bool requireLeader = false;  // continue at another endpoint if this one has lost the leader
     std::int64_t watchId = 0;    // by which the server is to know it; 0: the server chooses
+    // Called on the watch's thread whenever a server has created the watcher, and whenever its stream breaks.
+    std::function<void(bool connected)> onConnection = {};
 };
 
 struct ClientOptions {
@@ -119,8 +123,10 @@ struct ClientOptions {
     std::int64_t dialTimeoutMs = 2000;
     std::int64_t requestTimeoutMs = 5000;
     Credentials credentials = {};
-    bool pings = true;        // an EtcdClient asks a silent server for a sign of life
-    bool background = false;  // the app reads for its own panels, so the Store view does not animate these reads
+    bool pings = true;          // an EtcdClient asks a silent server for a sign of life
+    bool background = false;    // the app reads for its own panels, so the Store view does not animate these reads
+    std::stop_token stop = {};  // cancels unary calls
+    std::function<void()> onSend = {};  // a unary call has a connection, so from now on it may take effect
 };
 
 }  // namespace raftarium::client

@@ -78,6 +78,7 @@ public:
             const End end = follow(**endpoint);
             reason = end.error;
             if (end.final) break;
+            if (!m_stop && m_options.onConnection) m_options.onConnection(false);
             m_endpoints->avoid(*endpoint);  // it may be stopping
             if (!m_created && failures >= 2 && Steady::now() >= giveUpAt) break;
         }
@@ -176,6 +177,7 @@ private:
             remember(update);
             const bool repeated = update.created && m_created;
             m_created = m_created || update.created;
+            if (!m_stop && update.created && !over && m_options.onConnection) m_options.onConnection(true);
             if (!m_stop && !repeated && m_onUpdate) m_onUpdate(std::move(update));
             if (over || m_stop) {
                 context.TryCancel();

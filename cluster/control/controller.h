@@ -32,6 +32,8 @@ public:
     virtual ClusterStatus status() = 0;
     // Returns when it is done. Node names are checked: the error lists the ones there are.
     virtual base::Result<ActionOutcome> apply(const Action& action) = 0;
+    // Passes the status of a named client to all observers of the cluster.
+    virtual void reportClient(const observe::Event& /*status*/) {}
     // The messages that running nodes hold (HoldLink), of each sender in the order sent.
     virtual base::Result<std::vector<observe::Message>> held() = 0;
 

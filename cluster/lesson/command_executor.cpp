@@ -19,8 +19,7 @@ namespace raftarium::lesson {
 namespace {
 
 constexpr std::int64_t kResponseTimeoutMs = 20'000;
-constexpr std::int64_t kRefusalTimeoutMs = 4'000;  // no response for this long counts as the expected failure
-constexpr std::int64_t kConnectTimeoutMs = 10'000;
+constexpr std::int64_t kRefusalTimeoutMs = 4'000;         // no response for this long counts as the expected failure
 constexpr std::int64_t kBackgroundTimeoutMs = 3'600'000;  // a class may discuss a hanging request for a long time
 constexpr std::chrono::milliseconds kRetryInterval{200};
 constexpr std::chrono::milliseconds kStartTimeout{10'000}, kStartPollInterval{20};
@@ -85,6 +84,7 @@ CommandResult CommandExecutor::execute(Command command) {
     const std::lock_guard lock(m_mutex);
     m_stalled |= isActionOf<control::StallBackend, control::StallCatchUp, control::StallCompaction>(command);
     if (hasVerb(command, {ClientRequest::Verb::grant})) std::get<ClientRequest>(command.body).lease = newLeaseId();
+    if (hasVerb(command, {ClientRequest::Verb::watch})) std::get<ClientRequest>(command.body).name = command.resultName;
     // Commands that are retried when a node is not ready need not wait for it, and neither do those that start nodes.
     const bool isRetried = command.request() != nullptr && !command.background && !command.refused;
     if (!isRetried && !isActionOf<control::StartNode, control::StartAll>(command)) awaitStartingNodes(*m_cluster);
@@ -124,33 +124,10 @@ std::vector<std::string> CommandExecutor::backgroundErrors() const {
 
 base::Result<control::ClientResponse> CommandExecutor::executeOnce(const Command& command, std::int64_t timeoutMs) {
     if (const auto* schedule = std::get_if<PlaySchedule>(&command.body)) return play(*schedule);
-    if (const ClientRequest* request = command.request()) return send(*request, command.resultName, timeoutMs);
-    const auto applied = m_cluster->apply(std::get<control::Action>(command.body));
+    if (const ClientRequest* request = command.request()) return m_clients.send(*request, timeoutMs);
+    const auto applied = m_clients.apply(std::get<control::Action>(command.body));
     if (!applied) return applied.error();
     return Response{std::string(), applied->revision};
-}
-
-base::Result<control::ClientResponse> CommandExecutor::send(const ClientRequest& request, const std::string& resultName,
-                                                            std::int64_t timeoutMs) {
-    using enum ClientRequest::Verb;
-    if (request.verb == hold || request.verb == read || request.verb == await || request.verb == cancel)
-        return m_watches.control(request, timeoutMs);
-    const control::ClusterStatus status = m_cluster->status();
-    const auto node =
-        std::ranges::find_if(status.nodes, [&](const auto& one) { return one.spec.name == request.node; });
-    if (node == status.nodes.end())
-        return base::Error{base::Errc::notFound, "cannot send a request to \"" + request.node + "\": no such member"};
-    client::ClientOptions options;
-    options.endpoints = {node->spec.clientUrl()};
-    options.requestTimeoutMs = timeoutMs;
-    options.dialTimeoutMs = std::min(timeoutMs, kConnectTimeoutMs);
-    options.credentials = status.spec.credentials();
-    options.credentials.user = request.asUser;
-    options.credentials.password = request.password;
-    if (request.noCertificate) options.credentials.certFile = options.credentials.keyFile = std::string();
-    if (request.verb != watch) return sendRequest(request, options, status.spec.directory);
-    m_watches.create(resultName, request, std::move(options));
-    return Response{resultName};
 }
 
 // Continues the current schedule if possible, and otherwise starts the requested one from its beginning.

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// CommandExecutor runs a lesson's commands on a live cluster. It owns the lesson's watches, its background commands and
+// CommandExecutor runs a lesson's commands on a live cluster. It owns the lesson's clients, its background commands and
 // the schedule that is being played.
 #pragma once
 
 #include "cluster/control/controller.h"
-#include "cluster/control/requests/watch_set.h"
+#include "cluster/control/requests/named_clients.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/lesson/command.h"
 
@@ -42,13 +42,12 @@ private:
 
     void executeInBackground(const Command& command);
     base::Result<Response> executeOnce(const Command& command, std::int64_t timeoutMs);
-    base::Result<Response> send(const ClientRequest& request, const std::string& resultName, std::int64_t timeoutMs);
     base::Result<Response> play(const PlaySchedule& play);
 
     const std::shared_ptr<control::Cluster> m_cluster;
     const std::int64_t m_retryForMs;
     std::mutex m_mutex;  // held during execute()
-    control::WatchSet m_watches;
+    control::NamedClients m_clients{m_cluster};
     std::vector<std::thread> m_background;
     mutable std::mutex m_errorsMutex;
     std::vector<std::string> m_backgroundErrors;

@@ -55,8 +55,8 @@ CommandFields::CommandFields(CommandBody& body) {
         numbers = {&play->steps};
     } else if (auto* request = std::get_if<ClientRequest>(&body)) {
         nodes = {&request->node};
-        strings = {&request->node, &request->name,   &request->key,     &request->value,
-                   &request->role, &request->asUser, &request->password};
+        strings = {&request->node,   &request->name,     &request->key,    &request->value,  &request->role,
+                   &request->asUser, &request->password, &request->client, &request->leaseId};
         numbers = {&request->number, &request->bytes, &request->revision};
         for (auto& [key, value] : request->writes) strings.insert(strings.end(), {&key, &value});
         if (request->compare) {

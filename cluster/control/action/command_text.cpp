@@ -106,6 +106,17 @@ std::string loadCommand(std::string_view cluster, int rate) {
     return "raftariumctl bench put --rate " + std::to_string(rate) + " --cluster " + shellWord(cluster);
 }
 
+std::string etcdctlGet(const client::Servers& servers, std::string_view key, bool serializable) {
+    return etcdctlCall(servers) + " get " + (serializable ? "--consistency=s " : "") +
+           (key.starts_with('-') ? "-- " : "") + shellWord(key);
+}
+
+std::string etcdctlWatch(const client::Servers& servers, std::string_view key, std::int64_t fromRevision) {
+    if (key.starts_with('-')) return {};  // etcdctl would run whatever follows "--" as a program
+    const std::string from = fromRevision > 0 ? "--rev=" + std::to_string(fromRevision) + " " : "";
+    return etcdctlCall(servers) + " watch " + from + shellWord(key);
+}
+
 std::string etcdctlPut(const client::Servers& servers, std::string_view key, std::string_view value) {
     if (!hasNul(key) && !hasNul(value)) return call(servers, "put", {key, value});
     return transaction(servers, {}, "put -- " + goString(key) + " " + goString(value));

@@ -39,6 +39,9 @@ client::Servers serversOf(const ClusterSpec& spec);
 // The beginning of every call: etcdctl --endpoints ... --cacert ...
 // The first endpoint is asked first.
 std::string etcdctlCall(const client::Servers& servers);
+std::string etcdctlGet(const client::Servers& servers, std::string_view key, bool serializable);
+std::string etcdctlWatch(const client::Servers& servers, std::string_view key,
+                         std::int64_t fromRevision);  // 0: from now
 // With a NUL in key or value it is `etcdctl txn`, which reads them from its input.
 std::string etcdctlPut(const client::Servers& servers, std::string_view key, std::string_view value);
 // Deletes the key if it was last changed at `modRevision`, which only a transaction can say; 0: whenever that was.

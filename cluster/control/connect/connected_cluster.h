@@ -28,6 +28,7 @@ public:
     ClusterStatus status() override;
     base::Result<ActionOutcome> apply(const Action& action) override;
     base::Result<std::vector<observe::Message>> held() override { return std::vector<observe::Message>(); }
+    void reportClient(const observe::Event& status) override { m_events.post(status); }
     // A ProcessChanged event is also sent if a member's URL or name changes.
     void onEvent(std::function<void(observe::Event)> callback) override { m_events.onEvent(std::move(callback)); }
     void onEnded(std::function<void()>) override {}

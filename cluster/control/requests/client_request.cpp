@@ -42,6 +42,7 @@ constexpr std::array kRequestForms{
     RequestForm{"del", Verb::del, "del KEY", false},
     RequestForm{"compact", Verb::compact, "compact REVISION", false},
     RequestForm{"cancel", Verb::cancel, "cancel WATCH", false},
+    RequestForm{"renew", Verb::renew, "renew LEASE", false},
 };
 
 base::Error usageError(const RequestForm& form, const std::string& why) {
@@ -67,6 +68,14 @@ bool takeOption(RemainingWords& rest, std::string_view name, std::int64_t& into)
     const bool good = it + 1 != rest.end() && absl::SimpleAtoi(*(it + 1), &into) && into >= 0;
     rest.erase(it, good ? it + 2 : it + 1);
     return good;
+}
+
+// The last word is never the option's name, so that it can still be a value.
+void takeTextOption(RemainingWords& rest, std::string_view name, std::string& into) {
+    const auto it = std::find(rest.begin(), rest.end(), name);
+    if (it == rest.end() || it + 1 == rest.end()) return;
+    into = *(it + 1);
+    rest.erase(it, it + 2);
 }
 
 bool takeFlag(RemainingWords& rest, std::string_view name) {
@@ -129,7 +138,10 @@ bool takeArguments(RemainingWords& rest, ClientRequest& request) {
         return true;
     };
     switch (request.verb) {
+        case Verb::renew:
+            return one(request.leaseId);
         case Verb::put:
+            takeTextOption(rest, "--lease", request.leaseId);
             return one(request.key) && one(request.value);
         case Verb::get: {
             request.serializable = takeFlag(rest, "--serializable");
@@ -190,6 +202,7 @@ base::Result<ClientRequest> parseClientRequest(std::vector<std::string> words, b
                            "unknown client command \"" + verb + "\"; the commands are: " + known};
     }
     request.verb = form->verb;
+    takeTextOption(rest, "--client", request.client);
     if (!takeUserOption(rest, request)) return usageError(*form, "--user needs NAME:PASSWORD");
     if (!takeArguments(rest, request)) return usageError(*form, "missing or invalid argument");
     if (!rest.empty()) return usageError(*form, "\"" + rest.front() + "\" is an unexpected argument");

@@ -3,13 +3,15 @@
 
 // A ClientRequest is a request that a client sends to one node. Lessons write it like this:
 //
-//     at n1 put x 5
+//     at n1 put x 5                          with --lease ID, attaches the key to a lease
+//     at n1 put x 5 --client Bob             any request can name its client (named_clients.h)
 //     at n1 get x as seen                    saves the value, or '' if the key does not exist; the options are
 //                                            --serializable, --revision 7 and --no-certificate
 //     at n1 del x          at n1 del d/*     deletes one key, or all keys with the prefix d/ in one revision
 //     at n1 txn x=6 y=7 if x@12 as done      saves 1 if x has mod revision 12 (@0: does not exist), otherwise 0
 //     at n1 fill data/ 300 1000              writes 300 keys of 1000 bytes each, several at a time
 //     at n1 grant 60 as lease                grants a lease of 60 s and saves its ID
+//     at n1 renew 1a2b                       renews this lease once
 //     at n1 compact 7                        compacts at revision 7 without waiting for the rows to be removed
 //     at n1 size as bytes                    saves the size of the backend; "used" saves the part that is in use
 //     at n1 save all.db as bytes             takes a snapshot and saves its size; the optional file is kept in the
@@ -52,10 +54,13 @@ struct ClientRequest {
         auth,
         del,
         compact,
-        cancel
+        cancel,
+        renew
     };
     Verb verb = Verb::get;
     std::string node;
+    std::string client;      // the name on the stage; may be empty
+    std::string leaseId;     // put and renew: in hex
     std::string name;        // of the watch, role, user or snapshot file
     std::string key, value;  // for `user`, the value is the new password
     bool prefix = false;     // the key was written with a final '*', which has been removed
@@ -70,6 +75,7 @@ struct ClientRequest {
     client::KeyPermission::Access access = client::KeyPermission::Access::read;  // role
     std::string role;                                                            // user; may be empty
     std::string asUser, password;                                                // empty for an anonymous client
+    bool useLogin = false;  // act as the user who is logged in to the app instead
 
     // Returns the key and the range end in the form that etcd's API expects.
     std::pair<std::string, std::string> keyRange() const;

@@ -8,6 +8,7 @@
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/key_writer.h"
 #include "cluster/control/requests/auth_requests.h"
+#include "cluster/control/store/store_actions.h"
 
 #include <algorithm>
 #include <atomic>
@@ -69,7 +70,8 @@ base::Result<ClientResponse> getKey(client::EtcdClient& client, const ClientRequ
     range.revision = request.revision;
     const auto found = client.range(request.key, range);
     if (!found) return found.error();
-    return ClientResponse{found->kvs.empty() ? std::string() : found->kvs.front().value, found->header.revision};
+    if (found->kvs.empty()) return ClientResponse{std::string(), found->header.revision};
+    return ClientResponse{found->kvs.front().value, found->header.revision, found->kvs.front().modRevision};
 }
 
 base::Result<ClientResponse> deleteKeys(client::EtcdClient& client, const ClientRequest& request) {
@@ -77,6 +79,23 @@ base::Result<ClientResponse> deleteKeys(client::EtcdClient& client, const Client
     const auto deleted = client.remove(key, rangeEnd);
     if (!deleted) return deleted.error();
     return ClientResponse{std::string(), deleted->header.revision};
+}
+
+base::Result<ClientResponse> putKey(client::EtcdClient& client, const ClientRequest& request) {
+    const auto lease = request.leaseId.empty() ? std::int64_t{0} : leaseOf(request.leaseId);
+    if (!lease) return lease.error();
+    const auto written = client.put(request.key, request.value, {.lease = *lease});
+    if (!written) return written.error();
+    return ClientResponse{std::string(), written->header.revision};
+}
+
+base::Result<ClientResponse> renewOnce(client::EtcdClient& client, const ClientRequest& request) {
+    const auto lease = leaseOf(request.leaseId);
+    if (!lease) return lease.error();
+    const auto renewed = client.leaseKeepAliveOnce(*lease);
+    if (!renewed) return renewed.error();
+    if (renewed->ttl <= 0) return base::makeError(base::ApiError::leaseNotFound);
+    return ClientResponse{renewed->ttl};
 }
 
 // The client chooses the ID, so if the lease already exists, an earlier try succeeded and its response was lost.
@@ -127,11 +146,8 @@ base::Result<ClientResponse> sendRequest(const ClientRequest& request, const cli
         if (auto compacted = client->compact(request.revision, false); !compacted) return compacted.error();
         return ClientResponse{};
     }
-    if (request.verb == put) {
-        const auto written = client->put(request.key, request.value);
-        if (!written) return written.error();
-        return ClientResponse{std::string(), written->header.revision};
-    }
+    if (request.verb == put) return putKey(*client, request);
+    if (request.verb == renew) return renewOnce(*client, request);
     const auto status = client->status();
     if (!status) return status.error();
     return ClientResponse{request.verb == size ? status->dbSize : status->dbSizeInUse};

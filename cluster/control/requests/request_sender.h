@@ -16,6 +16,7 @@ namespace raftarium::control {
 struct ClientResponse {
     std::variant<std::int64_t, std::string> value;  // what "as NAME" saves
     std::int64_t revision = 0;                      // of the store, or 0 if the response does not include it
+    std::int64_t modRevision = 0;                   // of the key that a read found, or 0 if it found none
 };
 
 // `directory` is where "save" writes its file.

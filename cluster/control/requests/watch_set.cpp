@@ -3,12 +3,22 @@
 
 #include "cluster/control/requests/watch_set.h"
 
+#include "cluster/control/requests/request_status.h"
+
 #include <chrono>
 
 namespace raftarium::control {
 
-void WatchSet::create(const std::string& name, const ClientRequest& request, client::ClientOptions options) {
+WatchSet::~WatchSet() {
+    for (const auto& [name, watch] : m_watches) m_reporter.remove(watch->ticket);
+}
+
+void WatchSet::create(const ClientRequest& request, client::ClientOptions options,
+                      const ClientReporter::Ticket& ticket) {
+    using telemetry::ClientPhase;
+    cancel(request.name);
     auto watch = std::make_shared<Watch>();
+    watch->ticket = ticket;
     // Pings make gRPC enlarge its window, which would let a held watcher catch up while the class discusses it.
     options.pings = false;
     watch->client = client::EtcdClient::create(options);
@@ -16,18 +26,34 @@ void WatchSet::create(const std::string& name, const ClientRequest& request, cli
     client::WatchOptions range;
     range.startRevision = request.revision;
     range.rangeEnd = rangeEnd;
+    range.onConnection = [this, ticket](bool connected) {
+        m_reporter.update(ticket, [connected](auto& status) {
+            status.phase = connected ? ClientPhase::answered : ClientPhase::disconnected;
+        });
+    };
     watch->handle = watch->client->watch(
         key, range,
-        [one = watch.get()](const client::WatchUpdate& update) {
+        [this, one = watch.get()](const client::WatchUpdate& update) {
+            m_reporter.update(one->ticket, [&update](auto& status) { addWatchUpdate(status, update); });
             {
                 const std::lock_guard lock(one->mutex);
                 one->events += static_cast<std::int64_t>(update.events.size());
             }
             one->changed.notify_all();
         },
-        [](const base::Error&) {});
+        [this, ticket](const base::Error& error) {
+            m_reporter.update(ticket, [&error](auto& status) {
+                status.phase = error.code == base::Errc::unavailable ? ClientPhase::notSent : ClientPhase::rejected;
+                status.error = error.text;
+            });
+        });
     const std::lock_guard lock(m_mutex);
-    m_watches[name] = std::move(watch);
+    m_watches[request.name] = std::move(watch);
+}
+
+void WatchSet::cancel(const std::string& name) {
+    const std::lock_guard lock(m_mutex);
+    if (const auto watch = m_watches.extract(name)) m_reporter.remove(watch.mapped()->ticket);
 }
 
 base::Result<ClientResponse> WatchSet::control(const ClientRequest& request, std::int64_t timeoutMs) {
@@ -38,7 +64,6 @@ base::Result<ClientResponse> WatchSet::control(const ClientRequest& request, std
         if (found == m_watches.end())
             return base::Error{base::Errc::notFound, "there is no watch named \"" + request.name + "\""};
         watch = found->second;
-        if (request.verb == ClientRequest::Verb::cancel) m_watches.erase(found);
     }
     if (request.verb == ClientRequest::Verb::await) {
         std::unique_lock lock(watch->mutex);
@@ -49,7 +74,9 @@ base::Result<ClientResponse> WatchSet::control(const ClientRequest& request, std
                                                     std::to_string(watch->events) + " events instead of " +
                                                     std::to_string(request.number)};
     }
-    if (request.verb != ClientRequest::Verb::cancel)
+    if (request.verb == ClientRequest::Verb::cancel)
+        cancel(request.name);
+    else
         watch->handle->setPaused(request.verb == ClientRequest::Verb::hold);
     return ClientResponse{};
 }

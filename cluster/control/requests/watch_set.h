@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// WatchSet holds the watches that a lesson has created, by name, until they are canceled or the lesson ends.
+// WatchSet holds the watches of the named clients until they are canceled, and reports their events.
 #pragma once
 
 #include "cluster/client/etcd_client.h"
+#include "cluster/control/requests/client_reporter.h"
 #include "cluster/control/requests/request_sender.h"
 
 #include <condition_variable>
@@ -18,13 +19,18 @@ namespace raftarium::control {
 
 class WatchSet {
 public:
-    // Handles "watch". An existing watch with this name is replaced.
-    void create(const std::string& name, const ClientRequest& request, client::ClientOptions options);
+    explicit WatchSet(ClientReporter& reporter) : m_reporter(reporter) {}
+    ~WatchSet();
+
+    // Handles "watch". An existing watch with the same name is replaced.
+    void create(const ClientRequest& request, client::ClientOptions options, const ClientReporter::Ticket& ticket);
+    void cancel(const std::string& name);
     // Handles "hold", "read", "await" and "cancel".
     base::Result<ClientResponse> control(const ClientRequest& request, std::int64_t timeoutMs);
 
 private:
     struct Watch {
+        ClientReporter::Ticket ticket;
         std::mutex mutex;
         std::condition_variable changed;
         std::int64_t events = 0;
@@ -32,6 +38,7 @@ private:
         std::unique_ptr<client::WatchHandle> handle;
     };
 
+    ClientReporter& m_reporter;
     std::mutex m_mutex;  // background commands use the set too
     std::map<std::string, std::shared_ptr<Watch>> m_watches;
 };

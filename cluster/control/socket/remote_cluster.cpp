@@ -181,6 +181,14 @@ base::Result<std::vector<observe::Message>> RemoteCluster::held() {
     return messagesFromJson(answer->value("messages", json::array()));
 }
 
+// An older supervisor rejects the report, and then only this handle's observer gets it.
+void RemoteCluster::reportClient(const observe::Event& status) {
+    json request = base::parseLimitedJson<json>(encodeEvent(status));
+    if (!request.is_object()) return;
+    request["op"] = "client";
+    if (!call(request)) m_events.post(status);
+}
+
 void RemoteCluster::onEvent(std::function<void(observe::Event)> callback) { m_events.onEvent(std::move(callback)); }
 void RemoteCluster::onEnded(std::function<void()> callback) { m_events.onEnded(std::move(callback)); }
 

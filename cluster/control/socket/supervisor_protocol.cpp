@@ -378,6 +378,13 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
             asked.done(*action, object.value("by", std::string()), error.empty() ? std::nullopt : std::optional(error));
             return toLine({{"ok", true}});
         }
+        if (op == "client") {
+            const auto event = decodeEvent(request);
+            if (!event || !std::holds_alternative<telemetry::Shared<telemetry::ClientStatus>>(event->kind))
+                return errorLine({Errc::invalidArgument, "the event must be a client's status"});
+            cluster.reportClient(*event);
+            return toLine({{"ok", true}});
+        }
         if (op == "held") {
             const auto messages = cluster.held();
             return messages ? toLine({{"ok", true}, {"messages", messagesToJson(*messages)}})

@@ -12,6 +12,7 @@
 //   supervisor          {"ok":true,"outcome":{...}}
 //   client              {"op":"done","by":"raftariumctl","action":{...},"error":"..."}   what it did without us, and
 //                       why it failed, if it did: answered with "ok", and reported like what we did
+//   client              {"op":"client","event":{...}}         a named client's status, which is sent to all subscribers
 //   client              {"op":"status"} {"op":"held"}         answered with "status":{...}, "messages":[...]
 //                       {"error":{"code":"notFound","text":"there is no node ..."}}
 //   client              {"op":"subscribe"}                    then, until the cluster is stopped:

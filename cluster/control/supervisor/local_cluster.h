@@ -37,6 +37,7 @@ public:
     ClusterStatus status() override;
     base::Result<ActionOutcome> apply(const Action& action) override;
     base::Result<std::vector<observe::Message>> held() override { return m_calls.held(); }
+    void reportClient(const observe::Event& status) override { report(status); }
     void onEvent(std::function<void(observe::Event)> callback) override { m_events.onEvent(std::move(callback)); }
     void onEnded(std::function<void()> callback) override { m_events.onEnded(std::move(callback)); }
     std::string logTail(const std::string& node, std::size_t bytes) override;

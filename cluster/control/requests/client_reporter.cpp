@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/requests/client_reporter.h"
+
+#include "cluster/base/clock.h"
+
+#include <algorithm>
+
+namespace raftarium::control {
+
+using telemetry::ClientPhase;
+using telemetry::ClientStatus;
+using telemetry::ClientVerb;
+
+ClientReporter::ClientReporter(std::shared_ptr<Cluster> cluster)
+    : m_cluster(std::move(cluster)), m_thread([this](const std::stop_token& stop) { run(stop); }) {}
+
+std::string ClientReporter::freeName(const ClientStatus& request) const {
+    for (const char* name : kClientNames) {
+        const auto found = m_clients.find(name);
+        if (found == m_clients.end()) return name;
+        const ClientStatus& client = found->second;
+        const bool inDoubt =
+            client.verb == ClientVerb::write && client.isUnanswered() && client.operation != request.operation;
+        if (client.phase != ClientPhase::waiting && client.verb != ClientVerb::watch && !inDoubt) return name;
+    }
+    return kClientNames.back();
+}
+
+ClientReporter::Ticket ClientReporter::begin(ClientStatus status) {
+    const std::lock_guard lock(m_mutex);
+    if (status.name.empty()) status.name = freeName(status);
+    status.sentNs = status.changedNs = base::SystemClock().monotonicNow();
+    m_clients[status.name] = status;
+    enqueue(status);
+    return {status.name, status.sentNs};
+}
+
+void ClientReporter::update(const Ticket& ticket, const std::function<void(ClientStatus&)>& change) {
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_clients.find(ticket.name);
+    if (found == m_clients.end() || found->second.sentNs != ticket.sentNs) return;
+    ClientStatus& status = found->second;
+    const ClientStatus before = status;
+    change(status);
+    if (status == before) return;
+    status.changedNs = base::SystemClock().monotonicNow();
+    // A watch on a busy key reports only its latest events.
+    if (status.phase == before.phase) std::erase(m_queue, before);
+    enqueue(status);
+    if (status.phase == ClientPhase::gone) m_clients.erase(found);
+}
+
+void ClientReporter::remove(const Ticket& ticket) {
+    update(ticket, [](ClientStatus& status) { status.phase = ClientPhase::gone; });
+}
+
+std::optional<ClientStatus> ClientReporter::find(const std::string& name) const {
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_clients.find(name);
+    return found == m_clients.end() ? std::nullopt : std::optional(found->second);
+}
+
+void ClientReporter::enqueue(const ClientStatus& status) {
+    m_queue.push_back(status);
+    m_queued.notify_one();
+}
+
+void ClientReporter::run(const std::stop_token& stop) {
+    constexpr std::chrono::milliseconds kWatchReportInterval{25};
+    std::unique_lock lock(m_mutex);
+    while (m_queued.wait(lock, stop, [this] { return !m_queue.empty(); })) {
+        const std::vector<ClientStatus> batch = std::exchange(m_queue, {});
+        lock.unlock();
+        for (const ClientStatus& status : batch)
+            m_cluster->reportClient({status.changedNs, 0, 0, telemetry::Shared<ClientStatus>(status)});
+        if (batch.back().verb == ClientVerb::watch) std::this_thread::sleep_for(kWatchReportInterval);
+        lock.lock();
+    }
+}
+
+}  // namespace raftarium::control

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/requests/named_clients.h"
+
+#include "cluster/control/requests/request_status.h"
+
+#include <algorithm>
+
+namespace raftarium::control {
+namespace {
+
+client::ClientOptions requestOptions(const ClientRequest& request, const ClusterSpec& cluster, const NodeSpec& node,
+                                     std::int64_t timeoutMs) {
+    constexpr std::int64_t kConnectTimeoutMs = 10'000;
+    client::ClientOptions options;
+    options.endpoints = {node.clientUrl()};
+    options.requestTimeoutMs = timeoutMs;
+    options.dialTimeoutMs = std::min(timeoutMs, kConnectTimeoutMs);
+    options.credentials = cluster.credentials();
+    if (!request.useLogin) {
+        options.credentials.user = request.asUser;
+        options.credentials.password = request.password;
+    }
+    if (request.noCertificate) options.credentials.certFile = options.credentials.keyFile = std::string();
+    return options;
+}
+
+}  // namespace
+
+base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, std::int64_t timeoutMs,
+                                                const std::stop_token& stop) {
+    using enum ClientRequest::Verb;
+    if (request.verb == hold || request.verb == read || request.verb == await || request.verb == cancel)
+        return m_watches.control(request, timeoutMs);
+    const ClusterStatus cluster = m_cluster->status();
+    const auto node =
+        std::ranges::find(cluster.nodes, request.node, [](const NodeStatus& one) { return one.spec.name; });
+    if (node == cluster.nodes.end())
+        return base::Error{base::Errc::notFound, "cannot send a request to \"" + request.node + "\": no such member"};
+    client::ClientOptions options = requestOptions(request, cluster.spec, node->spec, timeoutMs);
+    options.stop = stop;
+    auto status = waitingStatus(request);
+    if (!status) return sendRequest(request, options, cluster.spec.directory);
+
+    status->node = node->spec.id;
+    const ClientReporter::Ticket ticket = m_reporter.begin(std::move(*status));
+    if (request.name == request.client) m_watches.cancel(request.name);  // its new request replaces its watch
+    if (request.verb == watch) {
+        m_watches.create(request, std::move(options), ticket);
+        return ClientResponse{request.name};
+    }
+    std::atomic<bool> maybeSent = request.verb == renew || request.verb == save;  // streams do not call onSend
+    options.onSend = [&maybeSent] { maybeSent = true; };
+    auto response = sendRequest(request, options, cluster.spec.directory);
+    m_reporter.update(ticket, [&](telemetry::ClientStatus& client) {
+        if (response)
+            addResponse(client, *response);
+        else
+            addFailure(client, response.error(), maybeSent);
+    });
+    return response;
+}
+
+base::Result<ActionOutcome> NamedClients::apply(const Action& action) {
+    const auto request = requestOf(action);
+    auto status = request ? waitingStatus(*request) : std::nullopt;
+    if (!status) return m_cluster->apply(action);
+    const ClientReporter::Ticket ticket = m_reporter.begin(std::move(*status));
+    auto outcome = m_cluster->apply(action);
+    m_reporter.update(ticket, [&outcome](telemetry::ClientStatus& client) {
+        if (outcome)
+            addResponse(client, {std::string(), outcome->revision});
+        else
+            addFailure(client, outcome.error(), true);
+    });
+    return outcome;
+}
+
+void NamedClients::remove(const std::string& client) {
+    m_watches.cancel(client);
+    if (const auto status = m_reporter.find(client)) m_reporter.remove({client, status->sentNs});
+}
+
+}  // namespace raftarium::control

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// NamedClients sends the requests of lessons and free play, and reports each one so that the stage can show who asked
+// for what and what came back. A client talks to one node and never fails over, because the point is to see what that
+// node does. All methods are thread-safe.
+#pragma once
+
+#include "cluster/control/requests/client_reporter.h"
+#include "cluster/control/requests/watch_set.h"
+
+namespace raftarium::control {
+
+class NamedClients {
+public:
+    explicit NamedClients(const std::shared_ptr<Cluster>& cluster) : m_cluster(cluster), m_reporter(cluster) {}
+
+    // Blocks until the response. A watch returns at once, and runs under `request.name` until it is canceled.
+    base::Result<ClientResponse> send(const ClientRequest& request, std::int64_t timeoutMs,
+                                      const std::stop_token& stop = {});
+    // Applies any action. If it is a simple request (see requestOf), a client is shown for it.
+    base::Result<ActionOutcome> apply(const Action& action);
+    // Takes the client off the stage, and cancels the watch that has its name.
+    void remove(const std::string& client);
+    std::optional<telemetry::ClientStatus> statusOf(const std::string& client) const { return m_reporter.find(client); }
+
+private:
+    const std::shared_ptr<Cluster> m_cluster;
+    ClientReporter m_reporter;
+    WatchSet m_watches{m_reporter};
+};
+
+}  // namespace raftarium::control
