@@ -28,9 +28,8 @@ CaptionFrame {
         height: root.height
         visible: root.wide || !notice.shown
         text: root.said.length > 0 ? root.said : caption.standing
-        quiet: root.said.length === 0
-        font.pixelSize: quiet ? Theme.headingSize : root.letters
-        font.weight: quiet ? Font.Normal : Font.Medium
+        font.pixelSize: root.said.length === 0 ? Theme.headingSize : root.letters
+        font.weight: root.said.length === 0 ? Font.Normal : Font.Medium
         wrapMode: Text.Wrap
         maximumLineCount: 2
         // A sentence that is too long for two lines gets smaller rather than losing its end.

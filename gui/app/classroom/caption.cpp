@@ -3,6 +3,8 @@
 
 #include "gui/app/classroom/caption.h"
 
+#include "cluster/observe/availability.h"
+#include "gui/app/classroom/state_caption.h"
 #include "gui/app/header/leadership.h"
 #include "gui/session/models/quorum.h"
 
@@ -17,7 +19,6 @@ constexpr double kSlowly = 0.1;
 // Voters that run, of all voters. A joint configuration counts by its new half.
 struct Voters {
     int running = 0, unreachable = 0, all = 0;
-    int needed() const { return all / 2 + 1; }
 };
 
 Voters votersOf(const observe::ClusterState& view) {
@@ -42,22 +43,13 @@ QString standingOf(const Session& session) {
         return voters.unreachable > 0 ? Caption::tr("The leader is unknown because no member is reachable from here.")
                                       : Caption::tr("The leader is unknown because no node has reported its role.");
     const QString leader = session.roster()->nameOf(who.leader);
-    if (voters.unreachable > 0) {
-        const QString text =
-            leader.isEmpty()
-                ? Caption::tr("No leader is known in term %1. Voters reachable from here: %2 of %3.").arg(who.term)
-                : Caption::tr("%1 is the leader in term %2. Voters reachable from here: %3 of %4.")
-                      .arg(leader, QString::number(who.term));
-        return text.arg(voters.running).arg(voters.all);
-    }
-    if (voters.all == 1 && !leader.isEmpty())
-        return Caption::tr("%1 is the leader in term %2 and the only voter.").arg(leader).arg(who.term);
-    const QString text = leader.isEmpty()
-                             ? Caption::tr("Term %1 has no leader. %2 of %3 voters are up (quorum: %4).").arg(who.term)
-                             : Caption::tr("%1 is the leader in term %2, with %3 of %4 voters up (quorum: %5).")
-                                   .arg(leader)
-                                   .arg(who.term);
-    return text.arg(voters.running).arg(voters.all).arg(voters.needed());
+    if (observe::areFaultsKnown(view)) return stateCaption(view);
+    const QString text =
+        leader.isEmpty()
+            ? Caption::tr("No leader is known in term %1. Voters reachable from here: %2 of %3.").arg(who.term)
+            : Caption::tr("%1 is the leader in term %2. Voters reachable from here: %3 of %4.")
+                  .arg(leader, QString::number(who.term));
+    return text.arg(voters.running).arg(voters.all);
 }
 
 }  // namespace
