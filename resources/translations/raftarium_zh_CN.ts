@@ -60,6 +60,61 @@
     </message>
 </context>
 <context>
+    <name>ActionBar</name>
+    <message>
+        <source>Actions</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Send %1 to the leader (Shift+W)</source>
+        <translation>把 %1 发给领导者（Shift+W）</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Read %1 from the leader, or repeat the last read (Shift+R)</source>
+        <translation>从领导者读取 %1，或重复上一次读取（Shift+R）</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Watch %1 on a follower (Shift+T)</source>
+        <translation>在一个跟随者上监听 %1（Shift+T）</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Drag a line between nodes (P)</source>
+        <translation>在节点之间拖出一条线（P）</translation>
+    </message>
+    <message>
+        <source>Isolate the leader</source>
+        <translation>隔离领导者</translation>
+    </message>
+    <message>
+        <source>Isolate a follower</source>
+        <translation>隔离一个跟随者</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>Remove all network and disk faults</source>
+        <translation>清除所有网络和磁盘故障</translation>
+    </message>
+</context>
+<context>
     <name>AddMembers</name>
     <message>
         <source>Add a learner</source>
@@ -1120,6 +1175,37 @@
     <message>
         <source>timed out waiting for the revision of the last compaction</source>
         <translation>等待上次压缩的修订版本超时</translation>
+    </message>
+</context>
+<context>
+    <name>ClientEditor</name>
+    <message>
+        <source>key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Linearizable</source>
+        <translation>线性一致</translation>
+    </message>
+    <message>
+        <source>Serializable</source>
+        <translation>可串行化</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>To use another node, drag the client there.</source>
+        <translation>要换一个节点，把客户端拖过去即可。</translation>
     </message>
 </context>
 <context>
@@ -5625,6 +5711,10 @@
         <source>Return from a cross-link</source>
         <translation>从交叉链接返回</translation>
     </message>
+    <message>
+        <source>Write, read or watch a key</source>
+        <translation>写入、读取或监听一个键</translation>
+    </message>
 </context>
 <context>
     <name>KeysPanel</name>
@@ -6100,10 +6190,6 @@
         <translation>候选人</translation>
     </message>
     <message>
-        <source>stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
         <source>paused</source>
         <translation>已暂停</translation>
     </message>
@@ -6218,6 +6304,14 @@
     <message>
         <source>position in the log</source>
         <translation>日志位置</translation>
+    </message>
+    <message>
+        <source>ReadIndex round</source>
+        <translation>ReadIndex 确认轮次</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
     </message>
 </context>
 <context>
@@ -8135,10 +8229,6 @@
         <translation>快照</translation>
     </message>
     <message>
-        <source>Stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
         <source>Starting</source>
         <translation>正在启动</translation>
     </message>
@@ -8379,6 +8469,34 @@
     <message>
         <source>Wipe data…</source>
         <translation>清空数据…</translation>
+    </message>
+    <message>
+        <source>This is a recording, so there is no cluster to control.</source>
+        <translation>这是一段录制，没有可控制的集群。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only.</source>
+        <translation>此连接是只读的。</translation>
+    </message>
+    <message>
+        <source>Write here</source>
+        <translation>写入此节点</translation>
+    </message>
+    <message>
+        <source>Read here (linearizable)</source>
+        <translation>从此节点读取（线性一致）</translation>
+    </message>
+    <message>
+        <source>Read here (serializable)</source>
+        <translation>从此节点读取（可串行化）</translation>
+    </message>
+    <message>
+        <source>Watch here</source>
+        <translation>在此节点监听</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
     </message>
 </context>
 <context>
@@ -11363,10 +11481,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is stopped: %2</source>
-        <translation>%1 已停止：%2</translation>
-    </message>
-    <message>
         <source>%1 rejects writes because %2 raised an alarm.</source>
         <translation>%1 拒绝写入：%2 触发了告警。</translation>
     </message>
@@ -11443,6 +11557,206 @@
     <message>
         <source>%1 does not respond from here. It may still be running.</source>
         <translation>从本机连接 %1 没有响应，但它可能仍在运行。</translation>
+    </message>
+    <message>
+        <source>Killed</source>
+        <translation>已杀死</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>write %1</source>
+        <translation>写入 %1</translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>grant a %1 s lease</source>
+        <translation>申请 %1 秒的租约</translation>
+    </message>
+    <message>
+        <source>txn %1</source>
+        <translation>事务 %1</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 is starting</source>
+        <translation>%1 正在启动</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 已暂停</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>无法访问 %1</translation>
+    </message>
+    <message>
+        <source>%1 has no leader</source>
+        <translation>%1 没有领导者</translation>
+    </message>
+    <message>
+        <source>messages are held</source>
+        <translation>消息被暂扣</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from %2</source>
+        <translation>%1 与 %2 不通</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum</source>
+        <translation>%1 凑不齐多数派</translation>
+    </message>
+    <message>
+        <source>for ReadIndex</source>
+        <translation>等 ReadIndex 确认</translation>
+    </message>
+    <message>
+        <source>for a majority</source>
+        <translation>等多数派确认</translation>
+    </message>
+    <message>
+        <source>no such key</source>
+        <translation>键不存在</translation>
+    </message>
+    <message>
+        <source>%1 (stale)</source>
+        <translation>%1（陈旧）</translation>
+    </message>
+    <message>
+        <source>revision %1, missed %2</source>
+        <translation>修订版本 %1，缺少 %2</translation>
+    </message>
+    <message>
+        <source>no events yet</source>
+        <translation>还没有事件</translation>
+    </message>
+    <message>
+        <source>event %1, revision %2</source>
+        <translation>事件 %1，修订版本 %2</translation>
+    </message>
+    <message>
+        <source>renewed</source>
+        <translation>已续约</translation>
+    </message>
+    <message>
+        <source>for %1 s</source>
+        <translation>有效期 %1 秒</translation>
+    </message>
+    <message>
+        <source>compare failed</source>
+        <translation>比较失败</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation>已超时</translation>
+    </message>
+    <message>
+        <source>connection lost</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>retrying %1</source>
+        <translation>正在重连 %1</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>没有响应</translation>
+    </message>
+    <message>
+        <source>committed after all</source>
+        <translation>最终已提交</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>read %1 at revision %2</source>
+        <translation>读取修订版本 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>serializable read %1</source>
+        <translation>可串行化读 %1</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>读取 %1</translation>
+    </message>
+    <message>
+        <source>renew the lease</source>
+        <translation>续约</translation>
+    </message>
+    <message>
+        <source>write %1* (%2×)</source>
+        <translation>写入 %1*（%2 次）</translation>
+    </message>
+    <message>
+        <source>save a backup</source>
+        <translation>保存备份</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>已被覆盖</translation>
+    </message>
+    <message>
+        <source>never acknowledged</source>
+        <translation>从未得到确认</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>could not connect</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>nothing was sent</source>
+        <translation>请求没有发出</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>Entry %1 was overwritten by a newer leader.</source>
+        <translation>条目 %1 已被更新的领导者覆盖。</translation>
+    </message>
+    <message>
+        <source>%1 is down: %2</source>
+        <translation>%1 已宕机：%2</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>%1+ failed</source>
+        <translation>%1+ 个失败</translation>
+    </message>
+    <message>
+        <source>%1+ done</source>
+        <translation>%1+ 个完成</translation>
+    </message>
+    <message>
+        <source>%1+ waiting</source>
+        <translation>%1+ 个等待中</translation>
+    </message>
+    <message>
+        <source>Other clients</source>
+        <translation>其他客户端</translation>
     </message>
 </context>
 <context>
@@ -12762,14 +13076,6 @@
         <translation>消息：全部</translation>
     </message>
     <message>
-        <source>Cells: values</source>
-        <translation>格子：值</translation>
-    </message>
-    <message>
-        <source>Cells: terms</source>
-        <translation>格子：任期</translation>
-    </message>
-    <message>
         <source>Messages: dimmed</source>
         <translation>消息：淡化次要</translation>
     </message>
@@ -12782,12 +13088,24 @@
         <translation>仅重点：只显示投票、条目和拒绝。淡化次要：其他消息也显示，但颜色变淡。全部：完整显示所有消息。（G）</translation>
     </message>
     <message>
-        <source>“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.</source>
-        <translation>值：在格子、节点和消息上标出客户端写入的数据。任期：在每个格子上标出条目的任期。</translation>
-    </message>
-    <message>
         <source>Polled: messages are not visible</source>
         <translation>轮询模式：看不到消息</translation>
+    </message>
+    <message>
+        <source>Labels: values</source>
+        <translation>标签：值</translation>
+    </message>
+    <message>
+        <source>Labels: writes</source>
+        <translation>标签：写入</translation>
+    </message>
+    <message>
+        <source>Labels: terms</source>
+        <translation>标签：任期</translation>
+    </message>
+    <message>
+        <source>Log cells show each entry’s write or its term. “Values” also shows each node’s latest value.</source>
+        <translation>日志格显示每个条目的写入内容或任期。“值”还会显示每个节点的最新值。</translation>
     </message>
 </context>
 <context>
@@ -12875,10 +13193,6 @@
 <context>
     <name>StageModel</name>
     <message>
-        <source>Stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
         <source>Starting</source>
         <translation>正在启动</translation>
     </message>
@@ -12899,18 +13213,6 @@
         <translation>%1 · 磁盘缓慢</translation>
     </message>
     <message>
-        <source>done, revision %1</source>
-        <translation>完成，修订版本&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>forwarded to %1</source>
-        <translation>已转发给 %1</translation>
-    </message>
-    <message>
-        <source>waiting for commit</source>
-        <translation>等待提交</translation>
-    </message>
-    <message>
         <source>%1 · store full</source>
         <translation>%1 · 存储已满</translation>
     </message>
@@ -12921,14 +13223,6 @@
     <message>
         <source>log not visible from here</source>
         <translation>从这里看不到日志</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>write %1</source>
-        <translation>写入 %1</translation>
     </message>
     <message>
         <source>not yet</source>
@@ -12965,18 +13259,6 @@
     <message>
         <source>rejected %1</source>
         <translation>拒绝 %1</translation>
-    </message>
-    <message>
-        <source>compare failed</source>
-        <translation>比较失败</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待应答</translation>
-    </message>
-    <message>
-        <source>completed</source>
-        <translation>已应答</translation>
     </message>
     <message>
         <source>%1 of %2 (need %3)</source>
@@ -13035,14 +13317,6 @@
         <translation>%1 · 压缩卡住</translation>
     </message>
     <message>
-        <source>client writes %1</source>
-        <translation>客户端写入 %1</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
         <source>log hidden</source>
         <translation>日志不可见</translation>
     </message>
@@ -13097,6 +13371,10 @@
         <source>Drag the line away to heal</source>
         <translation>拖开即可修复</translation>
     </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%2 发出的：%1</translation>
+    </message>
 </context>
 <context>
     <name>StagePointer</name>
@@ -13110,6 +13388,131 @@
     <message>
         <source>No leader has a quorum, so the keys may be stale.</source>
         <translation>没有得到多数派支持的领导者，这些键可能已过时。</translation>
+    </message>
+</context>
+<context>
+    <name>StateCaption</name>
+    <message>
+        <source>, </source>
+        <comment>between names</comment>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2</source>
+        <translation>%1 无法联系 %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot send to %2</source>
+        <translation>%1 发不到 %2</translation>
+    </message>
+    <message>
+        <source>%1’s messages to %2 are held</source>
+        <translation>%1 发给 %2 的消息被暂扣</translation>
+    </message>
+    <message>
+        <source>several links are blocked</source>
+        <translation>多条链路不通</translation>
+    </message>
+    <message>
+        <source>%1 sides cannot reach each other</source>
+        <translation>%1 个分区互不相通</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 are down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 已暂停</translation>
+    </message>
+    <message>
+        <source>%1 are paused</source>
+        <translation>%1 已暂停</translation>
+    </message>
+    <message>
+        <source>%1 is starting</source>
+        <translation>%1 正在启动</translation>
+    </message>
+    <message>
+        <source>%1 are starting</source>
+        <translation>%1 正在启动</translation>
+    </message>
+    <message>
+        <source>%1 has a frozen disk</source>
+        <translation>%1 的磁盘卡住了</translation>
+    </message>
+    <message>
+        <source>%1 have frozen disks</source>
+        <translation>%1 的磁盘卡住了</translation>
+    </message>
+    <message>
+        <source>%1 has a slow disk</source>
+        <translation>%1 的磁盘很慢</translation>
+    </message>
+    <message>
+        <source>%1 have slow disks</source>
+        <translation>%1 的磁盘很慢</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between clauses</comment>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1，而且 %2</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 with a majority, although %3.</source>
+        <translation>%1 是任期 %2 的领导者，仍有多数派，尽管 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in term %2.</source>
+        <translation>%1 是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in term %2 and the only voter.</source>
+        <translation>%1 是任期 %2 的领导者，也是唯一的投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in term %2, with %3 of %3 voters up (quorum: %4).</source>
+        <translation>%1 是任期 %2 的领导者，%3 个投票成员中有 %3 个在线（多数派：%4）。</translation>
+    </message>
+    <message>
+        <source>No side has a majority: %1.</source>
+        <translation>没有哪一方能凑齐多数派：%1。</translation>
+    </message>
+    <message>
+        <source>All voters are connected, but they have no leader yet.</source>
+        <translation>所有投票成员都连通，但还没有选出领导者。</translation>
+    </message>
+    <message>
+        <source>%1 form a majority, but have no working leader: %2.</source>
+        <translation>%1 构成多数派，但没有可用的领导者：%2。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as leader, but cannot commit.</source>
+        <translation>%1 仍以领导者自居，但无法提交。</translation>
+    </message>
+    <message>
+        <source>The joint configuration needs majorities of both (%1) and (%2).</source>
+        <translation>联合配置需要同时得到（%1）和（%2）的多数派。</translation>
+    </message>
+    <message>
+        <source>Puts are rejected because %1 raised a NOSPACE alarm.</source>
+        <translation>%1 触发了 NOSPACE 告警，写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Writes are rejected because of a CORRUPT alarm for %1.</source>
+        <translation>%1 有 CORRUPT 告警，写入会被拒绝。</translation>
     </message>
 </context>
 <context>
@@ -14945,6 +15348,17 @@
     </message>
 </context>
 <context>
+    <name>ViewPane</name>
+    <message>
+        <source>Start a watch</source>
+        <translation>开始监听</translation>
+    </message>
+    <message>
+        <source>Write a key</source>
+        <translation>写入一个键</translation>
+    </message>
+</context>
+<context>
     <name>ViewSwitch</name>
     <message>
         <source>Choose a view (V)</source>
@@ -16458,18 +16872,6 @@
 <context>
     <name>raftarium::gui::Caption</name>
     <message>
-        <source>%1 is the leader in term %2 and the only voter.</source>
-        <translation>%1 是任期 %2 的领导者，也是唯一的投票成员。</translation>
-    </message>
-    <message>
-        <source>Term %1 has no leader. %2 of %3 voters are up (quorum: %4).</source>
-        <translation>任期&#xa0;%1 没有领导者。%3&#xa0;个投票成员中有&#xa0;%2&#xa0;个在运行，需要&#xa0;%4&#xa0;个。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader in term %2, with %3 of %4 voters up (quorum: %5).</source>
-        <translation>%1 是任期 %2 的领导者。%4 个投票成员中有 %3 个在运行，需要 %5 个。</translation>
-    </message>
-    <message>
         <source>The leader is unknown because no member is reachable from here.</source>
         <translation>从本机连不上任何成员，因此领导者未知。</translation>
     </message>
@@ -17465,10 +17867,6 @@
         <translation>尚不知道</translation>
     </message>
     <message>
-        <source>stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
         <source>paused</source>
         <translation>已暂停</translation>
     </message>
@@ -17536,13 +17934,13 @@
         <source>no entries are visible</source>
         <translation>看不到日志条目</translation>
     </message>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::MembersView</name>
-    <message>
-        <source>stopped</source>
-        <translation>已停止</translation>
-    </message>
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
@@ -18060,6 +18458,13 @@
     <message>
         <source>%1  %2 from %3 to %4, delivered in %5</source>
         <translation>%1  %2，从 %3 到 %4，用时 %5</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::StageClients</name>
+    <message>
+        <source>This connection is read-only. You can allow writes from the menu.</source>
+        <translation>此连接是只读的。可以在菜单中允许写入。</translation>
     </message>
 </context>
 <context>

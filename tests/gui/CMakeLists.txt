@@ -17,6 +17,7 @@ target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplic
 set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   fake_cluster.h
+  mouse_user.h
   scene.h
   test_app_start.cpp
   test_browser.cpp
@@ -31,6 +32,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_cross_links.cpp
   test_exercises.cpp
   test_export.cpp
+  test_free_play.cpp
   test_guidance.cpp
   test_gui_frames.cpp
   test_gui_models.cpp
@@ -63,6 +65,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_shown_numbers.cpp
   test_spacetime.cpp
   test_stage_scene.cpp
+  test_state_caption.cpp
   test_store_models.cpp
   test_user_watch.cpp
   test_users_view.cpp
@@ -76,11 +79,11 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   text_walk.h
   window_test.h
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
-set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERTIES TIMEOUT 600)
+set_tests_properties(test_cluster_link test_cross_links test_free_play test_lesson_flow PROPERTIES TIMEOUT 600)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
-raftarium_tests_wait(test_cluster_link test_copied_commands test_lesson_flow test_recordings test_user_watch)
+raftarium_tests_wait(test_cluster_link test_copied_commands test_free_play test_lesson_flow test_recordings test_user_watch)
 set_tests_properties(test_gui_window PROPERTIES COST 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"

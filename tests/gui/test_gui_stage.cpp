@@ -112,17 +112,12 @@ void TestStage::nothingCoversAnything() {
         for (const QRectF& part : {place.words, place.log, place.strip, place.meter})
             QVERIFY(part.isNull() || place.block.adjusted(-1, -1, 1, 1).contains(part));
         QVERIFY(!place.block.intersects(layout.corner) && !place.block.intersects(layout.legend));
-        QVERIFY(!place.clientWords.intersects(place.block));
-        QVERIFY(place.clientWords.isNull() || place.block.isNull() ||
-                !touches(place.client, place.centre, place.block));
         for (std::size_t b = 0; b < layout.places.size(); ++b) {
             const NodePlace& other = layout.places[b];
             if (a == b) continue;
             const QPointF apart = other.centre - place.centre;
             QVERIFY(std::hypot(apart.x(), apart.y()) >= 2 * layout.ringRadius);
-            QVERIFY(!place.block.intersects(other.block) && !place.clientWords.intersects(other.block));
-            QVERIFY(place.clientWords.isNull() || other.block.isNull() ||
-                    !touches(place.client, place.centre, other.block));
+            QVERIFY(!place.block.intersects(other.block));
             for (const NodePlace& from : layout.places)
                 QVERIFY2(place.block.isNull() || !touches(from.centre, other.centre, place.block),
                          "a link under a text");

@@ -41,11 +41,12 @@ namespace {
 
 // Words between the marks that are data: node names, the cluster's name, ids, addresses, what clients ask for and
 // write, what an entry of the log holds ("noop", "cluster version 3.4.0"), what a person typed.
-const QRegularExpression kData(QStringLiteral(
-    "^([nsw]\\d+|k?B|[MG]B|[KMG]iB|walk|put|get|lease|grant|s|noop|publish|cluster|version|add|http|x[0-9a-f]{2,8}|["
-    "0-9a-f]{8,16}|k\\d+|key-"
-    "?\\d*|value-?\\d*|"
-    "greeting|hello|again|course|room|students|H-104|x|explode|a|q|raftariumctl)$"));
+const QRegularExpression kData(
+    QStringLiteral("^(Alice|Bob|[nsw]\\d+|k?B|[MG]B|[KMG]iB|walk|put|get|lease|grant|s|noop|publish|cluster|version|"
+                   "add|http|x[0-9a-f]{2,8}|["
+                   "0-9a-f]{8,16}|k\\d+|key-"
+                   "?\\d*|value-?\\d*|"
+                   "greeting|hello|again|course|room|students|H-104|x|explode|a|q|raftariumctl)$"));
 
 struct Message {
     QString context, source;
@@ -344,8 +345,12 @@ void TestTranslation::whatThePointerShows() {
     auto* tape = findItem<TimelineItem>(m_window->window()->contentItem());
     QVERIFY(stage && tape);
     QSet<QString> texts;
-    for (int x = 0; x < stage->width(); x += 7)
-        for (int y = 0; y < stage->height(); y += 7) texts.insert(stage->at(x, y)[QStringLiteral("text")].toString());
+    for (const Looks looks : {Looks{0}, Looks{look::Values}}) {
+        stage->setLooks(looks);
+        for (int x = 0; x < stage->width(); x += 7)
+            for (int y = 0; y < stage->height(); y += 7)
+                texts.insert(stage->at(x, y)[QStringLiteral("text")].toString());
+    }
     for (int x = 0; x < tape->width(); x += 25)
         for (int y = 0; y < tape->height(); y += 5) texts.insert(tape->textAt(x, y));
     QVERIFY2(texts.size() > 20, "cells and lanes");

@@ -163,8 +163,10 @@ void TestKeyboard::lessMotionStandsStill() {
     }
 }
 
-// Some terms have colours that not all people tell apart: each entry has the number of its term besides.
+// Some terms have colours that not all people tell apart: one click, which is saved, gives each entry its number.
 void TestKeyboard::termsHaveNumbers() {
+    QVERIFY(QMetaObject::invokeMethod(window()->findChild<QObject*>("panes"), "showNextLabels"));
+    QVERIFY(m_session->settings()->panes().contains("terms"));
     const auto* stage = findItem<StageItem>(window()->contentItem());
     QVERIFY(!window()->grabWindow().isNull());
     const observe::ClusterState& state = m_session->view();

@@ -53,11 +53,12 @@ Rectangle {
         second: breakRaft.before > 0
         titleWidth: title.visible && name !== "ring" ? title.nameWidth + Theme.gapLarge : 0
         teaching: root.mode.guided
-        valuesShown: root.panes.valuesShown
+        offersActions: !root.mode.guided
+                       || (root.mode.current === WindowMode.Lesson && root.lessons.state === LessonPlayer.Task)
         looks: root.mode.breakRaft ? root.laboratory.looks
              : root.mode.inLesson ? root.lessons.looks
-             : root.panes.valuesShown ? Look.Values | Look.DiscValue : 0
-        onValuesAsked: shown => root.panes.valuesShown = shown
+             : root.panes.looks
+        onNextLabelsRequested: root.panes.showNextLabels()
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)
     }

@@ -40,6 +40,7 @@ T.Popup {
             ["A … D  ↑  ↓", qsTr("Choose an answer in a lesson"), "A", "B", "C", "D", "Up", "Down"]]},
         {name: "Cluster", title: qsTr("Cluster"), keys: [
             ["1 … 9", qsTr("Select a node"), "1", "2", "3", "4", "5", "6", "7", "8", "9"],
+            ["Shift + W  R  T", qsTr("Write, read or watch a key"), "Shift+W", "Shift+R", "Shift+T"],
             ["K", qsTr("Kill the selected node"), "K"],
             ["W", qsTr("Explain the selection"), "W"],
             ["P", qsTr("Draw a partition"), "P"],

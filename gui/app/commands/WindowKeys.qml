@@ -61,6 +61,9 @@ Item {
     Shortcut { enabled: root.letters; sequence: "W"; onActivated: root.session.selection.any ? root.session.why.askSelection() : root.session.why.askNode(root.session.roster.selected) }
 
     Shortcut { enabled: root.acting && root.session.roster.marked.length > 0; sequence: "K"; onActivated: root.session.actions.node(Actions.Kill, root.session.roster.selected) }
+    Shortcut { enabled: root.acting; sequence: "Shift+W"; onActivated: root.session.clients.send(StageClients.Write) }
+    Shortcut { enabled: root.acting; sequence: "Shift+R"; onActivated: root.session.clients.send(StageClients.Read) }
+    Shortcut { enabled: root.acting; sequence: "Shift+T"; onActivated: root.session.clients.send(StageClients.Watch) }
     Shortcut { enabled: root.acting && root.can.linkFaults; sequence: "P"; onActivated: root.pictures.partitionTool = !root.pictures.partitionTool }
     Shortcut { enabled: root.acting && root.can.linkFaults; sequence: "H"; onActivated: root.session.actions.healAll() }
 

@@ -27,6 +27,7 @@ Item {
         session: root.session
         current: root.picture
         second: true
+        offersActions: !root.inLesson
         teaching: root.inLesson
         visible: !blank.visible
         onWipeAsked: node => questions.askWipe(node)

@@ -76,6 +76,7 @@ ClusterLink::ClusterLink(Session* session, QObject* parent) : QObject(parent), m
         if (m_session->phase() == Session::Live && m_recording) m_recording->addMark(atNs, name.toStdString());
     });
     connect(session->load(), &LoadControl::began, this, &ClusterLink::tell);
+    connect(session->actions(), &Actions::requested, this, [this] { m_userActed = true; });
 }
 
 ClusterLink::~ClusterLink() { close(); }
@@ -108,6 +109,7 @@ void ClusterLink::open(const OpenRequest& request, std::shared_ptr<control::Clus
     if (QFileInfo::exists(QString::fromStdString(control::specFile(control::clusterDirectory(request.name)))))
         m_request.firstWrites = false;
     m_ending = false;
+    m_userActed = false;
     m_session->opening(QString::fromStdString(request.name),
                        request.remote ? tr("Connecting") : tr("Looking for the cluster’s files"));
     m_thread = std::thread([this, request = m_request, connected = std::move(connected)] { run(request, connected); });
@@ -176,7 +178,7 @@ base::Result<std::shared_ptr<control::Recording>> ClusterLink::record(const Open
 void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
     FirstWrites writes(status);
     std::unique_lock lock(m_mutex);
-    const auto ending = [this] { return m_ending; };
+    const auto ending = [this] { return m_ending || m_userActed; };
     while (!m_wake.wait_for(lock, std::chrono::milliseconds(kFirstWritePauseMs), ending)) {
         lock.unlock();
         const bool more = writes.goOn();

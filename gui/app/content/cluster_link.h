@@ -75,6 +75,7 @@ private:
     // How often close() was called: what m_thread had to say before is no longer heeded. Changes while there is no
     // thread.
     std::uint64_t m_closed = 0;
+    std::atomic<bool> m_userActed = false;  // the sample writes stop then, or they would mix with the user's own
     std::atomic<bool> m_visiting = false;
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::Recording> m_recording;  // made on m_thread before the cluster is shown; may be null

@@ -8,6 +8,7 @@ import Raftarium.Models
 
 QtObject {
     id: root
+    objectName: "panes"
 
     required property Settings settings  // remember it
     property bool narrow: false
@@ -17,12 +18,15 @@ QtObject {
     property bool feedShown: kept.includes("feed")
     property bool lanesShown: kept.includes("lanes")  // the whole timeline, not its tape alone
     property bool inspecting: kept.includes("inspect")  // the inspector has most of the window, the controls are folded
-    property bool valuesShown: kept.includes("values")  // in the cells of the logs, in place of terms
+    // The ring labels its log cells with "writes" or "terms". With "values", the nodes also show their latest value.
+    property string labels: kept.includes("terms") ? "terms" : kept.includes("values") ? "values" : "writes"
+    readonly property int looks: labels === "terms" ? 0 : Look.Values | (labels === "values" ? Look.DiscValue : 0)
     property bool stageAlone: false  // nothing but the picture, its caption and the tape
 
     readonly property bool sideShown: !stageAlone && (controlsShown || inspectorShown || feedShown)
 
-    readonly property var states: ({controls: controlsShown, inspector: inspectorShown, feed: feedShown, lanes: lanesShown, inspect: inspecting, values: valuesShown})
+    readonly property var states: ({controls: controlsShown, inspector: inspectorShown, feed: feedShown, lanes: lanesShown, inspect: inspecting,
+                                    terms: labels === "terms", values: labels === "values"})
     readonly property var open: Object.keys(states).filter(pane => states[pane])
     property bool complete: false
     Component.onCompleted: {
@@ -32,7 +36,7 @@ QtObject {
         feedShown = feedShown
         lanesShown = lanesShown
         inspecting = inspecting
-        valuesShown = valuesShown
+        labels = labels
         complete = true
     }
     onOpenChanged: if (complete && before === null) settings.panes = open
@@ -52,6 +56,9 @@ QtObject {
         before = null
     }
 
+    function showNextLabels() {
+        labels = labels === "writes" ? "terms" : labels === "terms" ? "values" : "writes"
+    }
     function toggleControls() {
         controlsShown = stageAlone || inspecting || !controlsShown
         stageAlone = inspecting = false

@@ -4,6 +4,7 @@
 // Pictures shows one of the registered stage views, with the switch between them. All views share the selection and the
 // playhead, and a hidden view does no work.
 import QtQuick
+import Raftarium.App
 import Raftarium.Models
 import Raftarium.SpaceTime
 import Raftarium.Stage
@@ -29,8 +30,10 @@ Item {
     property alias messageFocus: ring.messageFocus
     property alias looks: ring.looks
     property alias teaching: ring.teaching
-    property alias valuesShown: ring.valuesShown
-    signal valuesAsked(bool shown)
+    property bool offersActions: false
+    readonly property bool hasBar: offersActions && session.controllable
+    readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
+    signal nextLabelsRequested()
     readonly property var hits: (spaceTime.item as SpaceTime)?.hits ?? []  // of its search
     signal wipeAsked(string node)
     signal removeAsked(string node)
@@ -49,7 +52,8 @@ Item {
         corner: root.corner
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
-        onValuesAsked: shown => root.valuesAsked(shown)
+        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height) : Qt.size(0, 0)
+        onNextLabelsRequested: root.nextLabelsRequested()
     }
     // qmllint disable unqualified
     Rectangle {
@@ -65,6 +69,7 @@ Item {
             id: spaceTime
 
             anchors.fill: parent
+            anchors.bottomMargin: root.barRoom
             active: root.name === "space-time"
             sourceComponent: SpaceTime {
                 session: root.session
@@ -79,6 +84,8 @@ Item {
 
             objectName: "viewPane"
             anchors.fill: parent
+            anchors.bottomMargin: root.barRoom
+            offersActions: bar.visible
             visible: root.name !== "ring" && !spaceTime.active
             session: root.session
             view: visible ? root.name : ""
@@ -89,6 +96,20 @@ Item {
         }
     }
     // qmllint enable unqualified
+    ActionBar {
+        id: bar
+        objectName: "actionBar"
+        visible: root.hasBar && !root.bare
+        x: Theme.gapLarge
+        y: root.height - height - Theme.gap
+        session: root.session
+        narrow: root.width < 680 * Theme.u
+        partitioning: root.partitionTool
+        onPartitioningRequested: on => {
+            root.partitionTool = on
+            root.current = ViewList.indexOf("ring")
+        }
+    }
     ViewSwitch {
         id: viewSwitch
 

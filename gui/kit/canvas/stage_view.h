@@ -99,6 +99,14 @@ struct ViewScroll {
     friend bool operator==(const ViewScroll&, const ViewScroll&) = default;
 };
 
+// An empty view offers the request that would fill it. The window shows a button that is centered below `at`.
+struct ViewOffer {
+    enum class Kind { none, write, watch };
+    Kind kind = Kind::none;
+    QPointF at{};
+    friend bool operator==(const ViewOffer&, const ViewOffer&) = default;
+};
+
 struct ViewOutput {
     std::vector<HitArea> hitAreas;  // later areas lie on top
     bool moving = false;            // the next frame will differ even if no event arrives
@@ -108,6 +116,7 @@ struct ViewOutput {
     bool settling = false;  // a transition is running, even if the playhead is not
     bool timeless = false;  // the picture changes only with the state
     ViewScroll scroll;
+    ViewOffer offer;
     QStringList legend;  // see Legend.qml
     std::uint64_t legendTerm = 1;
     observe::Subject previous, next;  // the neighbors of the selection

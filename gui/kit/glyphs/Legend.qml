@@ -18,6 +18,7 @@ Item {
     property real term: 4  // whose colour entries and members have
     // Most telling first.
     readonly property var texts: ({
+        readRound: qsTr("ReadIndex round"),
         alarm: qsTr("rejects writes"), held: qsTr("held"), lost: qsTr("lost"), cut: qsTr("cut"), leader: qsTr("leader"), conflict: qsTr("conflicting"), committedElsewhere: qsTr("committed, not on this disk"),
         unreachable: qsTr("unreachable from here"),
         position: qsTr("position in the log"),

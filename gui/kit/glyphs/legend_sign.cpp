@@ -122,6 +122,8 @@ void LegendSign::draw(ShapeList& shapes) {
         drawAlarm(shapes, middle, {0, 0, half / 10, false}, palette);
     } else if (m_kind == QLatin1String("position"))
         shapes.roundRect({1, middle.y() - 4 * u, width() - 2, 8 * u}, 4 * u, palette.termFill(term));
+    else if (m_kind == QLatin1String("readRound"))
+        drawReadMark(shapes, middle, half * 0.7, palette);
     else if (m_kind == QLatin1String("client"))
         shapes.ring(middle, half * 0.74, 2 * u, palette.client);
     else if (m_kind == QLatin1String("watcher") || m_kind == QLatin1String("victim"))

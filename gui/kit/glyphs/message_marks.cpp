@@ -48,4 +48,9 @@ void drawUnknownMark(ShapeList& shapes, QPointF at, qreal radius, const Palette&
     shapes.disc(at, pen * 0.8, withAlpha(palette.dim, strength));
 }
 
+void drawReadMark(ShapeList& shapes, QPointF center, qreal radius, const Palette& palette) {
+    shapes.disc(center, 1.15 * radius, withAlpha(palette.client, 0.3F));
+    shapes.ring(center, 1.15 * radius, 0.25 * radius, palette.client);
+}
+
 }  // namespace raftarium::gui

@@ -15,4 +15,7 @@ void drawLostMark(ShapeList& shapes, observe::MessageKind kind, QPointF at, qrea
                   qreal share = 1, float strength = 1);
 void drawUnknownMark(ShapeList& shapes, QPointF at, qreal radius, const Palette& palette, float strength = 1);
 
+// Surrounds a message of a ReadIndex round.
+void drawReadMark(ShapeList& shapes, QPointF center, qreal radius, const Palette& palette);
+
 }  // namespace raftarium::gui

@@ -41,7 +41,7 @@ QString contactText(const observe::ClusterState& state, observe::NodeId id, cons
     using observe::ProcessState;
     const observe::NodeState* node = state.node(id);
     const observe::NodeState* leader = state.node(state.leader);
-    if (node && node->process == ProcessState::stopped) return MembersView::tr("stopped");
+    if (node && node->process == ProcessState::stopped) return exitTitle(node->exitSignal).toLower();
     if (node && node->process == ProcessState::paused) return MembersView::tr("paused");
     if (node && node->process == ProcessState::unreachable) return MembersView::tr("unreachable");
     if (state.leader == 0)

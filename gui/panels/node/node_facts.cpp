@@ -4,6 +4,7 @@
 #include "gui/panels/node/node_facts.h"
 
 #include "cluster/observe/storage/storage_names.h"
+#include "gui/session/models/text/role_text.h"
 
 #include <QCoreApplication>
 
@@ -54,7 +55,7 @@ QVariantMap keptFact(const char* label, const QString& value, bool isData) {
 }  // namespace
 
 QString roleLine(const NodeState& node) {
-    if (node.process == ProcessState::stopped) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Stopped"));
+    if (node.process == ProcessState::stopped) return exitTitle(node.exitSignal);
     if (node.process == ProcessState::starting) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Starting"));
     if (node.process == ProcessState::unreachable) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Unreachable"));
     const bool paused = node.process == ProcessState::paused;

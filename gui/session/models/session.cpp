@@ -102,6 +102,7 @@ void Session::reset() {
     EntryOutcomes::clearAll(&m_offline);
     m_load.setCluster({});
     m_chaos.setCluster({}, nullptr);
+    m_clients.reset(m_history.get());
     m_actions.setCluster({}, nullptr);
     m_faults.clear();
     m_summary.clear();
@@ -158,7 +159,7 @@ void Session::beginAt(observe::TimeNs timeNs) {
 void Session::release(const QObject* follower) {
     for (const QObject* part : std::initializer_list<const QObject*>{
              this, &m_player, &m_marks, &m_roster, &m_selection, &m_links, &m_why, &m_summary, &m_feed, &m_invariants,
-             &m_api, &m_offline, &m_actions, &m_faults, &m_load, &m_chaos, &m_views})
+             &m_api, &m_offline, &m_actions, &m_clients, &m_faults, &m_load, &m_chaos, &m_views})
         part->disconnect(follower);
 }
 

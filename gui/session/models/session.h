@@ -15,6 +15,7 @@
 #include "gui/session/models/control/chaos_control.h"
 #include "gui/session/models/control/fault_settings.h"
 #include "gui/session/models/control/load_control.h"
+#include "gui/session/models/control/stage_clients.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/event_queue.h"
 #include "gui/session/models/explanation.h"
@@ -63,6 +64,7 @@ class Session : public QObject {
     Q_PROPERTY(raftarium::gui::ClusterApi* api READ api CONSTANT)
     Q_PROPERTY(raftarium::gui::OfflineSource* offline READ offline CONSTANT)
     Q_PROPERTY(raftarium::gui::Actions* actions READ actions CONSTANT)
+    Q_PROPERTY(raftarium::gui::StageClients* clients READ clients CONSTANT)
     Q_PROPERTY(raftarium::gui::Settings* settings READ settings CONSTANT)
     Q_PROPERTY(raftarium::gui::FaultSettings* faults READ faults CONSTANT)
     Q_PROPERTY(raftarium::gui::LoadControl* load READ load CONSTANT)
@@ -147,6 +149,7 @@ public:
     OfflineSource* offline() { return &m_offline; }
     const OfflineSource* offline() const { return &m_offline; }
     Actions* actions() { return &m_actions; }
+    StageClients* clients() { return &m_clients; }
     Settings* settings() { return m_settings; }
     FaultSettings* faults() { return &m_faults; }
     LoadControl* load() { return &m_load; }
@@ -202,6 +205,7 @@ private:
     ClusterApi m_api;
     OfflineSource m_offline;
     Actions m_actions;
+    StageClients m_clients{m_actions, m_roster, m_api, m_history.get()};
     FaultSettings m_faults;
     LoadControl m_load;
     ChaosControl m_chaos;

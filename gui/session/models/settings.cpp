@@ -33,7 +33,8 @@ const QStringList& Settings::languages() {
 
 const QStringList& Settings::allPanes() {
     static const QStringList all{QStringLiteral("controls"), QStringLiteral("inspector"), QStringLiteral("feed"),
-                                 QStringLiteral("lanes"), QStringLiteral("inspect")};
+                                 QStringLiteral("lanes"),    QStringLiteral("inspect"),   QStringLiteral("terms"),
+                                 QStringLiteral("values")};
     return all;
 }
 

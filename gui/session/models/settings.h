@@ -64,7 +64,8 @@ public:
     static constexpr int kNotesMost = 20'000;
 
     static const QStringList& languages();  // "en", "zh_CN"
-    static const QStringList& allPanes();   // "controls", "inspector", "feed", "lanes", "inspect"
+    static const QStringList&
+    allPanes();  // "controls", "inspector", "feed", "lanes", "inspect"; and the ring's "terms" or "values"
 
 signals:
     void lookChanged();

@@ -10,6 +10,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::gui {
 
@@ -83,6 +84,19 @@ void Summary::addFaults(Shown& shown, const observe::ClusterState& view) {
     for (const auto& [id, node] : view.nodes)
         for (const auto& [peer, faults] : node.faults)
             if (faults.cut) ++shown.cuts;
+    std::set<observe::TimeNs> delays;  // a delay that all links share is part of the pace
+    for (const auto& [id, node] : view.nodes) {
+        if (node.left || node.process != observe::ProcessState::running) continue;
+        if (!node.disk.none()) shown.faultyDisks.append(QString::fromStdString(node.name));
+        shown.healable |= node.storage.holds.any();
+        for (const auto& [peer, other] : view.nodes) {
+            if (peer == id || other.left) continue;
+            observe::LinkFaults faults = node.faults.contains(peer) ? node.faults.at(peer) : observe::LinkFaults();
+            const observe::TimeNs delay = std::exchange(faults.delayNs, 0);
+            if (node.ready) delays.insert(delay);
+            shown.healable |= !faults.none() || delays.size() > 1;
+        }
+    }
 }
 
 }  // namespace raftarium::gui

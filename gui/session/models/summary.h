@@ -9,6 +9,7 @@
 
 #include <QObject>
 #include <QString>
+#include <QStringList>
 #include <QtQml/qqmlregistration.h>
 
 namespace raftarium::gui {
@@ -27,6 +28,8 @@ class Summary : public QObject {
     Q_PROPERTY(QString paceText READ paceText NOTIFY changed)
     Q_PROPERTY(bool preVote READ preVote NOTIFY changed)
     Q_PROPERTY(bool checkQuorum READ checkQuorum NOTIFY changed)
+    Q_PROPERTY(bool healable READ healable NOTIFY changed)
+    Q_PROPERTY(QStringList faultyDisks READ faultyDisks NOTIFY changed)
     Q_PROPERTY(int faultCount READ faultCount NOTIFY changed)
     Q_PROPERTY(bool hasTerm READ hasTerm NOTIFY changed)
     Q_PROPERTY(bool hasCommitIndex READ hasCommitIndex NOTIFY changed)
@@ -56,7 +59,9 @@ public:
     QString paceText() const { return m_shown.paceText; }  // "heartbeat 1 s, election 3–6 s"
     bool preVote() const { return m_shown.preVote; }
     bool checkQuorum() const { return m_shown.checkQuorum; }
-    int faultCount() const { return m_shown.cuts; }  // links cut; one way counts as one
+    bool healable() const { return m_shown.healable; }               // a link is faulty, or background work is stalled
+    QStringList faultyDisks() const { return m_shown.faultyDisks; }  // the names of the nodes
+    int faultCount() const { return m_shown.cuts; }                  // links cut; one way counts as one
     // Each of these is false if no node provides the facet. The value is then unknown, not zero.
     bool hasTerm() const { return m_shown.hasTerm; }
     bool hasCommitIndex() const { return m_shown.hasCommitIndex; }
@@ -81,6 +86,8 @@ private:
         QString pace, paceText;
         bool preVote = true, checkQuorum = true;
         int cuts = 0;
+        bool healable = false;
+        QStringList faultyDisks;
         bool hasTerm = false, hasCommitIndex = false, hasRevision = false, hasTimers = false, hasMessages = false;
         QuorumState quorum = QuorumState::unknown;
         bool membersUnknown = false;

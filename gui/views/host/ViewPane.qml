@@ -4,6 +4,7 @@
 // ViewPane shows a registered stage view and makes its hit areas usable with the pointer and the keyboard.
 import QtQuick
 import Raftarium.Glyphs
+import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Views
 
@@ -12,6 +13,7 @@ ViewItem {
 
     property bool bare: false  // hides the tooltip and the focus frame, for exports
     property bool teaching: false  // shortens the legend
+    property bool offersActions: false
     readonly property int allAreas: 1000000  // a step that reaches the first or the last hit area
 
     footerHeight: legendRow.height + 2 * Theme.gap + 14 * Theme.u
@@ -77,6 +79,16 @@ ViewItem {
             else
                 root.click(mouse.x, mouse.y)
         }
+    }
+    PushButton {
+        objectName: "viewOffer"
+        visible: root.offersActions && (root.offersWatch || (root.offersWrite && !root.session.api.readOnly))
+        x: root.offerPosition.x - width / 2
+        y: root.offerPosition.y
+        primary: true
+        text: root.offersWatch ? qsTr("Start a watch") : qsTr("Write a key")
+        onClicked: root.session.clients.send(root.offersWatch ? StageClients.Watch : StageClients.Write,
+                                             root.session.roster.selected)
     }
     ThinScrollBar {
         x: legendRow.x

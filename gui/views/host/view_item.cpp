@@ -111,6 +111,7 @@ void ViewItem::draw(ShapeList& shapes) {
 ViewItem::Published ViewItem::current() const {
     Published now;
     now.description = m_output.description;
+    now.offer = m_output.offer;
     now.scroll = m_output.scroll;
     now.legend = m_output.legend;
     now.legendTerm = m_output.legendTerm;

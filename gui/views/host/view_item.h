@@ -32,6 +32,9 @@ class ViewItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(double scrollSize READ scrollSize NOTIFY outputChanged)
     Q_PROPERTY(bool following READ following NOTIFY optionsChanged)  // the newest column stays visible
     Q_PROPERTY(raftarium::gui::Rows* nodeAreas READ nodeAreas CONSTANT)
+    Q_PROPERTY(bool offersWrite READ offersWrite NOTIFY outputChanged)  // see ViewOffer
+    Q_PROPERTY(bool offersWatch READ offersWatch NOTIFY outputChanged)
+    Q_PROPERTY(QPointF offerPosition READ offerPosition NOTIFY outputChanged)
     Q_PROPERTY(QString description READ description NOTIFY outputChanged)
     // These describe the hit area under the pointer, or else the one with the keyboard focus.
     Q_PROPERTY(QString tooltip READ tooltip NOTIFY outputChanged)
@@ -52,6 +55,9 @@ public:
     double scrollSize() const { return m_published.scroll.visible / columnCount(); }
     bool following() const { return !m_scroll; }
     Rows* nodeAreas() { return &m_nodeAreas; }
+    bool offersWrite() const { return m_published.offer.kind == ViewOffer::Kind::write; }
+    bool offersWatch() const { return m_published.offer.kind == ViewOffer::Kind::watch; }
+    QPointF offerPosition() const { return m_published.offer.at; }
     QString description() const { return m_published.description; }
     QString tooltip() const { return m_published.tooltip; }
     QRectF tooltipRect() const { return m_published.tooltipRect; }
@@ -88,6 +94,7 @@ private:
         QRectF tooltipRect, focusRect;
         bool clickable = false;
         ViewScroll scroll;
+        ViewOffer offer;
         QStringList legend;
         std::uint64_t legendTerm = 1;
         std::vector<SpokenArea> nodeAreas;

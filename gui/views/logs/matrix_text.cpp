@@ -28,7 +28,7 @@ QString rowStateText(const MatrixRow& row) {
     if (!row.node) return QCoreApplication::translate("raftarium::gui::MatrixItem", "not known yet");
     if (isUnreachable(row.node)) return QCoreApplication::translate("NodeStrip", "unreachable");
     if (isSilent(*row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "log not visible");
-    if (isDown(row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "stopped");
+    if (isDown(row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "down");
     if (row.node->process == observe::ProcessState::paused)
         return QCoreApplication::translate("raftarium::gui::MatrixItem", "paused");
     if (row.learner) return QCoreApplication::translate("raftarium::gui::MatrixItem", "non-voting");

@@ -9,7 +9,7 @@
 namespace raftarium::gui {
 
 QString rowRoleText(const MatrixRow& row);   // "Leader"
-QString rowStateText(const MatrixRow& row);  // "term 3", "stopped"
+QString rowStateText(const MatrixRow& row);  // "term 3", "down"
 QString rowDescription(const MatrixView& view, const MatrixRow& row);
 // The entry's operation, with node names in place of member IDs.
 QString entrySummary(const MatrixView& view, const observe::LogEntry& entry);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What can be done to a node. Each entry has its place, whatever state the node is in; one that cannot be done says why.
+// NodeMenu lists the requests and common faults for a node, and has a submenu for the rest. A disabled entry says why.
 // Actions that the node does not support at all are left out.
 import QtQuick
 import Raftarium.Models
@@ -22,6 +22,8 @@ PopupMenu {
     property bool hasTimerControl: true
     property bool hasDiskFaults: true
     readonly property bool runs: process === NodeProcess.Running
+    readonly property string recordingNote: qsTr("This is a recording, so there is no cluster to control.")
+    readonly property string readOnlyNote: session.api.readOnly ? qsTr("This connection is read-only.") : ""
     signal wipeAsked(string node)
     signal removeAsked(string node)
 
@@ -40,19 +42,40 @@ PopupMenu {
 
     heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""
 
-    MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
-    MenuLine { visible: root.hasProcess }
+    MenuEntry {
+        text: qsTr("Write here")
+        why: root.session.controllable ? root.readOnlyNote : root.recordingNote
+        onChosen: root.session.clients.send(StageClients.Write, root.node)
+    }
+    MenuEntry {
+        text: qsTr("Read here (linearizable)")
+        why: root.session.controllable ? "" : root.recordingNote
+        onChosen: root.session.clients.send(StageClients.Read, root.node)
+    }
+    MenuEntry {
+        text: qsTr("Read here (serializable)")
+        why: root.session.controllable ? "" : root.recordingNote
+        onChosen: root.session.clients.send(StageClients.SerializableRead, root.node)
+    }
+    MenuEntry {
+        text: qsTr("Watch here")
+        why: root.session.controllable ? "" : root.recordingNote
+        onChosen: root.session.clients.send(StageClients.Watch, root.node)
+    }
+    MenuLine {}
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Kill (SIGKILL)")
+        keys: "K"
+        danger: true
+        why: root.whyNot(Actions.Kill)
+        onChosen: root.act(Actions.Kill)
+    }
     OptionalEntry {
         offered: root.hasProcess
         text: qsTr("Start")
         why: root.whyNot(Actions.Start)
         onChosen: root.act(Actions.Start)
-    }
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Resume (SIGCONT)")
-        why: root.whyNot(Actions.Resume)
-        onChosen: root.act(Actions.Resume)
     }
     OptionalEntry {
         offered: root.hasProcess
@@ -62,46 +85,10 @@ PopupMenu {
     }
     OptionalEntry {
         offered: root.hasProcess
-        text: qsTr("Restart")
-        why: root.whyNot(Actions.Stop)
-        onChosen: root.act(Actions.Restart)
+        text: qsTr("Resume (SIGCONT)")
+        why: root.whyNot(Actions.Resume)
+        onChosen: root.act(Actions.Resume)
     }
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Stop (SIGTERM)")
-        why: root.whyNot(Actions.Stop)
-        onChosen: root.act(Actions.Stop)
-    }
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Kill (SIGKILL)")
-        keys: "K"
-        danger: true
-        why: root.whyNot(Actions.Kill)
-        onChosen: root.act(Actions.Kill)
-    }
-    MenuLine {}
-    OptionalEntry {
-        offered: root.hasTimerControl
-        text: qsTr("Start an election now")
-        why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
-        onChosen: root.act(Actions.Campaign)
-    }
-    MenuEntry {
-        text: qsTr("Transfer leadership")
-        why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node)
-           : root.whyNot(Actions.Transfer)
-        onChosen: root.act(Actions.Transfer)
-    }
-    MenuEntry {
-        text: qsTr("Promote to voter")
-        why: root.role === "learner" ? root.whyNot(root.hasTimerControl ? Actions.Campaign : Actions.Promote)
-                                     : qsTr("%1 is already a voter.").arg(root.node)
-        onChosen: root.act(Actions.Promote)
-    }
-    MenuLine { visible: root.hasLinkFaults }
     OptionalEntry {
         offered: root.hasLinkFaults
         text: qsTr("Isolate")
@@ -114,23 +101,61 @@ PopupMenu {
         why: root.faulty ? "" : qsTr("All of %1’s links are healthy.").arg(root.node)
         onChosen: root.session.actions.heal(root.node, "*", true)
     }
-    OptionalEntry {
-        offered: root.hasDiskFaults
-        text: qsTr("Slow its disk by 0.5 s")
-        onChosen: root.session.faults.slowDisk(root.node, 500)
+    MenuLine { visible: root.hasProcess || root.hasLinkFaults }
+    MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
+    PopupMenu {
+        title: qsTr("More")
+
+        OptionalEntry {
+            offered: root.hasProcess
+            text: qsTr("Restart")
+            why: root.whyNot(Actions.Stop)
+            onChosen: root.act(Actions.Restart)
+        }
+        OptionalEntry {
+            offered: root.hasProcess
+            text: qsTr("Stop (SIGTERM)")
+            why: root.whyNot(Actions.Stop)
+            onChosen: root.act(Actions.Stop)
+        }
+        OptionalEntry {
+            offered: root.hasTimerControl
+            text: qsTr("Start an election now")
+            why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
+               : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
+            onChosen: root.act(Actions.Campaign)
+        }
+        MenuEntry {
+            text: qsTr("Transfer leadership")
+            why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
+               : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node)
+               : root.whyNot(Actions.Transfer)
+            onChosen: root.act(Actions.Transfer)
+        }
+        MenuEntry {
+            text: qsTr("Promote to voter")
+            why: root.role === "learner" ? root.whyNot(root.hasTimerControl ? Actions.Campaign : Actions.Promote)
+                                         : qsTr("%1 is already a voter.").arg(root.node)
+            onChosen: root.act(Actions.Promote)
+        }
+        OptionalEntry {
+            offered: root.hasDiskFaults
+            text: qsTr("Slow its disk by 0.5 s")
+            onChosen: root.session.faults.slowDisk(root.node, 500)
+        }
+        OptionalEntry {
+            offered: root.hasDiskFaults
+            text: qsTr("Clear disk faults")
+            onChosen: root.session.faults.slowDisk(root.node, 0)
+        }
+        MenuLine {}
+        OptionalEntry {
+            offered: root.hasProcess
+            text: qsTr("Wipe data…")
+            danger: true
+            why: root.whyNot(Actions.Wipe)
+            onChosen: root.wipeAsked(root.node)
+        }
+        MenuEntry { text: qsTr("Remove from the cluster…"); danger: true; why: root.whyNot(Actions.Remove); onChosen: root.removeAsked(root.node) }
     }
-    OptionalEntry {
-        offered: root.hasDiskFaults
-        text: qsTr("Clear disk faults")
-        onChosen: root.session.faults.slowDisk(root.node, 0)
-    }
-    MenuLine {}
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Wipe data…")
-        danger: true
-        why: root.whyNot(Actions.Wipe)
-        onChosen: root.wipeAsked(root.node)
-    }
-    MenuEntry { text: qsTr("Remove from the cluster…"); danger: true; why: root.whyNot(Actions.Remove); onChosen: root.removeAsked(root.node) }
 }

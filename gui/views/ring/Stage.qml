@@ -20,8 +20,8 @@ Rectangle {
     property int looks: 0  // Look flags
     readonly property bool sheet: (looks & Look.Sheet) !== 0
     property bool teaching: false     // a lesson says what is shown, and a few signs are enough
-    property bool valuesShown: false  // in the logs' cells, by the switch
-    signal valuesAsked(bool shown)
+    property size barSize: Qt.size(0, 0)  // kept free at the bottom left
+    signal nextLabelsRequested()
     property alias messageFocus: stage.messageFocus  // which messages are shown
     signal wipeAsked(string node)
     signal removeAsked(string node)
@@ -98,6 +98,7 @@ Rectangle {
             partitionTool: root.partitionTool
             onPartitionDone: root.partitionTool = false
             onNodeClicked: name => root.openNodeMenu(name)
+            onClientClicked: (name, at) => clientEditor.edit(name, at)
             onLinkClicked: (from, to, x, y) => {
                 linkMenu.from = from
                 linkMenu.to = to
@@ -134,9 +135,10 @@ Rectangle {
         }
         StageSwitch {
             visible: !stage.polled
-            text: root.valuesShown ? qsTr("Cells: values") : qsTr("Cells: terms")
-            hint: qsTr("“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.")
-            onClicked: root.valuesAsked(!root.valuesShown)
+            text: root.looks & Look.DiscValue ? qsTr("Labels: values")
+                : root.looks & Look.Values ? qsTr("Labels: writes") : qsTr("Labels: terms")
+            hint: qsTr("Log cells show each entry’s write or its term. “Values” also shows each node’s latest value.")
+            onClicked: root.nextLabelsRequested()
         }
     }
     Shortcut { enabled: root.visible && !(root.Window.activeFocusItem instanceof TextInput); sequence: "G"; onActivated: stage.messageFocus = (stage.messageFocus + 1) % 3 }
@@ -144,6 +146,8 @@ Rectangle {
     Legend {
         id: legend
         anchors { left: parent.left; right: slow.visible ? slow.left : parent.right; bottom: parent.bottom; margins: Theme.gapLarge; bottomMargin: Theme.gap }
+        anchors.leftMargin: Theme.gapLarge + root.barSize.width
+        height: Math.max(implicitHeight, root.barSize.height)
         visible: !root.sheet
         kinds: stage.kinds
         few: root.teaching
@@ -151,15 +155,16 @@ Rectangle {
     }
     PushButton {
         id: slow
-        visible: stage.slowMotion > 0 && !root.bare && !root.sheet
+        visible: stage.slowMotion > 0 && !root.bare && !root.sheet && x > legend.x
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: legend.verticalCenter }
-        height: legend.height + Theme.gapSmall
+        height: legend.implicitHeight + Theme.gapSmall
         text: qsTr("Watch in slow motion")
         hint: qsTr("Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.")
         onClicked: root.session.player.setSpeed(stage.slowMotion)
     }
 
     NodeMenu { id: nodeMenu; session: root.session; onWipeAsked: node => root.wipeAsked(node); onRemoveAsked: node => root.removeAsked(node) }
+    ClientEditor { id: clientEditor; session: root.session }
     LinkMenu { id: linkMenu; session: root.session }
     PopupMenu {
         id: wallMenu

@@ -15,12 +15,14 @@ MouseArea {
     property bool partitionTool: false
     signal partitionDone()
     signal nodeClicked(string name)
+    signal clientClicked(string name, point at)
     signal linkClicked(string from, string to, real x, real y)
     signal wallClicked(real x, real y)
 
     property var pressedOn: ({})
     property bool drawing: false
     property bool pullingWall: false
+    property string draggedClient
     property point pressedAt
     property string hoveredKind
     property string told
@@ -28,7 +30,7 @@ MouseArea {
     hoverEnabled: true
     acceptedButtons: Qt.LeftButton | Qt.RightButton
     cursorShape: partitionTool || drawing ? Qt.CrossCursor
-               : pullingWall ? Qt.ClosedHandCursor
+               : pullingWall || draggedClient ? Qt.ClosedHandCursor
                : hoveredKind === "wall" ? Qt.OpenHandCursor
                : hoveredKind.length > 0 ? Qt.PointingHandCursor : Qt.ArrowCursor
 
@@ -40,6 +42,7 @@ MouseArea {
         forceActiveFocus()  // keys are for the stage now, not for a text field
         pressedOn = scene.at(mouse.x, mouse.y)
         pressedAt = Qt.point(mouse.x, mouse.y)
+        told = ""
         drawing = false
         pullingWall = pressedOn.kind === "wall" && !partitionTool
     }
@@ -52,6 +55,13 @@ MouseArea {
             return
         }
         const far = Math.hypot(mouse.x - pressedAt.x, mouse.y - pressedAt.y) > 12
+        if (far && !partitionTool && pressedOn.kind === "client" && session.clients.settingsOf(pressedOn.name))
+            draggedClient = pressedOn.name
+        if (draggedClient) {
+            scene.hover(mouse.x, mouse.y)
+            told = `${draggedClient} → ${nodeAt(mouse.x, mouse.y) || "…"}`
+            return
+        }
         if (pullingWall || !far && !drawing)
             return
         if (!drawing && !scene.canPartition())
@@ -64,8 +74,14 @@ MouseArea {
         if (drawing)
             scene.stroke(mouse.x, mouse.y)
     }
+    onCanceled: draggedClient = ""
     onReleased: mouse => {
-        if (pullingWall) {
+        if (draggedClient) {
+            const node = nodeAt(mouse.x, mouse.y)
+            if (node)
+                session.clients.move(draggedClient, node)
+            draggedClient = told = ""
+        } else if (pullingWall) {
             pullingWall = false
             if (Math.hypot(mouse.x - pressedAt.x, mouse.y - pressedAt.y) > 40)
                 session.actions.healAll()
@@ -85,6 +101,10 @@ MouseArea {
     }
 
     function under(x: real, y: real): var { return scene.at(x, y) }
+    function nodeAt(x: real, y: real): string {
+        const under = root.under(x, y)
+        return under.kind === "node" ? under.name : under.node ?? ""
+    }
     function click(x: real, y: real) {
         const under = root.under(x, y)
         if (under.kind === "node" || under.kind === "cell" || under.kind === "watcher")
@@ -93,6 +113,8 @@ MouseArea {
             scene.select(x, y)
         if (under.kind === "node")
             nodeClicked(under.name)
+        else if (under.kind === "client")
+            clientClicked(under.name, Qt.point(x, y))
         else if (under.kind === "link")
             linkClicked(under.from, under.to, x, y)
     }

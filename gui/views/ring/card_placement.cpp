@@ -41,13 +41,6 @@ CardSizes measureCard(const QVariantMap& card, bool hasButtons) {
 std::vector<QRectF> cardObstacles(const StageFrame& frame, std::vector<QRectF> notes) {
     std::vector<QRectF> all = std::move(notes);
     for (const auto& [key, held] : frame.heldPlaces) all.push_back(held.rect);
-    const QPointF half(frame.layout->clientRadius, frame.layout->clientRadius);
-    for (std::size_t i = 0; i < frame.ids.size(); ++i) {
-        if (!frame.calls.contains(frame.ids[i])) continue;
-        const NodePlace& place = frame.layout->places[i];
-        all.push_back(place.clientWords);
-        all.emplace_back(place.client - half, place.client + half);
-    }
     return all;
 }
 
@@ -55,16 +48,12 @@ QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor
                  bool mayCover) {
     std::vector<QRectF> taken = transferPlaces(frame);
     taken.insert(taken.end(), obstacles.begin(), obstacles.end());
-    StageLayout fewer = *frame.layout;  // without the places that are only reserved for clients
-    for (NodePlace& place : fewer.places) {
-        place.clientWords = {};
-        place.client = {};
-    }
     for (const QSizeF& size : {sizes.whole, sizes.flat})
-        for (const StageLayout* layout : {frame.layout, static_cast<const StageLayout*>(&fewer)})
-            if (const auto place = freePlace(*layout, size, anchor, taken)) return {*place, size};
+        if (const auto place = freePlace(*frame.layout, size, anchor, taken)) return {*place, size};
     if (!mayCover) return {};
     // It is better to cover text than a node.
+    StageLayout fewer = *frame.layout;
+    fewer.clients.clear();
     for (NodePlace& place : fewer.places) place.block = {};
     const auto place = freePlace(fewer, sizes.flat, anchor, {});
     return {place.value_or(QPointF(12, frame.layout->corner.bottom())), sizes.flat};

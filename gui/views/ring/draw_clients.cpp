@@ -1,148 +1,110 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Clients outside the ring: what the newest of each node's asks for, and what became of it.
-#include "cluster/telemetry/compare_failed.h"
-#include "cluster/telemetry/operation_text.h"
+#include "gui/views/ring/draw_clients.h"
+
+#include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_shapes.h"
+#include "gui/kit/glyphs/watch_glyphs.h"
 #include "gui/views/ring/flight_path.h"
-#include "gui/views/ring/stage_frame.h"
 
-#include <QCoreApplication>
-
-#include <algorithm>
 #include <cmath>
 
 namespace raftarium::gui {
+namespace client_cards {
 
-namespace {
+constexpr qreal kSidePadding = 0.5, kGap = 0.3, kMinWidth = 12, kMaxWidth = 24;
 
-using observe::ClientCall;
+qreal emWidth(const QString& text, int weight = QFont::Normal) {
+    return textWidth(text, {.color = {}, .pixels = 100, .weight = weight}) / 100;
+}
 
-bool isRejected(const ClientCall& call) { return !call.error.empty() || call.phase == observe::RequestPhase::failed; }
+QColor inkOf(ClientTone tone, const Palette& palette) {
+    return tone == ClientTone::bad ? palette.danger : tone == ClientTone::doubtful ? palette.warning : palette.client;
+}
 
-QString phaseOf(const StageFrame& frame, const ShownCall& shown) {
-    const ClientCall& call = *shown.call;
-    QString phase;
-    if (call.error == telemetry::kCompareFailed)
-        phase = QCoreApplication::translate("StageModel", "compare failed");
-    else if (isRejected(call))
-        phase = QString::fromStdString(call.error);
-    else if (frame.looks.values)
-        return call.answeredNs > 0 ? QCoreApplication::translate("StageModel", "done")
-                                   : QCoreApplication::translate("StageModel", "waiting");
-    else if (call.answeredNs > 0 && call.revision > 0)
-        phase = QCoreApplication::translate("StageModel", "done, revision %1").arg(call.revision);
-    else if (call.answeredNs > 0)
-        phase = QCoreApplication::translate("StageModel", "completed");
-    else if (call.forwardedTo != 0)
-        phase = QCoreApplication::translate("StageModel", "forwarded to %1")
-                    .arg(frame.names.value(frame.placeOf(call.forwardedTo)));
+void drawIcon(ShapeList& shapes, const ShownClient& client, QPointF center, qreal radius, const Palette& palette) {
+    if (client.status.verb == observe::ClientVerb::watch) return drawEyeBadge(shapes, center, radius, false, palette);
+    const QColor ink = inkOf(client.outcome.tone, palette);
+    shapes.disc(center - QPointF(0, 0.42 * radius), 0.4 * radius, ink);  // a head and shoulders
+    shapes.arc(center + QPointF(0, 0.85 * radius), 0.38 * radius, 0.76 * radius, -90, 180, ink);
+}
+
+void drawLine(ShapeList& shapes, const StageFrame& frame, const ShownClient& client, std::vector<QPointF> line) {
+    const qreal u = frame.layout->unit;
+    const QColor ink = inkOf(client.outcome.tone, *frame.palette);
+    line.back() = FlightPath::between(line.back(), line[line.size() - 2], frame.layout->ringRadius, 0).from;
+    if (client.status.phase == observe::ClientPhase::answered)
+        shapes.polyline(line, 2 * u, ink);
     else
-        phase = QCoreApplication::translate("StageModel", "waiting for commit");
-    if (shown.others == 0) return phase;
-    return QStringLiteral("%1 · +%2").arg(phase, QString::number(shown.others));  // they stand behind it
+        shapes.dashedPolyline(line, 2 * u, 5 * u, 4 * u, ink);
+    if (client.travel >= 1) return;
+    if (client.status.phase != observe::ClientPhase::waiting) std::reverse(line.begin(), line.end());
+    const QPointF tip = drawArrow(shapes, line, 3 * u, ink, client.travel);
+    if (client.status.verb == observe::ClientVerb::watch && client.status.count > 0)
+        drawEventDiamond(shapes, tip, 7 * u, *frame.palette);
 }
 
-void drawClientIcon(ShapeList& shapes, const StageFrame& frame, QPointF center, const ClientCall& call,
-                    const QColor& ink) {
-    const qreal r = frame.layout->clientRadius;
-    if (isRejected(call) || call.answeredNs > 0) {
-        shapes.text({center.x() - r, center.y() - r, 2 * r, 2 * r},
-                    isRejected(call) ? QStringLiteral("✕") : QStringLiteral("✓"),
-                    {.color = ink,
-                     .pixels = std::max(frame.bodySize, static_cast<int>(std::lround(r * 0.95))),
-                     .weight = QFont::Bold});
-        return;
-    }
-    shapes.disc(center - QPointF(0, 0.26 * r), 0.26 * r, ink);  // a head and shoulders
-    shapes.arc(center + QPointF(0, 0.56 * r), 0.24 * r, 0.48 * r, -90, 180, ink);
-}
+void drawCard(ShapeList& shapes, const StageFrame& frame, const ShownClient& client, const ClientPlace& place) {
+    const Palette& palette = *frame.palette;
+    const qreal em = frame.layout->text;
+    const QColor ink = inkOf(client.outcome.tone, palette);
+    const bool waiting = client.outcome.tone == ClientTone::waiting;
+    drawBox(shapes, place.card, {palette.stage, ink, 1.6 * frame.layout->unit, 0.45 * em, waiting});
+    if (place.detail == CardDetail::icon)
+        return drawIcon(shapes, client, place.card.center(), kCardIcon * em / 2, palette);
 
-// Returns the start of `text` up to its `count`th space.
-QString firstWordsOf(const std::string& text, int count) {
-    std::size_t end = text.find(' ');
-    while (--count > 0 && end != std::string::npos) end = text.find(' ', end + 1);
-    return QString::fromStdString(text.substr(0, end));
-}
-
-// Each line has shorter wordings for when room is scarce.
-void drawWords(ShapeList& shapes, const StageFrame& frame, const NodePlace& at, const ShownCall& shown) {
-    if (at.clientWords.width() <= 0) return;
-    const ClientCall& call = *shown.call;
-    const Palette& p = *frame.palette;
-    QRectF line(at.clientWords.topLeft(), QSizeF(at.clientWords.width(), at.clientWords.height() / 2));
-    const Lettering plain{.color = p.text,
-                          .pixels = frame.bodySize,
-                          .across = at.clientWords.x() < at.client.x() ? Qt::AlignRight : Qt::AlignLeft,
-                          .halo = p.stage};  // a line to a card may pass
-    const auto draw = [&](std::initializer_list<QString> choices, const Lettering& look) {
-        return drawFirstFittingText(shapes, line, choices, look, frame.bodySize) > 0;
+    const QRectF inner = place.card.adjusted(kSidePadding * em, kCardPadding * em, -kSidePadding * em, 0);
+    const auto write = [&](int row, qreal indent, const QString& text, const QColor& color, int weight) {
+        const QRectF box(inner.x() + indent * em, inner.y() + row * kCardLine * em, inner.width() - indent * em,
+                         kCardLine * em);
+        const Lettering look{.color = color, .pixels = frame.layout->text, .weight = weight, .across = Qt::AlignLeft};
+        if (!text.isEmpty() && box.width() > em)
+            shapes.text(box, elidedLabel(text.toStdString(), look, box.width() + 1), look);
     };
-    const QString value = frame.looks.values ? valueLabel(*call.operation) : QString();
-    Lettering strong = plain, code = plain;
-    strong.weight = QFont::DemiBold;
-    code.fixed = true;
-    const std::string summary = summaryOf(*call.operation);
-    if (value.isEmpty() || !draw({QCoreApplication::translate("StageModel", "client writes %1").arg(value),
-                                  QCoreApplication::translate("StageModel", "write %1").arg(value)},
-                                 strong))
-        draw({QString::fromStdString(summary), firstWordsOf(summary, 2), firstWordsOf(summary, 1)}, code);
-
-    line.translate(0, line.height());
-    Lettering status = plain;
-    status.color = isRejected(call) ? p.danger : p.dim;
-    status.isData = isRejected(call) && call.error != telemetry::kCompareFailed;  // the server's own words
-    const std::size_t colon = call.error.rfind(": ");
-    if (draw({phaseOf(frame, shown)}, status) ||
-        (colon != std::string::npos && draw({QString::fromStdString(call.error.substr(colon + 2))}, status)))
-        return;
-    status.isData = false;
-    draw({isRejected(call)      ? QCoreApplication::translate("StageModel", "failed")
-          : call.answeredNs > 0 ? QCoreApplication::translate("StageModel", "done")
-                                : QCoreApplication::translate("StageModel", "waiting")},
-         status);
+    drawIcon(shapes, client, inner.topLeft() + QPointF(kCardIcon, kCardLine) * em / 2, 0.45 * kCardIcon * em, palette);
+    write(0, kCardIcon + kGap, client.name, palette.text, QFont::Bold);
+    write(0, kCardIcon + 2 * kGap + emWidth(client.name, QFont::Bold), client.request, palette.text, QFont::Normal);
+    write(1, 0, client.outcome.text, waiting ? palette.text : ink, QFont::Bold);
+    // A long line is hard to follow from the back row, so the node is named too.
+    if (client.status.node != 0) {
+        const QString node = QString::fromStdString("→ " + frame.state->nameOf(client.status.node));
+        const qreal indent = inner.width() / em - emWidth(node);
+        if (indent > emWidth(client.outcome.text, QFont::Bold) + kGap)
+            write(1, indent, node, palette.dim, QFont::Normal);
+    }
+    if (place.detail == CardDetail::full)
+        write(2, 0, client.outcome.detail, waiting ? palette.text : palette.dim, QFont::Normal);
 }
 
-void drawRequest(ShapeList& shapes, const StageFrame& frame, std::size_t place, const ShownCall& shown) {
-    const Palette& p = *frame.palette;
-    const qreal u = frame.layout->unit, r = frame.layout->clientRadius;
-    const ClientCall* call = shown.call;
-    const QPointF client = frame.layout->places[place].client;
-    const FlightPath way = FlightPath::between(client, frame.layout->places[place].centre, r, 0);
-    const QPointF node =
-        FlightPath::between(frame.layout->places[place].centre, client, frame.layout->ringRadius, 0).from;
-    const bool answered = call->answeredNs > 0 && call->answeredNs <= frame.now;
-    const QColor ink = isRejected(*call) && answered ? p.danger : p.client;
-    shapes.dashedLine(way.from, node, 1.6 * u, 4, 4, withAlpha(ink, answered ? 0.6F : 1.0F));
-    if (const int other = frame.placeOf(call->forwardedTo); other >= 0 && !answered) {
-        const FlightPath on = FlightPath::between(frame.layout->places[place].centre,
-                                                  frame.layout->places[static_cast<std::size_t>(other)].centre,
-                                                  frame.layout->ringRadius, frame.layout->laneOffset);
-        shapes.dashedLine(on.from, on.to, 1.6 * u, 4, 4, ink);
-    }
-    for (int behind = std::min(shown.others, 2); behind >= 0; --behind) {  // others stand behind the newest
-        const QPointF at = client - QPointF(0, 5 * u) * behind;
-        shapes.disc(at, r, p.stage);
-        shapes.ring(at, r - u, 2 * u, behind > 0 ? withAlpha(ink, 0.5F) : ink);
-    }
-    // Going in, and the answer coming out.
-    const double travelS = 0.45 * std::min(1.0, frame.speed);
-    const auto along = [&](observe::TimeNs since) { return static_cast<double>(frame.now - since) / 1e9 / travelS; };
-    if (const double in = along(call->receivedNs); in < 1 && !answered)
-        shapes.disc(way.from + (node - way.from) * in, 4.5 * u, ink);
-    if (const double out = answered ? along(call->answeredNs) : 2; out < 1)
-        shapes.disc(node + (way.from - node) * out, 4.5 * u, ink);
-    drawClientIcon(shapes, frame, client, *call, ink);
-    drawWords(shapes, frame, frame.layout->places[place], shown);
-}
+}  // namespace client_cards
 
-}  // namespace
+ClientNeeds measureClient(const ShownClient& client) {
+    using client_cards::emWidth;
+    const qreal heading =
+        kCardIcon + 2 * client_cards::kGap + emWidth(client.name, QFont::Bold) + emWidth(client.request);
+    const auto padded = [](qreal width) {
+        return std::min(std::ceil(width + 2 * client_cards::kSidePadding), client_cards::kMaxWidth);
+    };
+    ClientNeeds needs;
+    needs.briefWidth = padded(std::max(heading, emWidth(client.outcome.text, QFont::Bold)));
+    needs.fullWidth = std::max({needs.briefWidth, padded(emWidth(client.outcome.detail)), client_cards::kMinWidth});
+    return needs;
+}
 
 void drawClients(ShapeList& shapes, const StageFrame& frame) {
-    for (std::size_t place = 0; place < frame.ids.size(); ++place)
-        if (const auto shown = frame.calls.find(frame.ids[place]); shown != frame.calls.end())
-            drawRequest(shapes, frame, place, shown->second);
+    const std::vector<ClientPlace>& places = frame.layout->clients;
+    for (std::size_t i = 0; i < places.size(); ++i)
+        for (const observe::NodeId id : frame.clients[i].nodes) {
+            const int node = frame.placeOf(id);
+            if (node < 0 || places[i].card.isNull()) continue;
+            std::vector<QPointF> line = places[i].line;
+            if (id != frame.clients[i].nodes.front()) line.resize(2);
+            line.back() = frame.layout->places[static_cast<std::size_t>(node)].centre;
+            client_cards::drawLine(shapes, frame, frame.clients[i], std::move(line));
+        }
+    for (std::size_t i = 0; i < places.size(); ++i)
+        if (!places[i].card.isNull()) client_cards::drawCard(shapes, frame, frame.clients[i], places[i]);
 }
 
 }  // namespace raftarium::gui

@@ -64,7 +64,8 @@ void drawGlow(ShapeList& shapes, const StageFrame& frame, const Flight& flight) 
     const double speed = std::min(1.0, frame.speed), glowS = 0.22 * speed;
     const double tookS = static_cast<double>(flight.endNs - std::max(flight.sentNs, flight.heldNs)) / 1e9;
     const double sinceS = static_cast<double>(frame.now - flight.endNs) / 1e9;
-    const bool matters = changesSomething(flight.message) || frame.focus == MessageFocus::all;
+    const bool matters =
+        changesSomething(flight.message) || frame.focus == MessageFocus::all || frame.servesRead(flight.message);
     if (frame.reducedMotion || !matters || sinceS > glowS || (tookS > 0.1 * speed && flight.heldNs == 0)) return;
     const auto path = flightPathOf(frame, flight.message);
     if (!path) return;
@@ -126,6 +127,7 @@ void drawOne(ShapeList& shapes, const StageFrame& frame, const Flight& flight) {
         drawGlyph(shapes, flight.message.kind, behind, r * 0.8, *frame.palette, body);
     }
     drawGlyph(shapes, flight.message.kind, shown->at, r, *frame.palette, body);
+    if (frame.servesRead(flight.message)) drawReadMark(shapes, shown->at, r, *frame.palette);
     if (shown->instant.held && !frame.looks.sheet) drawHeldMark(shapes, shown->at, r, *frame.palette);
     if (shown->instant.waiting) shapes.dashedRing(shown->at, r * look.scale + 4, 1.4, 10, frame.palette->dim);
     if (frame.selectedMessage == flight.message.key)

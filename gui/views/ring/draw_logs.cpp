@@ -87,11 +87,26 @@ void drawLog(ShapeList& shapes, const StageFrame& frame, std::size_t place, cons
     }
 }
 
+void drawOverwritten(ShapeList& shapes, const StageFrame& frame, const QRectF& rect, const observe::LogEntry& entry) {
+    const qreal u = frame.layout->unit, inset = 0.14 * rect.height();
+    Lettering look = valueCellLettering(*frame.layout);
+    look.color = frame.palette->text;
+    drawBox(shapes, rect, {.edge = frame.palette->danger, .edgeWidth = 1.6 * u, .radius = inset});
+    shapes.line(rect.bottomLeft() + QPointF(inset, -inset), rect.topRight() + QPointF(-inset, inset), 2.6 * u,
+                frame.palette->danger);
+    drawFirstFittingText(shapes, rect.adjusted(inset, 0, -inset, 0),
+                         {valueCellLabel(entry, *frame.layout), QStringLiteral("…")}, look, frame.bodySize);
+}
+
 void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node) {
     const Palette& p = *frame.palette;
     const bool down = isDown(&node);
-    for (const ValueCell& cell : cellsOfLog(frame.cells, node.log)) {
+    for (const ValueCell& cell : frame.cellsOf(node)) {
         const QRectF rect = placeOf(cell, *frame.layout, place);
+        if (cell.overwritten) {
+            drawOverwritten(shapes, frame, rect, node.overwritten);
+            continue;
+        }
         const std::uint64_t last = cell.folded ? std::clamp(node.log.lastIndex, cell.first, cell.last) : cell.last;
         EntryLook look = entryLook(node, last);
         look.applied = false;
@@ -105,9 +120,8 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
         const observe::LogEntry* entry = node.log.find(last);
         Lettering text = valueCellLettering(*frame.layout);
         text.color = isFilled(look.state) && !down ? p.termText(look.term) : p.text;
-        const QString label = cell.folded || !entry ? QString() : valueCellLabel(*entry);
+        const QString label = cell.folded || !entry ? QString() : valueCellLabel(*entry, *frame.layout);
         const QRectF padded = rect.adjusted(0.14 * rect.height(), 0, -0.14 * rect.height(), 0);
-        // A write that is too long for the whole strip is shown by its term.
         const QString brief = label.isEmpty() ? QStringLiteral("…") : QString::number(entry->term);
         if (label.isEmpty() || drawFirstFittingText(shapes, padded, {label}, text, frame.bodySize) == 0)
             shapes.text(rect, brief, text);

@@ -52,8 +52,7 @@ StageLayout Glide::advance(const StageLayout& to, std::span<const observe::NodeI
         }
         NodePlace& place = shown.places[i];
         place.centre += found->second;
-        place.client += found->second;
-        for (QRectF* rect : {&place.block, &place.words, &place.strip, &place.meter, &place.clientWords})
+        for (QRectF* rect : {&place.block, &place.words, &place.strip, &place.meter, &place.log})
             rect->translate(found->second);
         for (WatchSlot& slot : place.watchSlots) {
             slot.icon.translate(found->second);

@@ -130,25 +130,6 @@ qreal gapOf(const StageLayout& layout) {
     return gap;
 }
 
-// On a crowded stage, a client lies next to its node, even on a link, wherever it covers least. Returns its area.
-QRectF squeezeInClient(const StageLayout& layout, NodePlace& place, const std::vector<QRectF>& taken) {
-    const qreal r = layout.clientRadius;
-    const QRectF stage(QPointF(r, r), layout.size - QSizeF(2 * r, 2 * r));
-    qreal fewest = kFar;
-    for (int step = 0; step < 72; ++step) {
-        const qreal radians = qDegreesToRadians(place.degrees + 10 * step);
-        const qreal reach = layout.ringRadius + r + (step < 36 ? 10 : 30) * layout.unit;
-        const QPointF at = place.centre + QPointF(std::sin(radians), -std::cos(radians)) * reach;
-        qreal covered = stage.contains(at) ? 0 : 10;
-        for (const QRectF& rect : taken)
-            if (!rect.contains(place.centre) && discTouches(at, r, rect)) ++covered;
-        if (covered >= fewest) continue;
-        fewest = covered;
-        place.client = at;
-    }
-    return {place.client - QPointF(r, r), QSizeF(2 * r, 2 * r)};
-}
-
 // Whether no block covers anything, and no link passes one.
 bool blocksAreClear(const StageLayout& layout) {
     const qreal u = layout.unit, lane = layout.laneOffset + layout.messageRadius;
@@ -233,7 +214,7 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
 
     const qreal crown = layout.discRadius * 0.5, reach = layout.ringRadius + 9 * u, edge = 12 * u;
     const qreal top = plan.underSwitches ? m.corner.height() : edge * 0.75,
-                bottom = size.height() - m.bottom - edge * 0.75;
+                bottom = size.height() - m.bottom - m.below - edge * 0.75;
     const QSizeF block = blockSize(layout, m);
     std::vector<QRectF> blocks;
     std::vector<Span> across, down;
@@ -246,8 +227,8 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
         across.push_back({way.x, whole.left(), whole.right()});
         down.push_back({way.y, whole.top(), whole.bottom()});
     }
-    const qreal left = edge + plan.aside * m.corner.width();
-    qreal radiusX = radiusFor(across, size.width() - edge - left);
+    const qreal left = edge + std::max(m.left, plan.aside * m.corner.width()), right = size.width() - edge - m.right;
+    qreal radiusX = radiusFor(across, right - left);
     qreal radiusY = radiusFor(down, bottom - top);
     if (radiusX < 0 || radiusY < 0) return std::nullopt;
     if (nodes == 1) radiusX = radiusY = 0;
@@ -255,7 +236,7 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     const qreal flat = nodes == 2 ? kFar : nodes < 7 ? 1.9 : 2.6;
     radiusX = std::min({radiusX, radiusY * flat, layout.ringRadius * (nodes == 2 ? 3.6 : nodes < 7 ? 7 : 10)});
     radiusY = std::min(radiusY, radiusX * 1.1);
-    layout.middle = {shiftFor(across, radiusX, left, size.width() - edge), shiftFor(down, radiusY, top, bottom)};
+    layout.middle = {shiftFor(across, radiusX, left, right), shiftFor(down, radiusY, top, bottom)};
     for (std::size_t i = 0; i < ways.size(); ++i) {
         NodePlace place;
         place.degrees = qRadiansToDegrees(std::atan2(ways[i].x, -ways[i].y));
@@ -270,58 +251,6 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     const qreal room =
         nodes == 1 ? 0 : std::min(gap / u, 150.0) * 0.12 + std::min(12.0, (radiusX + radiusY) / u * 0.02);
     return PlannedLayout{std::move(layout), plan.scoreMost(u) - kRoomMost + room};
-}
-
-void placeClients(StageLayout& layout, const StageMetrics& m) {
-    const qreal u = layout.unit, r = layout.clientRadius;
-    std::vector<QRectF> taken = layout.taken();
-    const QRectF stage(QPointF(4 * u, 4 * u), layout.size - QSizeF(8 * u, 8 * u));
-    const auto isFree = [&](const QRectF& rect) {
-        if (!stage.contains(rect)) return false;
-        for (const QRectF& one : taken)
-            if (one.intersects(rect)) return false;
-        const QRectF roomy = rect.adjusted(-r, -r, r, r);
-        for (std::size_t a = 0; a < layout.places.size(); ++a)
-            for (std::size_t b = a + 1; b < layout.places.size(); ++b)
-                if (touches(layout.places[a].centre, layout.places[b].centre, roomy)) return false;
-        return true;
-    };
-    // Its line to the node passes no text.
-    const auto isOpen = [&](QPointF at, QPointF centre) {
-        return std::none_of(layout.places.begin(), layout.places.end(), [&](const NodePlace& one) {
-            return !one.block.isNull() && touches(at, centre, one.block.adjusted(-3 * u, -3 * u, 3 * u, 3 * u));
-        });
-    };
-    for (NodePlace& place : layout.places) {
-        const qreal out = layout.places.size() == 1 ? 50 : place.degrees;
-        bool found = false;
-        for (const qreal wide : {m.text * 16, m.text * 11.5, m.text * 8, qreal(0)}) {
-            for (int turn = 0; turn <= 22 && !found; ++turn) {
-                const int tens = (turn % 2 ? 1 : -1) * (turn + 1) / 2;  // 0, 1, -1, 2, -2 …
-                const qreal degrees = out + 10 * tens;
-                for (const qreal far : {26.0, 44.0, 12.0, 72.0}) {
-                    const qreal radians = qDegreesToRadians(degrees);
-                    const QPointF at = place.centre + QPointF(std::sin(radians), -std::cos(radians)) *
-                                                          (layout.ringRadius + r + far * u);
-                    // Others may stand behind the newest.
-                    const QRectF sign(at.x() - r - 2, at.y() - r - 2 - 10 * u, 2 * r + 4, 2 * r + 4 + 10 * u);
-                    for (const bool left : {at.x() < place.centre.x(), at.x() >= place.centre.x()}) {
-                        const qreal high = 2 * m.line();
-                        const QRectF words(left ? sign.left() - 5 * u - wide : sign.right() + 5 * u, at.y() - high / 2,
-                                           wide, high);
-                        const QRectF whole = wide > 0 ? sign.united(words) : sign;
-                        if (found || !isFree(whole) || !isOpen(at, place.centre)) continue;
-                        found = true;
-                        place.client = at;
-                        if (wide > 0) place.clientWords = words;
-                        taken.push_back(whole);
-                    }
-                }
-            }
-            if (found) break;
-        }
-        if (!found) taken.push_back(squeezeInClient(layout, place, taken));
-    }
 }
 
 }  // namespace raftarium::gui

@@ -41,9 +41,6 @@ struct PlannedLayout {
 std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
                                      const std::vector<NodeDirection>& directions, const StageMetrics& metrics);
 
-// Clients stand in what is left free.
-void placeClients(StageLayout& layout, const StageMetrics& metrics);
-
 bool discTouches(QPointF centre, qreal radius, const QRectF& rect);
 // Whether the way from `a` to `b` touches the rectangle.
 bool touches(QPointF a, QPointF b, const QRectF& rect);

@@ -126,7 +126,6 @@ StageLayout layOut(const QSizeF& size, int nodes, const StageMetrics& metrics) {
         discLeast = search(size, nodes, plain, 0).discRadius;
     }
     StageLayout layout = search(size, nodes, metrics, discLeast);
-    StageMetrics used = metrics;
     // In a large stage all of it gets larger, as long as nothing has to go for it.
     for (const qreal factor : kEnlarged) {
         if (factor > metrics.enlargedMost) continue;
@@ -136,10 +135,8 @@ StageLayout layOut(const QSizeF& size, int nodes, const StageMetrics& metrics) {
         StageLayout one = search(size, nodes, large, layout.discRadius * (1 + (factor - 1) / 2), layout.detail);
         if (one.places.empty() || one.columns < std::min(layout.columns, metrics.values ? 4 : 5)) continue;
         layout = std::move(one);
-        used = large;
         break;
     }
-    placeClients(layout, used);
     return layout;
 }
 

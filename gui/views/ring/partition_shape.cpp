@@ -18,18 +18,56 @@ std::vector<std::vector<std::size_t>> groupsOf(const observe::ClusterState& stat
                                                std::span<const observe::NodeId> ids) {
     std::vector<std::size_t> group(ids.size());
     std::iota(group.begin(), group.end(), std::size_t{0});
-    for (std::size_t a = 0; a < ids.size(); ++a)
-        for (std::size_t b = a + 1; b < ids.size(); ++b) {
-            if (isCut(state, ids[a], ids[b]) && isCut(state, ids[b], ids[a])) continue;
-            const std::size_t from = group[b];
-            const std::size_t to = group[a];
-            std::replace(group.begin(), group.end(), from, to);
-        }
+    const auto isSilent = [&](std::size_t place) {
+        const observe::NodeState* node = state.node(ids[place]);
+        return node == nullptr || node->process != observe::ProcessState::running;
+    };
+    const auto hasRunningNode = [&](std::size_t place) {
+        for (std::size_t other = 0; other < ids.size(); ++other)
+            if (group[other] == group[place] && !isSilent(other)) return true;
+        return false;
+    };
+    // Neither end reports the link between two nodes that are down, so that link must not join two sides.
+    for (const bool unreported : {false, true})
+        for (std::size_t a = 0; a < ids.size(); ++a)
+            for (std::size_t b = a + 1; b < ids.size(); ++b) {
+                if (unreported != (isSilent(a) && isSilent(b)) ||
+                    (unreported && hasRunningNode(a) && hasRunningNode(b)))
+                    continue;
+                if (isCut(state, ids[a], ids[b]) && isCut(state, ids[b], ids[a])) continue;
+                const std::size_t from = group[b], to = group[a];
+                std::replace(group.begin(), group.end(), from, to);
+            }
     std::map<std::size_t, std::vector<std::size_t>> byName;
     for (std::size_t i = 0; i < ids.size(); ++i) byName[group[i]].push_back(i);
     std::vector<std::vector<std::size_t>> groups;
     for (auto& [name, members] : byName) groups.push_back(std::move(members));
     return groups;
+}
+
+std::vector<std::size_t> placesBySide(const std::vector<std::vector<std::size_t>>& groups) {
+    std::vector<std::vector<std::size_t>> sorted = groups;
+    std::sort(sorted.begin(), sorted.end());
+    std::vector<std::size_t> wanted;  // the side at each place
+    for (std::size_t side = 0; side < sorted.size(); ++side) wanted.insert(wanted.end(), sorted[side].size(), side);
+    std::vector<std::size_t> sideOf(wanted.size()), best;
+    for (std::size_t side = 0; side < sorted.size(); ++side)
+        for (const std::size_t place : sorted[side]) sideOf[place] = side;
+    int mostKept = -1;
+    for (std::size_t turn = 0; turn < wanted.size(); ++turn) {
+        const int kept =
+            std::inner_product(wanted.begin(), wanted.end(), sideOf.begin(), 0, std::plus(), std::equal_to());
+        if (kept > mostKept) best = wanted;
+        mostKept = std::max(mostKept, kept);
+        std::rotate(wanted.begin(), wanted.begin() + 1, wanted.end());
+    }
+    std::vector<std::size_t> order(best.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    for (std::size_t place = 0; place < order.size(); ++place)
+        for (std::size_t other = place + 1; sideOf[order[place]] != best[place]; ++other)
+            if (sideOf[order[other]] == best[place] && best[other] != best[place])
+                std::swap(order[place], order[other]);
+    return order;
 }
 
 namespace {
@@ -111,24 +149,9 @@ std::vector<std::vector<QPointF>> wallsFor(const std::vector<std::vector<std::si
             clearCurve(layout, borderEnd(layout, borders[0]), layout.middle, borderEnd(layout, borders[1])));
         return walls;
     }
-    if (borders.size() == groups.size()) {
-        for (const std::size_t border : borders) {
-            const QPointF end = borderEnd(layout, border);
-            walls.push_back(curve(end, (end + layout.middle) / 2, layout.middle));
-        }
-        return walls;
-    }
-    // A wall around each run but those of one group: the one in the most pieces, or else the largest.
-    const auto runsOf = [&](std::size_t g) {
-        return std::count_if(borders.begin(), borders.end(), [&](std::size_t border) { return group[border] == g; });
-    };
-    std::size_t open = 0;
-    for (std::size_t g = 1; g < groups.size(); ++g)
-        if (std::pair(runsOf(g), groups[g].size()) > std::pair(runsOf(open), groups[open].size())) open = g;
-    for (std::size_t i = 0; i < borders.size(); ++i) {
-        if (group[borders[i]] == open) continue;
-        const std::size_t after = borders[(i + 1) % borders.size()];
-        walls.push_back(clearCurve(layout, borderEnd(layout, borders[i]), layout.middle, borderEnd(layout, after)));
+    for (const std::size_t border : borders) {
+        const QPointF end = borderEnd(layout, border);
+        walls.push_back(curve(end, (end + layout.middle) / 2, layout.middle));
     }
     return walls;
 }

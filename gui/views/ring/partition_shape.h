@@ -19,9 +19,13 @@ namespace raftarium::gui {
 std::vector<std::vector<std::size_t>> groupsOf(const observe::ClusterState& state,
                                                std::span<const observe::NodeId> ids);
 
+// Returns the order of places in which each group is one arc of the ring, with as few nodes moved as it can find. Two
+// sides would otherwise look like three islands.
+std::vector<std::size_t> placesBySide(const std::vector<std::vector<std::size_t>>& groups);
+
 // The walls between the groups. They run among the links, between discs and blocks, from one border on the ellipse to
-// another; three groups or more meet in the middle. Groups that are not neighbours have a wall around each part, but
-// for one group: that is outside. The shape follows from the groups and the layout alone.
+// another; three groups or more meet in the middle. Each group must be one arc (placesBySide).
+// The shape follows from the groups and the layout alone.
 std::vector<std::vector<QPointF>> wallsFor(const std::vector<std::vector<std::size_t>>& groups,
                                            const StageLayout& layout);
 

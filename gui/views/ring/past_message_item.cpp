@@ -19,6 +19,8 @@ namespace raftarium::gui {
 void PastMessageItem::followSession() {
     if (session()) {
         connect(session(), &Session::frameAdvanced, this, &PastMessageItem::frame);
+        connect(session()->selection(), &Selection::changed, this,
+                [this] { m_selectedNs = session()->player()->atNs(); });
         connect(session()->links(), &CrossLinks::changed, this, &PastMessageItem::frame);
     }
     frame();
@@ -33,17 +35,20 @@ void PastMessageItem::setScene(StageItem* scene) {
     frame();
 }
 
-int PastMessageItem::placeOf(observe::NodeId id) const {
-    const auto& nodes = session()->roster()->nodes();
-    for (std::size_t place = 0; place < nodes.size(); ++place)
-        if (nodes[place].id == id) return static_cast<int>(place);
-    return -1;
+int PastMessageItem::placeOf(observe::NodeId id) const { return m_scene->scene().frame().placeOf(id); }
+
+bool PastMessageItem::coversNote() const {
+    return std::ranges::any_of(m_scene->notePlaces(),
+                               [this](const QRectF& note) { return note.intersects(m_textPlace); });
 }
 
 void PastMessageItem::frame() {
     std::optional<observe::Flight> flight;
     if (session() && m_scene && isVisible() && session()->selection()->any()) flight = session()->links()->message();
     const observe::TimeNs now = session() ? session()->player()->atNs() : 0;
+    // On the live ring, an old message would pass for a current one. It appears there only just after it was selected.
+    constexpr observe::TimeNs kShownLiveNs = 4'000'000'000;
+    if (flight && session()->player()->following() && now - m_selectedNs > kShownLiveNs) flight.reset();
     if (flight && flight->sentNs <= now && (flight->endNs == 0 || now <= flight->endNs)) flight.reset();
     const int from = flight ? placeOf(flight->message.from) : -1, to = flight ? placeOf(flight->message.to) : -1;
     const StageLayout* layout = m_scene ? &m_scene->layout() : nullptr;
@@ -58,7 +63,7 @@ void PastMessageItem::frame() {
         begin = path.from;
         end = path.to;
     }
-    if (flight == m_flight && begin == m_from && end == m_to) return;
+    if (flight == m_flight && begin == m_from && end == m_to && !coversNote()) return;
     m_flight = flight;
     m_from = begin;
     m_to = end;
@@ -70,8 +75,11 @@ void PastMessageItem::frame() {
         const QSizeF size(std::ceil(letters.horizontalAdvance(m_text)) + 4, std::ceil(letters.height()));
         const QPointF middle = (begin + end) / 2;
         const qreal r = layout->messageRadius * 2;
-        const auto place = freePlace(*layout, size, middle, {QRectF(middle.x() - r, middle.y() - r, 2 * r, 2 * r)});
-        m_textPlace = QRectF(place.value_or(middle + QPointF(r, r)), size);
+        std::vector<QRectF> taken = m_scene->notePlaces();
+        taken.emplace_back(middle.x() - r, middle.y() - r, 2 * r, 2 * r);
+        const auto place = freePlace(*layout, size, middle, taken);
+        m_textPlace = place ? QRectF(*place, size) : QRectF();
+        if (!place) m_text.clear();
     }
     redraw();
     emit told();

@@ -37,6 +37,7 @@ protected:
 private:
     void followSession() override;
     void frame();
+    bool coversNote() const;
     QString say(const observe::Flight& flight) const;
     int placeOf(observe::NodeId id) const;
 
@@ -44,6 +45,7 @@ private:
     std::optional<observe::Flight> m_flight;  // that is drawn
     QPointF m_from, m_to;
     QString m_text;
+    observe::TimeNs m_selectedNs = 0;
     QRectF m_textPlace;
 };
 

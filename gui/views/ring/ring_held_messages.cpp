@@ -27,9 +27,10 @@ bool isShown(const StageFrame& frame, const observe::Message& message) {
 
 bool isFree(const StageLayout& layout, const Places& places, const QRectF& rect) {
     for (const NodePlace& node : layout.places)
-        if (discTouches(node.centre, layout.ringRadius + 2 * layout.unit, rect) || node.block.intersects(rect) ||
-            discTouches(node.client, layout.clientRadius, rect))
+        if (discTouches(node.centre, layout.ringRadius + 2 * layout.unit, rect) || node.block.intersects(rect))
             return false;
+    for (const ClientPlace& client : layout.clients)
+        if (client.card.intersects(rect)) return false;
     return std::none_of(places.begin(), places.end(),
                         [&rect](const auto& other) { return other.second.rect.intersects(rect); });
 }

@@ -60,10 +60,16 @@ void addRingCellAreas(const StageFrame& frame, ViewOutput& output) {
         const observe::NodeState* node = frame.node(place);
         if (!hasFacet(node, observe::Facet::log)) continue;
         const QString name = ring_hit_areas::nameAt(frame, place);
-        for (const ValueCell& cell : cellsOfLog(frame.cells, node->log)) {
+        for (const ValueCell& cell : frame.cellsOf(*node)) {
             const QRectF rect = padded(placeOf(cell, layout, place));
             const int count = static_cast<int>(cell.last - cell.first + 1);
-            if (cell.folded)
+            if (cell.overwritten)
+                output.hitAreas.push_back(
+                    {.rect = rect,
+                     .node = node->id,
+                     .tooltip = QCoreApplication::translate("Ring", "Entry %1 was overwritten by a newer leader.")
+                                    .arg(cell.last)});
+            else if (cell.folded)
                 output.hitAreas.push_back({.rect = rect,
                                            .tooltip = QCoreApplication::translate(
                                                "Ring", "%n internal entries and older writes", nullptr, count)});
@@ -77,6 +83,12 @@ void addRingCellAreas(const StageFrame& frame, ViewOutput& output) {
             output.hitAreas.push_back(ring_hit_areas::entryArea(rect, *node, index, name));
         }
     }
+}
+
+void addRingClientAreas(const StageFrame& frame, ViewOutput& output) {
+    for (std::size_t i = 0; i < frame.layout->clients.size(); ++i)
+        output.hitAreas.push_back(
+            {.rect = frame.layout->clients[i].card, .tooltip = frame.clients[i].description(*frame.state)});
 }
 
 void addRingWatcherAreas(const StageFrame& frame, ViewOutput& output) {
@@ -100,7 +112,7 @@ void addRingNodeAreas(const StageFrame& frame, ViewOutput& output) {
         const qreal side = 2 * (frame.layout->ringRadius + 4);
         HitArea area{.rect = centeredRect(center, side, side), .node = frame.ids[place]};
         if (!label.stopReason.isEmpty())
-            area.tooltip = QCoreApplication::translate("Ring", "%1 is stopped: %2").arg(name, label.stopReason);
+            area.tooltip = QCoreApplication::translate("Ring", "%1 is down: %2").arg(name, label.stopReason);
         else if (!isDown(node) && !node->alarms.empty())
             area.tooltip = QCoreApplication::translate("Ring", "%1 rejects writes because %2 raised an alarm.")
                                .arg(name, QString::fromStdString(frame.state->nameOf(node->alarms.front().member)));

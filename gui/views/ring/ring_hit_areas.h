@@ -13,6 +13,7 @@ namespace raftarium::gui {
 
 // Each of these appends to `output.hitAreas`.
 void addRingCellAreas(const StageFrame& frame, ViewOutput& output);
+void addRingClientAreas(const StageFrame& frame, ViewOutput& output);
 void addRingWatcherAreas(const StageFrame& frame, ViewOutput& output);
 void addRingNodeAreas(const StageFrame& frame, ViewOutput& output);
 void addRingMessageAreas(const StageFrame& frame, ViewOutput& output);

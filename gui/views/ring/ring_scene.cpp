@@ -6,7 +6,7 @@
 #include "cluster/observe/cluster_reset.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/glyphs/node_disc.h"
-#include "gui/views/ring/layout_search.h"
+#include "gui/views/ring/draw_clients.h"
 #include "gui/views/ring/partition_shape.h"
 #include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/watch_slots.h"
@@ -36,6 +36,11 @@ std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input)
         return !observe::isClusterReset(event);
     });
     return votes;
+}
+
+ViewInput withNodes(ViewInput input, const std::vector<ViewNode>& nodes) {
+    input.nodes = nodes;
+    return input;
 }
 
 void takeSelection(StageFrame& frame, const ViewInput& input) {
@@ -68,27 +73,49 @@ bool isElectionShown(const ViewInput& input) {
     return shown;
 }
 
+void RingScene::orderNodes(const ViewInput& input) {
+    std::vector<observe::NodeId> ids;
+    for (const ViewNode& node : input.nodes) ids.push_back(node.id);
+    m_nodes.clear();
+    for (const std::size_t place : placesBySide(groupsOf(*input.state, ids))) m_nodes.push_back(input.nodes[place]);
+}
+
+std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const StageLooks& looks) {
+    const observe::ClientCall* last = looks.lesson ? m_lastCall.at(*input.history, input.now) : nullptr;
+    m_frame.clients = shownClients(input, last && !isDown(input.state->node(last->node)) ? last : nullptr);
+    std::vector<ClientNeeds> all;
+    for (const ShownClient& client : m_frame.clients) {
+        ClientNeeds& needs = all.emplace_back(measureClient(client));
+        const observe::NodeId node = client.nodes.empty() ? input.state->leader : client.nodes.front();
+        for (std::size_t place = 0; place < m_nodes.size(); ++place)
+            if (m_nodes[place].id == node) needs.place = place;
+        if (looks.sheet || looks.scripted) needs.detail = CardDetail::brief;
+        needs.mayShrinkRing = client.isNamed() && !enlargesWatchers(input);
+    }
+    return all;
+}
+
 RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const RingStyle& style) {
     const StageLooks& looks = style.looks;
     // A sheet is read from the back row, so it is larger.
-    const LayoutKey key{input.size,
-                        input.nodes.size(),
-                        {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
-                         style.bottomReserve, looks.values, looks.scripted ? 1.3 : 2, looks.sheet},
-                        input.options.accent == "watchers" && !isNarrow(input)};
+    LayoutKey key{
+        input.size,
+        input.nodes.size(),
+        {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
+         style.bottomReserve, looks.values && !isPolledCluster(*input.state), looks.scripted ? 1.3 : 2, looks.sheet}};
+    if (enlargesWatchers(input)) key.metrics.right = (1 - ring_scene::kWidthBesideWatchers) * input.size.width();
     const bool isNew = m_layoutKey != key;
-    if (isNew) {
-        m_layoutKey = key;
-        const qreal width = key.size.width() * (key.largeWatchers ? ring_scene::kWidthBesideWatchers : 1);
-        m_layout = layOut({width, key.size.height()}, static_cast<int>(key.nodes), key.metrics);
-        m_layout.size = key.size;
-        if (key.nodes == 0) m_layout.places.clear();
-    }
-    std::vector<std::size_t> counts = ringWatchSlotCounts(input);
-    if (!isNew && counts == m_watchSlotCounts) return LayoutChange::none;
+    if (isNew || !m_clientLayout) m_clientLayout.emplace(key.size, static_cast<int>(key.nodes), key.metrics);
+    m_layoutKey = key;
+    orderNodes(input);
+    std::vector<ClientNeeds> needs = updateClients(input, looks);
+    std::vector<std::size_t> counts = ringWatchSlotCounts(ring_scene::withNodes(input, m_nodes));
+    if (!isNew && needs == m_clientNeeds && counts == m_watchSlotCounts) return LayoutChange::none;
+    m_clientNeeds = std::move(needs);
     m_watchSlotCounts = std::move(counts);
-    placeWatchSlots(m_layout, m_watchSlotCounts, key.largeWatchers);
-    return isNew ? LayoutChange::all : LayoutChange::watchSlots;
+    m_layout = m_clientLayout->arrange(m_clientNeeds);
+    placeWatchSlots(m_layout, m_watchSlotCounts, enlargesWatchers(input));
+    return isNew ? LayoutChange::all : LayoutChange::clients;
 }
 
 void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown) {
@@ -106,14 +133,9 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_frame.names.clear();
     // On a stage that is too small for any layout, no node is shown.
     for (std::size_t place = 0; place < std::min(input.nodes.size(), shown.places.size()); ++place) {
-        m_frame.ids.push_back(input.nodes[place].id);
-        m_frame.names.append(input.nodes[place].name);
+        m_frame.ids.push_back(m_nodes[place].id);
+        m_frame.names.append(m_nodes[place].name);
     }
-    m_frame.calls = callsShown(*input.state, input.now);
-    if (style.looks.lesson && m_frame.calls.empty())
-        if (const observe::ClientCall* call = m_lastCall.at(*input.history, input.now);
-            call && !isDown(input.state->node(call->node)))
-            m_frame.calls[call->node].call = call;
     m_frame.transfers.clear();
     if (input.timeline) m_frame.transfers = input.timeline->transfers().at(input.now);
     m_frame.links = stageLinks(*input.state, m_frame.ids, m_frame.names);
@@ -123,7 +145,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     updateValues(input);
     updateElection(input, style);
     m_frame.heldPlaces = placeHeldMessages(m_frame);
-    m_frame.watchClients = ringWatchClients(input, shown);
+    m_frame.watchClients = ringWatchClients(ring_scene::withNodes(input, m_nodes), shown);
     m_groups = groupsOf(*input.state, m_frame.ids);
     m_frame.takeWalls(m_groups);
 }

@@ -6,6 +6,8 @@
 #pragma once
 
 #include "gui/kit/canvas/stage_view.h"
+#include "gui/views/ring/layout_clients.h"
+#include "gui/views/ring/shown_calls.h"
 #include "gui/views/ring/stage_frame.h"
 
 #include <optional>
@@ -24,10 +26,11 @@ struct RingStyle {
 
 class RingScene {
 public:
-    enum class LayoutChange { none, watchSlots, all };
+    enum class LayoutChange { none, clients, all };
 
     LayoutChange updateLayout(const ViewInput& input, const RingStyle& style);
     const StageLayout& layout() const { return m_layout; }
+    const std::vector<ViewNode>& nodes() const { return m_nodes; }  // by place
 
     // `shown` is layout(), or a copy of it whose nodes are still moving into place. It must outlive the frame.
     void updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown);
@@ -43,13 +46,17 @@ private:
         QSizeF size;
         std::size_t nodes = 0;
         StageMetrics metrics;
-        bool largeWatchers = false;
         friend bool operator==(const LayoutKey&, const LayoutKey&) = default;
     };
+    void orderNodes(const ViewInput& input);
+    std::vector<ClientNeeds> updateClients(const ViewInput& input, const StageLooks& looks);
     void updateElection(const ViewInput& input, const RingStyle& style);
     void updateValues(const ViewInput& input);
 
     std::optional<LayoutKey> m_layoutKey;
+    std::optional<ClientLayout> m_clientLayout;
+    std::vector<ViewNode> m_nodes;
+    std::vector<ClientNeeds> m_clientNeeds;
     std::vector<std::size_t> m_watchSlotCounts;
     StageLayout m_layout;
     LastCall m_lastCall;

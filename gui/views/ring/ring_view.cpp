@@ -32,10 +32,12 @@ public:
         drawRingLabels(shapes, frame);
 
         addRingCellAreas(frame, output);
+        addRingClientAreas(frame, output);
         addRingWatcherAreas(frame, output);
         addRingNodeAreas(frame, output);
         addRingMessageAreas(frame, output);
-        output.moving = input.playing && (frame.hasMovingWatchEvents() || hasMovingMessages(frame));
+        output.moving =
+            input.playing && (frame.hasMovingWatchEvents() || frame.hasMovingRequests() || hasMovingMessages(frame));
         output.description = describe(frame);
         return output;
     }
@@ -71,6 +73,7 @@ private:
             sentences.append(QCoreApplication::translate("Ring", "Node %1: %2.")
                                  .arg(frame.names.value(static_cast<qsizetype>(place)), status));
         }
+        for (const ShownClient& client : frame.clients) sentences.append(client.description(*frame.state));
         int clients = 0;
         for (const RingWatchClient& client : frame.watchClients) clients += client.streams;
         if (clients > 0)

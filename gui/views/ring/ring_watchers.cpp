@@ -26,7 +26,7 @@ constexpr std::size_t kMaxIcons = 3;  // per node; more streams than this share 
 constexpr std::size_t kMaxWatchersVisited = 20'000;
 constexpr std::size_t kMaxEventsVisited = 4000;
 constexpr std::size_t kMaxInFlight = 4;
-constexpr std::size_t kPreviewBytes = 16;
+constexpr std::size_t kPreviewBytes = 24;
 constexpr int kTravelMs = 900;
 constexpr observe::TimeNs kLastEventShownNs = 60'000'000'000;
 
@@ -41,6 +41,15 @@ void visitWatchers(const observe::NodeState* node, Visit visit) {
     }
 }
 
+template <typename Visit>
+void visitIconWatchers(const ViewInput& input, observe::NodeId id, Visit visit) {
+    std::set<const observe::Watcher*> onCards;
+    for (const observe::ClientStatus& client : input.state->clients)
+        if (client.node == id && !enlargesWatchers(input)) onCards.insert(watcherOf(*input.state, client));
+    visitWatchers(input.state->node(id),
+                  [&](const observe::Watcher& watcher) { return onCards.contains(&watcher) || visit(watcher); });
+}
+
 QString changeText(const observe::KeyChanged& change) {
     const QString key = QString::fromStdString(base::byteTextEnds(change.key.view(), kPreviewBytes));
     if (change.deleted) return QCoreApplication::translate("Ring", "%1 deleted").arg(key);
@@ -48,18 +57,6 @@ QString changeText(const observe::KeyChanged& change) {
     const std::string value =
         redacted ? std::string(telemetry::kRedactedText) : base::byteTextBegin(change.value.view(), kPreviewBytes);
     return key + QString::fromStdString(" = " + value);
-}
-
-// Returns "x" for a key, "x*" for a prefix and "[a, c)" for any other range.
-std::string watchedKeysText(const observe::Watcher& watcher) {
-    std::string key = base::byteTextEnds(watcher.key, kPreviewBytes);
-    if (watcher.rangeEnd.empty()) return key;
-    const bool openEnded = watcher.rangeEnd == std::string_view("\0", 1);
-    if (openEnded && watcher.key <= watcher.rangeEnd) return "*";
-    std::string prefixEnd = watcher.key;
-    if (!prefixEnd.empty()) prefixEnd.back() = static_cast<char>(prefixEnd.back() + 1);
-    if (prefixEnd == watcher.rangeEnd) return key + "*";
-    return "[" + key + ", " + (openEnded ? "∞" : base::byteTextEnds(watcher.rangeEnd, kPreviewBytes)) + ")";
 }
 
 // DeliveryScan walks back through the history and fills in the events of the clients.
@@ -112,6 +109,7 @@ private:
         const auto watcher = watchers.find({delivered.stream, delivered.watcher});
         if (watcher == watchers.end() || m_created.contains({event.node, delivered.stream, delivered.watcher})) return;
 
+        if (client->streams == 1 && client->firstStream != delivered.stream) return;  // it has a card
         const auto index = static_cast<std::size_t>(m_clients.rend() - client) - 1;
         if (recent) ++m_recentCounts[index];
         if (delivered.events == 1) m_missingTexts.push_back({index, events.size(), &watcher->second});
@@ -145,12 +143,45 @@ private:
 
 }  // namespace ring_watchers
 
+bool enlargesWatchers(const ViewInput& input) { return input.options.accent == "watchers" && !isNarrow(input); }
+
+const observe::Watcher* watcherOf(const observe::ClusterState& state, const observe::ClientStatus& client) {
+    const auto hasKeys = [&client](const auto& other) {
+        return other.key == client.operation.key && other.rangeEnd == client.operation.rangeEnd;
+    };
+    const auto isEqualWatch = [&](const observe::ClientStatus& other) {
+        return other.verb == observe::ClientVerb::watch && other.phase == observe::ClientPhase::answered &&
+               other.node == client.node && hasKeys(other.operation);
+    };
+    if (!isEqualWatch(client)) return nullptr;
+    auto earlier = std::count_if(state.clients.begin(), state.clients.end(), [&](const observe::ClientStatus& other) {
+        return isEqualWatch(other) && other.sentNs < client.sentNs;
+    });
+    const observe::Watcher* found = nullptr;
+    ring_watchers::visitWatchers(state.node(client.node), [&](const observe::Watcher& watcher) {
+        if (hasKeys(watcher) && earlier-- == 0) found = &watcher;
+        return found == nullptr;
+    });
+    return found;
+}
+
+std::string watchedKeysText(const std::string& key, const std::string& rangeEnd) {
+    std::string text = base::byteTextEnds(key, ring_watchers::kPreviewBytes);
+    if (rangeEnd.empty()) return text;
+    const bool openEnded = rangeEnd == std::string_view("\0", 1);
+    if (openEnded && key <= rangeEnd) return "*";
+    std::string prefixEnd = key;
+    if (!prefixEnd.empty()) prefixEnd.back() = static_cast<char>(prefixEnd.back() + 1);
+    if (prefixEnd == rangeEnd) return text + "*";
+    return "[" + text + ", " + (openEnded ? "∞" : base::byteTextEnds(rangeEnd, ring_watchers::kPreviewBytes)) + ")";
+}
+
 std::vector<std::size_t> ringWatchSlotCounts(const ViewInput& input) {
     std::vector<std::size_t> counts;
     for (const ViewNode& node : input.nodes) {
         std::size_t streams = 0;
         std::uint64_t previous = 0;
-        ring_watchers::visitWatchers(input.state->node(node.id), [&](const observe::Watcher& watcher) {
+        ring_watchers::visitIconWatchers(input, node.id, [&](const observe::Watcher& watcher) {
             if (streams == 0 || watcher.stream != previous) ++streams;
             previous = watcher.stream;
             return streams <= ring_watchers::kMaxIcons;
@@ -167,7 +198,7 @@ std::vector<RingWatchClient> ringWatchClients(const ViewInput& input, const Stag
         if (available == 0) continue;
         std::size_t used = 0;
         std::uint64_t previous = 0;
-        ring_watchers::visitWatchers(input.state->node(input.nodes[place].id), [&](const observe::Watcher& watcher) {
+        ring_watchers::visitIconWatchers(input, input.nodes[place].id, [&](const observe::Watcher& watcher) {
             const bool isNewStream = used == 0 || watcher.stream != previous;
             previous = watcher.stream;
             if (isNewStream && used < available) {
@@ -191,7 +222,7 @@ QString ringWatchTitle(const RingWatchClient& client) {
     if (client.streams > 1) return QCoreApplication::translate("Ring", "%n clients", nullptr, client.streams);
     if (client.watchers > 1) return QCoreApplication::translate("Ring", "%n watchers", nullptr, client.watchers);
     return QCoreApplication::translate("Ring", "watch %1")
-        .arg(QString::fromStdString(ring_watchers::watchedKeysText(*client.watcher)));
+        .arg(QString::fromStdString(watchedKeysText(client.watcher->key, client.watcher->rangeEnd)));
 }
 
 QString ringWatchTooltip(const RingWatchClient& client, const QString& nodeName) {

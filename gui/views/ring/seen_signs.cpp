@@ -19,40 +19,13 @@ namespace {
 constexpr qint64 kExplainedMs = 8000;
 
 // In the legend's order.
-constexpr std::string_view kNames[] = {"append",
-                                       "appendAck",
-                                       "appendReject",
-                                       "voteRequest",
-                                       "preVoteRequest",
-                                       "voteGranted",
-                                       "voteRefused",
-                                       "snapshot",
-                                       "timeoutNow",
-                                       "proposal",
-                                       "heartbeat",
-                                       "held",
-                                       "lost",
-                                       "unknown",
-                                       "cut",
-                                       "open",
-                                       "holding",
-                                       "lossy",
-                                       "slow",
-                                       "inLog",
-                                       "onDisk",
-                                       "committed",
-                                       "committedElsewhere",
-                                       "applied",
-                                       "missing",
-                                       "compacted",
-                                       "position",
-                                       "unreachable",
-                                       "learner",
-                                       "deadline",
-                                       "alarm",
-                                       "watcher",
-                                       "watchEvent",
-                                       "victim"};
+constexpr std::string_view kNames[] = {
+    "append",      "appendAck", "appendReject", "voteRequest", "preVoteRequest", "voteGranted",
+    "voteRefused", "snapshot",  "timeoutNow",   "proposal",    "heartbeat",      "readRound",
+    "held",        "lost",      "unknown",      "cut",         "open",           "holding",
+    "lossy",       "slow",      "inLog",        "onDisk",      "committed",      "committedElsewhere",
+    "applied",     "missing",   "compacted",    "position",    "unreachable",    "learner",
+    "deadline",    "alarm",     "watcher",      "watchEvent",  "victim"};
 
 const char* nameOf(observe::MessageKind kind) {
     using Kind = observe::MessageKind;
@@ -123,6 +96,7 @@ void SeenSigns::lookAtMessages(const StageFrame& frame, bool blurred) {
         const auto shown = shownFlight(frame, flight);
         if (!shown) continue;
         kinds[static_cast<std::size_t>(flight.message.kind)] = true;
+        if (frame.servesRead(flight.message)) see("readRound");
         held |= shown->instant.held;
         lost |= shown->instant.lost;
         unknown |= shown->instant.unknown;

@@ -21,7 +21,7 @@ public:
     const QStringList& names() const { return m_names; }  // as Legend.qml has them
 
 private:
-    static constexpr std::size_t kSigns = 34;
+    static constexpr std::size_t kSigns = 35;
     void see(const char* name);
     void lookAtMessages(const StageFrame& frame, bool blurred);
     void lookAtLogs(const StageFrame& frame);

@@ -5,11 +5,12 @@
 
 #include "cluster/observe/open_call.h"
 
+#include <map>
+
 namespace raftarium::gui {
 
 namespace {
 constexpr int kCallsLookedAt = 3000;
-constexpr observe::TimeNs kAnswerShownNs = 2'500'000'000;
 constexpr observe::TimeNs kServerPatienceNs =
     5'000'000'000;  // and two election timeouts, then it gives up as etcd does
 
@@ -29,11 +30,9 @@ ShownCalls callsShown(const observe::ClusterState& state, observe::TimeNs now) {
     int looked = 0;
     for (auto call = state.calls.rbegin(); call != state.calls.rend() && looked < kCallsLookedAt; ++call, ++looked) {
         const observe::ClientCall& one = call->second;
-        if (one.receivedNs > now || one.operation->kind == telemetry::OperationKind::none) continue;
+        if (one.named || one.receivedNs > now || one.operation->kind == telemetry::OperationKind::none) continue;
         if (one.answeredNs > 0 ? now - one.answeredNs > kAnswerShownNs : isOver(state, one, now)) continue;
-        ShownCall& there = shown[one.node];
-        if (there.call) ++there.others;
-        if (!there.call || one.receivedNs > there.call->receivedNs) there.call = &one;
+        shown.push_back(&one);
     }
     return shown;
 }
@@ -66,7 +65,7 @@ const observe::ClientCall* LastCall::at(observe::History& history, observe::Time
         m_call = call == calls.end() ? observe::ClientCall() : call->second;
         m_call.requestId = *found;
     }
-    return m_call.answeredNs > 0 ? &m_call : nullptr;
+    return m_call.answeredNs > 0 && !m_call.named ? &m_call : nullptr;
 }
 
 }  // namespace raftarium::gui

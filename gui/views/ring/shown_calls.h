@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Which client's request is shown beside each node.
+// These functions find the writes of clients that have no name, such as etcdctl.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/history.h"
 
-#include <map>
+#include <vector>
 
 namespace raftarium::gui {
 
-// The newest at the node of those that wait for their answer or had it a moment ago.
-struct ShownCall {
-    const observe::ClientCall* call = nullptr;  // of the state it was found in
-    int others = 0;                             // so many more wait or were just answered there
-};
-using ShownCalls = std::map<observe::NodeId, ShownCall>;
+inline constexpr observe::TimeNs kAnswerShownNs = 2'500'000'000;
+
+// The requests that are waiting, or were answered a moment ago. They point into the state.
+using ShownCalls = std::vector<const observe::ClientCall*>;
 
 // In a state at the time `now`. Bounded: under load only the latest requests are looked at.
 ShownCalls callsShown(const observe::ClusterState& state, observe::TimeNs now);

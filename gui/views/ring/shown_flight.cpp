@@ -49,7 +49,7 @@ QString capsuleLabel(const StageFrame& frame, const observe::Message& message) {
 std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& flight) {
     const auto path = flightPathOf(frame, flight.message);
     if (!path) return {};
-    const bool matters = changesSomething(flight.message) || flight.heldNs > 0;
+    const bool matters = changesSomething(flight.message) || flight.heldNs > 0 || frame.servesRead(flight.message);
     if (!matters && frame.focus == MessageFocus::focus) return {};
     ShownFlight shown;
     shown.flight = &flight;

@@ -64,6 +64,31 @@ bool StageFrame::hasMovingWatchEvents() const {
     });
 }
 
+bool StageFrame::hasMovingRequests() const {
+    return std::any_of(clients.begin(), clients.end(), [](const ShownClient& client) { return client.travel < 1; });
+}
+
+bool StageFrame::servesRead(const observe::Message& message) const {
+    using observe::MessageKind;
+    if (!message.confirmsRead && message.kind != MessageKind::readIndex && message.kind != MessageKind::readIndexAnswer)
+        return false;
+    return std::any_of(clients.begin(), clients.end(), [](const ShownClient& client) {
+        return client.status.verb == observe::ClientVerb::read && !client.status.serializable &&
+               (client.status.phase == observe::ClientPhase::waiting || client.travel < 1);
+    });
+}
+
+std::vector<ValueCell> StageFrame::cellsOf(const observe::NodeState& node) const {
+    constexpr observe::TimeNs kOverwrittenShownNs = 30'000'000'000;
+    std::vector<ValueCell> own = cellsOfLog(cells, node.log);
+    // A class may discuss a lesson's step for any length of time, so there only the next request clears the entry.
+    const auto isLater = [&node](const observe::ClientStatus& client) { return client.sentNs > node.overwrittenNs; };
+    if (own.empty() || node.overwrittenNs == 0 || (!looks.lesson && now - node.overwrittenNs > kOverwrittenShownNs) ||
+        std::any_of(state->clients.begin(), state->clients.end(), isLater))
+        return own;
+    return withOverwritten(std::move(own), node.overwritten, *layout);
+}
+
 int StageFrame::placeOf(observe::NodeId id) const {
     const auto found = std::find(ids.begin(), ids.end(), id);
     return found == ids.end() ? -1 : static_cast<int>(found - ids.begin());

@@ -11,7 +11,7 @@
 #include "gui/views/ring/glide.h"
 #include "gui/views/ring/link_state.h"
 #include "gui/views/ring/ring_watchers.h"
-#include "gui/views/ring/shown_calls.h"
+#include "gui/views/ring/shown_clients.h"
 #include "gui/views/ring/stage_layout.h"
 #include "gui/views/ring/value_cells.h"
 
@@ -65,7 +65,7 @@ struct StageFrame {
     std::vector<observe::Transfer> transfers;               // of stores, with how far they have come
     std::span<const Glide::Leaving> leaving;
     std::vector<StageLink> links;
-    ShownCalls calls;
+    std::vector<ShownClient> clients;  // in the order of StageLayout::clients
     std::vector<RingWatchClient> watchClients;
     std::vector<std::vector<QPointF>> walls;
     const StageLayout* layout = nullptr;
@@ -89,6 +89,10 @@ struct StageFrame {
     }
     bool messagesAreVisible() const;  // false if they are too fast for the eye at this speed
     bool hasMovingWatchEvents() const;
+    bool hasMovingRequests() const;
+    // The message is part of the ReadIndex round for a read that a client on the stage is waiting for.
+    bool servesRead(const observe::Message& message) const;
+    std::vector<ValueCell> cellsOf(const observe::NodeState& node) const;
     // For `state`, `now`, `ids` and `layout`, which are set before.
     void takeFlights(const observe::History& history);
     void takeWalls(const std::vector<std::vector<std::size_t>>& groups);  // as groupsOf() has them
@@ -105,7 +109,6 @@ QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLo
 // From back to front; what changes with every frame stands apart from what does not.
 void drawLinks(ShapeList& shapes, const StageFrame& frame);
 void drawWalls(ShapeList& shapes, const StageFrame& frame);
-void drawClients(ShapeList& shapes, const StageFrame& frame);
 void drawRingWatchers(ShapeList& shapes, const StageFrame& frame);
 void drawNodes(ShapeList& shapes, const StageFrame& frame);
 void drawEtcdBadges(ShapeList& shapes, const StageFrame& frame);

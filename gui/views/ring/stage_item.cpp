@@ -93,14 +93,14 @@ void StageItem::itemChange(ItemChange change, const ItemChangeData& data) {
 void StageItem::updateScene(const ViewInput& input) {
     const std::vector<observe::NodeId>& idsBefore = m_scene.frame().ids;
     std::vector<observe::NodeId> ids;
-    for (const ViewNode& node : input.nodes) ids.push_back(node.id);
-    const bool sameRoom = layout().size == size() && qFuzzyCompare(layout().unit, input.unit);
+    const bool sameRoom = layout().size == size();
     const RingScene::LayoutChange change = m_scene.updateLayout(input, m_style);
+    for (const ViewNode& node : m_scene.nodes()) ids.push_back(node.id);
     ids.resize(std::min(ids.size(), layout().places.size()));
     if (change != RingScene::LayoutChange::none || ids != idsBefore) {
-        if (sameRoom && ids != idsBefore && !input.reducedMotion)
+        if (sameRoom && (ids != idsBefore || change == RingScene::LayoutChange::clients) && !input.reducedMotion)
             m_glide.start(m_shown, idsBefore, layout(), ids);
-        else if (change != RingScene::LayoutChange::watchSlots)
+        else
             m_glide.stop();
         m_shown = layout();
         m_notes.forget();
@@ -109,10 +109,11 @@ void StageItem::updateScene(const ViewInput& input) {
     if (m_glide.moving()) {
         m_shown = m_glide.advance(layout(), ids, 1 / 60.0);
         session()->keepMoving(0.1);
+        if (!m_glide.moving()) m_notes.forget();
     }
     m_scene.frame().leaving = m_glide.leaving();
     m_scene.updateFrame(input, m_style, m_shown);
-    if (change == RingScene::LayoutChange::all) emit layoutChanged();
+    if (change != RingScene::LayoutChange::none) emit layoutChanged();
 }
 
 void StageItem::frame() {
@@ -131,7 +132,7 @@ void StageItem::frame() {
     m_scene.frame().canAct = session()->controllable();
     updateScene(input);
     const StageFrame& current = m_scene.frame();
-    if (current.hasMovingWatchEvents()) session()->keepMoving(0.1);
+    if (current.hasMovingWatchEvents() || current.hasMovingRequests()) session()->keepMoving(0.1);
     updateSlowMotion();
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
@@ -157,6 +158,13 @@ void StageItem::describeNodes() {
         areas.push_back({centeredRect(m_shown.places[place].centre, 2 * discRadius(), 2 * discRadius()),
                          tr("%1, %2").arg(nameAt(place), parts.join(tr(", ")))});
     }
+    for (std::size_t i = 0; i < m_shown.clients.size(); ++i)
+        if (const ShownClient& client = current.clients[i]; client.isNamed())
+            areas.push_back(
+                {m_shown.clients[i].card,
+                 tr("%1, %2").arg(
+                     client.name,
+                     QStringList{client.request, client.outcome.text, client.outcome.detail}.join(tr(", ")))});
     m_nodeAreas.show(std::move(areas));
 }
 
@@ -189,6 +197,8 @@ void StageItem::draw(ShapeList& shapes) {
                               std::clamp(from.y(), place.top() + inset, place.top() + 0.55 * place.height()));
         shapes.line(from, nearest, 1.4 * m_shown.unit, palette.warning);
     }
+    for (const QLineF& pointer : m_notes.pointers())
+        shapes.line(pointer.p1(), pointer.p2(), 1.4 * m_shown.unit, palette.danger);
     m_scene.drawForeground(shapes);
     drawRingLabels(shapes, m_scene.frame());
     if (m_stroke.size() > 1) {

@@ -64,10 +64,11 @@ public:
     QVariantMap card() const { return m_card.shown(); }
     QStringList kinds() const { return m_signs.names(); }
     qreal slowMotion() const { return m_slowMotion; }
+    const std::vector<QRectF>& notePlaces() const { return m_notes.places(); }
     const RingScene& scene() const { return m_scene; }
     const StageLayout& layout() const { return m_scene.layout(); }
 
-    // Under the pointer: {kind: "node"|"message"|"cell"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
+    // Under the pointer: {kind: "node"|"message"|"cell"|"client"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
     Q_INVOKABLE QVariantMap at(qreal x, qreal y);
     Q_INVOKABLE void hover(qreal x, qreal y);
     Q_INVOKABLE void select(qreal x, qreal y);  // the message or entry there; nothing there: nothing is selected

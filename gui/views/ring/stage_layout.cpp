@@ -32,14 +32,12 @@ std::vector<QRectF> StageLayout::taken() const {
         const qreal crown = discRadius * 0.4;
         all.emplace_back(place.centre.x() - reach, place.centre.y() - reach - crown, 2 * reach, 2 * reach + crown);
         if (!place.block.isNull()) all.push_back(place.block);
-        if (!place.clientWords.isNull()) all.push_back(place.clientWords);
-        if (!place.client.isNull())
-            all.emplace_back(place.client - QPointF(clientRadius, clientRadius),
-                             2 * QSizeF(clientRadius, clientRadius));
         for (const WatchSlot& slot : place.watchSlots)
             for (const QRectF& area : slot.areas())
                 if (!area.isNull()) all.push_back(area);
     }
+    for (const ClientPlace& client : clients)
+        if (!client.card.isNull()) all.push_back(client.card);
     return all;
 }
 

@@ -27,16 +27,23 @@ struct WatchSlot {
     std::array<QRectF, 3> areas() const { return {icon, label, tagPath()}; }
 };
 
+// A card shows less as room gets scarce: three lines, two lines, or only its icon.
+enum class CardDetail { full, brief, icon };
+
+struct ClientPlace {
+    QRectF card;  // null if there is no room at all
+    CardDetail detail = CardDetail::full;
+    std::vector<QPointF> line;  // from the card's edge to the center of its first node
+};
+
 struct NodePlace {
     QPointF centre;
-    qreal degrees = 0;   // on the ellipse, 0 = twelve o'clock
-    QRectF block;        // all that is written beside the disc; null if there is no room
-    QRectF words;        // the line with the role
-    QRectF strip;        // log cells; the ruler stands above them
-    QRectF meter;        // of the quorum
-    QRectF log;          // the strip with its ruler and the marks below it; ballots take its place
-    QPointF client;      // centre of the sign of its clients
-    QRectF clientWords;  // what a client asks for; null where there is no room
+    qreal degrees = 0;  // on the ellipse, 0 = twelve o'clock
+    QRectF block;       // all that is written beside the disc; null if there is no room
+    QRectF words;       // the line with the role
+    QRectF strip;       // log cells; the ruler stands above them
+    QRectF meter;       // of the quorum
+    QRectF log;         // the strip with its ruler and the marks below it; ballots take its place
     std::vector<WatchSlot> watchSlots;
 
     // Returns the part of `row` that is at most `width` wide and lies closest to the disc.
@@ -48,13 +55,14 @@ struct NodePlace {
 enum class NodeDetail { full, shortWords, noRuler, logOnly, noLog, discOnly };
 
 struct StageMetrics {
-    qreal unit = 1;          // Theme::u
-    qreal text = 15;         // Theme::bodySize
-    QSizeF corner{0, 0};     // kept free at the top left, for the switches
-    qreal bottom = 0;        // kept free, for the legend
-    bool values = false;     // cells say values: fewer and no ruler
-    qreal enlargedMost = 2;  // in a large stage; less leaves messages a longer way
-    bool cellNotes = false;  // there is a line of text below the log
+    qreal unit = 1;                        // Theme::u
+    qreal text = 15;                       // Theme::bodySize
+    QSizeF corner{0, 0};                   // kept free at the top left, for the switches
+    qreal bottom = 0;                      // kept free, for the legend
+    bool values = false;                   // cells say values: fewer and no ruler
+    qreal enlargedMost = 2;                // in a large stage; less leaves messages a longer way
+    bool cellNotes = false;                // there is a line of text below the log
+    qreal left = 0, right = 0, below = 0;  // kept free for clients
     qreal line() const { return text * 1.3; }
     friend bool operator==(const StageMetrics&, const StageMetrics&) = default;
 };
@@ -62,6 +70,7 @@ struct StageMetrics {
 struct StageLayout {
     NodeDetail detail = NodeDetail::full;
     std::vector<NodePlace> places;
+    std::vector<ClientPlace> clients;
     QSizeF size;
     QPointF middle;
     qreal discRadius = 0;

@@ -59,6 +59,7 @@ std::vector<StageNotes::Note> StageNotes::collect(const StageFrame& frame,
         for (const auto& group : groups) {
             QStringList members;
             for (const std::size_t place : group) members.append(names.value(static_cast<int>(place)));
+            members.sort();
             sides.append(members.join(QLatin1Char(' ')));
         }
         notes.push_back(
@@ -88,7 +89,9 @@ std::vector<StageNotes::Note> StageNotes::collect(const StageFrame& frame,
         if (std::any_of(notes.begin(), notes.end(), [&](const Note& note) { return note.text == text; })) continue;
         const auto from = static_cast<std::size_t>(frame.placeOf(flight->message.from)),
                    end = static_cast<std::size_t>(to);
-        notes.push_back({text, {}, shown->at, true, true, std::pair(std::min(from, end), std::max(from, end))});
+        const QString message = QCoreApplication::translate("StageNotes", "%1 from %2")
+                                    .arg(messageTitle(flight->message.kind), names.value(static_cast<int>(from)));
+        notes.push_back({text, message, shown->at, true, true, std::pair(std::min(from, end), std::max(from, end))});
         ++losses;
     }
     return notes;
@@ -105,6 +108,7 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
     const bool hadAny = !m_list.isEmpty();
     m_list.clear();
     m_places.clear();
+    m_pointers.clear();
     const QFontMetricsF letters(noteFont());
     std::vector<QRectF> taken;
     const qreal r = frame.layout->messageRadius * 2;
@@ -125,6 +129,7 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
         const QPointF away = QRectF(place.value_or(QPointF()), size).center() - note.near;
         if (!place || std::hypot(away.x(), away.y()) > kReach * frame.layout->unit + size.width() / 2) continue;
         m_places.emplace_back(*place, size);
+        if (note.spot) m_pointers.emplace_back(m_places.back().center(), note.near);
         taken.push_back(m_places.back());
         m_list.append(
             QVariantMap{{QStringLiteral("text"), note.text},

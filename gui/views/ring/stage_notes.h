@@ -7,6 +7,7 @@
 
 #include "gui/views/ring/stage_frame.h"
 
+#include <QLineF>
 #include <QStringList>
 #include <QVariantList>
 
@@ -20,7 +21,8 @@ public:
     // {text, more, x, y, width, tone: "danger"|"warning"}: `more` is a second, quieter line.
     const QVariantList& list() const { return m_list; }
     const std::vector<QRectF>& places() const { return m_places; }
-    void forget() { m_said.clear(); }  // the layout is another
+    const std::vector<QLineF>& pointers() const { return m_pointers; }  // from a note to its lost message
+    void forget() { m_said.clear(); }                                   // the layout is another
 
 private:
     struct Note {
@@ -36,6 +38,7 @@ private:
     QStringList m_said;
     QVariantList m_list;
     std::vector<QRectF> m_places;
+    std::vector<QLineF> m_pointers;
 };
 
 }  // namespace raftarium::gui

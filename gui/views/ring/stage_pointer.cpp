@@ -19,7 +19,7 @@
 
 namespace raftarium::gui {
 
-QString StageItem::nameAt(std::size_t place) const { return session()->roster()->nodes()[place].name; }
+QString StageItem::nameAt(std::size_t place) const { return m_scene.nodes()[place].name; }
 
 StageItem::Hit StageItem::hitAt(QPointF point) const {
     struct Layer {
@@ -67,6 +67,11 @@ QVariantMap StageItem::at(qreal x, qreal y) {
     if (m_frameRequested) frame();
     if (!hasFrame()) return {};
     const QPointF point(x, y);
+    for (std::size_t i = 0; i < m_shown.clients.size(); ++i)
+        if (const ShownClient& client = m_scene.frame().clients[i]; m_shown.clients[i].card.contains(point))
+            return {{QStringLiteral("kind"), QStringLiteral("client")},
+                    {QStringLiteral("name"), QString::fromStdString(client.status.name)},
+                    {QStringLiteral("text"), client.description(*m_scene.frame().state)}};
     if (const Hit hit = hitAt(point); !hit.kind.isEmpty()) {
         QVariantMap found{{QStringLiteral("kind"), hit.kind}, {QStringLiteral("text"), hit.area.tooltip}};
         const int place = m_scene.frame().placeOf(hit.area.node);
@@ -122,6 +127,7 @@ QVariantList StageItem::endStroke() {
         for (const auto& group : refine(groupsOf(*m_scene.frame().state, m_scene.frame().ids), halves)) {
             QStringList names;
             for (const std::size_t place : group) names.append(nameAt(place));
+            names.sort();
             named.append(QVariant(names));
         }
     m_stroke.clear();
@@ -176,7 +182,7 @@ bool StageItem::canPartition() const {
 
 QPointF StageItem::centreOf(const QString& name) {
     if (m_frameRequested) frame();
-    for (std::size_t i = 0; i < m_shown.places.size() && i < session()->roster()->nodes().size(); ++i)
+    for (std::size_t i = 0; i < m_shown.places.size() && i < m_scene.nodes().size(); ++i)
         if (nameAt(i) == name) return m_shown.places[i].centre;
     return m_shown.middle;
 }

@@ -22,28 +22,51 @@ constexpr qreal kWide = 1.9, kNarrow = 0.66;  // as multiples of the cell height
 bool isWrite(const observe::ClusterState& state, std::uint64_t index) {
     return std::any_of(state.nodes.begin(), state.nodes.end(), [index](const auto& node) {
         const observe::LogEntry* entry = node.second.left ? nullptr : node.second.log.find(index);
-        const telemetry::OperationKind kind = entry ? entry->operation->kind : telemetry::OperationKind::none;
-        return kind == telemetry::OperationKind::put || kind == telemetry::OperationKind::deleteRange ||
-               kind == telemetry::OperationKind::txn;
+        return entry != nullptr && changesKeys(entry->operation->kind);
     });
+}
+
+qreal stripWidth(const StageLayout& layout) { return layout.columns * (layout.cell + layout.cellGap) - layout.cellGap; }
+
+qreal foldedCellWidth(const StageLayout& layout) {
+    return std::max<qreal>(layout.cell * kNarrow, 1.1 * valueCellLettering(layout).pixels);
+}
+
+qreal labelCellWidth(const QString& label, const StageLayout& layout) {
+    Lettering look = valueCellLettering(layout);
+    look.pixels = layout.text;
+    return std::max(layout.cell * kWide, textWidth(label, look) + 0.3 * layout.cell);
 }
 
 // The cells at one index are equally wide at all nodes, and wide enough for each label at the smallest text size.
 qreal writeCellWidth(const observe::ClusterState& state, const StageLayout& layout, std::uint64_t index) {
-    Lettering look = valueCellLettering(layout);
-    look.pixels = layout.text;
-    qreal width = layout.cell * kWide;
+    qreal width = 0;
     for (const auto& [id, node] : state.nodes)
         if (const observe::LogEntry* entry = node.left ? nullptr : node.log.find(index))
-            width = std::max(width, textWidth(valueCellLabel(*entry), look) + 0.3 * layout.cell);
+            width = std::max(width, labelCellWidth(valueCellLabel(*entry, layout), layout));
     return width;
+}
+
+void lineUpCells(std::vector<ValueCell>& cells, const StageLayout& layout) {
+    qreal left = 0;
+    for (ValueCell& cell : cells) {
+        cell.left = left;
+        left += cell.width + layout.cellGap;
+    }
+    for (ValueCell& cell : cells) cell.unused = stripWidth(layout) - (left - layout.cellGap);
 }
 
 }  // namespace
 
-QString valueCellLabel(const observe::LogEntry& entry) {
-    const QString label = valueLabel(*entry.operation);
-    return label.isEmpty() ? QCoreApplication::translate("StageModel", "term %1").arg(entry.term) : label;
+QString valueCellLabel(const observe::LogEntry& entry, const StageLayout& layout) {
+    const auto fits = [&layout](const QString& label) {
+        return !label.isEmpty() &&
+               labelCellWidth(label, layout) <= stripWidth(layout) - foldedCellWidth(layout) - layout.cellGap;
+    };
+    if (QString write = valueLabel(*entry.operation); fits(write)) return write;
+    if (entry.operation->kind == telemetry::OperationKind::put)
+        if (QString key = QString::fromStdString(keyRangeText(*entry.operation)); fits(key)) return key;
+    return QCoreApplication::translate("StageModel", "term %1").arg(entry.term);
 }
 
 Lettering valueCellLettering(const StageLayout& layout) {
@@ -92,9 +115,8 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
     for (const auto& [id, node] : state.nodes)
         if (!node.left) highest = std::max(highest, node.log.lastIndex);
     if (highest == 0 || layout.columns == 0) return {};
-    const qreal room = layout.columns * (layout.cell + layout.cellGap) - layout.cellGap;
-    const qreal narrow = std::max<qreal>(layout.cell * kNarrow, 1.1 * valueCellLettering(layout).pixels),
-                gap = layout.cellGap;
+    const qreal room = stripWidth(layout);
+    const qreal narrow = foldedCellWidth(layout), gap = layout.cellGap;
     // Work backward from the newest entry until there is only room for one folded cell with all older entries.
     std::vector<ValueCell> cells;
     qreal used = 0;
@@ -119,12 +141,18 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
     else if (index > 0)
         cells.push_back({1, index, 0, narrow, true});
     std::reverse(cells.begin(), cells.end());
-    qreal left = 0;
-    for (ValueCell& cell : cells) {
-        cell.left = left;
-        left += cell.width + gap;
-    }
-    for (ValueCell& cell : cells) cell.unused = room - (left - gap);
+    lineUpCells(cells, layout);
+    return cells;
+}
+
+std::vector<ValueCell> withOverwritten(std::vector<ValueCell> cells, const observe::LogEntry& entry,
+                                       const StageLayout& layout) {
+    const qreal width = std::min(labelCellWidth(valueCellLabel(entry, layout), layout), stripWidth(layout));
+    const auto isNewer = [&entry](const ValueCell& cell) { return cell.last >= entry.index && cell.first > 1; };
+    cells.insert(std::find_if(cells.begin(), cells.end(), isNewer),
+                 {.first = entry.index, .last = entry.index, .width = width, .overwritten = true});
+    for (lineUpCells(cells, layout); cells.size() > 1 && cells.front().unused < 0; lineUpCells(cells, layout))
+        cells.erase(cells.begin() + (cells.front().overwritten ? 1 : 0));
     return cells;
 }
 

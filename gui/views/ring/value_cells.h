@@ -21,11 +21,15 @@ struct ValueCell {
     std::uint64_t first = 0, last = 0;  // indexes
     qreal left = 0, width = 0;          // within a node's log strip
     bool folded = false;
-    qreal unused = 0;  // spare width; a strip to the left of its node shifts by this much toward the node
+    qreal unused = 0;          // spare width; a strip to the left of its node shifts by this much toward the node
+    bool overwritten = false;  // shows NodeState::overwritten, which is no longer in the log
 };
 std::vector<ValueCell> valueCells(const observe::ClusterState& state, const StageLayout& layout);
 // If only one write fits and this log ends before it, the log shows its own uncommitted write in that cell.
 std::vector<ValueCell> cellsOfLog(std::vector<ValueCell> cells, const observe::LogView& log);
+// Inserts a cell for `entry`, and leaves out as many of the oldest cells as necessary.
+std::vector<ValueCell> withOverwritten(std::vector<ValueCell> cells, const observe::LogEntry& entry,
+                                       const StageLayout& layout);
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place);
 
 // Returns "x = 8" for a put, or an empty string if the operation is not a write to keys.
@@ -35,8 +39,8 @@ QString valueOf(const observe::LogView& log);
 // Returns the label of the last write in an append message, looked up in the sender's log.
 QString valueOf(const observe::ClusterState& state, const observe::Message& message);
 
-// What a cell says: the write, or the term if only other nodes have a write at this index.
-QString valueCellLabel(const observe::LogEntry& entry);
+// What a cell says: the write, or its key if that is too long, or else the entry's term.
+QString valueCellLabel(const observe::LogEntry& entry, const StageLayout& layout);
 Lettering valueCellLettering(const StageLayout& layout);
 
 }  // namespace raftarium::gui

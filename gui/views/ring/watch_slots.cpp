@@ -57,8 +57,10 @@ public:
             // The square around a node wastes its corners, so isFree() tests the circle and the crown instead.
             std::erase_if(m_taken, [&place](const QRectF& area) { return area.contains(place.centre); });
             m_crowns.emplace_back(place.centre - QPointF(half, layout.ringRadius + half), QSizeF(2 * half, half));
-            m_lines.emplace_back(place.client, place.centre);
         }
+        for (const ClientPlace& client : layout.clients)
+            for (std::size_t i = 1; i < client.line.size(); ++i)
+                m_lines.emplace_back(client.line[i - 1], client.line[i]);
         m_clientLines = m_lines.size();
         for (std::size_t a = 0; a < layout.places.size(); ++a)
             for (std::size_t b = a + 1; b < layout.places.size(); ++b)

@@ -268,6 +268,8 @@ void drawChart(const Canvas& canvas, const Scene& scene, const Layout& layout) {
                                                     "StoreView", "The store is empty. Put a key to create revision 2.")
                                               : noKeysText(scene),
                           canvas.label(canvas.palette.dim, 1.15));
+    if (rows.empty() && scene.model.store.keys == 0)
+        canvas.output.offer = {ViewOffer::Kind::write, firstRow.center() + QPointF(0, canvas.em)};
     drawFolds(canvas, layout.rows.folds,
               {firstRow.left(), layout.rowTop(std::max<std::size_t>(rows.size(), 1)), firstRow.width(),
                kFoldHeight * canvas.em});

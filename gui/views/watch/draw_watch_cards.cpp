@@ -116,7 +116,10 @@ void drawCards(const Painter& painter, const QRectF& body) {
         y += kCardGapEm * size;
     }
     if (y + 3 * size < body.bottom())
-        painter.text({body.center().x(), y + 2 * size}, scene.notice, {minSize, painter.palette.dim});
+        painter.text({body.center().x(), y + size}, scene.notice, {minSize, painter.palette.dim});
+    if (scene.offersWatch)
+        painter.output.offer = {ViewOffer::Kind::watch,
+                                {body.center().x(), std::min(y + size + minSize, body.bottom() - 2 * minSize)}};
 }
 
 }  // namespace raftarium::gui::watchview

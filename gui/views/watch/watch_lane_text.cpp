@@ -119,7 +119,7 @@ void describeLane(const ViewInput& input, const Scene& scene, Lane& lane) {
     lane.queueFull = lane.group == kVictim || (queue && queue->capacity > 0 && queue->length >= queue->capacity);
     lane.title = nameLabel(observe::watcherName(lane.name.number));
     lane.kind = watcherKindLabel(*lane.watcher);
-    lane.keys = watchedKeysLabel(*lane.watcher, 4.5);
+    lane.keys = watchedKeysLabel(*lane.watcher, scene.keyEm - 1);
     lane.client = clientLabel(lane.name.client);
     lane.flag = numberLabel(lane.cursor);
     lane.note = proseLabel(laneNote(scene, lane));

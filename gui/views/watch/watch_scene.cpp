@@ -16,18 +16,17 @@ namespace raftarium::gui::watchview {
 namespace {
 
 constexpr std::size_t kMaxKeyColumns = 6;
-constexpr qreal kCellTextEm = 5.5;
 
-std::vector<Label> revisionLines(const Revision& revision, std::size_t maxLines) {
+std::vector<Label> revisionLines(const Revision& revision, std::size_t maxLines, qreal keyEm) {
     if (revision.changes.empty()) return {proseLabel(QCoreApplication::translate("WatchStage", "not recorded"))};
     const observe::StreamChange& last = revision.changes.back();
-    if (last.sub == 0) return {shortKeyLabel(last.key.view(), kCellTextEm), changeValueLabel(last, kCellTextEm - 1.2)};
+    if (last.sub == 0) return {shortKeyLabel(last.key.view(), keyEm), changeValueLabel(last, keyEm - 1.2)};
     const auto count = static_cast<std::size_t>(std::clamp<std::int64_t>(last.sub, 0, 1'000'000'000)) + 1;
     const bool allFit = count <= maxLines && revision.changes.size() >= count;
     const std::size_t listed = std::min(revision.changes.size(), allFit ? count : std::min(maxLines, count) - 1);
     std::vector<Label> lines;
     for (const observe::StreamChange& change : revision.changes.first(listed))
-        lines.push_back(changeLabel(change, kCellTextEm, 3));
+        lines.push_back(changeLabel(change, keyEm, 3));
     if (!allFit) lines.push_back(proseLabel(QCoreApplication::translate("WatchStage", "+%1 more").arg(count - listed)));
     return lines;
 }
@@ -43,7 +42,7 @@ void addRevisions(Scene& scene) {
         revision.changes = found;
         revision.complete = !found.empty() && main > model.lossyThrough && found.back().sub == std::ssize(found) - 1;
         revision.number = numberLabel(main);
-        revision.lines = revisionLines(revision, scene.accent == "stream" ? 3 : 2);
+        revision.lines = revisionLines(revision, scene.accent == "stream" ? 3 : 2, scene.keyEm);
     }
 }
 
@@ -86,7 +85,7 @@ void addKeyColumns(const ViewInput& input, Scene& scene) {
     }
     if (scene.lanes.empty() || keys.size() > kMaxKeyColumns || keys.size() < (named ? 1U : 2U)) return;
     scene.keys.assign(keys.begin(), keys.end());
-    for (const std::string& key : keys) scene.keyLabels.push_back(shortKeyLabel(key, kCellTextEm));
+    for (const std::string& key : keys) scene.keyLabels.push_back(shortKeyLabel(key, scene.keyEm));
 }
 
 void nameGroups(Scene& scene) {
@@ -135,13 +134,14 @@ bool Scene::accents(Group group) const {
     return accent == kLayers[group];
 }
 
-Scene buildScene(const ViewInput& input, const observe::NodeState& node) {
+Scene buildScene(const ViewInput& input, const observe::NodeState& node, qreal keyEm) {
     const ViewOptions& options = input.options;
     const bool automatic = options.layers.empty();
     Scene scene;
     scene.node = &node;
     scene.accent = options.accent;
     // The upper limit leaves room for arithmetic on a damaged recording. Revision 1 is the empty store.
+    scene.keyEm = keyEm;
     scene.head = std::clamp<std::int64_t>(node.revision, 1, std::int64_t{1} << 62);
     scene.first = std::clamp<std::int64_t>(node.compactRevision, 2, scene.head + 1);
     scene.showsStream = automatic || options.names("stream");
@@ -165,6 +165,7 @@ Scene buildScene(const ViewInput& input, const observe::NodeState& node) {
     }
     addKeyColumns(input, scene);
     if (scene.lanes.empty()) scene.notice = proseLabel(noticeText(input, scene));
+    scene.offersWatch = !isDown(&node) && node.known && node.storage.watch->names->empty();
     return scene;
 }
 

@@ -12,6 +12,9 @@
 
 namespace raftarium::gui::watchview {
 
+// Keys are shortened to the smaller width only if the picture does not fit otherwise.
+inline constexpr qreal kLongKeyEm = 11, kShortKeyEm = 5.5;
+
 enum Group : std::uint8_t { kSynced, kUnsynced, kVictim, kCanceled };
 inline constexpr std::array kGroups{kSynced, kUnsynced, kVictim, kCanceled};
 
@@ -78,10 +81,12 @@ struct Scene {
     std::string_view accent;
     bool showsStream = true, showsGroups = true, showsQueues = false, showsCompaction = false;
     bool revisionsUnfolded = false, lanesUnfolded = false;
-    Label rate;     // set while revisions arrive too fast to be animated one by one
-    Label notice;   // why there are no lanes
-    Label hold;     // set while the control service holds catch-up
-    Label request;  // waits at the client while a question is open
+    Label rate;  // set while revisions arrive too fast to be animated one by one
+    bool offersWatch = false;
+    qreal keyEm = 0;  // the widest label for a key
+    Label notice;     // why there are no lanes
+    Label hold;       // set while the control service holds catch-up
+    Label request;    // waits at the client while a question is open
     qreal appear = 1, drop = 1, boundarySlide = 1;
     bool moving = false;
 
@@ -89,7 +94,7 @@ struct Scene {
     bool accents(Group group) const;
 };
 
-Scene buildScene(const ViewInput& input, const observe::NodeState& node);
+Scene buildScene(const ViewInput& input, const observe::NodeState& node, qreal keyEm = kShortKeyEm);
 
 // These are the steps of buildScene() that fill `lanes` and the groups' counts, and then each lane's text.
 void chooseLanes(const ViewInput& input, Scene& scene);

@@ -54,8 +54,11 @@ void drawWide(const Painter& painter, const Layout& layout, const QRectF& body) 
     drawClients(painter, layout);
     const Label& notice = painter.scene.notice;
     if (notice.empty()) return;
-    painter.text({body.center().x(), layout.lanesBottom - 1.6 * layout.size}, notice,
-                 {std::min(layout.size, body.width() / notice.em), painter.palette.dim});
+    const bool offers = painter.scene.offersWatch && painter.input.host;
+    const QPointF at(body.center().x(),
+                     layout.lanesBottom - 1.6 * layout.size - (offers ? 30 * painter.input.unit : 0));
+    painter.text(at, notice, {std::min(layout.size, body.width() / notice.em), painter.palette.dim});
+    if (offers) painter.output.offer = {ViewOffer::Kind::watch, at + QPointF(0, 0.9 * layout.size)};
 }
 
 class WatchStageView final : public StageView {
@@ -68,7 +71,7 @@ public:
             drawViewNotice(input, body, notice, shapes, output);
             return output;
         }
-        const Scene scene = node ? buildScene(input, *node) : Scene{};
+        Scene scene = node ? buildScene(input, *node, isNarrow(input) ? kShortKeyEm : kLongKeyEm) : Scene{};
         const Painter painter{{input, *input.palette, shapes, output}, scene};
         const int minPixels = minTextPixels(input);
         if (!node) {
@@ -76,7 +79,12 @@ public:
             painter.text(body.center(), proseLabel(output.description), {1.3 * minPixels, input.palette->dim});
             return output;
         }
-        if (const auto layout = isNarrow(input) ? std::nullopt : fitLayout(scene, body, minPixels))
+        auto layout = isNarrow(input) ? std::nullopt : fitLayout(scene, body, minPixels);
+        if (!layout && !isNarrow(input)) {
+            scene = buildScene(input, *node);
+            layout = fitLayout(scene, body, minPixels);
+        }
+        if (layout)
             drawWide(painter, *layout, body);
         else
             drawCards(painter, body);

@@ -59,7 +59,7 @@ Item {
             const leader = bench.session.summary.leaderName
             bench.model(7)  // killed a second ago
             bench.session.roster.select(leader)
-            says("Stopped")
+            says("Killed")
             tryVerify(() => Find.label(panel, "–") !== null, 5000, "what only its memory knew")
             verify(Find.label(panel, "last contact") === null)
         }

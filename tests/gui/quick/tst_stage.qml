@@ -67,6 +67,8 @@ Item {
         function test_nodeMenu(data) {
             clickNode("n2")
             compare(bench.session.roster.selected, "n2")
+            if (data.tag === "stop" || data.tag === "restart")
+                choose("More")
             choose(data.entry)
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], data.does + " n2")

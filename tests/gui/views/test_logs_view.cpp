@@ -25,7 +25,7 @@ private slots:
         const gui::ViewInput input = m_scene.inputAt(8, kLaptopStage);
         const DrawnView drawn(*m_view, input);
         const QStringList texts = drawn.texts();
-        for (const char* text : {"n1", "n2", "n3", "n4", "n5", "Leader", "stopped", "match → next", "on disk"})
+        for (const char* text : {"n1", "n2", "n3", "n4", "n5", "Leader", "down", "match → next", "on disk"})
             QVERIFY2(texts.contains(QString::fromUtf8(text)), text);
         QVERIFY(texts.contains(QStringLiteral("commit %1").arg(input.state->commitIndex)));
         QVERIFY(drawn.output().description.contains(QStringLiteral(": Leader, term 2")));

@@ -6,6 +6,7 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/pair.h"
+#include "cluster/control/requests/named_clients.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/why_not.h"
@@ -49,7 +50,7 @@ QString freeNameLike(const QString& cluster) {
 }
 
 Actions::Outcome applyTo(control::Cluster& cluster, const QString& copy, const control::Action& action) {
-    if (copy.isEmpty() || !control::isForBoth(action)) return cluster.apply(action);
+    if (!control::isForBoth(action)) return cluster.apply(action);
     const auto other = control::joinCluster(copy.toStdString());
     if (other) return control::applyToBoth(cluster, **other, action);
     auto outcome = cluster.apply(action);
@@ -68,13 +69,19 @@ Actions::~Actions() { m_workers.waitForDone(); }
 void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster) {
     m_clusterName = name;
     m_cluster = std::move(cluster);
-    m_pending.reset();
+    m_clients = m_cluster ? std::make_shared<control::NamedClients>(m_cluster) : nullptr;
+    m_pending = {};
     m_copy.clear();
     m_both = false;
     emit copyChanged();
 }
 
 void Actions::act(control::Action action, Done done) {
+    const QString command = m_player.past() ? lineOf(action) : QString();
+    whenAllowed(command, [this, action = std::move(action), done = std::move(done)] { start(action, done); });
+}
+
+void Actions::whenAllowed(const QString& command, std::function<void()> perform) {
     if (!m_cluster) {
         emit toast(tr("This is a recording, so there is no cluster to control."), {}, true);
         return;
@@ -85,21 +92,17 @@ void Actions::act(control::Action action, Done done) {
         emit toast(objection, {}, true);
         return;
     }
-    if (!m_player.past()) {
-        start(action, done);
-        return;
-    }
-    m_pending = std::move(action);
-    m_pendingDone = std::move(done);
-    emit pastActionAsked(lineOf(*m_pending));
+    emit requested();
+    if (!m_player.past()) return perform();
+    m_pending = std::move(perform);
+    emit pastActionAsked(command);
 }
 
 void Actions::confirmPast(bool goLive) {
-    const std::optional<control::Action> action = std::exchange(m_pending, std::nullopt);
-    const Done done = std::exchange(m_pendingDone, {});
-    if (!goLive || !action) return;
+    const std::function<void()> perform = std::exchange(m_pending, {});
+    if (!goLive || !perform) return;
     m_player.follow();
-    start(*action, done);
+    perform();
 }
 
 void Actions::start(const control::Action& action, const Done& done) {
@@ -108,10 +111,10 @@ void Actions::start(const control::Action& action, const Done& done) {
     const bool isLong =
         std::holds_alternative<control::PutBackKeys>(action) || std::holds_alternative<control::ImportKeys>(action);
     const control::Progress progress = isLong && !m_work.active() ? m_work.begin() : control::Progress();
-    m_workers.start([this, action, done, progress, cluster = m_cluster, copy = m_both ? m_copy : QString(),
-                     command = lineOf(action)] {
+    m_workers.start([this, action, done, progress, cluster = m_cluster, clients = m_clients,
+                     copy = m_both ? m_copy : QString(), command = lineOf(action)] {
         const control::ProgressTold told(progress);
-        auto outcome = applyTo(*cluster, copy, action);
+        auto outcome = copy.isEmpty() ? clients->apply(action) : applyTo(*cluster, copy, action);
         QMetaObject::invokeMethod(
             this,
             [this, action, done, command, worked = bool(progress), outcome = std::move(outcome)] {

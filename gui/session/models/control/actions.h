@@ -29,6 +29,10 @@
 #include <optional>
 #include <utility>
 
+namespace raftarium::control {
+class NamedClients;
+}
+
 namespace raftarium::gui {
 
 class Actions : public QObject {
@@ -47,6 +51,7 @@ public:
 
     void setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster);  // null: there is none to act on
     control::Cluster* cluster() const { return m_cluster.get(); }
+    const std::shared_ptr<control::NamedClients>& namedClients() const { return m_clients; }  // null without a cluster
     bool busy() const { return m_running > 0; }
     LongWork* work() { return &m_work; }
 
@@ -55,6 +60,8 @@ public:
     void setObjection(const QObject* owner, std::function<QString()> objection) {
         m_objections[owner] = std::move(objection);
     }
+    // Calls `perform` unless something objects. While the past is shown, the user is first asked about `command`.
+    void whenAllowed(const QString& command, std::function<void()> perform);
     // Applies the action on a worker thread. A toast shows its command line, or the error.
     void act(control::Action action) { act(std::move(action), {}); }
     using Outcome = base::Result<control::ActionOutcome>;
@@ -109,6 +116,7 @@ public:
     static QString runnable(const QString& command);
 
 signals:
+    void requested();  // the user wants to do something to the cluster
     void busyChanged();
     void copyChanged();
     void copied(const QString& cluster);
@@ -129,10 +137,10 @@ private:
     ClusterApi& m_api;
     QString m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
+    std::shared_ptr<control::NamedClients> m_clients;
     QString m_copy;
     bool m_both = false;
-    std::optional<control::Action> m_pending;  // until confirmPast()
-    Done m_pendingDone;
+    std::function<void()> m_pending;                                  // until confirmPast()
     std::map<const QObject*, std::function<QString()>> m_objections;  // each may be null
     LongWork m_work;
     QThreadPool m_workers;

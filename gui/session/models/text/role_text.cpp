@@ -23,6 +23,12 @@ QString roleTitle(observe::Role role) {
     return {};
 }
 
+QString exitTitle(int signal) {
+    constexpr int kSigkill = 9;
+    return signal == kSigkill ? QCoreApplication::translate("Ring", "Killed")
+                              : QCoreApplication::translate("Ring", "Stopped");
+}
+
 QString roleWord(observe::Role role) {
     switch (role) {
         case observe::Role::follower:

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ActionBar holds the most common actions of free play. Each one works with a single click.
+import QtQuick
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Row {
+    id: root
+
+    required property Session session
+    property bool partitioning: false  // the next drag draws a partition
+    property bool narrow: false
+    signal partitioningRequested(bool on)
+    readonly property StageClients clients: session.clients
+    readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
+
+    function isolate(node: string) {
+        if (partition.Window.activeFocusItem?.parent === root)
+            partition.forceActiveFocus(Qt.TabFocusReason)
+        partitioningRequested(false)
+        session.actions.isolate(node)
+    }
+
+    spacing: Theme.gapSmall
+    Accessible.role: Accessible.ToolBar
+    Accessible.name: qsTr("Actions")
+
+    Row {
+        visible: !root.narrow || !root.partitioning
+        spacing: root.spacing
+
+        WriteButton {
+            objectName: "barWrite"
+            session: root.session
+            small: root.narrow
+            letters: Theme.bodySize
+            primary: true
+            text: qsTr("Write")
+            purpose: qsTr("Send %1 to the leader (Shift+W)").arg(`${root.clients.key} = ${root.clients.value}`)
+            onClicked: root.clients.send(StageClients.Write)
+        }
+        PushButton {
+            objectName: "barRead"
+            small: root.narrow
+            letters: Theme.bodySize
+            text: qsTr("Read")
+            hint: qsTr("Read %1 from the leader, or repeat the last read (Shift+R)").arg(root.clients.key)
+            onClicked: root.clients.send(StageClients.Read)
+        }
+        PushButton {
+            objectName: "barWatch"
+            small: root.narrow
+            letters: Theme.bodySize
+            text: qsTr("Watch")
+            hint: qsTr("Watch %1 on a follower (Shift+T)").arg(root.clients.key)
+            onClicked: root.clients.send(StageClients.Watch)
+        }
+    }
+    PushButton {
+        id: partition
+        objectName: "barPartition"
+        visible: root.can.linkFaults && root.session.roster.names.length > 1
+        small: root.narrow
+        letters: Theme.bodySize
+        outlined: root.partitioning
+        text: qsTr("Partition")
+        hint: qsTr("Drag a line between nodes (P)")
+        onClicked: root.partitioningRequested(!root.partitioning)
+    }
+    PushButton {
+        objectName: "barIsolateLeader"
+        visible: root.partitioning
+        enabled: root.session.summary.leaderName.length > 0
+        small: root.narrow
+        letters: Theme.bodySize
+        text: qsTr("Isolate the leader")
+        onClicked: root.isolate(root.clients.leader())
+    }
+    PushButton {
+        visible: root.partitioning
+        small: root.narrow
+        letters: Theme.bodySize
+        text: qsTr("Isolate a follower")
+        onClicked: root.isolate(root.clients.follower())
+    }
+    PushButton {
+        objectName: "barHeal"
+        visible: !root.partitioning && (root.session.summary.healable || root.session.summary.faultyDisks.length > 0)
+        small: root.narrow
+        letters: Theme.bodySize
+        danger: true
+        text: qsTr("Heal")
+        hint: qsTr("Remove all network and disk faults")
+        onClicked: {
+            for (const node of root.session.summary.faultyDisks)
+                root.session.faults.slowDisk(node, 0)
+            if (root.session.summary.healable)
+                root.session.actions.healAll()
+        }
+    }
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/session/models/control/stage_clients.h"
+
+#include "cluster/control/requests/named_clients.h"
+#include "cluster/observe/availability.h"
+#include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/text/say.h"
+
+#include <span>
+
+namespace raftarium::gui {
+namespace {
+
+// This is longer than a node's own timeout at classroom pace, so that the node's error is the one shown.
+constexpr std::int64_t kStageRequestTimeoutMs = 15'000;
+constexpr std::size_t kMaxStageClients = 4;
+
+QString incremented(const QString& value) {
+    bool isNumber = false;
+    const qint64 number = value.toInt(&isNumber);
+    return isNumber ? QString::number(number + 1) : value;
+}
+
+}  // namespace
+
+StageClients::StageClients(Actions& actions, const Roster& roster, const ClusterApi& api,
+                           const observe::History* history)
+    : m_actions(actions), m_roster(roster), m_api(api) {
+    m_workers.setMaxThreadCount(2 * control::kClientNames.size());
+    connect(&actions, &Actions::copyChanged, this, [this] { m_mirror.reset(); });
+    reset(history);
+}
+
+StageClients::~StageClients() {
+    for (auto& [client, stop] : m_inFlight) stop.request_stop();
+}
+
+void StageClients::reset(const observe::History* history) {
+    m_history = history;
+    for (auto& [client, stop] : std::exchange(m_inFlight, {})) stop.request_stop();
+    m_workers.waitForDone();  // they keep the cluster open
+    m_key = QStringLiteral("x");
+    m_value = QStringLiteral("1");
+    m_lastRead.reset();
+    m_writtenAt.clear();
+    emit defaultsChanged();
+}
+
+QString StageClients::leader() const {
+    const observe::ClusterState& state = m_history->live();
+    const auto rank = [&state](const Roster::Endpoint& member) {
+        return std::tuple(observe::canAcknowledge(state, member.id), observe::canCommit(state, member.id),
+                          member.id == state.leader, observe::votersInReach(state, member.id).size());
+    };
+    const auto& members = m_roster.endpoints();
+    return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
+}
+
+QString StageClients::follower() const {
+    const observe::ClusterState& state = m_history->live();
+    const auto rank = [&state, except = leader()](const Roster::Endpoint& member) {
+        return std::tuple(observe::canAcknowledge(state, member.id),
+                          std::ranges::count(state.configuration.voters, member.id), member.name != except,
+                          observe::votersInReach(state, member.id).size());
+    };
+    const auto& members = m_roster.endpoints();
+    return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
+}
+
+std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& client) const {
+    const auto& own = m_actions.namedClients();
+    const auto& shown = m_history->live().clients;
+    const auto status = std::ranges::find(shown, client.toStdString(), &observe::ClientStatus::name);
+    if (!own || status == shown.end() || !own->statusOf(status->name)) return std::nullopt;
+    const auto& guarded = status->operation.transaction->success;
+    const observe::BasicOperation& operation = guarded.empty() ? status->operation : guarded.front();
+    Request request{client, status->node == 0 ? leader() : m_roster.nameOf(status->node), Write,
+                    QString::fromStdString(operation.key), m_value};
+    // The status has only a preview of a long or binary key.
+    if (operation.key.empty() || operation.key.size() >= observe::kOperationPreviewBytes ||
+        request.key.toStdString() != operation.key)
+        request.key = m_key;
+    if (status->verb == observe::ClientVerb::read) request.kind = status->serializable ? SerializableRead : Read;
+    if (status->verb == observe::ClientVerb::watch) {
+        request.kind = Watch;
+        request.fromRevision = status->revision > 0 ? status->revision + 1 : operation.revision;
+    }
+    return request;
+}
+
+// A client whose card shows a fault stays, so that it can be compared with the next request.
+QString StageClients::chooseClient(const Request& request, bool mayMove) const {
+    const auto& shown = m_history->live().clients;
+    for (const observe::ClientStatus& status : shown) {
+        const auto previous = nextRequestOf(QString::fromStdString(status.name));
+        if (!previous || previous->kind != request.kind || m_inFlight.contains(previous->client)) continue;
+        const bool sameNode = previous->node == request.node;
+        if (request.kind == Write ? !status.isUnanswered() && (sameNode || mayMove)
+                                  : sameNode && previous->key == request.key)
+            return previous->client;
+    }
+    const auto importance = [&](const char* name) {
+        const auto status = std::ranges::find(shown, name, &observe::ClientStatus::name);
+        const bool isShown = status != shown.end();
+        return std::tuple(m_inFlight.contains(QLatin1String(name)),
+                          isShown && status->verb == observe::ClientVerb::watch, isShown ? status->changedNs : 0);
+    };
+    return QLatin1String(std::ranges::min(std::span(control::kClientNames).first(kMaxStageClients), {}, importance));
+}
+
+void StageClients::send(Kind kind, const QString& node) {
+    Request request{{}, node, kind, m_key, m_value};
+    if (node.isEmpty()) request.node = kind == Watch ? follower() : leader();
+    if (node.isEmpty() && kind == Read && m_lastRead &&
+        observe::canAcknowledge(m_history->live(), m_roster.idOf(m_lastRead->node))) {
+        request.node = m_lastRead->node;
+        request.kind = m_lastRead->kind;
+    }
+    request.client = chooseClient(request, node.isEmpty());
+    submit(request);
+}
+
+QVariant StageClients::settingsOf(const QString& client) const {
+    const auto request = nextRequestOf(client);
+    if (!request) return {};
+    return QVariantMap{{QStringLiteral("kind"), static_cast<int>(request->kind)},
+                       {QStringLiteral("key"), request->key},
+                       {QStringLiteral("value"), request->value}};
+}
+
+void StageClients::change(const QString& client, Kind kind, const QString& key, const QString& value) {
+    if (const auto request = nextRequestOf(client)) submit({client, request->node, kind, key, value});
+}
+
+void StageClients::move(const QString& client, const QString& node) {
+    auto request = nextRequestOf(client);
+    if (!request) return;
+    request->node = node;
+    submit(*request);
+}
+
+void StageClients::cancel(const QString& client) {
+    if (auto request = m_inFlight.extract(client)) request.mapped().request_stop();
+}
+
+void StageClients::remove(const QString& client) {
+    for (const auto& clients : {m_actions.namedClients(), m_mirror})
+        if (clients) clients->remove(client.toStdString());
+    cancel(client);
+    if (m_lastRead && m_lastRead->client == client) m_lastRead.reset();
+}
+
+control::ClientRequest StageClients::build(const Request& request) const {
+    using Verb = control::ClientRequest::Verb;
+    control::ClientRequest out;
+    out.verb = request.kind == Write ? Verb::put : request.kind == Watch ? Verb::watch : Verb::get;
+    out.client = out.name = request.client.toStdString();
+    out.node = request.node.toStdString();
+    out.serializable = request.kind == SerializableRead;
+    out.revision = request.fromRevision;
+    out.useLogin = true;
+    const std::string key = request.key.toStdString(), value = request.value.toStdString();
+    if (request.kind != Write || !isRemoteCluster(m_roster)) {
+        out.key = key;
+        if (request.kind == Write) out.value = value;
+        return out;
+    }
+    // A demo must not replace real data, so on a remote cluster it can only create a key or overwrite its own write.
+    out.verb = Verb::txn;
+    out.writes = {{key, value}};
+    out.compare = {key, m_writtenAt.contains(request.key) ? m_writtenAt.at(request.key) : 0};
+    return out;
+}
+
+QString StageClients::commandOf(const Request& request) const {
+    const auto& members = m_roster.endpoints();
+    const auto member = std::ranges::find(members, request.node, &Roster::Endpoint::name);
+    if (member == members.end() || (request.kind == Write && isRemoteCluster(m_roster))) return {};
+    const client::Servers servers{{member->address.toStdString()}, member->credentials};
+    const std::string key = request.key.toStdString();
+    return QString::fromStdString(request.kind == Write ? control::etcdctlPut(servers, key, request.value.toStdString())
+                                  : request.kind == Watch
+                                      ? control::etcdctlWatch(servers, key, request.fromRevision)
+                                      : control::etcdctlGet(servers, key, request.kind == SerializableRead));
+}
+
+void StageClients::submit(const Request& request) {
+    if (request.kind == Write && m_api.readOnly())
+        return m_actions.say(tr("This connection is read-only. You can allow writes from the menu."), {}, true);
+    if (!request.node.isEmpty()) m_actions.whenAllowed(commandOf(request), [this, request] { start(request); });
+}
+
+void StageClients::start(const Request& request) {
+    cancel(request.client);
+    const std::stop_token stop = m_inFlight[request.client].get_token();
+    m_workers.start([this, request, stop, sent = build(request), clients = m_actions.namedClients()] {
+        const auto response = clients->send(sent, kStageRequestTimeoutMs, stop);
+        QMetaObject::invokeMethod(this, [this, request, stop, revision = response ? response->revision : 0] {
+            if (stop.stop_requested()) return;
+            m_inFlight.erase(request.client);
+            if (request.kind == Write && revision > 0) m_writtenAt[request.key] = revision;
+        });
+    });
+    m_actions.say({}, commandOf(request), false);
+    if (m_actions.both() && !m_mirror) {
+        if (auto fork = control::joinCluster(m_actions.copyName().toStdString()))
+            m_mirror = std::make_shared<control::NamedClients>(std::move(*fork));
+        else
+            m_actions.say(gui::say(fork.error()), {}, true);
+    }
+    if (m_mirror)
+        m_workers.start([stop, sent = build(request), mirror = m_mirror] {
+            (void)mirror->send(sent, kStageRequestTimeoutMs, stop);
+        });
+
+    m_key = request.key;
+    if (request.kind == Write) m_value = incremented(request.value);
+    if (request.kind == Read || request.kind == SerializableRead) m_lastRead = request;
+    emit defaultsChanged();
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/layout_clients.h"
+
+#include "gui/kit/theme/distance.h"
+#include "gui/kit/theme/shape_list.h"
+#include "gui/views/ring/layout_plan.h"
+#include "gui/views/ring/layout_search.h"
+
+#include <QPolygonF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::gui {
+namespace layout_clients {
+
+// Costs are lengths of line, in multiples of the text size.
+constexpr qreal kBendCost = 3, kOverTextCost = 35, kOverNodeCost = 90, kLostDetailCost = 200;
+constexpr qreal kThroughRingCost = 60;  // there, a line would seem to cross a partition
+constexpr qreal kNoPlaceCost = 5000;
+
+qreal lengthOf(QPointF way) { return std::hypot(way.x(), way.y()); }
+
+QPointF nearestIn(const QRectF& rect, QPointF point) {
+    return {std::clamp(point.x(), rect.left(), rect.right()), std::clamp(point.y(), rect.top(), rect.bottom())};
+}
+
+QSizeF cardSize(const ClientNeeds& client, CardDetail detail) {
+    if (detail == CardDetail::icon) return {kCardIcon + 2 * kCardPadding, kCardIcon + 2 * kCardPadding};
+    const bool full = detail == CardDetail::full;
+    return {full ? client.fullWidth : client.briefWidth, (full ? 3 : 2) * kCardLine + 2 * kCardPadding};
+}
+
+// CardSearch finds the place for one more card.
+class CardSearch {
+public:
+    CardSearch(const StageLayout& layout, std::size_t place)
+        : m_layout(layout), m_node(layout.places[place].centre), m_em(layout.text), m_taken(layout.taken()) {
+        // The square around a node wastes its corners, so its circle and its crown are tested instead.
+        for (const NodePlace& node : layout.places) {
+            std::erase_if(m_taken,
+                          [&node](const QRectF& area) { return area.isEmpty() || area.contains(node.centre); });
+            m_ring << node.centre;
+            const qreal half = layout.discRadius / 2;
+            m_taken.emplace_back(node.centre - QPointF(half, layout.ringRadius + half), QSizeF(2 * half, half));
+        }
+        for (const qreal reach : {0.7, 1.6, 3.5})
+            for (int degrees = 0; degrees < 360; degrees += 15) {
+                const QPointF bend = polar(m_node, layout.ringRadius + reach * m_em, degrees);
+                if (QRectF({0, 0}, layout.size).contains(bend))
+                    m_bends.emplace_back(bend, kBendCost + lineCost(bend, m_node));
+            }
+    }
+
+    // Returns the cost of the best place, or kNoPlaceCost.
+    qreal find(const QSizeF& size, ClientPlace& best) const {
+        qreal bestCost = kNoPlaceCost;
+        for (const auto& [distance, card] : freeCards(size)) {
+            if (distance >= bestCost) break;
+            const QRectF inner = card.adjusted(m_em / 3, m_em / 3, -m_em / 3, -m_em / 3);
+            const auto consider = [&](QPointF bend, qreal restCost) {
+                const QPointF start = nearestIn(inner, bend);
+                if (restCost + lengthOf(bend - start) / m_em >= bestCost) return;
+                if (bend != m_node && distanceToLine(m_node, start, bend) < m_layout.ringRadius + m_em / 3) return;
+                const qreal cost = restCost + lineCost(start, bend);
+                if (cost >= bestCost) return;
+                bestCost = cost;
+                best.card = card;
+                best.line = bend == m_node ? std::vector{start, m_node} : std::vector{start, bend, m_node};
+            };
+            consider(m_node, 0);
+            for (const auto& [bend, cost] : m_bends) consider(bend, cost);
+        }
+        return bestCost;
+    }
+
+private:
+    // Returns the free places with their distance from the node, the nearest first.
+    std::vector<std::pair<qreal, QRectF>> freeCards(const QSizeF& size) const {
+        const qreal edge = 0.4 * m_em, step = 0.5 * m_em;
+        const QSizeF room = m_layout.size - size - QSizeF(2 * edge, 2 * edge);
+        std::vector<std::pair<qreal, QRectF>> cards;
+        for (int row = 0; row * step <= room.height(); ++row)
+            for (int column = 0; column * step <= room.width(); ++column) {
+                const QRectF card({std::round(edge + column * step), std::round(edge + row * step)}, size);
+                if (isFree(card)) cards.emplace_back(lengthOf(nearestIn(card, m_node) - m_node) / m_em, card);
+            }
+        std::stable_sort(cards.begin(), cards.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+        return cards;
+    }
+
+    bool isFree(const QRectF& card) const {
+        const qreal gap = 0.25 * m_em, lane = m_layout.laneOffset + m_layout.messageRadius;
+        const QRectF roomy = card.adjusted(-gap, -gap, gap, gap);
+        if (std::any_of(m_taken.begin(), m_taken.end(), [&](const QRectF& area) { return area.intersects(roomy); }))
+            return false;
+        for (const NodePlace& node : m_layout.places)
+            if (discTouches(node.centre, m_layout.ringRadius + (node.centre == m_node ? 1.5 : 0.6) * m_em, card))
+                return false;
+        for (const ClientPlace& other : m_layout.clients)
+            for (std::size_t i = 1; i < other.line.size(); ++i)
+                if (touches(other.line[i - 1], other.line[i], roomy)) return false;
+        for (std::size_t a = 0; a < m_layout.places.size(); ++a)
+            for (std::size_t b = 0; b < a; ++b)
+                if (touches(m_layout.places[a].centre, m_layout.places[b].centre,
+                            card.adjusted(-lane, -lane, lane, lane)))
+                    return false;
+        return !m_ring.containsPoint(card.center(), Qt::OddEvenFill);
+    }
+
+    qreal lineCost(QPointF from, QPointF to) const {
+        qreal cost = lengthOf(to - from) / m_em;
+        for (const QRectF& area : m_taken)
+            if (touches(from, to, area)) cost += kOverTextCost;
+        for (const NodePlace& node : m_layout.places)
+            if (node.centre != m_node && distanceToLine(node.centre, from, to) < m_layout.ringRadius + 0.4 * m_em)
+                cost += kOverNodeCost;
+        const auto isInside = [&](qreal share) {
+            return m_ring.containsPoint(from + (to - from) * share, Qt::OddEvenFill);
+        };
+        return cost + (isInside(0.1) || isInside(0.5) || isInside(0.9) ? kThroughRingCost : 0);
+    }
+
+    const StageLayout& m_layout;
+    QPointF m_node;
+    qreal m_em;
+    QPolygonF m_ring;
+    std::vector<QRectF> m_taken;
+    std::vector<std::pair<QPointF, qreal>> m_bends;  // each with the cost of the line from there to the node
+};
+
+struct Rating {
+    qreal cost = 0;
+    bool satisfies = true;
+};
+
+// Earlier clients choose first, so a new card never moves the others.
+Rating placeCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
+    Rating rating;
+    for (const ClientNeeds& client : clients) {
+        const CardSearch search(layout, client.place);
+        ClientPlace place;
+        qreal cost = kNoPlaceCost;
+        for (const CardDetail detail : {CardDetail::full, CardDetail::brief, CardDetail::icon}) {
+            if (detail < client.detail || !place.card.isNull()) continue;
+            place.detail = detail;
+            cost = search.find(cardSize(client, detail) * layout.text, place);
+        }
+        if (place.detail != client.detail) cost += (place.detail == CardDetail::icon ? 4 : 1) * kLostDetailCost;
+        layout.clients.push_back(std::move(place));
+        if (!client.mayShrinkRing) continue;
+        rating.cost += cost;
+        rating.satisfies = rating.satisfies && cost < kOverTextCost;
+    }
+    return rating;
+}
+
+}  // namespace layout_clients
+
+const StageLayout& ClientLayout::ring(const Margins& margins) {
+    const auto [found, isNew] = m_rings.try_emplace(margins);
+    if (!isNew) return found->second;
+    StageMetrics metrics = m_metrics;
+    metrics.left += std::get<0>(margins);
+    metrics.right += std::get<1>(margins);
+    metrics.below += std::get<2>(margins);
+    StageLayout& layout = found->second = layOut(m_size, m_nodes, metrics);
+    layout.size = m_size;
+    if (m_nodes == 0) layout.places.clear();
+    return layout;
+}
+
+StageLayout ClientLayout::arrange(std::span<const ClientNeeds> clients) {
+    constexpr qreal kShrinkCost = 12, kLostLogCost = 300;
+    const StageLayout& whole = ring({});
+    StageLayout best = whole;
+    if (best.places.empty()) return best;
+    layout_clients::Rating rating = layout_clients::placeCards(best, clients);
+    if (rating.satisfies) return best;
+
+    qreal column = 0, cards = 0;
+    for (const ClientNeeds& client : clients) {
+        if (!client.mayShrinkRing) continue;
+        column = std::max(column, (layout_clients::cardSize(client, client.detail).width() + 1) * whole.text);
+        ++cards;
+    }
+    const qreal rows = std::ceil(cards / std::max(1.0, std::floor(m_size.width() / column)));
+    const std::vector<Margins> choices = m_size.width() > m_size.height()
+                                             ? std::vector<Margins>{{0, column / 2, 0},
+                                                                    {column / 2, 0, 0},
+                                                                    {0, column, 0},
+                                                                    {column, 0, 0},
+                                                                    {column, column, 0}}
+                                             : std::vector<Margins>{{0, 0, rows * (3 * kCardLine + 2) * whole.text},
+                                                                    {0, 0, cards * (2 * kCardLine + 2) * whole.text}};
+    for (const Margins& margins : choices) {
+        StageLayout layout = ring(margins);
+        if (layout.places.empty()) continue;
+        layout_clients::Rating other = layout_clients::placeCards(layout, clients);
+        other.cost += kShrinkCost * (1 + std::max(0, std::min(whole.columns, 5) - layout.columns) * 2);
+        if (layout.detail > std::max(whole.detail, NodeDetail::noRuler)) other.cost += kLostLogCost;
+        if (other.cost >= rating.cost) continue;
+        best = std::move(layout);
+        rating = other;
+        if (rating.satisfies) break;
+    }
+    return best;
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ClientLayout lays out the ring together with the clients' cards. A card goes to the free place nearest to its node.
+// Only if a named client finds no such place does the ring shrink to make room.
+#pragma once
+
+#include "gui/views/ring/stage_layout.h"
+
+#include <map>
+#include <span>
+#include <tuple>
+
+namespace raftarium::gui {
+
+// The dimensions of a card are multiples of StageLayout::text.
+inline constexpr qreal kCardLine = 1.25, kCardPadding = 0.35, kCardIcon = 1.2;
+
+struct ClientNeeds {
+    std::size_t place = 0;  // of its node
+    qreal fullWidth = 0, briefWidth = 0;
+    CardDetail detail = CardDetail::full;  // the most that it has to show
+    bool mayShrinkRing = false;
+    friend bool operator==(const ClientNeeds&, const ClientNeeds&) = default;
+};
+
+class ClientLayout {
+public:
+    // The nodes use the part of the stage that `metrics` leaves.
+    ClientLayout(const QSizeF& size, int nodes, const StageMetrics& metrics)
+        : m_size(size), m_nodes(nodes), m_metrics(metrics) {}
+
+    StageLayout arrange(std::span<const ClientNeeds> clients);
+
+private:
+    using Margins = std::tuple<qreal, qreal, qreal>;  // left, right and below
+    const StageLayout& ring(const Margins& margins);
+
+    QSizeF m_size;
+    int m_nodes;
+    StageMetrics m_metrics;
+    std::map<Margins, StageLayout> m_rings;  // a cache, because the search for a ring is slow
+};
+
+}  // namespace raftarium::gui

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/ring_client_text.h"
+
+#include "cluster/observe/availability.h"
+#include "cluster/observe/link_faults.h"
+#include "cluster/telemetry/compare_failed.h"
+#include "cluster/telemetry/operation_text.h"
+#include "gui/views/ring/ring_watchers.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace raftarium::gui {
+namespace client_text {
+
+using observe::ClientPhase;
+using observe::ClientStatus;
+using observe::ClientVerb;
+using observe::ClusterState;
+using observe::OperationKind;
+
+QString nodeName(const ClusterState& state, observe::NodeId id) { return QString::fromStdString(state.nameOf(id)); }
+
+QString keysText(const observe::BasicOperation& operation) {
+    return QString::fromStdString(watchedKeysText(operation.key, operation.rangeEnd));
+}
+
+QString resultText(const observe::BasicOperation& result) {
+    if (result.kind == OperationKind::put) return QString::fromStdString(assignmentText(result));
+    return QCoreApplication::translate("Ring", "%1 deleted").arg(keysText(result));
+}
+
+QString listText(const std::vector<observe::BasicOperation>& results) {
+    QStringList texts;
+    for (const observe::BasicOperation& result : results) texts.append(resultText(result));
+    return texts.join(QStringLiteral(", "));
+}
+
+QString revisionDetail(std::int64_t revision) {
+    return revision > 0 ? QCoreApplication::translate("Ring", "revision %1").arg(revision) : QString();
+}
+
+QString writeText(const observe::Operation& operation) {
+    if (operation.kind == OperationKind::put)
+        return QCoreApplication::translate("Ring", "write %1").arg(resultText(operation));
+    if (operation.kind == OperationKind::deleteRange)
+        return QCoreApplication::translate("Ring", "delete %1").arg(keysText(operation));
+    if (operation.kind == OperationKind::leaseGrant)
+        return QCoreApplication::translate("Ring", "grant a %1 s lease").arg(operation.number);
+    const auto& writes = operation.transaction->success;
+    const bool onlyPuts =
+        std::all_of(writes.begin(), writes.end(), [](const auto& one) { return one.kind == OperationKind::put; });
+    if (!writes.empty() && writes.size() <= 2 && onlyPuts)
+        return QCoreApplication::translate("Ring", "txn %1").arg(listText(writes));
+    return QString::fromStdString(summaryOf(operation));
+}
+
+QString processProblem(const ClusterState& state, observe::NodeId id) {
+    const observe::NodeState* node = state.node(id);
+    if (node == nullptr) return {};
+    switch (node->process) {
+        case observe::ProcessState::stopped:
+            return QCoreApplication::translate("Ring", "%1 is down").arg(nodeName(state, id));
+        case observe::ProcessState::starting:
+            return QCoreApplication::translate("Ring", "%1 is starting").arg(nodeName(state, id));
+        case observe::ProcessState::paused:
+            return QCoreApplication::translate("Ring", "%1 is paused").arg(nodeName(state, id));
+        case observe::ProcessState::unreachable:
+            return QCoreApplication::translate("Ring", "%1 is unreachable").arg(nodeName(state, id));
+        case observe::ProcessState::running:
+            break;
+    }
+    return {};
+}
+
+bool holdsMessages(const ClusterState& state, observe::NodeId id) {
+    return std::any_of(state.nodes.begin(), state.nodes.end(), [&](const auto& peer) {
+        return peer.first != id &&
+               (observe::faultsOf(state, id, peer.first).hold || observe::faultsOf(state, peer.first, id).hold);
+    });
+}
+
+// Says why the node cannot get a request confirmed by a quorum, if that is known.
+QString quorumProblem(const ClusterState& state, observe::NodeId id) {
+    if (QString problem = processProblem(state, id); !problem.isEmpty()) return problem;
+    const observe::NodeState* node = state.node(id);
+    if (node == nullptr || !node->known || !node->has(observe::Facet::role)) return {};
+    const observe::NodeId leader = node->role == observe::Role::leader ? id : node->leader;
+    if (leader == 0) return QCoreApplication::translate("Ring", "%1 has no leader").arg(nodeName(state, id));
+    if (!observe::areFaultsKnown(state)) return {};
+    if (QString problem = processProblem(state, leader); !problem.isEmpty()) return problem;
+    const bool linked =
+        leader == id || (observe::linkDelivers(state, id, leader) && observe::linkDelivers(state, leader, id));
+    if (linked && observe::canCommit(state, leader)) return {};
+    if (holdsMessages(state, leader)) return QCoreApplication::translate("Ring", "messages are held");
+    if (!linked)
+        return QCoreApplication::translate("Ring", "%1 is cut off from %2")
+            .arg(nodeName(state, id), nodeName(state, leader));
+    return QCoreApplication::translate("Ring", "%1 has no quorum").arg(nodeName(state, leader));
+}
+
+QString waitReason(const ClientStatus& client, const ClusterState& state) {
+    if (client.serializable || client.verb == ClientVerb::watch || client.verb == ClientVerb::backup)
+        return processProblem(state, client.node);
+    if (QString problem = quorumProblem(state, client.node); !problem.isEmpty()) return problem;
+    if (client.verb == ClientVerb::read) return QCoreApplication::translate("Ring", "for ReadIndex");
+    if (client.findings.entryIndex == 0 || client.findings.fate != observe::EntryFate::open) return {};
+    return QCoreApplication::translate("Ring", "for a majority");
+}
+
+// Removes the prefixes of "etcdserver: mvcc: ...".
+QString serverError(const std::string& error) {
+    const std::size_t colon = error.rfind(": ");
+    return QString::fromStdString(colon == std::string::npos ? error : error.substr(colon + 2));
+}
+
+ClientOutcome readResult(const ClientStatus& client) {
+    const QString value = client.results.empty() ? QCoreApplication::translate("Ring", "no such key")
+                                                 : resultText(client.results.front());
+    if (!client.isStale())
+        return {value, revisionDetail(client.operation.revision > 0 ? client.operation.revision : client.revision),
+                ClientTone::good};
+    return {QCoreApplication::translate("Ring", "%1 (stale)").arg(value),
+            QCoreApplication::translate("Ring", "revision %1, missed %2")
+                .arg(client.revision)
+                .arg(client.findings.keyRevision),
+            ClientTone::doubtful};
+}
+
+ClientOutcome watchResult(const ClientStatus& client) {
+    constexpr qsizetype kMaxListLength = 22;
+    if (client.results.empty()) return {QCoreApplication::translate("Ring", "no events yet"), {}, ClientTone::good};
+    std::vector<observe::BasicOperation> newest = client.results;
+    while (newest.size() > 1 && listText(newest).size() > kMaxListLength) newest.erase(newest.begin());
+    return {listText(newest),
+            QCoreApplication::translate("Ring", "event %1, revision %2").arg(client.count).arg(client.revision),
+            ClientTone::good};
+}
+
+ClientOutcome response(const ClientStatus& client) {
+    if (client.verb == ClientVerb::read) return readResult(client);
+    if (client.verb == ClientVerb::watch) return watchResult(client);
+    if (client.verb == ClientVerb::renew)
+        return {QCoreApplication::translate("Ring", "renewed"),
+                client.count > 0 ? QCoreApplication::translate("Ring", "for %1 s").arg(client.count) : QString(),
+                ClientTone::good};
+    if (client.error == telemetry::kCompareFailed)
+        return {QCoreApplication::translate("Ring", "compare failed"), {}, ClientTone::bad};
+    return {QCoreApplication::translate("Ring", "done"), revisionDetail(client.revision), ClientTone::good};
+}
+
+ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) {
+    const QString cause = client.phase == ClientPhase::timedOut
+                              ? QCoreApplication::translate("Ring", "timed out")
+                              : QCoreApplication::translate("Ring", "connection lost");
+    if (client.verb == ClientVerb::watch)
+        return {cause, QCoreApplication::translate("Ring", "retrying %1").arg(nodeName(state, client.node)),
+                ClientTone::doubtful};
+    if (client.verb == ClientVerb::read || client.verb == ClientVerb::backup)
+        return {QCoreApplication::translate("Ring", "no answer"), cause, ClientTone::bad};
+    if (client.findings.fate == observe::EntryFate::committed)
+        return {QCoreApplication::translate("Ring", "committed after all"), cause, ClientTone::good};
+    return {QCoreApplication::translate("Ring", "outcome unknown"), cause, ClientTone::doubtful};
+}
+
+}  // namespace client_text
+
+QString clientRequestText(const observe::ClientStatus& client) {
+    const observe::Operation& operation = client.operation;
+    const QString keys = client_text::keysText(operation);
+    switch (client.verb) {
+        case observe::ClientVerb::read:
+            if (operation.revision > 0)
+                return QCoreApplication::translate("Ring", "read %1 at revision %2")
+                    .arg(keys, QString::number(operation.revision));
+            return (client.serializable ? QCoreApplication::translate("Ring", "serializable read %1")
+                                        : QCoreApplication::translate("Ring", "read %1"))
+                .arg(keys);
+        case observe::ClientVerb::watch:
+            return QCoreApplication::translate("Ring", "watch %1").arg(keys);
+        case observe::ClientVerb::renew:
+            return QCoreApplication::translate("Ring", "renew the lease");
+        case observe::ClientVerb::fill:
+            return QCoreApplication::translate("Ring", "write %1* (%2×)").arg(keys, QString::number(operation.number));
+        case observe::ClientVerb::backup:
+            return QCoreApplication::translate("Ring", "save a backup");
+        default:
+            return client_text::writeText(operation);
+    }
+}
+
+ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::ClusterState& state) {
+    using observe::ClientPhase;
+    if (client.phase == ClientPhase::answered) return client_text::response(client);
+    if (client.findings.fate == observe::EntryFate::overwritten)
+        return {QCoreApplication::translate("Ring", "overwritten"),
+                QCoreApplication::translate("Ring", "never acknowledged"), ClientTone::bad};
+    if (client.phase == ClientPhase::rejected)
+        return {QCoreApplication::translate("Ring", "rejected"), client_text::serverError(client.error),
+                ClientTone::bad};
+    if (client.phase == ClientPhase::notSent)
+        return {QCoreApplication::translate("Ring", "could not connect"),
+                QCoreApplication::translate("Ring", "nothing was sent"), ClientTone::bad};
+    if (client.isUnanswered()) return client_text::noResponse(client, state);
+    return {QCoreApplication::translate("Ring", "waiting"), client_text::waitReason(client, state)};
+}
+
+}  // namespace raftarium::gui

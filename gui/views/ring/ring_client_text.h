@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions word a client's card: its request, the outcome, and the reason or revision that goes with it.
+#pragma once
+
+#include "cluster/observe/cluster_state.h"
+
+#include <QString>
+
+namespace raftarium::gui {
+
+enum class ClientTone : std::uint8_t { waiting, good, doubtful, bad };
+
+struct ClientOutcome {
+    QString text, detail;
+    ClientTone tone = ClientTone::waiting;
+};
+
+QString clientRequestText(const observe::ClientStatus& client);
+ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::ClusterState& state);
+
+}  // namespace raftarium::gui

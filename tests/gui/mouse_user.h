@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// MouseUser starts the whole app at 1280×720 in an empty home folder, uses it with the mouse, and counts the gestures.
+#pragma once
+
+#include "gui/app/startup/application.h"
+#include "gui/kit/theme/theme.h"
+#include "gui/views/ring/stage_item.h"
+#include "tests/gui/layout/window_faults.h"
+#include "tests/gui/scene.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace raftarium::test {
+
+class MouseUser {
+public:
+    // Without arguments, the app starts on its welcome screen.
+    bool start(const QStringList& arguments = {}) {
+        for (const char* name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
+            qputenv(name, m_home.path().toUtf8());
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_home.path());
+        auto options = gui::parseOptions(QStringList("raftarium") + arguments);
+        if (!options.ok()) return false;
+        options->size = QSize(1280, 720);
+        m_app = std::make_unique<gui::Application>(*options, m_language);
+        return window() != nullptr && m_app->open().ok() && QTest::qWaitForWindowExposed(window());
+    }
+    ~MouseUser() {
+        if (m_app) (void)m_app->close();
+    }
+
+    QQuickWindow* window() const { return m_app->window(); }
+    gui::Session& session() const { return *window()->property("session").value<gui::Session*>(); }
+    gui::StageItem& stage() const { return *gui::findItem<gui::StageItem>(window()->contentItem()); }
+    int gestures() const { return m_gestures; }
+
+    // Returns the visible, enabled control with this label or object name. Popups come first.
+    QQuickItem* control(const QString& label, QQuickItem* from = nullptr) const {
+        if (from == nullptr) from = window()->contentItem();
+        if (!from->isVisible() || !from->isEnabled()) return nullptr;
+        if (from->objectName() == label || from->property("text") == label) return from;
+        QList<QQuickItem*> children = from->childItems();
+        std::ranges::stable_sort(children, std::greater(), &QQuickItem::z);
+        for (QQuickItem* child : children)
+            if (QQuickItem* found = control(label, child)) return found;
+        return nullptr;
+    }
+    void clickAt(QPoint point) {
+        ++m_gestures;
+        QTest::mouseClick(window(), Qt::LeftButton, {}, point);
+    }
+    bool click(const QString& label) {
+        if (!QTest::qWaitFor([&] { return control(label) != nullptr; }, gui::kWithinMs)) return false;
+        window()->grabWindow();  // finishes the layout
+        const QQuickItem* item = control(label);
+        clickAt(item->mapToScene(item->boundingRect().center()).toPoint());
+        return true;
+    }
+    bool choose(const QString& node, const QString& entry) {
+        clickAt(nodeAt(node));
+        return click(entry);
+    }
+    void drag(QPoint from, QPoint to) {
+        ++m_gestures;
+        QTest::mousePress(window(), Qt::LeftButton, {}, from);
+        for (int step = 1; step <= 8; ++step) QTest::mouseMove(window(), from + (to - from) * step / 8);
+        QTest::mouseRelease(window(), Qt::LeftButton, {}, to);
+    }
+    // Draws a short line across the links of this node.
+    void cutOff(const QString& node) {
+        const QPointF center = nodeAt(node), middle = stage().mapToScene(stage().layout().middle);
+        const auto& places = stage().layout().places;
+        const auto place = static_cast<std::size_t>(stage().scene().frame().names.indexOf(node));
+        QPointF along =
+            places[(place + 1) % places.size()].centre - places[(place + places.size() - 1) % places.size()].centre;
+        along /= std::hypot(along.x(), along.y());
+        const QPointF through = center + (middle - center) * 0.4;
+        for (int reach = 10; reach < 200; reach += 5) {
+            const QPointF from = stage().mapFromScene(through - along * reach);
+            if (QStringList{"", "link"}.contains(stage().at(from.x(), from.y()).value("kind").toString()))
+                return drag((through - along * reach).toPoint(), (through + along * 80).toPoint());
+        }
+    }
+
+    QPoint nodeAt(const QString& name) const { return stage().mapToScene(stage().centreOf(name)).toPoint(); }
+    QPoint clientAt(std::size_t index) const {
+        return stage().mapToScene(stage().layout().clients.at(index).card.center()).toPoint();
+    }
+    // Returns the lines of a client's card, as far as the card has room for them.
+    QString card(const QString& name) const {
+        const auto& clients = stage().scene().frame().clients;
+        for (std::size_t i = 0; i < stage().layout().clients.size(); ++i)
+            if (clients[i].name == name && stage().layout().clients[i].detail == gui::CardDetail::full)
+                return QStringList{clients[i].request, clients[i].outcome.text, clients[i].outcome.detail}.join(" | ");
+        return {};
+    }
+
+    // Checks both themes and languages, and saves the pictures if RAFTARIUM_SCREENSHOTS names a folder.
+    QString layoutFaults(const QString& name) {
+        QStringList faults;
+        QTest::mouseMove(window(), {1, 1});
+        gui::Theme::instance()->setReducedMotion(true);
+        for (const char* language : {"zh_CN", "en"}) {
+            m_language.use(language);
+            session().retranslate();
+            for (const char* theme : {"projector", "night"}) {
+                gui::Theme::instance()->toggle();
+                const QString variant = QStringList{name, language, theme}.join('-');
+                for (const QString& fault : windowFaults(*window())) faults << variant + ": " + fault;
+                if (const QString folder = qEnvironmentVariable("RAFTARIUM_SCREENSHOTS"); !folder.isEmpty())
+                    window()->grabWindow().save(folder + '/' + variant + ".png");
+            }
+        }
+        gui::Theme::instance()->setReducedMotion(false);
+        return faults.join('\n');
+    }
+
+private:
+    QTemporaryDir m_home;
+    gui::Language m_language;
+    std::unique_ptr<gui::Application> m_app;
+    int m_gestures = 0;
+};
+
+}  // namespace raftarium::test
