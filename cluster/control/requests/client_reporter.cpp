@@ -19,12 +19,14 @@ ClientReporter::ClientReporter(std::shared_ptr<Cluster> cluster)
 std::string ClientReporter::freeName(const ClientStatus& request) const {
     for (const char* name : kClientNames) {
         const auto found = m_clients.find(name);
-        if (found == m_clients.end()) return name;
+        if (found == m_clients.end()) continue;
         const ClientStatus& client = found->second;
         const bool inDoubt =
             client.verb == ClientVerb::write && client.isUnanswered() && client.operation != request.operation;
         if (client.phase != ClientPhase::waiting && client.verb != ClientVerb::watch && !inDoubt) return name;
     }
+    for (const char* name : kClientNames)
+        if (!m_clients.contains(name)) return name;
     return kClientNames.back();
 }
 

@@ -99,7 +99,7 @@ struct ViewScroll {
     friend bool operator==(const ViewScroll&, const ViewScroll&) = default;
 };
 
-// An empty view offers the request that would fill it. The window shows a button that is centered below `at`.
+// An empty view offers the request that would fill it. The window shows a button below `at`, in the middle of the view.
 struct ViewOffer {
     enum class Kind { none, write, watch };
     Kind kind = Kind::none;

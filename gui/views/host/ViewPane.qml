@@ -83,8 +83,8 @@ ViewItem {
     PushButton {
         objectName: "viewOffer"
         visible: root.offersActions && (root.offersWatch || (root.offersWrite && !root.session.api.readOnly))
-        x: root.offerPosition.x - width / 2
-        y: root.offerPosition.y
+        x: (root.width - width) / 2
+        y: Math.min(root.offerPosition.y, root.height - height)
         primary: true
         text: root.offersWatch ? qsTr("Start a watch") : qsTr("Write a key")
         onClicked: root.session.clients.send(root.offersWatch ? StageClients.Watch : StageClients.Write,

@@ -159,6 +159,10 @@ Rating placeCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
 
 }  // namespace layout_clients
 
+void addClientCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
+    if (!layout.places.empty()) layout_clients::placeCards(layout, clients);
+}
+
 const StageLayout& ClientLayout::ring(const Margins& margins) {
     const auto [found, isNew] = m_rings.try_emplace(margins);
     if (!isNew) return found->second;

@@ -24,6 +24,9 @@ struct ClientNeeds {
     friend bool operator==(const ClientNeeds&, const ClientNeeds&) = default;
 };
 
+// Places the cards in whatever room the layout has left.
+void addClientCards(StageLayout& layout, std::span<const ClientNeeds> clients);
+
 class ClientLayout {
 public:
     // The nodes use the part of the stage that `metrics` leaves.

@@ -90,7 +90,7 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
         for (std::size_t place = 0; place < m_nodes.size(); ++place)
             if (m_nodes[place].id == node) needs.place = place;
         if (looks.sheet || looks.scripted) needs.detail = CardDetail::brief;
-        needs.mayShrinkRing = client.isNamed() && !enlargesWatchers(input);
+        needs.mayShrinkRing = client.isNamed();
     }
     return all;
 }
@@ -113,8 +113,10 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     if (!isNew && needs == m_clientNeeds && counts == m_watchSlotCounts) return LayoutChange::none;
     m_clientNeeds = std::move(needs);
     m_watchSlotCounts = std::move(counts);
-    m_layout = m_clientLayout->arrange(m_clientNeeds);
-    placeWatchSlots(m_layout, m_watchSlotCounts, enlargesWatchers(input));
+    const bool watchersFirst = enlargesWatchers(input);
+    m_layout = m_clientLayout->arrange(watchersFirst ? std::span<const ClientNeeds>() : m_clientNeeds);
+    placeWatchSlots(m_layout, m_watchSlotCounts, watchersFirst);
+    if (watchersFirst) addClientCards(m_layout, m_clientNeeds);
     return isNew ? LayoutChange::all : LayoutChange::clients;
 }
 

@@ -14,6 +14,12 @@ constexpr int kCallsLookedAt = 3000;
 constexpr observe::TimeNs kServerPatienceNs =
     5'000'000'000;  // and two election timeouts, then it gives up as etcd does
 
+// The app's own panels log in and list users and alarms, and those requests pass through the log too.
+bool isShownKind(telemetry::OperationKind kind) {
+    using telemetry::OperationKind;
+    return kind != OperationKind::none && kind != OperationKind::auth && kind != OperationKind::alarmGet;
+}
+
 // A call whose answer was not reported, because its client or the member is gone, or under load.
 bool isOver(const observe::ClusterState& state, const observe::ClientCall& call, observe::TimeNs now) {
     const observe::NodeState* node = state.node(call.node);
@@ -30,7 +36,7 @@ ShownCalls callsShown(const observe::ClusterState& state, observe::TimeNs now) {
     int looked = 0;
     for (auto call = state.calls.rbegin(); call != state.calls.rend() && looked < kCallsLookedAt; ++call, ++looked) {
         const observe::ClientCall& one = call->second;
-        if (one.named || one.receivedNs > now || one.operation->kind == telemetry::OperationKind::none) continue;
+        if (one.named || one.receivedNs > now || !isShownKind(one.operation->kind)) continue;
         if (one.answeredNs > 0 ? now - one.answeredNs > kAnswerShownNs : isOver(state, one, now)) continue;
         shown.push_back(&one);
     }
@@ -54,7 +60,7 @@ const observe::ClientCall* LastCall::at(observe::History& history, observe::Time
             return true;
         }
         lastEvents.try_emplace(request->requestId, event.atNs);
-        if (request->operation->kind != telemetry::OperationKind::none) found = request->requestId;
+        if (isShownKind(request->operation->kind)) found = request->requestId;
         return !found && lastEvents.size() < kMaxRequests;
     });
     if (!found || lastActionNs - lastEvents[*found] > kAnswerShownNs) return nullptr;

@@ -140,7 +140,7 @@ std::vector<ShownClient> shownClients(const ViewInput& input, const observe::Cli
     std::vector<ShownClient> clients;
     for (const observe::ClientStatus& status : input.state->clients) {
         const observe::Watcher* watcher = watcherOf(*input.state, status);
-        if (watcher != nullptr && enlargesWatchers(input)) continue;
+        if (status.verb == observe::ClientVerb::watch && enlargesWatchers(input)) continue;
         ClientOutcome& outcome = clients.emplace_back(shown_clients::single(input, status)).outcome;
         if (watcher == nullptr || watcher->group == observe::WatcherGroup::synced) continue;
         outcome.tone = ClientTone::doubtful;
