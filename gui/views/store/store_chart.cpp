@@ -149,6 +149,45 @@ QRectF cellRect(const Layout& layout, std::size_t row, const Cell& cell) {
     return {left, layout.rowTop(row), layout.leftOf(cell.last + 1) - inset - left, layout.cellHeight};
 }
 
+bool isInsideFold(const Layout& layout, const Cell& cell) {
+    const Column& column = layout.columnOf(cell.first);
+    return cell.row && column.isFolded() && cell.last <= column.last;
+}
+
+// Empty space means that the key did not exist, so versions that begin and end inside a folded column get a marker.
+// Returns the markers' areas.
+std::vector<QRectF> drawFoldedVersions(const Canvas& canvas, const Layout& layout, std::size_t row) {
+    std::map<const Column*, int> counts;
+    for (const Cell& cell : layout.rows.keys[row].cells)
+        if (isInsideFold(layout, cell)) ++counts[&layout.columnOf(cell.first)];
+    std::vector<QRectF> markers;
+    for (const auto& [column, count] : counts) {
+        const qreal em = canvas.em;
+        const QRectF rect(column->left + 0.14 * em, layout.rowTop(row), column->width - 0.28 * em, layout.cellHeight);
+        drawBox(canvas.shapes, rect, {canvas.palette.selection, canvas.palette.accent, 0.08 * em, 0.3 * em, true});
+        canvas.text(rect, {QStringLiteral("+%1").arg(count), QStringLiteral("+")},
+                    canvas.data(canvas.palette.text, 1, QFont::Bold));
+        canvas.addHitArea(
+            {.rect = rect,
+             .fold = column->fold,
+             .tooltip = QCoreApplication::translate("StoreView", "Hidden changes to this key: %1. Click to show more.")
+                            .arg(count)});
+        markers.push_back(rect.adjusted(-0.28 * em, 0, 0.28 * em, 0));
+    }
+    return markers;
+}
+
+QRectF besideMarkers(QRectF cell, const std::vector<QRectF>& markers) {
+    for (const QRectF& marker : markers) {
+        if (cell.width() <= 0 || !marker.intersects(cell)) continue;
+        if (cell.left() < marker.left())
+            cell.setRight(marker.left());
+        else
+            cell.setLeft(marker.right());
+    }
+    return cell;
+}
+
 // Joins the cells of each revision that has several changes.
 void drawTransactionLinks(const Canvas& canvas, const Scene& scene, const Layout& layout) {
     const qreal em = canvas.em;
@@ -248,13 +287,12 @@ void drawChart(const Canvas& canvas, const Scene& scene, const Layout& layout) {
     const std::vector<KeyRow>& rows = layout.rows.keys;
     for (std::size_t row = 0; row < rows.size(); ++row) {
         canvas.shapes.beginPart();
+        const std::vector<QRectF> markers = drawFoldedVersions(canvas, layout, row);
         for (const Cell& cell : rows[row].cells) {
-            const Column& column = layout.columnOf(cell.first);
-            const bool insideFold = cell.row && column.isFolded() && cell.last <= column.last;
             const bool beforeCreation =
                 cell.kind == Cell::Kind::absent && &cell == &rows[row].cells.front() && rows[row].cells.size() > 1;
-            const QRectF rect = cellRect(layout, row, cell);
-            if (!insideFold && !beforeCreation && rect.width() > 0)
+            const QRectF rect = besideMarkers(cellRect(layout, row, cell), markers);
+            if (!isInsideFold(layout, cell) && !beforeCreation && rect.width() > 0)
                 drawCell(canvas, scene, rows[row].key, cell, rect, layout.twoLines);
         }
         if (layout.spacious && scene.layers.generations) drawGenerations(canvas, scene, layout, row);
