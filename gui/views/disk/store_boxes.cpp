@@ -29,7 +29,7 @@ std::vector<const observe::KeyChanged*> changesIn(const DiskMoment& moment, Plac
         const bool saved =
             backend && change->main <= backend->revision && change->index <= moment.consistentIndex.value_or(0);
         const auto sameKey = [&](const observe::KeyChanged* newer) { return newer->key == change->key; };
-        if (saved == (place == Place::disk) && std::none_of(found.begin(), found.end(), sameKey))
+        if ((saved || place != Place::disk) && std::none_of(found.begin(), found.end(), sameKey))
             found.push_back(&*change);
     }
     return found;

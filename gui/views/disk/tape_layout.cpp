@@ -163,6 +163,9 @@ std::vector<qreal> moveTape(const TapeLayout& before, const DiskMotion& motion, 
         if (!isNew) {
             start = earlier->rect;
             next = earlier + 1;
+            // While an entry moves, its verdict would contradict the place that it is leaving.
+            if ((earlier->place == Place::process) != (item.place == Place::process))
+                item.verdict = observe::RestartVerdict::unknown;
         } else if (item.first > motion.before.lastIndex) {
             // A new entry drops in from above.
             start.moveLeft(std::max(edge, item.rect.left()));
