@@ -162,6 +162,7 @@ Window {
             // qmllint disable unqualified
             sourceComponent: CaptionText {
                 objectName: "presentedLessonCaption"
+                forAudience: true
                 lessons: window.lessons
                 font.pixelSize: Theme.captionSize
                 minimumPixelSize: Theme.bodySize

@@ -62,7 +62,7 @@ private:
 };
 
 void RasterNode::show(const ShapeList& shapes, const ShapeRevisions& revisions, const QQuickItem& item, qreal ratio) {
-    const QPointF origin = item.mapToScene({}) * ratio;
+    const QPointF origin = item.mapToScene({}) * ratio / sceneScaleOf(item);
     const Layer::Target target{item.window(), (item.size() * ratio).toSize().expandedTo({0, 0}), ratio,
                                origin.toPoint() - origin};
     if (m_texts == nullptr) appendChildNode(m_texts = new Layer);
@@ -72,6 +72,12 @@ void RasterNode::show(const ShapeList& shapes, const ShapeRevisions& revisions, 
     for (std::size_t i = 0; i < parts.size(); ++i)
         m_parts[i]->show(parts[i], {}, i < revisions.parts.size() ? revisions.parts[i] : 0, target);
     m_texts->show({}, shapes.texts(), revisions.texts, target);
+}
+
+qreal sceneScaleOf(const QQuickItem& item) {
+    qreal scale = 1;
+    for (const QQuickItem* each = &item; each != nullptr; each = each->parentItem()) scale *= each->scale();
+    return scale > 0 ? scale : 1;
 }
 
 }  // namespace raftarium::gui

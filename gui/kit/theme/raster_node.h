@@ -28,4 +28,7 @@ private:
     Layer* m_texts = nullptr;
 };
 
+// Returns the product of the scales of the item and its ancestors.
+qreal sceneScaleOf(const QQuickItem& item);
+
 }  // namespace raftarium::gui

@@ -37,19 +37,22 @@ void ShapeItem::geometryChange(const QRectF& now, const QRectF& before) {
     redraw();
 }
 
+// The audience window scales its items, and a drawing that was merely stretched would be jagged.
+qreal ShapeItem::pixelRatio() const {
+    return m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio() * sceneScaleOf(*this);
+}
+
 // The software renderer cannot draw meshes.
 QSGNode* ShapeItem::paintPicture(QSGNode* old) const {
     auto* node = old ? static_cast<RasterNode*>(old) : new RasterNode;
-    node->show(m_shapes, m_revisions, *this,
-               m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio());
+    node->show(m_shapes, m_revisions, *this, pixelRatio());
     return node;
 }
 
 QSGNode* ShapeItem::updatePaintNode(QSGNode* old, UpdatePaintNodeData*) {
     if (window()->rendererInterface()->graphicsApi() == QSGRendererInterface::Software) return paintPicture(old);
     auto* node = old ? static_cast<ShapeNode*>(old) : new ShapeNode;
-    const qreal ratio = m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio();
-    node->show(m_shapes, m_revisions, *window(), ratio, mapToScene({}));
+    node->show(m_shapes, m_revisions, *window(), pixelRatio(), mapToScene({}) / sceneScaleOf(*this));
     return node;
 }
 

@@ -42,6 +42,7 @@ protected:
     }
 
 private:
+    qreal pixelRatio() const;
     QSGNode* paintPicture(QSGNode* old) const;
 
     ShapeList m_shapes, m_before;

@@ -13,13 +13,14 @@ Text {
     required property LessonPlayer lessons
     property string clusterEvent  // replaces the previous caption during a long wait
     property bool captionShown: true
+    property bool forAudience: false  // hides the prompts for the teacher
     signal termClicked(string term)
 
     readonly property bool showsEvent: lessons.waiting && clusterEvent.length > 0
     readonly property string plainText: !captionShown ? "" : showsEvent ? clusterEvent : lessons.caption
     readonly property bool busy: lessons.preparing || (lessons.state === LessonPlayer.Running && !lessons.announcing)
     readonly property string prompt: {
-        if (!lessons.confirmingSkip)
+        if (!lessons.confirmingSkip || forAudience)
             return lessons.hint
         return lessons.state === LessonPlayer.Task ? qsTr("Complete the task, or press Next again to see a solution.")
                                                    : qsTr("Choose an answer first, or press again to skip the "

@@ -56,6 +56,7 @@ Rectangle {
         id: stage
         anchors.fill: parent
         session: root.session
+        bare: root.bare
         looks: root.teaching ? root.looks | Look.Lesson : root.looks
         corner: root.sheet ? Qt.size(0, 0) : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize), root.teaching ? switches.y : switches.y + switches.height + Theme.gap)
         bottomReserve: root.sheet ? 0 : stage.height - legend.y + Theme.gapSmall

@@ -129,7 +129,7 @@ void StageItem::frame() {
     input.options = session()->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
     const bool wasDivided = divided();
-    m_scene.frame().canAct = session()->controllable();
+    m_scene.frame().canAct = session()->controllable() && !m_bare;
     updateScene(input);
     const StageFrame& current = m_scene.frame();
     if (current.hasMovingWatchEvents() || current.hasMovingRequests()) session()->keepMoving(0.1);

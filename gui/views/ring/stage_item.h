@@ -32,6 +32,7 @@ class StageItem : public raftarium::gui::SessionItem {
     // Kept free: at the top left for the switches, at the foot for the legend.
     Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY roomChanged)
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottomReserve NOTIFY roomChanged)
+    Q_PROPERTY(bool bare MEMBER m_bare NOTIFY roomChanged)  // nothing invites a click
     Q_PROPERTY(int messageFocus READ messageFocus WRITE setMessageFocus NOTIFY messageFocusChanged)  // a MessageFocus
     Q_PROPERTY(int looks READ looks WRITE setLooks NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
@@ -127,7 +128,7 @@ private:
     Looks m_looks = 0;
     QSizeF m_corner{0, 0};
     qreal m_bottomReserve = 0, m_slowMotion = 0;
-    bool m_polled = false, m_frameRequested = false;
+    bool m_bare = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;
 };
 
