@@ -104,9 +104,16 @@ void Run::startCommands() {
     if (const LocalizedText& announcement = isSheet(m_lesson) ? step.say : step.first; !announcement.empty()) {
         setText(announcement, true);
         m_readUntilNs = m_fastForward ? 0 : m_nowNs + readingTimeNs(m_lesson, m_text);
+        // A step without commands announces something that is already happening.
+        if (m_stopsAtAnnouncements && !m_fastForward && !isSheet(m_lesson) && !step.commands.empty())
+            m_readUntilNs = kUntilSkipped;
     }
     m_queue.assign(step.commands.begin(), step.commands.end());
     enter(hasCommands() ? Phase::executing : Phase::waiting);
+}
+
+void Run::skipReadingTime() {
+    if (m_nowNs < std::exchange(m_readUntilNs, 0)) m_timeoutFromNs.reset();
 }
 
 void Run::showSolution() {

@@ -68,7 +68,10 @@ public:
     void retry();
     // Runs commands at once, without leaving time to read their announcement.
     void setFastForward(bool on) { m_fastForward = on; }
-    void skipReadingTime() { m_readUntilNs = 0; }  // of the current announcement only
+    // An announcement then stays until skipReadingTime(), like a slide.
+    void setStopsAtAnnouncements(bool on) { m_stopsAtAnnouncements = on; }
+    bool isStoppedAtAnnouncement() const { return m_readUntilNs == kUntilSkipped; }
+    void skipReadingTime();  // of the current announcement only
 
     const Lesson& lesson() const { return m_lesson; }
     Phase phase() const { return m_phase; }
@@ -92,6 +95,8 @@ public:
     const std::string& problem() const { return m_problem; }
 
 private:
+    static constexpr observe::TimeNs kUntilSkipped = INT64_MAX;
+
     // run.cpp: phases
     void enter(Phase phase);
     void startStep();
@@ -133,7 +138,7 @@ private:
     std::optional<observe::TimeNs> m_timeoutFromNs;  // empty if the timeout starts at the next update()
     observe::TimeNs m_taskFromNs = 0;
     observe::TimeNs m_readUntilNs = 0;  // nothing happens before this, so that students can read the announcement
-    bool m_fastForward = false;
+    bool m_fastForward = false, m_stopsAtAnnouncements = false;
 
     std::deque<Command> m_queue;       // the remaining commands of the step or its solution
     std::optional<Command> m_running;  // the first of them, resolved, from takeCommand() to finishCommand()

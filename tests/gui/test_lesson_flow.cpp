@@ -57,6 +57,22 @@ private slots:
         QCOMPARE(m_lessons->caption(), QStringLiteral("Watch the election"));
     }
 
+    void anAnnouncementIsASlide() {
+        m_lessons->setStopsAtAnnouncements(true);
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {first: Two, do: [put x 1], say: "
+            "Three}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        press(Qt::Key_Right);
+        QVERIFY(m_lessons->stoppedAtAnnouncement() && m_lessons->caption() == "Two");
+        press(Qt::Key_Right);
+        QVERIFY(!m_lessons->nextQueued() && reaches(LessonPlayer::Reading));
+        for (const char* caption : {"Three", "Two", "One"}) {
+            QCOMPARE(m_lessons->caption(), caption);
+            press(Qt::Key_Left);
+        }
+    }
+
     void nextIsQueuedDuringAStep() {
         open(
             "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n"
@@ -129,8 +145,8 @@ private slots:
         QVERIFY2(m_lessons->confirmingSkip(), "one press does not give the solution away");
         m_lessons->showSolution();
         QVERIFY(reaches(LessonPlayer::Reading));
-        m_lessons->advance();
-        QVERIFY2(!pane("inspectorShown"), "the lesson closes what it opened");
+        QVERIFY2(!pane("inspectorShown"), "the panel closes when the task is done");
+        press(Qt::Key_Right);
         press(Qt::Key_I);
         m_lessons->advance();
         QVERIFY2(m_lessons->step() == 4 && pane("inspectorShown"), "but not what the student opened");

@@ -26,6 +26,7 @@ Item {
     property int savedMessageFocus: 0
     // The tab for which the lesson opened the inspector. It is empty if the student opened the inspector.
     property string lessonTab
+    property bool inTask: false
 
     // A step without a tab gives the stage the full width, but never closes what the student has opened or may need.
     function showStep(view: string, tab: string, task: bool) {
@@ -72,8 +73,14 @@ Item {
         target: root.lessons
         function onViewRequested(view: string, tab: string, task: bool) { root.showStep(view, tab, task) }
         function onStateChanged() {
-            if (root.lessons.state === LessonPlayer.Finished)  // the results need the room
-                root.panes.inspectorShown = root.panes.feedShown = root.panes.inspecting = false
+            const state = root.lessons.state
+            const taskDone = root.inTask && (state === LessonPlayer.Reading || state === LessonPlayer.Running)
+            if (state !== LessonPlayer.Reviewing)
+                root.inTask = state === LessonPlayer.Task
+            if (taskDone || state === LessonPlayer.Finished)  // the questions and the results need the room
+                root.panes.clear()
+            if (taskDone)  // a text field would take the arrow keys
+                root.pictures.forceActiveFocus()
         }
     }
 }

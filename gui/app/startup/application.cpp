@@ -174,6 +174,7 @@ base::Status Application::openExercises() {
 
 base::Status Application::open() {
     m_exercises.runner().setStudent(m_options.student);
+    m_lessons.setStopsAtAnnouncements(!m_picture);  // nobody presses Next for a screenshot
     if (!m_picture) m_exercises.runner().findUnsavedAttempt();
     if (!m_options.exercise.isEmpty() || !m_options.submissions.isEmpty()) return openExercises();
     if (!m_options.offlinePaths.isEmpty()) {

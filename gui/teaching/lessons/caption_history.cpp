@@ -38,7 +38,7 @@ bool fitsCaptionBand(const base::LocalizedText& caption) {
 
 void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs) {
     Entry entry{run.text(), {}, startNs, endNs, run.viewChoice(), run.step()};
-    if (!run.current().term.empty()) entry.terms.push_back(run.current().term);
+    if (!run.isAnnouncing() && !run.current().term.empty()) entry.terms.push_back(run.current().term);
     const std::vector<lesson::Step>& steps = run.lesson().steps;
     const bool showsAll = std::ranges::none_of(steps, [](const lesson::Step& step) { return step.header.has_value(); });
     m_mentioned.clear();

@@ -23,7 +23,7 @@ public:
         std::size_t step = 0;
     };
 
-    // Adds the caption that the run has just reached.
+    // Adds the caption or announcement that the run has just reached.
     void add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs);
     // Arranges for the next caption to be appended to the latest one, if both are plain captions and fit together.
     bool mergeWithNext(const lesson::Run& run);

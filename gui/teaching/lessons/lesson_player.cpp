@@ -117,6 +117,7 @@ void LessonPlayer::saveProgress() {
 
 void LessonPlayer::poll() {
     if (!m_runner || !m_runner->connected()) return;
+    m_runner->run().setStopsAtAnnouncements(m_stopsAtAnnouncements && !m_catalog.fewerStops());
     m_runner->update(m_session.history().live(), m_clock(),
                      m_playback.beside ? &m_playback.beside->history().live() : nullptr);
     followRun();
@@ -149,6 +150,10 @@ void LessonPlayer::followRun() {
     const std::size_t firstUnseen = previous.first + (previous.second == Phase::starting ? 0 : 1);
     if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();
     if (run.phase() == Phase::caption) addCaption();
+    if (run.isStoppedAtAnnouncement()) {
+        m_playback.captions.add(run, 0, edgeNs);
+        m_playback.queue.clear();
+    }
 }
 
 void LessonPlayer::beginStep() {
@@ -178,7 +183,9 @@ void LessonPlayer::addCaption() {
 
 void LessonPlayer::next() {
     const bool justAppeared = m_playback.afterWait && m_clock() - m_playback.stateSinceNs < kReactionNs;
-    if (state() == Running || (state() == Task && m_playback.solving) || (state() == Reading && justAppeared))
+    if (stoppedAtAnnouncement())
+        startAnnouncedStep();
+    else if (state() == Running || (state() == Task && m_playback.solving) || (state() == Reading && justAppeared))
         queueNext();
     else if (state() == Reading || state() == Reviewing)
         advance();
@@ -186,6 +193,13 @@ void LessonPlayer::next() {
         reveal();
     else if (state() == Task && skipConfirmed())
         showSolution();
+}
+
+void LessonPlayer::startAnnouncedStep() {
+    m_session.player()->follow();
+    m_playback.stepStartNs = m_session.player()->edgeNs();
+    m_runner->run().skipReadingTime();
+    poll();
 }
 
 void LessonPlayer::queueNext() {

@@ -82,6 +82,10 @@ public:
     void setLanguage(const QString& name);                              // "en" or "zh_CN"
     void setEtcdProgram(const QString& path) { m_etcdProgram = path; }  // empty for the one on the PATH
 
+    // If set, an announcement waits for Next, except in quick mode. Otherwise it stays only long enough to be read.
+    void setStopsAtAnnouncements(bool on) { m_stopsAtAnnouncements = on; }
+    bool stoppedAtAnnouncement() const { return state() == Running && m_runner->run().isStoppedAtAnnouncement(); }
+
     // Opens a lesson by name, number or path, and replays it up to `step`. open() shows errors as a notice.
     Q_INVOKABLE void open(const QString& source, int step = 1, bool onEtcd = false);
     base::Status tryOpen(const QString& source, int step = 1, bool onEtcd = false);
@@ -206,6 +210,7 @@ private:
     void beginStep();
     void addCaption();
     void saveProgress();
+    void startAnnouncedStep();
     void queueNext();
     bool skipConfirmed();
     QString whyNoAction() const;
@@ -223,6 +228,7 @@ private:
     QuestionModel m_question;
     LessonView m_view;
     QString m_etcdProgram;
+    bool m_stopsAtAnnouncements = false;
     QTimer m_timer;
     QThreadPool m_worker;
     std::unique_ptr<LessonRunner> m_runner;  // null if no lesson is open

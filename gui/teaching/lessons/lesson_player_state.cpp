@@ -145,7 +145,7 @@ void LessonPlayer::publish() {
     if (previous.navigation != m_shown.navigation) emit navigationChanged();
     if (previous.queueProgress != m_shown.queueProgress) emit queueProgressChanged();
     if (previous.state != m_shown.state) emit stateChanged();
-    const bool stopped = now == Asking || now == Task || now == Reading || now == Failed;
+    const bool stopped = now == Asking || now == Task || now == Reading || now == Failed || stoppedAtAnnouncement();
     if (stopped && !std::exchange(m_playback.ready, true)) emit ready();
 }
 
