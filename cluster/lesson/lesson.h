@@ -39,6 +39,7 @@ struct Choice {
     LocalizedText text;
     // This is evaluated once the outcome is known. It must hold for exactly one choice of a question.
     Expression right;
+    std::size_t id = 0;  // its index in the file, which is what saved progress refers to
 };
 
 // A View says what the window shows from this step on. An empty field leaves the window as it is.
@@ -61,8 +62,8 @@ struct Step {
     int fileLine = 0;
     std::vector<std::pair<std::string, Expression>> remember;
 
-    LocalizedText ask;  // a question that is asked before the commands run
-    std::vector<Choice> choices;
+    LocalizedText ask;            // a question that is asked before the commands run
+    std::vector<Choice> choices;  // in the order shown
 
     LocalizedText task;  // the student may make `wait` true in any way
     std::vector<Hint> hints;

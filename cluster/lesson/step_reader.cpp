@@ -47,14 +47,17 @@ void StepReader::readQuestion(const YAML::Node& node, Step& step) {
     step.ask = optionalText(node, "ask", kQuestion);
     // The choices are evaluated after the step's commands, so read() has read those commands and their names first.
     for (const YAML::Node& item : m_yaml.list(node, "choices")) {
-        Choice choice{localizedText(item, kChoice, {"right"}), Expression::constant(false)};
+        Choice choice{localizedText(item, kChoice, {"right", "position"}), Expression::constant(false),
+                      step.choices.size()};
         if (const YAML::Node right = YamlReader::field(item, "right")) {
             bool value = false;  // YAML writes it as true, yes or on; one letter may be a name
             const bool isPlain =
                 right.IsScalar() && right.Scalar().size() > 1 && YAML::convert<bool>::decode(right, value);
             choice.right = isPlain ? Expression::constant(value) : expression(right);
         }
-        step.choices.push_back(std::move(choice));
+        const std::int64_t last = std::ssize(step.choices) + 1;
+        const std::int64_t position = std::clamp<std::int64_t>(m_yaml.number(item, "position", 1, last, last), 1, last);
+        step.choices.insert(step.choices.begin() + (position - 1), std::move(choice));
     }
     if (step.ask.empty() != step.choices.empty()) m_yaml.note(node, "a question needs both \"ask\" and \"choices\"");
     if (!step.choices.empty() && (step.choices.size() < 2 || step.choices.size() > 4))

@@ -23,6 +23,7 @@ steps:
     choices:
       - {en: "Yes, the first member creates the cluster.", zh_CN: "会：第一个成员建立集群。", right: "leader == n1"}
       - {en: "No, it needs a second vote.", zh_CN: "不会：它还需要一票。", right: "leader == ''"}
+      - {en: "No, all three members must be up first.", zh_CN: "不会，必须等三个成员都启动。", position: 2}
     do: ["start --node n1"]
     wait: "role(n1) == 'pre-candidate' and last(n1) == 3"
     say:
@@ -52,6 +53,7 @@ steps:
     choices:
       - {en: "Only the writes made after it joins.", zh_CN: "只有它加入之后写入的内容。", right: "logs_with('put x = 1') < members"}
       - {en: "Everything the others have, including x = 1.", zh_CN: "其他节点有的全都有，包括 x = 1。", right: "logs_with('put x = 1') == members"}
+      - {en: "Nothing, until we copy a backup to it.", zh_CN: "什么也没有，除非我们把备份复制过去。"}
     do: ["add"]
     wait: "voters > 3 and running == members and calm"
     within: 60s
@@ -64,6 +66,7 @@ review:
     choices:
       - {en: "It switches to the new member list.", zh_CN: "它会采用新名单。"}
       - {en: "Nothing. It reads the member list from disk.", zh_CN: "没有变化：成员名单在它的磁盘上。", right: true}
+      - {en: "It erases its data and starts a new cluster.", zh_CN: "它会清空数据，建立新集群。", position: 2}
     say:
       en: "The --initial-cluster flag is only used the first time a member starts."
       zh_CN: "--initial-cluster 只在成员第一次启动时有效。"
@@ -71,6 +74,7 @@ review:
     choices:
       - {en: "In --listen-peer-urls", zh_CN: "--listen-peer-urls 里", right: true}
       - {en: "In --initial-advertise-peer-urls", zh_CN: "--initial-advertise-peer-urls 里"}
+      - {en: "In both flags", zh_CN: "两个参数里都可以"}
     say:
       en: "0.0.0.0 means “listen on every interface”. It isn’t an address that other machines can connect to."
       zh_CN: "0.0.0.0 表示监听本机的所有网络接口，别的机器无法用它来连接。"
@@ -78,6 +82,7 @@ review:
     choices:
       - {en: "It joins as a follower.", zh_CN: "它作为跟随者加入。"}
       - {en: "The others reject its messages.", zh_CN: "其他节点拒绝它的消息。", right: true}
+      - {en: "It adopts the majority’s token.", zh_CN: "它会改用多数成员的令牌。", position: 1}
     say:
       en: "That member computes a different cluster ID, so the others treat it as part of another cluster."
       zh_CN: "它算出的集群 ID 不同，其他成员会认为它属于另一个集群。"

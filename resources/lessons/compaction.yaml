@@ -50,6 +50,7 @@ steps:
     choices:
       - {en: "A third of its previous size", zh_CN: "只有原来的三分之一", right: "db_size(n1) * 2 < full"}
       - {en: "About the same size", zh_CN: "和原来差不多大", right: "db_size(n1) * 2 >= full"}
+      - {en: "Almost empty, because all the rows are gone", zh_CN: "几乎是空的，因为所有行都没了", position: 2}
     do: ["compact"]
     wait: "purged(n1) >= top and db_used(n1) * 2 < full"
     say:
@@ -61,6 +62,7 @@ steps:
     choices:
       - {en: "They stay empty, so the file grows.", zh_CN: "仍然空着，所以文件会变大。", right: "db_size(n1) * 10 > before * 11"}
       - {en: "They are reused, so the file doesn’t have to grow.", zh_CN: "会被重新使用，所以文件不必变大。", right: "db_size(n1) * 10 <= before * 11"}
+      - {en: "They go back to the file system.", zh_CN: "它们会还给文件系统。", position: 2}
     do: ["at n1 fill data/ 100 10000"]
     wait: "calm and saved(n1) == applied(n1)"
     say:
@@ -89,16 +91,19 @@ review:
     choices:
       - {en: "No, unless the key was deleted.", zh_CN: "不会，除非这个键已被删除。", right: true}
       - {en: "Yes.", zh_CN: "会"}
+      - {en: "Yes, if no one has read the key recently.", zh_CN: "会，如果最近没有人读过这个键。"}
     say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "压缩只清除旧版本，在压缩点及之后仍能读到的值都会保留。"}
   - ask: {en: "Does defragmenting one node defragment them all?", zh_CN: "整理一次碎片，是不是所有节点都整理好了？"}
     choices:
       - {en: "Yes, defragmentation is replicated through the log.", zh_CN: "是，它会写入日志。"}
       - {en: "No, each node has its own file.", zh_CN: "不是：每个节点的文件是自己的。", right: true}
+      - {en: "Yes, if that node is the leader.", zh_CN: "会，只要这个节点是领导者。", position: 1}
     say: {en: "Compaction is replicated through the log, but defragmentation is done on each node separately.", zh_CN: "压缩通过日志复制到所有节点；碎片整理要逐个节点进行。"}
   - ask: {en: "Why not defragment all the nodes at once?", zh_CN: "为什么不能同时整理所有节点？"}
     choices:
       - {en: "A node can’t serve requests while it defragments.", zh_CN: "节点在整理时无法应答请求。", right: true}
       - {en: "It would lose data.", zh_CN: "会丢失数据。"}
+      - {en: "Their revisions would no longer match.", zh_CN: "各节点的修订版本会变得不一致。", position: 1}
     say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "应逐个节点整理碎片，最后整理领导者。"}
 plan:
   - {minutes: 5, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}

@@ -24,6 +24,7 @@ steps:
     choices:
       - {en: "200, because the leader repairs it.", zh_CN: "200：领导者会修好它。", right: "seen == '200'"}
       - {en: "A different price.", zh_CN: "另一个价格。", right: "seen != '200'"}
+      - {en: "200, because the nodes vote on each read.", zh_CN: "200，因为每次读取都由各节点表决。", position: 2}
     do: ["start --node {bad}", {until: "running == 3 and calm"}, "at {bad} get price as seen"]
     say:
       en: "{bad} returns {seen}. Raft only compares log indexes and terms. It never looks inside the store."
@@ -39,6 +40,7 @@ steps:
     choices:
       - {en: "Yes, two nodes are a quorum.", zh_CN: "能：两个就是多数派。"}
       - {en: "No, every node rejects writes.", zh_CN: "不能：所有节点都拒绝写入。", right: true}
+      - {en: "Yes, except to the damaged key.", zh_CN: "能，只有损坏的那个键不能写。", position: 1}
     do: [{refused: "at {good} put price 250"}]
     say:
       en: "The write is rejected. An operator has to decide which replica is correct."
@@ -72,6 +74,7 @@ review:
     choices:
       - {en: "etcdctl endpoint hashkv --cluster", zh_CN: "etcdctl endpoint hashkv --cluster", right: true}
       - {en: "etcdctl member list", zh_CN: "etcdctl member list"}
+      - {en: "etcdctl endpoint health --cluster", zh_CN: "etcdctl endpoint health --cluster"}
     say:
       en: "Healthy stores have the same hash, as long as they are at the same revision and compacted to the same point."
       zh_CN: "修订版本和压缩位置都相同时，完好的存储哈希也相同。"
@@ -79,6 +82,7 @@ review:
     choices:
       - {en: "Yes, that repairs the store.", zh_CN: "够：这样就修好了。"}
       - {en: "No, the replica is still corrupt.", zh_CN: "不够：副本还是错的。", right: true}
+      - {en: "Yes, the leader then sends a fresh snapshot.", zh_CN: "够了，领导者随后会发来新快照。"}
     say:
       en: "The next hash check will raise the alarm again."
       zh_CN: "下一次比较又会发出告警。"
@@ -86,6 +90,7 @@ review:
     choices:
       - {en: "Yes, elections only look at its log.", zh_CN: "能：投票只看日志。", right: true}
       - {en: "No, no one will vote for it.", zh_CN: "不能：没有节点投给它。"}
+      - {en: "No, voters compare hashes first.", zh_CN: "不能，投票前会先比较哈希。", position: 1}
     say:
       en: "If the corrupted node becomes the leader, its snapshots can spread the corruption to other nodes."
       zh_CN: "损坏的节点当上领导者后，它的快照还可能把损坏传给其他节点。"

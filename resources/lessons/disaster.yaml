@@ -19,6 +19,7 @@ steps:
     choices:
       - {en: "Yes, that’s what replicas are for.", zh_CN: "有：副本就是干这个的。", right: "there == 'H-104'"}
       - {en: "No, the delete was replicated too.", zh_CN: "没有：删除也被复制了。", right: "there == ''"}
+      - {en: "Yes, until the next snapshot.", zh_CN: "有，直到下一次快照。"}
     do: ["delete-keys 'course/*'", "at {follower} get course/room as there"]
     say:
       en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
@@ -35,6 +36,7 @@ steps:
     choices:
       - {en: "Yes, it has all the data.", zh_CN: "可以，它有全部数据。", right: "roles('leader') == 1"}
       - {en: "No, one out of three is not a quorum.", zh_CN: "不可以：三个里只有一个，什么也决定不了。", right: "roles('leader') == 0"}
+      - {en: "Yes, once it has removed the other two.", zh_CN: "可以，先移除另外两个就行。", position: 2}
     do: ["kill {a}", "kill {b}"]
     wait: "stopped == 2 and roles('leader') == 0"
     hold: timers
@@ -72,16 +74,19 @@ review:
     choices:
       - {en: "A failed disk", zh_CN: "一块磁盘损坏"}
       - {en: "An accidental delete", zh_CN: "一次误删", right: true}
+      - {en: "Two nodes failing at once", zh_CN: "两个节点同时宕机", position: 1}
     say: {en: "All five nodes will apply the delete.", zh_CN: "五个节点都会执行它。"}
   - ask: {en: "Why does a restored cluster get a new cluster ID?", zh_CN: "恢复的集群为什么要有新的 ID？"}
     choices:
       - {en: "So that old members can’t join it if they come back.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
       - {en: "For monitoring purposes.", zh_CN: "为了统计"}
+      - {en: "Because its revisions start again at 1.", zh_CN: "因为它的修订版本从 1 重新开始。"}
     say: {en: "From the snapshot onward, the old members’ logs differ from the new cluster’s log.", zh_CN: "从快照往后，旧节点的日志和新集群的对不上。"}
   - ask: {en: "How much is a backup worth if no one has ever tried restoring it?", zh_CN: "从未恢复过的备份有多大价值？"}
     choices:
       - {en: "As much as any other backup.", zh_CN: "和别的一样"}
       - {en: "No one knows, so test it regularly.", zh_CN: "没有人知道：所以要定期试一试。", right: true}
+      - {en: "It is safe if saving it reported no error.", zh_CN: "只要保存时没报错，就一定可靠。", position: 2}
     say: {en: "A backup is only useful if you can actually restore it.", zh_CN: "真能恢复出来，备份才有用。"}
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}

@@ -18,6 +18,7 @@ steps:
     choices:
       - {en: "They wait for {boss} indefinitely.", zh_CN: "一直等 {boss}，等多久都行。", right: "leader == ''"}
       - {en: "Whichever times out first starts an election.", zh_CN: "先超时的那个发起选举。", right: "leader != ''"}
+      - {en: "The deputy that {boss} chose takes over.", zh_CN: "由 {boss} 事先指定的副手接任。"}
     do: ["pause {boss}"]
     wait: "process(boss) == 'paused' and leader != '' and term > old"
     say:
@@ -34,6 +35,7 @@ steps:
     choices:
       - {en: "{boss}, because its term is lower.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
       - {en: "The new one, because {boss} was there first.", zh_CN: "新的领导者：{boss} 在先。", right: "role(boss) == 'leader'"}
+      - {en: "Neither. They share the writes.", zh_CN: "都不退位，两个一起处理写入。", position: 2}
     do: ["resume {boss}"]
     wait: "process(boss) == 'running' and calm and role(boss) == 'follower'"
     say:
@@ -67,11 +69,13 @@ review:
     choices:
       - {en: "Once", zh_CN: "一次", right: true}
       - {en: "Once for each candidate", zh_CN: "给每个候选人各一次"}
+      - {en: "Again whenever a better candidate asks", zh_CN: "遇到更好的候选人就可以改投", position: 1}
     say: {en: "Only once, so a term never has two leaders. The vote is saved to disk, so the node remembers it after a restart.", zh_CN: "一次。所以一个任期不会有两个领导者。选票记在磁盘上，重启也不会忘。"}
   - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if messages are sometimes delayed by 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果消息有时延迟 3 秒呢？"}
     choices:
       - {en: "Elections happen even though the leader is healthy.", zh_CN: "领导者还活着，也会发生选举。", right: true}
       - {en: "Data is lost.", zh_CN: "数据会丢失。"}
+      - {en: "Two leaders are elected in one term.", zh_CN: "同一任期会选出两个领导者。", position: 1}
     say: {en: "The cluster may be briefly unavailable, but it never loses data. Timing affects availability, not safety.", zh_CN: "集群可能暂时不可用，但不会丢数据：时序只影响可用性，不影响安全性。"}
 plan:
   - {minutes: 5, en: "Watch the rings for a minute. What refills them?", zh_CN: "看一分钟圆环。是什么把它们重新填满？"}

@@ -28,6 +28,7 @@ steps:
     choices:
       - {en: "No, n3 lacks an entry that a majority has.", zh_CN: "不会：n3 缺少多数派都有的条目。", right: "vote(n2) != n3"}
       - {en: "Yes, n3’s last entry has a higher term.", zh_CN: "会：n3 日志末尾的任期更高。", right: "vote(n2) == n3"}
+      - {en: "No, n2 already voted for n1 in an earlier term.", zh_CN: "不会，n2 在更早的任期已经投给了 n1。", position: 1}
     do: ["play figure-8 15 as light"]
     wait: "role(n3) == 'leader' and term(n3) == 5 and light == ''"
     say:
@@ -44,6 +45,7 @@ steps:
     choices:
       - {en: "Yes, just as before.", zh_CN: "能，和刚才一样。", right: "role(n3) == 'leader'"}
       - {en: "No, the rule prevents it.", zh_CN: "不能：规则会阻止它。", right: "role(n3) != 'leader'"}
+      - {en: "Only if it fetches x = 1 first.", zh_CN: "只有先取回 x = 1 才能当选。"}
     do: ["play figure-8 --with-rule as light"]
     wait: "role(n3) == 'leader' and term(n3) == 5 and commit(n1) < last(n2) and light == ''"
     say:
@@ -54,6 +56,7 @@ review:
     choices:
       - {en: "The commit indexes", zh_CN: "提交索引"}
       - {en: "The terms of the last entries", zh_CN: "最后一个条目的任期", right: true}
+      - {en: "The lengths of the logs", zh_CN: "日志的长度", position: 2}
     say:
       en: "The voting node may not know which entries are committed."
       zh_CN: "投票的节点未必知道哪些条目已经提交。"
@@ -61,6 +64,7 @@ review:
     choices:
       - {en: "No, the other two logs would be more up to date.", zh_CN: "不能：三个里有两个的日志比它新。", right: true}
       - {en: "Yes, with a high enough term.", zh_CN: "能，只要任期够高。"}
+      - {en: "Yes, if its log were longer.", zh_CN: "能，只要它的日志更长。", position: 1}
     say:
       en: "That’s why committing an entry from the current term makes all the earlier entries safe."
       zh_CN: "所以，自己任期的条目能保住它前面的所有条目。"
@@ -68,6 +72,7 @@ review:
     choices:
       - {en: "To test its disk", zh_CN: "为了测试磁盘"}
       - {en: "To commit older entries without waiting for a client", zh_CN: "不用等客户端，就能提交旧条目", right: true}
+      - {en: "To record who voted for it", zh_CN: "为了记下谁给它投了票"}
     say:
       en: "The empty entry belongs to the leader’s own term, so committing it also commits all the earlier entries."
       zh_CN: "空条目属于领导者自己的任期，它一提交，前面的条目也就都提交了。"

@@ -37,6 +37,7 @@ steps:
     choices:
       - {en: "No, it can find only the latest value.", zh_CN: "找不到，只能找到最新的值。", right: "again != 'a'"}
       - {en: "Yes, it can find every version.", zh_CN: "找得到，每个版本都能找到。", right: "again == 'a'"}
+      - {en: "Only by replaying its whole WAL.", zh_CN: "只有重放整个 WAL 才能找到。", position: 1}
     do: ["restart n1", {until: "calm"}, "at n1 get x --revision 3 as again"]
     say:
       en: "n1 finds “{again}”. Each row also contains its key, so a node rebuilds the key index at startup by scanning all the rows."
@@ -70,6 +71,7 @@ review:
     choices:
       - {en: "It fetches them from the leader.", zh_CN: "它要从领导者那里取来。"}
       - {en: "It scans every row to rebuild its index.", zh_CN: "它要读遍所有行来建索引。", right: true}
+      - {en: "It replays every write since the cluster began.", zh_CN: "它要重放集群建立以来的每次写入。"}
     say:
       en: "Compaction speeds up startup and shrinks the index."
       zh_CN: "压缩之后，启动更快，索引也更小。"
@@ -78,6 +80,7 @@ review:
     choices:
       - {en: "An unsynced watcher that is catching up", zh_CN: "正在追赶的 watcher", right: true}
       - {en: "A client listing keys by prefix", zh_CN: "按前缀列出键的客户端"}
+      - {en: "A client reading one key’s latest value", zh_CN: "读取某个键最新值的客户端", position: 2}
     say:
       en: "All the changes after a given revision are stored next to each other."
       zh_CN: "某个修订版本之后的所有变更，都挨在一起。"
@@ -86,6 +89,7 @@ review:
     choices:
       - {en: "Yes, as long as it fits in the quota.", zh_CN: "能，只要不超过配额。"}
       - {en: "No, requests are limited to 1.5 MiB by default.", zh_CN: "不能：一个请求默认最大 1.5 MiB。", right: true}
+      - {en: "Yes, etcd splits it into several entries.", zh_CN: "可以，etcd 会把它拆成几个条目。", position: 2}
     say:
       en: "Each write is a single log entry, so a large one holds up all the writes behind it."
       zh_CN: "一次写入就是一个日志条目，后面的条目都要等它。"

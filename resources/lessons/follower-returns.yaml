@@ -21,6 +21,7 @@ steps:
     choices:
       - {en: "Yes, two of the three nodes are up.", zh_CN: "接受：三个里还有两个。", right: "commit > before + 2"}
       - {en: "No, it will wait for {away}.", zh_CN: "不接受，它等 {away}。", right: "commit <= before + 2"}
+      - {en: "Only after it has removed {away}.", zh_CN: "要先把 {away} 移除才行。", position: 1}
     do: ["kill {away}", "put a 2", "put a 3", "put a 4"]
     wait: "process(away) == 'stopped' and entry(boss, 'put a = 4') > 0 and commit >= entry(boss, 'put a = 4') and entry(away, 'put a = 2') == 0"
     say:
@@ -66,16 +67,19 @@ review:
     choices:
       - {en: "The follower rejects entries that don’t line up with its log.", zh_CN: "AppendEntries 与跟随者的日志接不上，跟随者就会拒绝。", right: true}
       - {en: "It asks the follower for its whole log.", zh_CN: "向跟随者要来整份日志。"}
+      - {en: "It inherits the old leader’s match indexes.", zh_CN: "它继承了旧领导者的匹配索引。", position: 2}
     say: {en: "Each AppendEntries gives the index and term of the preceding entry. A follower without that entry rejects the message.", zh_CN: "每条 AppendEntries 都带着前一个条目的索引和任期；跟随者没有那个条目就会拒绝。"}
   - ask: {en: "One of three nodes is down. Which clients notice?", zh_CN: "三个里坏了一个，客户端会察觉吗？"}
     choices:
       - {en: "Only those connected to it, which must switch nodes.", zh_CN: "只有连着它的客户端会：它们要换一个节点。", right: true}
       - {en: "All of them, because writes fail.", zh_CN: "都会：写入都失败。"}
+      - {en: "Those whose keys were stored on that node.", zh_CN: "键正好存在那个节点上的客户端。"}
     say: {en: "A majority is still up, so the cluster keeps serving requests.", zh_CN: "多数派还在，集群照常服务。"}
   - ask: {en: "Can a follower keep an entry that the leader doesn’t have?", zh_CN: "跟随者可以保留领导者没有的条目吗？"}
     choices:
       - {en: "Yes, both logs are valid.", zh_CN: "可以，两者都对。"}
       - {en: "No, its log is overwritten from the first conflict onward.", zh_CN: "不可以：从第一处冲突起，它的日志会被替换。", right: true}
+      - {en: "Yes, and the leader then copies it.", zh_CN: "可以，领导者随后会把它复制过去。", position: 1}
     say: {en: "Such an entry was never committed, so the leader’s log takes precedence.", zh_CN: "那样的条目从未提交；以领导者的日志为准。"}
 plan:
   - {minutes: 5, en: "You were out sick for a week. How do you find out what you missed?", zh_CN: "你病了一周。怎样弄清错过了什么？"}

@@ -17,6 +17,7 @@ steps:
     choices:
       - {en: "Yes, if the timing is unlucky.", zh_CN: "会，运气不好的时候。", right: "roles('leader') == 2 and term(a) == term(b)"}
       - {en: "No, each node votes only once per term.", zh_CN: "不会：每个节点在一个任期里只投一票。", right: "roles('leader') == 1"}
+      - {en: "No, the node with the higher ID always wins.", zh_CN: "不能，总是 ID 较大的节点获胜。", position: 2}
     do: ["kill {boss}", "campaign {a}", "campaign {b}"]
     wait: "leader != '' and calm"
     say:
@@ -32,6 +33,7 @@ steps:
     choices:
       - {en: "Yes, both leaders write at that index.", zh_CN: "会：两个领导者都往那里写。", right: "termat(old, place) == termat(leader, place)"}
       - {en: "No, each term has only one leader.", zh_CN: "不会：一个任期只有一个领导者。", right: "termat(old, place) != termat(leader, place)"}
+      - {en: "No, the new leader skips that index.", zh_CN: "不能，新领导者会跳过那个索引。", position: 2}
     do: ["partition {old} {c},{d}", {background: "at {old} put x 3"}, {until: "leader != '' and leader != old and commit(leader) == last(leader)"}, "at {leader} put x 8"]
     wait: "leader != '' and leader != old and commit(leader) >= entry(leader, 'put x = 8') and entry(leader, 'put x = 8') > 0 and entry(old, 'put x = 3') == place"
     say:
@@ -52,6 +54,7 @@ steps:
     choices:
       - {en: "Yes, if it was lagging behind.", zh_CN: "会，如果它比较慢。", right: "entry(leader, 'put x = 8') == 0"}
       - {en: "No, a node without it can’t win.", zh_CN: "不会：缺少它的日志无法当选。", right: "entry(leader, 'put x = 8') > 0"}
+      - {en: "Yes, but it fetches x = 8 after winning.", zh_CN: "可能，但它当选后会把 x = 8 取回来。", position: 1}
     do: ["kill {now}"]
     wait: "leader != '' and leader != now"
     say:
@@ -87,16 +90,19 @@ review:
     choices:
       - {en: "No, a bad clock can only cause delays.", zh_CN: "不依赖：时钟不准只会浪费时间。", right: true}
       - {en: "Yes, the wrong timeout can lose data.", zh_CN: "依赖：超时设错了就会丢数据。"}
+      - {en: "Yes, entries are ordered by timestamp.", zh_CN: "依赖，条目是按时间戳排序的。"}
     say: {en: "Whatever the timers do, votes and terms keep the cluster correct.", zh_CN: "不管计时器怎样，选票和任期都让集群保持正确。"}
   - ask: {en: "Which guarantee ensures that an acknowledged write is never lost?", zh_CN: "哪条保证让应答过的写入不会消失？"}
     choices:
       - {en: "Leader completeness", zh_CN: "领导者完整性", right: true}
       - {en: "Leader append-only", zh_CN: "领导者只追加"}
+      - {en: "Election safety", zh_CN: "选举安全性", position: 2}
     say: {en: "A leader that lacked a committed entry could overwrite it, so such a node must never be elected.", zh_CN: "缺少已提交条目的领导者可能把它覆盖掉，所以这样的节点绝不能当选。"}
   - ask: {en: "Can a follower’s store lag behind the leader’s?", zh_CN: "跟随者的存储可以落后吗？"}
     choices:
       - {en: "Yes, it goes through the same states, just later.", zh_CN: "可以：它经历相同的值，只是晚一些。", right: true}
       - {en: "No, state machine safety forbids it.", zh_CN: "不可以：状态机安全性不允许。"}
+      - {en: "Yes, and it may apply entries in another order.", zh_CN: "可以，而且应用条目的顺序也可能不同。"}
     say: {en: "The guarantee covers what is applied at each index, not when it is applied.", zh_CN: "这条保证说的是每个索引上应用什么，而不是什么时候应用。"}
 plan:
   - {minutes: 5, en: "Which promises must a bank keep even when its computers fail?", zh_CN: "银行的电脑出故障时，哪些承诺仍然必须兑现？"}

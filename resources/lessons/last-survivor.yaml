@@ -26,6 +26,7 @@ steps:
     choices:
       - {en: "{one}, because it’s the only one left.", zh_CN: "{one}：只剩它了。", right: "leader == one"}
       - {en: "No one.", zh_CN: "没有领导者。", right: "leader == ''"}
+      - {en: "{one}, once the others time out as members.", zh_CN: "{one}，等其他成员超时被除名之后。"}
     do: ["kill {other}", "kill {boss}", "start --node {one}"]
     wait: "running == 1 and role(one) == 'pre-candidate'"
     hold: timers
@@ -64,6 +65,7 @@ review:
     choices:
       - {en: "Both", zh_CN: "两个都给"}
       - {en: "The one with the more up-to-date log", zh_CN: "日志比较新的那个", right: true}
+      - {en: "Either one, because their logs must be equal", zh_CN: "哪个都行，因为它们的日志一定相同"}
     say:
       en: "If you use the flag on both nodes, you end up with two separate clusters."
       zh_CN: "两个都强制启动，就成了两个集群。"
@@ -71,6 +73,7 @@ review:
     choices:
       - {en: "Yes, they will catch up later.", zh_CN: "该：它们以后会跟上。"}
       - {en: "No, first make sure they are shut down.", zh_CN: "不该：先确认它们已经停了。", right: true}
+      - {en: "Yes, the higher term will make them step down.", zh_CN: "应该，更高的任期会让它们退位。", position: 1}
     say:
       en: "If the other nodes are still running, they form a quorum and will keep accepting writes as a separate cluster."
       zh_CN: "其他节点如果还在运行，就仍是多数派，会作为另一个集群继续接受写入。"
@@ -78,6 +81,7 @@ review:
     choices:
       - {en: "No, use it only once.", zh_CN: "不要：它只用于一次启动。", right: true}
       - {en: "Yes, it’s harmless.", zh_CN: "要：留着没有害处。"}
+      - {en: "Yes, or the old members will be added back.", zh_CN: "应该，否则旧成员会被加回来。", position: 2}
     say:
       en: "The flag would remove all the other members on every restart."
       zh_CN: "每启动一次，它都会再把其他成员全部移除。"

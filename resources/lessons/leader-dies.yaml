@@ -41,6 +41,7 @@ steps:
     choices:
       - {en: "Yes, it was the leader before.", zh_CN: "会，它本来就是领导者。", right: "leader == boss"}
       - {en: "No, it will be a follower.", zh_CN: "不会，它成为跟随者。", right: "role(boss) == 'follower' and leader != boss"}
+      - {en: "No, it has to be added as a new member.", zh_CN: "不会，它必须作为新成员重新加入。"}
     do: ["heal", "start --node {boss}"]
     wait: "process(boss) == 'running' and calm"
     say:
@@ -69,16 +70,19 @@ review:
     choices:
       - {en: "The longer one", zh_CN: "更长的那份"}
       - {en: "The one whose last entry has the higher term", zh_CN: "最后一个条目任期更高的那份", right: true}
+      - {en: "The one that was written to last", zh_CN: "最近被写入的那一份", position: 1}
     say: {en: "The terms of the last entries are compared first. Length only matters when those terms are equal.", zh_CN: "先比最后一个条目的任期；任期相同才比长度。"}
   - ask: {en: "Why is the winner of an election guaranteed to have every committed entry?", zh_CN: "为什么每个可能的当选者都有全部已提交的条目？"}
     choices:
       - {en: "A majority has those entries, and winning requires a majority.", zh_CN: "多数派有这些条目，而当选也需要多数派。", right: true}
       - {en: "Clients resend them.", zh_CN: "客户端会重新发送。"}
+      - {en: "The voters send it the entries that it lacks.", zh_CN: "投票者会把它缺少的条目发给它。", position: 1}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}
   - ask: {en: "What does a client notice when the leader crashes?", zh_CN: "领导者宕机时，客户端会察觉到什么？"}
     choices:
       - {en: "Writes stall for about one election timeout.", zh_CN: "写入会停顿大约一个选举超时。", right: true}
       - {en: "Its last acknowledged write disappears.", zh_CN: "它最近一次得到应答的写入不见了。"}
+      - {en: "Nothing, because a standby takes over at once.", zh_CN: "毫无感觉，因为备用节点立刻接任。", position: 2}
     say: {en: "Acknowledged writes are safe. Unacknowledged writes may need to be retried.", zh_CN: "得到应答的会保留；没有得到应答的可能要重发。"}
 plan:
   - {minutes: 5, en: "Ask the class what a new leader needs to know before it can take over.", zh_CN: "提问：继任者必须知道什么？"}

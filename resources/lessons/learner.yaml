@@ -16,7 +16,8 @@ steps:
   - ask: {en: "If the new member could vote right away, how many of the four would have to agree?", zh_CN: "假如新成员一加入就有投票权，四个里要几个同意？"}
     choices:
       - {en: "Two, as before", zh_CN: "两个，和以前一样"}
-      - {en: "Three, even though one member has no data yet", zh_CN: "三个，而其中一个还是空的", right: "voters == 3 and members == 4"}
+      - {en: "Three, even though one member has no data yet", zh_CN: "三个，而其中一个还是空的", right: true}
+      - {en: "All four", zh_CN: "四个都要同意"}
     do: ["add --learner"]
     wait: "members == 4 and role(newest) == 'learner' and running == 4 and majority == 2"
     within: 60s
@@ -42,7 +43,8 @@ steps:
     ask: {en: "We want to retire {old} permanently. Is killing it enough?", zh_CN: "{old} 要永久离开。杀死它就够了吗？"}
     choices:
       - {en: "Yes, a node that is down is no longer a member.", zh_CN: "够了：宕机的节点就不再是成员。"}
-      - {en: "No, it still counts as a member while it is down.", zh_CN: "不够：它宕机了，也还算在总数里。", right: "voters == 3 and members == 3"}
+      - {en: "No, it still counts as a member while it is down.", zh_CN: "不够：它宕机了，也还算在总数里。", right: true}
+      - {en: "Yes, the leader removes it after a timeout.", zh_CN: "够了，超时后领导者会把它移除。", position: 1}
     do: ["remove {old}"]
     wait: "voters == 3 and members == 3 and calm"
     within: 60s
@@ -72,16 +74,19 @@ review:
     choices:
       - {en: "It would count toward the quorum before it could help.", zh_CN: "它会计入多数派，却帮不上忙。", right: true}
       - {en: "It could become leader with an empty log.", zh_CN: "它可能带着空日志当上领导者。"}
+      - {en: "It would stop receiving old entries.", zh_CN: "它会再也收不到旧条目。"}
     say: {en: "etcd rejects the promotion until the learner has caught up with the leader.", zh_CN: "在学习者与领导者同步之前，etcd 会拒绝提升。"}
   - ask: {en: "One of three members has failed permanently. What is the safe way to replace it?", zh_CN: "三个成员里有一个永久损坏。怎样替换才安全？"}
     choices:
       - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的，再添加新的。", right: true}
       - {en: "Add a new voter, then remove the failed member.", zh_CN: "先添加新的投票成员，再移除坏的。"}
+      - {en: "Start an empty node under the old name.", zh_CN: "用原来的名字启动一个空节点。", position: 2}
     say: {en: "Adding first raises the quorum to three of four. If the new member fails to start, you can’t commit anything, not even its removal.", zh_CN: "先添加，就有四个投票成员，要三个同意。万一新的启动不了，什么也决定不了，连移除它都不行。"}
   - ask: {en: "Can clients read from a learner?", zh_CN: "客户端可以从学习者读取吗？"}
     choices:
       - {en: "Yes, but only with serializable reads.", zh_CN: "可以，但只限可串行化读。", right: true}
       - {en: "Yes, with any kind of read.", zh_CN: "可以，哪种读都行。"}
+      - {en: "No, it serves no requests at all.", zh_CN: "不能，它不处理任何请求。", position: 2}
     say: {en: "Other requests fail with “rpc not supported for learner”.", zh_CN: "其他调用会得到“rpc not supported for learner”。"}
 plan:
   - {minutes: 5, en: "A new colleague takes part in a vote on their first day. What could go wrong?", zh_CN: "新同事第一天就参加表决。可能出什么问题？"}

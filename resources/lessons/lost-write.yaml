@@ -21,6 +21,7 @@ steps:
     choices:
       - {en: "No, x = 1 is committed.", zh_CN: "不能：x = 1 已经提交。", right: "role(n3) != 'leader'"}
       - {en: "Yes, n2 doesn’t have it either.", zh_CN: "能：n2 也没有它。", right: "role(n3) == 'leader'"}
+      - {en: "No, n2 remembers that it acknowledged x = 1.", zh_CN: "不能，n2 记得自己应答过 x = 1。", position: 1}
     do: ["play lost-write as light"]
     wait: "role(n3) == 'leader' and logs_with('put x = 1') == 1 and light == 'leaders-have-all'"
     say:
@@ -37,6 +38,7 @@ steps:
     choices:
       - {en: "Yes, n3 loses the election.", zh_CN: "保得住：n3 会落选。", right: "role(n3) != 'leader'"}
       - {en: "No, n3 wins without it.", zh_CN: "保不住：n3 没有它也能当选。", right: "role(n3) == 'leader'"}
+      - {en: "Yes, n3 fetches it from n1.", zh_CN: "能，n3 会从 n1 把它取回来。"}
     do: ["play lost-write --with-rule as light"]
     wait: "role(n3) == 'leader' and light == ''"
     say:
@@ -47,6 +49,7 @@ review:
     choices:
       - {en: "Every write that reached a leader", zh_CN: "所有到达领导者的"}
       - {en: "Every write that was committed", zh_CN: "已经提交的", right: true}
+      - {en: "Every write that is on at least one disk", zh_CN: "至少落到一块磁盘上的写入", position: 1}
     say:
       en: "An unacknowledged write may or may not survive."
       zh_CN: "没有得到应答的写入，可能留下，也可能消失。"
@@ -54,6 +57,7 @@ review:
     choices:
       - {en: "Every write waits for fsync on a majority.", zh_CN: "每次写入都要等多数派完成 fsync。", right: true}
       - {en: "Every write waits for fsync on all nodes.", zh_CN: "每次写入都要等所有节点完成 fsync。"}
+      - {en: "Nothing, because clients never wait for fsync.", zh_CN: "没有代价，因为客户端从不等待 fsync。", position: 2}
     say:
       en: "That’s why etcd needs fast disks."
       zh_CN: "所以 etcd 需要快速的磁盘。"
@@ -61,6 +65,7 @@ review:
     choices:
       - {en: "Yes, there are three nodes.", zh_CN: "安全：有三个节点。"}
       - {en: "No, a power failure could cause the loss we just saw.", zh_CN: "不安全：一断电就可能重演刚才的事。", right: true}
+      - {en: "Yes, the WAL’s checksums can restore the data.", zh_CN: "安全，WAL 的校验和能恢复数据。"}
     say:
       en: "Raft assumes that data really is durable once fsync returns."
       zh_CN: "Raft 假定 fsync 返回时，数据确实已经落盘。"

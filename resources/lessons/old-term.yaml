@@ -47,6 +47,7 @@ steps:
     choices:
       - {en: "None", zh_CN: "没有", right: "termat(next, last(next)) < term(next)"}
       - {en: "One empty entry", zh_CN: "一个，而且是空的。", right: "termat(next, last(next)) == term(next) and termat(next, last(next) - 1) < term(next)"}
+      - {en: "One for each vote", zh_CN: "每张选票一个"}
     do: ["transfer {next}"]
     wait: "leader == next and calm"
     say:
@@ -58,6 +59,7 @@ steps:
     choices:
       - {en: "Yes, three is a majority.", zh_CN: "能，三个就是多数派。"}
       - {en: "Not yet. A node with a newer last entry could win and overwrite it.", zh_CN: "还不行：日志末尾任期更高的节点仍可能当选，把它覆盖掉。", right: true}
+      - {en: "No, entries from earlier terms are always dropped.", zh_CN: "不能，更早任期的条目一律丢弃。"}
     # Write a key so that the Rules tab shows the rule being used.
     do: ["put y 1"]
     wait: "calm"
@@ -86,16 +88,19 @@ review:
     choices:
       - {en: "Once it is on disk", zh_CN: "落盘以后"}
       - {en: "Once it is committed", zh_CN: "提交以后", right: true}
+      - {en: "As soon as any majority has it", zh_CN: "只要多数派有了它", position: 2}
     say: {en: "Once an entry is committed, every node that could become leader has it.", zh_CN: "条目一旦提交，每个可能当选的节点都有它。"}
   - ask: {en: "What would go wrong without the empty entry?", zh_CN: "没有空条目会出什么问题？"}
     choices:
       - {en: "Old entries would stay uncommitted until the next write.", zh_CN: "旧条目要一直等到有人写入新内容。", right: true}
       - {en: "Elections would fail.", zh_CN: "选举会失败。"}
+      - {en: "Followers wouldn’t learn who the leader is.", zh_CN: "跟随者不会知道谁是领导者。", position: 1}
     say: {en: "A new leader wouldn’t know which entries are committed, so it couldn’t serve reads.", zh_CN: "新领导者无法知道什么已提交，也就无法应答读取。"}
   - ask: {en: "Can a follower ever remove a committed entry from its log?", zh_CN: "跟随者可以截掉已提交的条目吗？"}
     choices:
       - {en: "Never", zh_CN: "绝不可以", right: true}
       - {en: "Yes, if the leader tells it to", zh_CN: "领导者要求时可以"}
+      - {en: "Yes, if it hasn’t applied the entry yet", zh_CN: "可以，只要还没应用这个条目", position: 2}
     say: {en: "A correct leader never asks for that. A node that gets such a request shuts down, because something is badly broken.", zh_CN: "正常的领导者不会这样要求。节点如果真的收到这种要求，就会停止运行：一定是哪里出了严重问题。"}
 plan:
   - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 onward. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}

@@ -17,6 +17,7 @@ steps:
     choices:
       - {en: "No, majorities always overlap.", zh_CN: "不会：多数派总有重叠。"}
       - {en: "Yes, one with 2 of 3 votes and the other with 3 of 5.", zh_CN: "会：旧的三个里有两个，新的五个里有三个。", right: true}
+      - {en: "No, each member votes only once per term.", zh_CN: "不会，每个成员每个任期只投一票。", position: 2}
     do: ["add"]
     wait: "members == 4 and running == 4 and voters == 4 and calm"
     within: 60s
@@ -66,16 +67,19 @@ review:
     choices:
       - {en: "Yes, require majorities of both the old and new members.", zh_CN: "过渡期间，旧成员和新成员各自的多数派都要同意。", right: true}
       - {en: "Yes, briefly stop all the members.", zh_CN: "让所有成员停一会儿。"}
+      - {en: "Yes, if the total stays odd.", zh_CN: "有，只要总数保持为奇数。"}
     say: {en: "This is called joint consensus. Raft supports it, but etcd doesn’t use it.", zh_CN: "这就是联合共识。Raft 有这种方法，etcd 不用它。"}
   - ask: {en: "You need to move a three-member cluster to three new machines. Which approach is safe?", zh_CN: "三个成员的集群要换成三台新机器。哪种办法安全？"}
     choices:
       - {en: "Add a new member, remove an old one, and repeat.", zh_CN: "加一台新的，移出一台旧的，依次进行。", right: true}
       - {en: "Remove all the old members, then add the new ones.", zh_CN: "先移出所有旧的，再加入新的。"}
+      - {en: "Edit --initial-cluster and restart them all.", zh_CN: "修改 --initial-cluster，然后全部重启。", position: 1}
     say: {en: "After every step, there is still a majority that has all the data.", zh_CN: "每一步之后，都有一个拥有全部数据的多数派。"}
   - ask: {en: "Why must the old and new majorities overlap during a membership change?", zh_CN: "成员变更时，多数派为什么必须有重叠？"}
     choices:
       - {en: "A member that is in both can vote only once per term.", zh_CN: "共同的成员在一个任期里只投一票。", right: true}
       - {en: "So that the leader is in both.", zh_CN: "这样领导者就在两边都有。"}
+      - {en: "So that clients keep their connections.", zh_CN: "为了让客户端保持连接。", position: 2}
     say: {en: "That way, two candidates can’t both win, no matter which membership list each one is using.", zh_CN: "所以不管各自按哪些成员计算，两个候选人都不可能同时当选。"}
 plan:
   - {minutes: 10, en: "Draw three circles, then add two more. Find a majority of the three and a majority of the five that don’t overlap.", zh_CN: "画三个圆圈，再画两个。找出两个没有共同节点的多数派。"}

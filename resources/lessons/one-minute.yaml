@@ -44,6 +44,7 @@ steps:
     choices:
       - {en: "{a} and {b} elect a new leader.", zh_CN: "{a} 和 {b} 选出新的领导者。", right: "leader == a or leader == b"}
       - {en: "Everything stops until {boss} is back.", zh_CN: "一切都等 {boss} 回来。", right: "leader == ''"}
+      - {en: "The client picks a new leader.", zh_CN: "由客户端挑选新的领导者。"}
     do: ["heal", "kill {boss}"]
     wait: "leader != '' and leader != boss"
     say:
@@ -92,6 +93,7 @@ review:
     choices:
       - {en: "It is always lost.", zh_CN: "一定会丢失。"}
       - {en: "It may or may not survive; it was never acknowledged.", zh_CN: "可能保留，也可能丢失；客户端还没有收到应答。", right: true}
+      - {en: "It always survives, because it is on a disk.", zh_CN: "一定会保留，因为它已经落盘。", position: 1}
     say: {en: "The client never got a response. The entry survives if the next leader has it; otherwise it is discarded.", zh_CN: "客户端还没有收到应答：下一个领导者有这个条目就保留，没有就丢弃。"}
 plan:
   - {minutes: 5, en: "Let the cluster run, and ask the class what the draining rings might mean.", zh_CN: "让集群运行，问学生：那些慢慢走空的圆环是什么意思？"}

@@ -49,6 +49,7 @@ steps:
     choices:
       - {en: "It starts one new term after another.", zh_CN: "一个接一个地开始新任期。", right: "term(a) > since"}
       - {en: "It checks whether it could win, without changing its term.", zh_CN: "先问别人会不会投票给自己，任期不变。", right: "term(a) == since"}
+      - {en: "It makes itself the leader of its side.", zh_CN: "它自己当上这一边的领导者。"}
     do: ["campaign {a}"]
     show: {disc: term}
     wait: "role(a) == 'pre-candidate' and term(a) == since"
@@ -82,6 +83,7 @@ steps:
     choices:
       - {en: "Nothing. It stays leader in the same term.", zh_CN: "没有影响：它在原任期继续当领导者。", right: "term == then"}
       - {en: "It has to step down, even though it was healthy.", zh_CN: "它必须下台，尽管一切正常。", right: "term > then"}
+      - {en: "It stays leader, and {lone} lowers its term.", zh_CN: "它继续当领导者，{lone} 把任期降回来。", position: 1}
     do: ["heal"]
     wait: "calm and running == 5 and term(lone) == term(steady) and term > then and logs_with('put x = 3') == 0"
     say:
@@ -111,16 +113,19 @@ review:
     choices:
       - {en: "Yes, temporarily, in different terms.", zh_CN: "会，有一段时间，在不同的任期里。", right: true}
       - {en: "No, never.", zh_CN: "绝不会"}
+      - {en: "Yes, even in the same term.", zh_CN: "可以，甚至在同一任期。", position: 2}
     say: {en: "The old leader can’t commit anything, because a majority has moved on to a newer term.", zh_CN: "旧领导者什么也提交不了：多数派已经进入更高的任期。"}
   - ask: {en: "What happens to entries that exist only on the minority side?", zh_CN: "只有节点少的一边才有的条目，会怎样？"}
     choices:
       - {en: "They are merged into the new leader’s log.", zh_CN: "会合并进新领导者的日志。"}
       - {en: "They are overwritten by the new leader’s log.", zh_CN: "会被新领导者的日志替换。", right: true}
+      - {en: "They are committed once the partition heals.", zh_CN: "分区修复后就会提交。", position: 1}
     say: {en: "Raft never merges logs. The leader’s log always wins, which is why x = 3 disappeared.", zh_CN: "Raft 从不合并日志，总以领导者的为准。x = 3 就是这样消失的。"}
   - ask: {en: "One data center has three nodes and another has two. The link between them fails. Which writes stop?", zh_CN: "五个节点分在两个机房，3 个和 2 个。机房之间的链路断了。哪些写入会停止？"}
     choices:
       - {en: "Writes in the smaller data center", zh_CN: "较小机房里的", right: true}
       - {en: "All writes", zh_CN: "全部"}
+      - {en: "Writes on the side without the old leader", zh_CN: "没有原领导者的那一边的写入", position: 2}
     say: {en: "Losing the larger data center would stop all writes, which is why clusters are often spread across three sites.", zh_CN: "如果失去的是较大的机房，全部写入都会停止：所以集群通常分布在三个机房。"}
 plan:
   - {minutes: 5, en: "Split the class into two groups that can’t talk to each other. Who gets to decide where to have lunch?", zh_CN: "把班级分成两半，互相不能说话。谁来决定午饭？"}

@@ -62,6 +62,7 @@ steps:
     choices:
       - {en: "Yes, and the write succeeds.", zh_CN: "会，写入也会成功。", right: "alarms == 0"}
       - {en: "No, someone has to disarm the alarm first.", zh_CN: "不会，必须先有人解除告警。", right: "alarms == 1"}
+      - {en: "No, the node has to restart first.", zh_CN: "不会，节点必须先重启。", position: 2}
     do: [{refused: "at n1 put x 1"}]
     say:
       en: "The write is rejected again. The alarm stays active until an operator disarms it, so that a full store never goes unnoticed."
@@ -80,17 +81,20 @@ review:
     choices:
       - {en: "2 GiB", zh_CN: "2 GiB", right: true}
       - {en: "The size of the disk", zh_CN: "和磁盘一样大"}
+      - {en: "8 GiB", zh_CN: "8 GiB", position: 2}
     say: {en: "The default is 2 GiB, and the recommended maximum is 8 GiB.", zh_CN: "默认 2 GiB；不建议超过 8 GiB。"}
     show: {layers: ["size"], accent: "size"}
   - ask: {en: "Only one of three nodes has a full store. Which nodes reject writes?", zh_CN: "三个节点中只有一个满了。谁拒绝写入？"}
     choices:
       - {en: "Just that one", zh_CN: "那一个"}
       - {en: "All of them", zh_CN: "全部", right: true}
+      - {en: "None, because the other two are a quorum", zh_CN: "都不拒绝，因为另外两个构成多数派", position: 1}
     say: {en: "The alarm is replicated through the log, so every node behaves the same way.", zh_CN: "告警写入日志，所以大家的做法一致。"}
   - ask: {en: "What keeps a busy cluster from filling up?", zh_CN: "怎样防止繁忙的集群被写满？"}
     choices:
       - {en: "Automatic compaction", zh_CN: "自动压缩", right: true}
       - {en: "Adding more nodes", zh_CN: "更多节点"}
+      - {en: "Overwriting keys instead of adding new ones", zh_CN: "只覆盖已有的键，不添加新键"}
     say: {en: "Set --auto-compaction-retention. Adding nodes doesn’t help, because every node stores all the data.", zh_CN: "设置 --auto-compaction-retention。每个节点都存全部内容，增加节点没有用。"}
 plan:
   - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}

@@ -23,6 +23,7 @@ steps:
     choices:
       - {en: "x = 1, because that is committed.", zh_CN: "x = 1：它已经提交了。", right: "light == ''"}
       - {en: "Key not found.", zh_CN: "“没有 x”。", right: "light != ''"}
+      - {en: "A redirect to n2.", zh_CN: "被重定向到 n2。"}
     do: ["play read-from-yesterday as light"]
     wait: "light == 'reads-are-current'"
     say:
@@ -39,6 +40,7 @@ steps:
     choices:
       - {en: "It checks with the others that it is still the leader.", zh_CN: "问其他节点自己还是不是领导者。", right: true}
       - {en: "It fetches x from n2.", zh_CN: "从 n2 取来 x。"}
+      - {en: "It checks its clock to see if its term has expired.", zh_CN: "它查看时钟，判断任期是否到期。", position: 2}
     do: ["play read-from-yesterday --with-rule as light"]
     wait: "light == '' and revision(n1) == 1"
     say:
@@ -49,6 +51,7 @@ review:
     choices:
       - {en: "No, one round of heartbeats is enough.", zh_CN: "不会：一轮心跳就够了。", right: true}
       - {en: "Yes, one per read.", zh_CN: "会，每次读写一个。"}
+      - {en: "Only if the client reads from a follower.", zh_CN: "只有从跟随者读取时才会。", position: 1}
     say:
       en: "A linearizable read costs a network round trip, but no disk write."
       zh_CN: "线性一致读需要一次网络往返，但不用写磁盘。"
@@ -56,6 +59,7 @@ review:
     choices:
       - {en: "Yes, always.", zh_CN: "够，任何时候都够。"}
       - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够：它察觉之前，别人可能已经当选。", right: true}
+      - {en: "Yes, if the clocks show the same time.", zh_CN: "够了，只要各时钟的时间一致。"}
     say:
       en: "A paused leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
       zh_CN: "暂停过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"
@@ -63,6 +67,7 @@ review:
     choices:
       - {en: "No, it applies to every read.", zh_CN: "不可以，每次读都有。"}
       - {en: "Yes, with --consistency=s.", zh_CN: "可以，用 --consistency=s。", right: true}
+      - {en: "Yes, by connecting to a follower.", zh_CN: "可以，连接跟随者就行。", position: 1}
     say:
       en: "That requests a serializable read. Any node can serve it immediately, but the value may be stale."
       zh_CN: "这是可串行化读（serializable）：任何节点都能立刻应答，但给出的可能是旧值。"

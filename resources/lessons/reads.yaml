@@ -33,6 +33,7 @@ steps:
     choices:
       - {en: "old", zh_CN: "old", right: "seen == 'old'"}
       - {en: "new", zh_CN: "new", right: "seen == 'new'"}
+      - {en: "An error", zh_CN: "一个错误", position: 2}
     do: ["at {boss} get x --serializable as seen"]
     say:
       en: "The client gets “{seen}”, a stale read. Reading from a node’s local store is fast, but the data may be out of date."
@@ -42,6 +43,7 @@ steps:
     choices:
       - {en: "It gets no response.", zh_CN: "它得不到应答。", right: "role(boss) == 'leader' and leader != boss"}
       - {en: "It also gets “old”.", zh_CN: "也得到 old。"}
+      - {en: "It gets “new” from the new leader.", zh_CN: "它从新领导者那里得到“new”。", position: 1}
     do: [{refused: "at {boss} get x as never"}]
     say:
       en: "The read gets no response, because {boss} first needs a quorum to confirm that it is still the leader. This check is called ReadIndex."
@@ -78,16 +80,19 @@ review:
     choices:
       - {en: "A read sees every write acknowledged before it began.", zh_CN: "读取开始之前已经应答过的写入，它全都能看到。", right: true}
       - {en: "Every node always has the same data.", zh_CN: "每个节点的数据任何时刻都一样。"}
+      - {en: "Every request gets an answer, even in a partition.", zh_CN: "即使发生分区，每个请求也都有响应。"}
     say: {en: "The cluster behaves as if there were one copy of the data and every operation took effect at a single instant.", zh_CN: "就好像只有一份数据，每次调用都发生在某一个瞬间。"}
   - ask: {en: "When is a serializable read good enough?", zh_CN: "什么时候用可串行化读就够了？"}
     choices:
       - {en: "When stale data does no harm", zh_CN: "旧的应答也无害的时候", right: true}
       - {en: "When implementing a lock", zh_CN: "用于锁"}
+      - {en: "Always, as long as it goes to the leader", zh_CN: "任何时候，只要是发给领导者", position: 2}
     say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "没有领导者时它也能得到服务：故障期间也行。"}
   - ask: {en: "Does a linearizable read have to go through the log?", zh_CN: "线性一致读必须写入日志吗？"}
     choices:
       - {en: "No, one round of heartbeats is enough.", zh_CN: "不必：一轮心跳就够了。", right: true}
       - {en: "Yes, just like a write.", zh_CN: "必须，和写入一样。"}
+      - {en: "No, the leader can answer without any check.", zh_CN: "不必，领导者不用确认就能回答。", position: 1}
     say: {en: "The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied.", zh_CN: "领导者记下提交索引，由多数派确认它仍是领导者；等到应用了这个索引，再应答读取。"}
 plan:
   - {minutes: 5, en: "Someone hands you yesterday’s newspaper and says it’s today’s. How could you tell?", zh_CN: "你在昨天的报纸上读“今天”的新闻。怎样才能发现？"}

@@ -22,6 +22,7 @@ steps:
     choices:
       - {en: "0, because her write failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
       - {en: "1, because it went through after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
+      - {en: "1 on {boss}, but 0 on the other nodes.", zh_CN: "在 {boss} 上是 1，在其他节点上是 0。"}
     do: ["resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
     wait: "seen == '1'"
     say:
@@ -32,6 +33,7 @@ steps:
     choices:
       - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
       - {en: "1, because Bob’s write is overwritten.", zh_CN: "1：Bob 的写入被抹掉了。", right: "after == '1'"}
+      - {en: "2, because etcd rejects conflicting writes.", zh_CN: "2，因为 etcd 会拒绝冲突的写入。", position: 1}
     do: ["put x 2", "put x 1", "at {boss} get x as after"]
     wait: "after == '1'"
     say:
@@ -42,6 +44,7 @@ steps:
     choices:
       - {en: "Once", zh_CN: "一次", right: "hers == 1 and again == 0"}
       - {en: "Twice", zh_CN: "两次", right: "hers == 1 and again == 1"}
+      - {en: "Never, because the retry cancels the first write", zh_CN: "一次也没有，因为重试撤销了第一次写入"}
     do: ["at {boss} txn x=3 if x@{then} as hers", "at {boss} txn x=3 if x@{then} as again"]
     say:
       en: "Once. The first write changed x, so the retry’s condition fails. A transaction like this is idempotent, so it is safe to retry."
@@ -71,16 +74,19 @@ review:
     choices:
       - {en: "“x = 5 if x was last changed at revision 12”", zh_CN: "“x = 5，仅当 x 最后一次变更是在修订版本 12”", right: true}
       - {en: "“x = 5”", zh_CN: "“x = 5”"}
+      - {en: "“delete x”", zh_CN: "“删除 x”", position: 2}
     say: {en: "If the first attempt succeeded, the condition fails on the retry, so nothing is written twice.", zh_CN: "如果第一次已经成功，重试时条件就不成立，不会写两次。"}
   - ask: {en: "How does the Raft paper prevent a retried command from being applied twice?", zh_CN: "Raft 论文怎样避免重复的命令被应用两次？"}
     choices:
       - {en: "Commands have serial numbers, and the store tracks the latest.", zh_CN: "客户端给命令编号，存储记住最后一个编号。", right: true}
       - {en: "The leader never forgets a client.", zh_CN: "领导者从不忘记任何客户端。"}
+      - {en: "The leader drops commands that look alike.", zh_CN: "领导者会丢弃内容相同的命令。"}
     say: {en: "etcd doesn’t number commands. Instead, you make the write conditional on the key’s revision.", zh_CN: "etcd 没有这种编号：你要用键的修订版本作为写入的条件。"}
   - ask: {en: "A client’s write timed out. How can it find out whether the write happened?", zh_CN: "超时的客户端想知道自己的写入有没有完成。它该怎么做？"}
     choices:
       - {en: "It reads the key.", zh_CN: "读一下这个键。", right: true}
       - {en: "It waits for a second response.", zh_CN: "等第二次应答。"}
+      - {en: "It doesn’t need to. A timeout means failure.", zh_CN: "不用查，超时就表示失败。", position: 1}
     say: {en: "A lost response is never resent. Keep in mind that the write could still take effect a little later.", zh_CN: "丢失的应答不会再来。而且这次写入仍可能过一会儿才发生。"}
 plan:
   - {minutes: 5, en: "You’re paying online and the page hangs. Do you click “Pay” again?", zh_CN: "你在网上付款，页面卡住了。你会再点一次“付款”吗？"}

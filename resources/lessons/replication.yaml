@@ -61,6 +61,7 @@ steps:
     choices:
       - {en: "Yes, it must be copied by hand.", zh_CN: "需要，手工复制。"}
       - {en: "No, the leader knows what each one is missing.", zh_CN: "不需要：领导者知道每个节点缺什么。", right: "last(d) == last(leader)"}
+      - {en: "No, they ask the nearest follower for it.", zh_CN: "不需要，它们会向最近的跟随者索取。"}
     do: ["heal", "start --node {d}"]
     wait: "running == 5 and calm and logs_with('put x = 5') == 5"
     say:
@@ -89,6 +90,7 @@ review:
     choices:
       - {en: "Only the followers’.", zh_CN: "只算跟随者的。"}
       - {en: "Every voter’s, including the leader’s.", zh_CN: "所有投票成员的，包括领导者。", right: true}
+      - {en: "Every member’s, including learners’.", zh_CN: "所有成员的，包括学习者。", position: 1}
     say: {en: "The leader counts itself too, but only once the entry is on its own disk.", zh_CN: "领导者自己的磁盘存下条目之后，它才把自己算进去。"}
   - ask: {en: "A client gets no response to a write. What can it conclude?", zh_CN: "客户端的写入没有收到应答。它知道什么？"}
     choices:
@@ -100,6 +102,7 @@ review:
     choices:
       - {en: "Committed", zh_CN: "已提交"}
       - {en: "Stored, but it could still be lost", zh_CN: "已存储，但仍可能消失", right: true}
+      - {en: "Applied, but not committed", zh_CN: "已应用，但未提交", position: 2}
     say: {en: "If the next leader doesn’t have the entry, it will be overwritten.", zh_CN: "下一个领导者如果没有它，就会把它替换掉。"}
 plan:
   - {minutes: 5, en: "Ask the class when an email counts as sent: when it’s written, when it’s handed off, or when it’s read?", zh_CN: "提问：邮件什么时候算发出？写好时、交出时，还是被读到时？"}

@@ -22,6 +22,7 @@ steps:
     choices:
       - {en: "{then + 1}, because each key has its own counter.", zh_CN: "是 {then + 1}，因为每个键各有一个计数器。", right: "revision == then + 1"}
       - {en: "{then + 2}, because all keys share one counter.", zh_CN: "是 {then + 2}，因为所有键共用一个计数器。", right: "revision == then + 2"}
+      - {en: "{then + 1}, because only a new key adds a revision.", zh_CN: "{then + 1}，因为只有新键才产生修订版本。", position: 1}
     do: ["put x b", "put y 1"]
     wait: "calm and revision > then + 1"
     say:
@@ -31,6 +32,7 @@ steps:
     choices:
       - {en: "No, it has been overwritten.", zh_CN: "不能，a 已经被覆盖了。", right: "seen == 'b'"}
       - {en: "Yes, at revision {then}.", zh_CN: "能，指定修订版本 {then} 就能读到。", right: "seen == 'a'"}
+      - {en: "Only by restoring a backup.", zh_CN: "只有恢复备份才能读到。"}
     do: ["at {leader} get x --revision {then} as seen"]
     wait: "seen == 'a'"
     say:
@@ -43,6 +45,7 @@ steps:
     choices:
       - {en: "By one, because the two changes count as one.", zh_CN: "增加 1，因为两项变更只算一次。", right: "revision == before + 1"}
       - {en: "By two, one for each key.", zh_CN: "增加 2，每个键各算一次。", right: "revision == before + 2"}
+      - {en: "By three: two writes and a commit.", zh_CN: "增加三：两次写入加一次提交。", position: 2}
     do: ["at {leader} txn x=c y=2 as done"]
     wait: "calm and revision > before"
     say:
@@ -79,6 +82,7 @@ review:
     choices:
       - {en: "Nothing", zh_CN: "什么也不发生"}
       - {en: "It creates a new revision and a new version of the key", zh_CN: "存储的修订版本和键的版本都加 1", right: true}
+      - {en: "It creates a new revision, but keeps the version", zh_CN: "产生新的修订版本，但键的版本不变", position: 1}
     do: ["put y 2"]
     wait: "calm"
     say: {en: "We wrote y = 2 again. Every put counts as a change, whatever value it writes.", zh_CN: "我们又写了一次 y = 2。不管写的是什么值，每次写入都算一次变更。"}
@@ -87,6 +91,7 @@ review:
     choices:
       - {en: "1, because a new generation begins.", zh_CN: "1：新的一代开始了。", right: true}
       - {en: "One higher than before.", zh_CN: "比以前多一。"}
+      - {en: "The same as the store’s revision.", zh_CN: "和存储的修订版本相同。", position: 2}
     do: ["at {leader} del x", "put x d"]
     wait: "calm and version(leader, 'x') == 1"
     say: {en: "x = d is version 1 of a new generation. The version counts the writes to a key since it was last created.", zh_CN: "x = d 是新一代的版本 1。版本（version）记录的是键最近一次创建以来的写入次数。"}
@@ -95,6 +100,7 @@ review:
     choices:
       - {en: "Yes, they apply the same log in the same order.", zh_CN: "相同：它们按相同的顺序应用同一份日志。", right: true}
       - {en: "No, each node keeps its own count.", zh_CN: "不同，各数各的。"}
+      - {en: "Yes, because their clocks are synchronized.", zh_CN: "是，因为它们的时钟是同步的。", position: 1}
     say: {en: "All nodes assign the same revisions, so a client can compare revisions that come from different nodes.", zh_CN: "各节点分配的修订版本一致，所以客户端可以比较来自不同节点的修订版本。"}
     show: {layers: ["chart"]}
 plan:

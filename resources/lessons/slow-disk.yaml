@@ -19,6 +19,7 @@ steps:
     choices:
       - {en: "No, the leader must store it first.", zh_CN: "不能：领导者必须先存下它。", right: "commit(boss) < entry(boss, 'put x = 1')"}
       - {en: "Yes, the two followers form a quorum.", zh_CN: "能：两个跟随者就是多数派。", right: "commit(boss) >= entry(boss, 'put x = 1')"}
+      - {en: "No, every node must store it.", zh_CN: "不能，每个节点都必须存下它。", position: 1}
     do: ["disk slow {boss} 24h", {background: "at {boss} put x 1"}]
     hold: timers
     wait: "entry(boss, 'put x = 1') > durable(boss) and durable(a) >= entry(boss, 'put x = 1') and durable(b) >= entry(boss, 'put x = 1') and commit(boss) >= entry(boss, 'put x = 1')"
@@ -31,6 +32,7 @@ steps:
     choices:
       - {en: "It waits, because only {b} can store it.", zh_CN: "它会等待：只有 {b} 能存下它。", right: "commit(boss) < entry(boss, 'put x = 2')"}
       - {en: "It succeeds, because one disk is enough.", zh_CN: "会成功：一块磁盘就够了。", right: "commit(boss) >= entry(boss, 'put x = 2')"}
+      - {en: "It succeeds, because all three have it in memory.", zh_CN: "会成功，因为三个节点的内存里都有。", position: 2}
     do: ["disk slow {a} 24h", {background: "at {boss} put x 2"}]
     hold: timers
     wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and written(a) >= entry(boss, 'put x = 2') and disks_with('put x = 2') == 1 and waiting > 0"
@@ -66,16 +68,19 @@ review:
     choices:
       - {en: "Two", zh_CN: "两个", right: true}
       - {en: "Four", zh_CN: "四个"}
+      - {en: "None", zh_CN: "一个也不行"}
     say: {en: "A commit waits for the three fastest nodes, so clients see the median latency.", zh_CN: "最快的三个决定结果：客户端感受到的是中位数。"}
   - ask: {en: "Why not just skip the fsync?", zh_CN: "为什么不干脆省掉 fsync？"}
     choices:
       - {en: "A power failure could lose acknowledged writes.", zh_CN: "因为断电可能丢失已应答的写入。", right: true}
       - {en: "It’s safe to skip, because the other nodes have copies.", zh_CN: "可以省：其他节点还有副本。"}
+      - {en: "kill -9 would erase the page cache.", zh_CN: "kill -9 会清空页缓存。", position: 2}
     say: {en: "A power failure can hit every node at once. Then no copy survives, even though the write was acknowledged.", zh_CN: "断电可能同时影响所有节点。那就一份也不剩了，而客户端已经收到“已写入”。"}
   - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档首先要求什么？"}
     choices:
       - {en: "Lots of CPU cores", zh_CN: "很多处理器"}
       - {en: "Disks with consistently fast fsync", zh_CN: "fsync 又快又稳定的磁盘", right: true}
+      - {en: "Very large disks", zh_CN: "容量很大的磁盘"}
     say: {en: "Slow fsync is the most common problem in production clusters.", zh_CN: "fsync 慢是生产集群最常见的问题。"}
 plan:
   - {minutes: 5, en: "How long does an fsync take on this machine? Check the chart in the Node tab.", zh_CN: "这台机器的一次 fsync 要多久？看看“节点”标签页里的曲线。"}

@@ -27,6 +27,7 @@ steps:
     choices:
       - {en: "Yes, a follower still needs them.", zh_CN: "会：还有节点需要它们。", right: "first(boss) <= end + 1"}
       - {en: "No, it saves its store and discards old entries.", zh_CN: "不会：它保存自己的存储，然后丢弃旧条目。", right: "first(boss) > end + 1"}
+      - {en: "No, it discards each entry once it is committed.", zh_CN: "不会，每个条目一提交就被丢弃。"}
     do: ["at {boss} fill data/ 40 3"]
     wait: "first(boss) > end + 1 and calm and applied(boss) - wal_snapshot(boss) <= 10"
     say:
@@ -97,11 +98,13 @@ review:
     choices:
       - {en: "For followers that are only slightly behind", zh_CN: "留给只落后一点的跟随者", right: true}
       - {en: "As a backup", zh_CN: "作为备份"}
+      - {en: "So that clients can read old revisions", zh_CN: "为了让客户端读取旧的修订版本", position: 2}
     say: {en: "Sending a few entries is quick, but sending the whole store can take minutes.", zh_CN: "几个条目很快就能发完；整个存储可能要几分钟。"}
   - ask: {en: "Can a snapshot contain a write that was never committed?", zh_CN: "快照里会有从未提交的写入吗？"}
     choices:
       - {en: "Yes, if the leader took it too early.", zh_CN: "会，如果领导者动作快。"}
       - {en: "No, the store only contains applied entries.", zh_CN: "不会：存储里只有已应用的条目。", right: true}
+      - {en: "Yes, it includes the whole log.", zh_CN: "可能，它包含整份日志。", position: 1}
     say: {en: "An entry is applied only after it is committed, so a snapshot never has to be rolled back.", zh_CN: "应用之前必已提交；所以快照永远不会被收回。"}
 plan:
   - {minutes: 5, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}

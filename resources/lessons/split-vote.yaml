@@ -47,6 +47,7 @@ steps:
     choices:
       - {en: "Nothing, until someone intervenes.", zh_CN: "一直这样，直到有人干预。", right: "leader == ''"}
       - {en: "A node times out and starts a new election.", zh_CN: "某个计时器走完：新的任期，新的投票。", right: "leader != ''"}
+      - {en: "The voters vote again in the same term.", zh_CN: "大家在同一任期重新投票。"}
     do: ["heal"]
     wait: "leader != '' and leader != boss"
     say:
@@ -81,11 +82,13 @@ review:
     choices:
       - {en: "Yes, if a node is down or there are three candidates.", zh_CN: "会，比如缺一个节点，或者有三个候选人时。", right: true}
       - {en: "No, never.", zh_CN: "不会。"}
+      - {en: "Only if a node votes twice.", zh_CN: "只有某个节点投了两次票才会。", position: 1}
     say: {en: "You just saw it happen. Four nodes were left, and they split two against two.", zh_CN: "你已经看到了：剩下四个，投成了 2 比 2。"}
   - ask: {en: "What does a split vote cost?", zh_CN: "选票瓜分的代价是什么？"}
     choices:
       - {en: "Committed entries", zh_CN: "已提交的条目"}
       - {en: "About one election timeout without a leader", zh_CN: "大约一个选举超时的时间里没有领导者", right: true}
+      - {en: "A short time with two leaders", zh_CN: "短时间内出现两个领导者", position: 2}
     say: {en: "A split vote only delays the election. Committed entries are not affected.", zh_CN: "选票瓜分只会推迟选举。已提交的内容不受影响。"}
 plan:
   - {minutes: 10, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}

@@ -13,6 +13,7 @@ steps:
     choices:
       - {en: "That {a} is dead and {b} is still alive.", zh_CN: "{a} 宕机了，{b} 还活着。"}
       - {en: "Only that neither node is responding.", zh_CN: "两者一样：没有应答。", right: "match(a) < last(boss) and match(b) < last(boss)"}
+      - {en: "Nothing, because {b} still answers heartbeats.", zh_CN: "没有异常，因为 {b} 仍在应答心跳。"}
     do: ["kill {a}", "pause {b}", "put x 1"]
     wait: "process(b) == 'paused' and entry(boss, 'put x = 1') > 0 and commit(boss) >= entry(boss, 'put x = 1')"
     say:
@@ -67,16 +68,19 @@ review:
     choices:
       - {en: "Yes.", zh_CN: "是"}
       - {en: "There’s no way to tell.", zh_CN: "没有人能断定。", right: true}
+      - {en: "No, as long as its connection is still open.", zh_CN: "没有，只要它的连接还开着。", position: 1}
     say: {en: "It could be slow, paused or unreachable, and it could come back at any time.", zh_CN: "它可能很慢、被暂停或断开，随时可能回来。"}
   - ask: {en: "What can pause a process in production?", zh_CN: "现实中什么会让进程停顿？"}
     choices:
       - {en: "An overloaded host, a VM migration or garbage collection", zh_CN: "繁忙的机器、迁移中的虚拟机、垃圾回收", right: true}
       - {en: "Only SIGSTOP", zh_CN: "只有 SIGSTOP"}
+      - {en: "Nothing, as long as the program has no bugs", zh_CN: "只要程序没有缺陷，就不会暂停"}
     say: {en: "After a pause, a process can’t assume that what it knew before is still true.", zh_CN: "所以进程之前相信的事，之后必须重新检查。"}
   - ask: {en: "What stops an old leader from writing when it comes back?", zh_CN: "什么机制阻止回来的旧领导者写入？"}
     choices:
       - {en: "The term in every message", zh_CN: "每条消息里的任期", right: true}
       - {en: "Its clock", zh_CN: "它的时钟"}
+      - {en: "It was removed from the member list", zh_CN: "它已被移出成员列表", position: 2}
     say: {en: "The other nodes reject messages from an older term and reply with the current one.", zh_CN: "其他节点拒绝旧任期的消息，并告知自己的任期。"}
 plan:
   - {minutes: 5, en: "A friend isn’t answering your messages. List the possible reasons. Which of them could you tell apart?", zh_CN: "朋友没有回消息。列出原因；哪些能分辨出来？"}

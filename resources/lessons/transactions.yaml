@@ -20,6 +20,7 @@ steps:
     choices:
       - {en: "8: both sales count", zh_CN: "8 张，因为卖出了两张", right: "left_over == '8'"}
       - {en: "9: one sale is lost", zh_CN: "9 张，因为漏记了一张", right: "left_over == '9'"}
+      - {en: "9: Bob’s write is rejected", zh_CN: "9 张，因为 Bob 的写入被拒绝"}
     do: ["put tickets 9", "put tickets 9", "at {leader} get tickets as left_over"]
     wait: "calm and mod_revision(leader, 'tickets') == 4"
     say:
@@ -38,6 +39,7 @@ steps:
     choices:
       - {en: "It succeeds too.", zh_CN: "也会成功。", right: "his == 1"}
       - {en: "His compare fails, so nothing is written.", zh_CN: "什么也不会写入，因为他的条件不成立。", right: "his == 0"}
+      - {en: "etcd retries it with the new count.", zh_CN: "etcd 会用新的余票数自动重试。", position: 1}
     do: ["at {leader} txn tickets=8 if tickets@{then} as hers", "at {leader} txn tickets=8 if tickets@{then} as his"]
     wait: "calm and hers == 1"
     say:
@@ -76,17 +78,20 @@ review:
     choices:
       - {en: "All three changes, or none", zh_CN: "三个都变了，或者都没变", right: true}
       - {en: "One or two of them", zh_CN: "只变了一两个"}
+      - {en: "All three on some nodes, and never on others", zh_CN: "有的节点三个都变了，有的永远不变", position: 2}
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
     show: {layers: ["chart"], keys: []}
   - ask: {en: "In a condition, what does revision 0 mean?", zh_CN: "条件中的“修订版本 0”是什么意思？"}
     choices:
       - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
       - {en: "Any revision matches.", zh_CN: "任何修订版本都可以。"}
+      - {en: "The latest revision.", zh_CN: "最新的修订版本。", position: 1}
     say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：这是实现锁的基础。"}
   - ask: {en: "Does a client need to hold a lock between its read and its write?", zh_CN: "客户端计算时必须持有锁吗？"}
     choices:
       - {en: "No, it just retries if someone else got there first.", zh_CN: "不必：先尝试，如果别人更快就重新读取。", right: true}
       - {en: "Yes.", zh_CN: "必须"}
+      - {en: "No, the read locks the key automatically.", zh_CN: "不必，读取会自动锁住这个键。", position: 2}
     say: {en: "This is called optimistic concurrency control.", zh_CN: "这叫做乐观并发控制。"}
 plan:
   - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}

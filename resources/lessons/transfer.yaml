@@ -19,6 +19,7 @@ steps:
     choices:
       - {en: "No, {boss} simply appoints it.", zh_CN: "不需要：{boss} 直接指定。", right: "leader == next and term == old"}
       - {en: "Yes, but {next} starts it without waiting for a timeout.", zh_CN: "需要：{next} 请求投票，只是不用等超时。", right: "leader == next and term > old"}
+      - {en: "Yes, after {next}’s election timer runs out.", zh_CN: "需要，等 {next} 的选举计时器到期。"}
     do: ["transfer {next}"]
     wait: "leader == next and calm and term > old"
     say:
@@ -36,6 +37,7 @@ steps:
     choices:
       - {en: "Yes, it is still a member.", zh_CN: "能，它是成员。", right: "leader == boss"}
       - {en: "No, the successor must be caught up and responding.", zh_CN: "不能：继任者必须有完整的日志，并且能应答。", right: "leader != boss"}
+      - {en: "Yes, the transfer completes when {boss} resumes.", zh_CN: "能，等 {boss} 恢复后转移就会完成。", position: 2}
     do: [{refused: "transfer {boss}"}]
     wait: "leader == next"
     say:
@@ -61,16 +63,19 @@ review:
     choices:
       - {en: "It briefly stops accepting new ones.", zh_CN: "那一刻不接受新的写入。", right: true}
       - {en: "It discards the earlier ones.", zh_CN: "丢掉旧的写入。"}
+      - {en: "Both nodes accept them for a moment.", zh_CN: "两个节点会短暂地同时接受写入。"}
     say: {en: "If the leader kept accepting writes, the successor might never catch up.", zh_CN: "如果领导者继续接受写入，继任者可能永远追不上。"}
   - ask: {en: "Why can the successor campaign while the other nodes still have a working leader?", zh_CN: "大家都能收到领导者的消息，为什么继任者还可以竞选？"}
     choices:
       - {en: "Its RequestVote is marked as a leadership transfer.", zh_CN: "它的 RequestVote 注明了这是领导权移交。", right: true}
       - {en: "It has the longest log.", zh_CN: "它的日志最长。"}
+      - {en: "It inherits the old leader’s votes.", zh_CN: "它继承了旧领导者的选票。", position: 1}
     say: {en: "Normally, nodes ignore vote requests while they are still hearing from a leader.", zh_CN: "平时，只要还能收到领导者的消息，节点就会忽略投票请求。"}
   - ask: {en: "What does an etcd leader do when it receives SIGTERM?", zh_CN: "etcd 的领导者收到 SIGTERM 时会自动做什么？"}
     choices:
       - {en: "It transfers leadership, then exits.", zh_CN: "先移交领导权，再结束。", right: true}
       - {en: "It exits immediately.", zh_CN: "立即结束。"}
+      - {en: "It removes itself from the cluster.", zh_CN: "它把自己从集群中移除。", position: 2}
     say: {en: "That’s why a graceful shutdown is less disruptive than kill -9.", zh_CN: "所以正常停止比 kill -9 温和。"}
 plan:
   - {minutes: 5, en: "In a relay race, when does the second runner start running?", zh_CN: "接力赛：第二棒什么时候起跑？"}

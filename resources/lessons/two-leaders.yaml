@@ -39,6 +39,7 @@ steps:
     choices:
       - {en: "Yes, because it doesn’t know of a leader.", zh_CN: "会：它不知道有领导者。", right: "vote(n3) == n2"}
       - {en: "No, it remembers that it already voted.", zh_CN: "不会：它记得自己投过票。", right: "vote(n3) == n1"}
+      - {en: "It asks n1 who won first.", zh_CN: "它会先问 n1 谁赢了。", position: 2}
     do: ["play two-leaders --with-rule as light"]
     wait: "roles('leader') == 1 and light == ''"
     say:
@@ -49,6 +50,7 @@ review:
     choices:
       - {en: "So that the leader can read the vote from the disk.", zh_CN: "领导者要从那里读取。"}
       - {en: "Otherwise, it could vote again after a restart.", zh_CN: "否则节点重启后可能再投一次。", right: true}
+      - {en: "Because votes are entries in the log.", zh_CN: "因为选票是日志里的条目。", position: 1}
     say:
       en: "Forgetting a vote is as dangerous as voting twice."
       zh_CN: "忘掉一票，和多投一票一样糟。"
@@ -56,6 +58,7 @@ review:
     choices:
       - {en: "No, never.", zh_CN: "不会。"}
       - {en: "Yes, in different terms.", zh_CN: "会，但任期不同。", right: true}
+      - {en: "Yes, in one term, after a tied vote.", zh_CN: "可以，平票之后在同一任期里。"}
     say:
       en: "The older leader can’t commit anything new, because a majority has moved on to a later term."
       zh_CN: "旧的那个提交不了新内容：多数派已经离开了它的任期。"
@@ -63,6 +66,7 @@ review:
     choices:
       - {en: "One", zh_CN: "一个", right: true}
       - {en: "Three", zh_CN: "三个"}
+      - {en: "Two", zh_CN: "两个", position: 1}
     say:
       en: "Two leaders need three votes each, or six in total. Five nodes can cast six votes if just one of them votes twice."
       zh_CN: "两个领导者各要三票，共六票。五个节点里只要有一个投两次就够了。"

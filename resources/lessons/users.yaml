@@ -23,6 +23,7 @@ steps:
     choices:
       - {en: "Nothing. Only the teacher can read it.", zh_CN: "什么也得不到：只有老师可以读。", right: "seen == ''"}
       - {en: "The value “secret”, as before.", zh_CN: "secret，和以前一样", right: "seen == 'secret'"}
+      - {en: "Nothing. Creating a user turns authentication on.", zh_CN: "什么也得不到，创建用户就启用了认证。", position: 1}
     do: ["at n1 get exam/1 as seen"]
     say:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
@@ -70,16 +71,19 @@ review:
     choices:
       - {en: "Both notes/ and exam/", zh_CN: "notes/ 和 exam/", right: true}
       - {en: "Only exam/, because the newer role wins", zh_CN: "只有 exam/：以新的角色为准。"}
+      - {en: "Only the keys that both roles allow", zh_CN: "只有两个角色都允许的键"}
     say: {en: "The permissions of all her roles are combined. A role can never deny access.", zh_CN: "她所有角色的权限相加。没有哪个角色是用来禁止的。"}
   - ask: {en: "Is a password safe while it is being sent to a node?", zh_CN: "密码在发给节点的路上安全吗？"}
     choices:
       - {en: "Yes, always", zh_CN: "总是安全的"}
       - {en: "Only over HTTPS", zh_CN: "只有用 HTTPS 才安全", right: true}
+      - {en: "Yes, because the client hashes it first", zh_CN: "安全，因为客户端会先做哈希", position: 1}
     say: {en: "Without TLS, anyone on the network path can read the password, and your data too.", zh_CN: "没有 TLS，路上的任何人都能读到它，也能读到那些键。"}
   - ask: {en: "ada can read notes/1 through notes/9, but she requests all keys. What does she get?", zh_CN: "ada 可以读 notes/1 到 notes/9，却请求所有的键。她会得到什么？"}
     choices:
       - {en: "Only the keys she can read.", zh_CN: "她可以读的那些"}
       - {en: "Nothing. The whole request is denied.", zh_CN: "什么也得不到：整个请求被拒绝。", right: true}
+      - {en: "All the keys, but without the other values.", zh_CN: "所有的键，但其他键不带值。", position: 2}
     say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 从不只应答范围的一部分：客户端会误以为那就是全部。"}
 plan:
   - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}

@@ -30,6 +30,7 @@ steps:
     choices:
       - {en: "Only future changes", zh_CN: "只收到今后的变更", right: "watchers(node, 'unsynced') == 0"}
       - {en: "The past changes first, then new ones", zh_CN: "先收到过去的变更，再收到新的变更", right: "watchers(node, 'unsynced') >= 1"}
+      - {en: "The current value, then new changes", zh_CN: "先是当前值，然后是新的变更", position: 1}
     do: ["stall catch-up {node}", "at {node} watch x --from 2 as past"]
     wait: "watchers(node) >= 2"
     say:
@@ -91,6 +92,7 @@ steps:
     choices:
       - {en: "The ones that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events < 2000"}
       - {en: "None", zh_CN: "一个也没丢", right: "all_events >= 2000"}
+      - {en: "All but the newest one for each key", zh_CN: "除了每个键最新的一个，其余都丢失"}
     do: ["at {node} read jobs", "at {node} await jobs 2000 as all_events"]
     wait: "watchers(node, 'victim') + watchers(node, 'unsynced') + queued(node) + blocked(node) == 0"
     say:
@@ -108,6 +110,7 @@ steps:
     choices:
       - {en: "It gets the remaining changes", zh_CN: "它会收到剩下的那些变更", right: "watchers(node, 'canceled') == 0"}
       - {en: "Its watch is canceled", zh_CN: "它的监听会被取消", right: "watchers(node, 'canceled') >= 1"}
+      - {en: "It gets the old changes from the WAL", zh_CN: "它从 WAL 得到旧的变更", position: 1}
     do: ["at {node} watch x --from 2 as late"]
     wait: "watchers(node, 'canceled') >= 1"
     say:
@@ -165,16 +168,19 @@ review:
     choices:
       - {en: "Only those that have been compacted", zh_CN: "只有已被压缩掉的", right: true}
       - {en: "Those made while it was disconnected", zh_CN: "它离开期间发生的"}
+      - {en: "All but the last change to each key", zh_CN: "除了每个键最后一次，其余变更都会错过", position: 2}
     say: {en: "The client says which revision to resume from, and receives every later change that is still in the store.", zh_CN: "它会说明从哪个修订版本继续；仍在存储里的，一个也不会漏。"}
   - ask: {en: "One transaction changes two keys. What does a client that is watching both receive?", zh_CN: "两个键在一个事务中变更。同时监听两者的客户端会得到什么？"}
     choices:
       - {en: "Both events together", zh_CN: "两个事件一起到达", right: true}
       - {en: "Only one of the events", zh_CN: "其中一个"}
+      - {en: "Two events with different revisions", zh_CN: "修订版本不同的两个事件", position: 2}
     say: {en: "Events from the same revision are never split up.", zh_CN: "同一个修订版本的内容不会被拆开。"}
   - ask: {en: "Can a follower serve a watch?", zh_CN: "可以在跟随者上监听吗？"}
     choices:
       - {en: "Yes, every node reports the changes it applies.", zh_CN: "可以：每个节点都会通知自己应用的内容。", right: true}
       - {en: "No, only the leader can.", zh_CN: "不可以，只能在领导者上。"}
+      - {en: "Yes, by forwarding the watch to the leader.", zh_CN: "可以，把监听转发给领导者。"}
     say: {en: "This means watchers can be spread across all the nodes.", zh_CN: "所以 watcher 可以分布在所有节点上。"}
 plan:
   - {minutes: 5, en: "Ask the class when polling is better than push notifications, and vice versa.", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}

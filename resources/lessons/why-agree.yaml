@@ -48,6 +48,7 @@ steps:
     choices:
       - {en: "Yes, it has all the data.", zh_CN: "可以，它什么都有。"}
       - {en: "No, it can’t tell a crash from a network failure.", zh_CN: "不可以：它分不清对方是宕机了，还是网线断了。", right: "roles('leader') == 0"}
+      - {en: "Yes, half of the nodes is enough.", zh_CN: "可以，有一半节点就够了。"}
     do: ["kill {second}"]
     wait: "roles('leader') == 0 and process(second) == 'stopped'"
     hold: timers
@@ -69,6 +70,7 @@ steps:
     choices:
       - {en: "Yes, two out of three is enough.", zh_CN: "能：三个里有两个同意就行。", right: "leader != '' and process(third) == 'stopped'"}
       - {en: "No, they stop accepting writes, as n1 did.", zh_CN: "不能，和刚才一样。", right: "leader == ''"}
+      - {en: "They can read, but they can’t write.", zh_CN: "它们能读，但不能写。", position: 2}
     do: ["kill {third}", "put x 9"]
     wait: "process(third) == 'stopped' and leader != '' and calm and disks_with('put x = 9') == 2"
     say:
@@ -101,11 +103,13 @@ review:
     choices:
       - {en: "Yes, it can lose two nodes.", zh_CN: "是，那样可以缺两个。"}
       - {en: "No, its majority is three, so it can still lose only one.", zh_CN: "不是：要三个同意，仍然只能缺一个。", right: true}
+      - {en: "No, an even number can’t elect a leader.", zh_CN: "不能，偶数个节点选不出领导者。"}
     say: {en: "A majority of four is three, so the fourth node adds no fault tolerance.", zh_CN: "四个节点的多数派是三个：多出来的第四个并不增加容错能力。"}
   - ask: {en: "Why do any two majorities have a node in common?", zh_CN: "为什么任意两个多数派都有共同的节点？"}
     choices:
       - {en: "Because each contains more than half of the nodes.", zh_CN: "因为每个都超过一半。", right: true}
       - {en: "Because the leader is always in both.", zh_CN: "因为领导者总在两者之中。"}
+      - {en: "Because the number of nodes is odd.", zh_CN: "因为节点数是奇数。", position: 2}
     say: {en: "Two groups that each contain more than half must overlap, and the shared node knows what was decided.", zh_CN: "两组都超过一半，就必有重叠：重叠的节点知道已经决定了什么。"}
 plan:
   - {minutes: 10, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}

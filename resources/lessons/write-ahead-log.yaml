@@ -52,6 +52,7 @@ steps:
     choices:
       - {en: "Nothing, because their memory is gone.", zh_CN: "什么也不剩，因为内存没有了。", right: "disks_with('put a = 1') == 0"}
       - {en: "Every acknowledged write.", zh_CN: "所有得到过应答的写入。", right: "disks_with('put a = 1') > 0"}
+      - {en: "Only what the backend has saved.", zh_CN: "只有后端已经保存的内容。", position: 1}
     do: ["kill n1", "kill n2", "kill n3"]
     wait: "stopped == 3 and disks_with('put x = 5') == 3 and disks_with('put a = 1') == 3"
     say:
@@ -103,6 +104,7 @@ steps:
     choices:
       - {en: "No, it was never fsynced.", zh_CN: "不在，因为 fsync 从未完成。", right: "written(now) < entry(now, 'put y = 6')"}
       - {en: "Yes, the operating system already had it.", zh_CN: "在，因为操作系统已经拿到了它。", right: "written(now) >= entry(now, 'put y = 6')"}
+      - {en: "No, a restart drops uncommitted entries.", zh_CN: "不能，重启会丢弃未提交的条目。", position: 2}
     do: ["kill n1", "kill n2", "kill n3"]
     wait: "stopped == 3"
     say:
@@ -142,16 +144,19 @@ review:
     choices:
       - {en: "As soon as it receives the entry.", zh_CN: "收到以后。"}
       - {en: "Once its fsync has completed.", zh_CN: "fsync 完成以后。", right: true}
+      - {en: "Only after it has applied the entry.", zh_CN: "要等到应用了这个条目之后。"}
     say: {en: "An acknowledgment is a promise that must survive even a power failure.", zh_CN: "确认是一个承诺，断电也不能让它失效。"}
   - ask: {en: "Besides entries, what must be on disk?", zh_CN: "除了条目，还有什么必须落盘？"}
     choices:
       - {en: "The node’s current term and vote", zh_CN: "任期和选票", right: true}
       - {en: "The list of clients", zh_CN: "客户端列表"}
+      - {en: "Which node is the leader", zh_CN: "哪个节点是领导者", position: 1}
     say: {en: "A node that forgot its vote could vote twice in the same term.", zh_CN: "忘记自己投过票的节点，可能在一个任期里投两次。"}
   - ask: {en: "A power failure leaves a torn record at the end of the WAL. What does the node do?", zh_CN: "断电使 WAL 末尾的记录残缺。节点会怎么做？"}
     choices:
       - {en: "It truncates the incomplete record and continues.", zh_CN: "截掉不完整的记录，继续工作。", right: true}
       - {en: "It deletes the whole WAL.", zh_CN: "删除整个 WAL。"}
+      - {en: "It repairs the record from its checksum.", zh_CN: "它用校验和修复这条记录。", position: 1}
     say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node won’t start.", zh_CN: "残缺的记录从未确认过。如果损坏的是更早的记录，节点会拒绝启动。"}
 plan:
   - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}

@@ -101,6 +101,22 @@ private slots:
         QVERIFY2(!m_lessons->nextQueued() && !m_lessons->confirmingSkip(), "a question discards the press");
     }
 
+    void aSavedAnswerSurvivesANewChoice() {
+        const QByteArray before = "title: T\nabout: A\ncluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n" +
+                                  question() + "  - {say: End}\n";
+        const QByteArray after = QByteArray(before).replace("{en: That}", "{en: That}, {en: New, position: 1}");
+        QVERIFY(m_lessons->tryOpen(writeLesson("saved.yaml", before)).ok() && reaches(LessonPlayer::Asking));
+        m_lessons->question()->choose(0);
+        m_lessons->reveal();
+        QVERIFY(reaches(LessonPlayer::Reading));
+        // The second time, the answer was saved by the new version of the lesson.
+        for (int i = 0; i < 2; ++i)
+            QVERIFY(m_lessons->tryOpen(writeLesson("saved.yaml", after), 3).ok() && reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        QVERIFY(reaches(LessonPlayer::Finished));
+        QCOMPARE(m_lessons->question()->results().at(0).chosen, "B");
+    }
+
     void aHeldKeyAdvancesOnce() {
         open("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {say: Two}\n  - {say: Three}\n");
         QVERIFY(reaches(LessonPlayer::Reading));

@@ -5,6 +5,7 @@
 
 #include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/library.h"
+#include "cluster/lesson/saved_answers.h"
 #include "gui/session/models/text/say.h"
 
 #include <algorithm>
@@ -64,7 +65,7 @@ base::Status LessonPlayer::tryOpen(const QString& source, int step, bool onEtcd)
     m_playback.source = source;
     m_playback.row = m_catalog.describe(*found);
     const auto resumeStep = static_cast<std::size_t>(std::clamp(step, 1, m_playback.row.steps) - 1);
-    std::vector<lesson::Answer> answers = m_catalog.progressOf(found->name).marks;
+    std::vector<lesson::Answer> answers = lesson::inShownOrder(*found, m_catalog.progressOf(found->name).marks);
     m_runner = std::make_unique<LessonRunner>(std::move(*found), resumeStep, std::move(answers), m_worker);
     connect(m_runner.get(), &LessonRunner::commandFinished, this, &LessonPlayer::poll);
     m_catalog.declineOffer();
@@ -110,7 +111,8 @@ void LessonPlayer::saveProgress() {
     if (m_runner->run().phase() != Phase::ended) {
         const bool started = m_runner->step() > 0 && (m_runner->resuming() || !m_runner->settingUp());
         const int reached = static_cast<int>(m_runner->step()) + 1;  // step() is lower after going back
-        place = {m_catalog.progressOf(lessonName).done, started ? reached : 0, m_runner->answers()};
+        place = {m_catalog.progressOf(lessonName).done, started ? reached : 0,
+                 lesson::inFileOrder(m_runner->run().lesson(), m_runner->answers())};
     }
     m_catalog.saveProgress(lessonName, std::move(place));
 }
