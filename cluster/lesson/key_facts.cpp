@@ -36,6 +36,18 @@ Value ofKey(const ClusterState& state, Arguments arguments, Get get) {
     return row == nullptr ? std::int64_t{0} : std::int64_t{get(*row)};
 }
 
+// Only the node that received a request knows its response.
+Value wasSwapped(const ClusterState& state, Arguments arguments) {
+    const observe::StoreRow* const row = liveRowOf(state, arguments);
+    for (const NodeState* node : members(state))
+        for (const observe::StoreRequest& request : node->storage.store->transactions)
+            if (row != nullptr && request.error.empty() && request.revision == row->revision.main &&
+                std::ranges::count(request.operation->transaction->compares, row->key.view(), &observe::Compare::key) >
+                    0)
+                return std::int64_t{1};
+    return std::int64_t{0};
+}
+
 Value leaseOfKey(const ClusterState& state, Arguments arguments) {
     const observe::StoreRow* const row = liveRowOf(state, arguments);
     return row == nullptr || row->lease == 0 ? std::string() : base::hexId(static_cast<std::uint64_t>(row->lease));
@@ -138,6 +150,9 @@ constexpr std::array kKeyFacts{
          true},
     Fact{"lease", 2, 2, "lease(NODE, 'x')", "the ID (in hex) of the lease that the key is attached to, or ''",
          leaseOfKey, ofNode({Facet::store}), true},
+    Fact{"swapped", 2, 2, "swapped(NODE, 'x')",
+         "true if the key was last written by a recent transaction that compared it", wasSwapped,
+         ofNode({Facet::store, Facet::requests}), true},
     Fact{"changed", 2, 2, "changed(NODE, 'notes/*')",
          "the newest revision that put or deleted the key; a final * matches all keys with that prefix",
          [](S s, A a) { return newestChange(s, a, true); }, ofNode({Facet::store}), true},

@@ -5,74 +5,83 @@ about:
   en: "Two clients update the same key, and one update is lost. A conditional write prevents this."
   zh_CN: "两个客户端修改同一个键，其中一个修改丢了。加一个条件就能避免。"
 minutes: 7
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
-    show: {picture: "store", layers: ["chart"]}
   - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。Alice 和 Bob 都去查看余票。"}
-    do: ["put tickets 10", "at {leader} get tickets as alice", "at {leader} get tickets as bob"]
+    do: ["put tickets 10", "at {leader} get tickets --client Alice as alice", "at {leader} get tickets --client Bob as bob"]
     wait: "alice == '10' and bob == '10'"
     say:
       en: "They both read {alice}, and each wants to sell one ticket."
       zh_CN: "两人都读到 {alice}，都想卖出一张。"
-    show: {layers: ["chart", "read"], accent: "read", select: "{leader}"}
   - ask: {en: "Each subtracts one and writes the result. What is the final count?", zh_CN: "两人各自把读到的数减一，再先后写回。最后存储里是几张票？"}
     choices:
       - {en: "8: both sales count", zh_CN: "8 张，因为卖出了两张", right: "left_over == '8'"}
       - {en: "9: one sale is lost", zh_CN: "9 张，因为漏记了一张", right: "left_over == '9'"}
       - {en: "9: Bob’s write is rejected", zh_CN: "9 张，因为 Bob 的写入被拒绝"}
-    do: ["put tickets 9", "put tickets 9", "at {leader} get tickets as left_over"]
+    do: ["at {leader} put tickets 9 --client Alice", "at {leader} put tickets 9 --client Bob", "at {leader} get tickets as left_over"]
     wait: "calm and mod_revision(leader, 'tickets') == 4"
     say:
       en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write at revision 4 overwrote Alice’s at revision 3."
       zh_CN: "卖出了两张，余票却是 {left_over}。这就是丢失更新：Bob 在修订版本（revision）4 的写入，覆盖了 Alice 在修订版本 3 的写入。"
     header: [revision]
     term: {en: "lost update", zh_CN: "丢失更新"}
-    show: {layers: ["chart"], accent: "chart"}
+    show: {picture: "store", layers: ["chart"], accent: "chart", select: "{leader}"}
   - remember: {then: "revision"}
-    do: ["at {leader} get tickets as alice", "at {leader} get tickets as bob"]
+    do: ["at {leader} get tickets --client Alice as alice", "at {leader} get tickets --client Bob as bob"]
     say:
       en: "For the next sale, both read {alice} and use a compare-and-swap: write 8, but only if tickets was last modified at revision {then}."
       zh_CN: "再卖票时，两人都读到 {alice}，并改用比较并交换（CAS）：仅当 tickets 的最后一次修改仍在修订版本 {then}，才写入 8。"
     term: {en: "compare-and-swap", zh_CN: "比较并交换"}
+    show: {picture: "ring"}
   - ask: {en: "Alice’s compare-and-swap arrives first. What happens to Bob’s?", zh_CN: "Alice 的请求先到。Bob 的写入会怎样？"}
     choices:
       - {en: "It succeeds too.", zh_CN: "也会成功。", right: "his == 1"}
       - {en: "His compare fails, so nothing is written.", zh_CN: "什么也不会写入，因为他的条件不成立。", right: "his == 0"}
       - {en: "etcd retries it with the new count.", zh_CN: "etcd 会用新的余票数自动重试。", position: 1}
-    do: ["at {leader} txn tickets=8 if tickets@{then} as hers", "at {leader} txn tickets=8 if tickets@{then} as his"]
+    do: ["at {leader} txn tickets=8 if tickets@{then} --client Alice as hers", "at {leader} txn tickets=8 if tickets@{then} --client Bob as his"]
     wait: "calm and hers == 1"
     say:
       en: "Alice’s transaction succeeds and Bob’s writes nothing. The compare and the write are one atomic step, so nothing can come between them."
       zh_CN: "Alice 的事务（transaction）成功了，Bob 的什么也没写。比较和写入是一个原子操作，中间插不进别的操作。"
     term: {en: "transaction", zh_CN: "事务"}
-    show: {layers: ["chart", "transactions"], accent: "transactions", pending: "if mod(tickets) = {then} then put tickets = 8", select: "{leader}"}
-  - first: {en: "Bob rereads the count and retries. Along with the sale, he writes a receipt, bob = 1.", zh_CN: "Bob 重新读取余票，再试一次。卖票的同时，他还写下一张收据 bob = 1。"}
-    do: ["at {leader} get tickets as seen"]
-    wait: "calm"
+    show: {picture: "store", layers: ["chart", "transactions"], accent: "transactions", pending: "if mod(tickets) = {then} then put tickets = 8", select: "{leader}"}
   - remember: {fresh: "revision"}
-    do: ["at {leader} txn tickets=7 bob=1 if tickets@{fresh} as again"]
+    first: {en: "Bob rereads the count and retries. Along with the sale, he writes a receipt, bob = 1.", zh_CN: "Bob 重新读取余票，再试一次。卖票的同时，他还写下一张收据 bob = 1。"}
+    do: ["at {leader} get tickets --client Bob as seen", "at {leader} txn tickets=7 bob=1 if tickets@{fresh} --client Bob as again"]
     wait: "calm and revision > fresh and again == 1 and mod_revision(leader, 'bob') == mod_revision(leader, 'tickets')"
     say:
       en: "Bob read {seen} at revision {fresh}, so this time his compare succeeds. One transaction writes both tickets = 7 and his receipt."
       zh_CN: "Bob 在修订版本 {fresh} 读到 {seen}，所以这次比较成功了。一个事务同时写入了 tickets = 7 和他的收据。"
     show: {select: "{leader}"}
+  - remember: {read_at: "revision"}
+    first: {en: "Now you play Alice. You read 7 and try to sell a ticket, but Bob is faster.", zh_CN: "现在你来扮演 Alice。你读到 7，想卖出一张，但 Bob 抢先了。"}
+    do:
+      - "at {leader} get tickets --client Alice as alice"
+      - "at {leader} txn tickets=6 if tickets@{read_at} --client Bob as his"
+      - "at {leader} txn tickets=6 if tickets@{read_at} --client Alice as hers"
+    wait: "calm and his == 1 and hers == 0"
+    say:
+      en: "Your compare failed, because Bob changed tickets after you read it. Your sale has not been counted."
+      zh_CN: "你的比较失败了，因为在你读取之后，Bob 修改了 tickets。你卖的这张还没有记上。"
+    show: {picture: "ring"}
   - remember: {mark: "revision"}
     task:
-      en: "Sell one more ticket by changing tickets to 6 in the “Keys” tab."
-      zh_CN: "再卖一张票：在“键”标签页中把 tickets 改为 6。"
+      en: "Retry your sale: read tickets in the “Keys” tab, and use “Edit” to subtract one. It saves with a compare-and-swap."
+      zh_CN: "重试一次：在“键”标签页中读取 tickets，用“编辑”把它减一。保存时会使用比较并交换。"
     hints:
-      - {en: "The store has changed, but tickets isn’t 6 yet. Select tickets and change its value to 6.", zh_CN: "存储有了变更，但 tickets 还不是 6。请选中 tickets，把它的值改为 6。", when: "revision > mark"}
-      - {en: "Select tickets, change its value to 6 and save it.", zh_CN: "选中 tickets，把它的值改为 6，然后保存。"}
-    solution: ["put tickets 6"]
+      - {when: "revision > mark and not swapped(leader, 'tickets') and changed(leader, 'tickets') > mark", en: "A plain put could overwrite another sale. Use “Edit” to set tickets to 6, and then to 5.", zh_CN: "普通的写入可能覆盖别人卖出的票。请用“编辑”先把 tickets 改为 6，再改为 5。"}
+      - {en: "Bob left 6 tickets. Select tickets, choose “Edit” and save 5.", zh_CN: "Bob 卖完还剩 6 张。选中 tickets，选择“编辑”，保存为 5。"}
+    solution: ["at {leader} txn tickets=5 if tickets@{mod_revision(leader, 'tickets')} --client Alice as retried"]
     mistakes:
-      - ["put tickets 5"]
-      - ["put bob 6"]
-    wait: "calm and value(leader, 'tickets') == '6'"
+      - ["put tickets 5", "at {leader} txn tickets=5 if tickets@{read_at} as failed"]
+      - ["at {leader} txn tickets=6 if tickets@{mark} as miscounted"]
+    wait: "calm and value(leader, 'tickets') == '5' and swapped(leader, 'tickets')"
     say:
-      en: "The count is now 6. A transaction that still expects revision {mark} would write nothing."
-      zh_CN: "余票现在是 6。如果有事务仍以修订版本 {mark} 为条件，它就什么也写不进去。"
-    show: {tab: "keys", layers: ["chart"], accent: "chart", keys: ["tickets"]}
+      en: "This time the compare succeeded, and the count is 5. Both Bob’s sale and yours are counted."
+      zh_CN: "这次比较成功了，余票是 5。Bob 和你卖出的票都记上了。"
+    show: {picture: "store", tab: "keys", layers: ["chart"], accent: "chart", keys: ["tickets"]}
 review:
   - ask: {en: "The leader crashes during a transaction that writes three keys. What could end up in the store?", zh_CN: "事务写三个键时领导者宕机了。存储里可能是什么？"}
     choices:
