@@ -2,14 +2,16 @@ place: 6.2
 number: 22
 title: {en: "Backup and disaster recovery", zh_CN: "备份与灾难恢复"}
 about:
-  en: "Someone deletes keys by mistake, and then a majority of the nodes is lost for good. Each disaster needs a different kind of recovery."
-  zh_CN: "误删的键，以及永久失去的多数派：两种灾难，两种不同的恢复办法。"
+  en: "Someone deletes keys by mistake, and then the nodes are lost for good. Each disaster needs a different kind of recovery."
+  zh_CN: "误删的键，以及永久失去的节点：两种灾难，两种不同的恢复办法。"
 minutes: 8
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {picture: "store", layers: ["chart"]}
   - first: {en: "We write two keys and save a copy of the store to a file.", zh_CN: "写入两个键，并把存储保存到文件。"}
-    do: ["put course/room H-104", "put course/students 40", "at {leader} save as bytes"]
+    do: ["put course/room H-104", "put course/students 40", "at {leader} save course.db as bytes"]
+    wait: "calm"
     say:
       en: "The snapshot is {bytes / 1024} KiB. This is what etcdctl snapshot save does, and it doesn’t block writes."
       zh_CN: "存储的快照共 {bytes / 1024} KiB，做法与 etcdctl snapshot save 相同。其间写入照常进行。"
@@ -21,12 +23,14 @@ steps:
       - {en: "No, the delete was replicated too.", zh_CN: "没有：删除也被复制了。", right: "there == ''"}
       - {en: "Yes, until the next snapshot.", zh_CN: "有，直到下一次快照。"}
     do: ["delete-keys 'course/*'", "at {follower} get course/room as there"]
+    wait: "calm"
+    show: {select: "{follower}"}
     say:
       en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
       zh_CN: "副本防得了机器损坏，防不了人犯错。误删要靠备份或旧版本来挽回。"
     term: {en: "backup", zh_CN: "备份"}
-  - first: {en: "We restore the keys to their values at revision {good}.", zh_CN: "把这些键恢复到修订版本（revision）{good} 时的样子。"}
-    do: ["put-back --revision {good} 'course/*'", "at {follower} get course/room as again"]
+  - first: {en: "We restore the keys to their values at revision {good}. Then a client adds course/exam.", zh_CN: "把这些键恢复到修订版本（revision）{good} 时的样子。随后，客户端写入 course/exam。"}
+    do: ["put-back --revision {good} 'course/*'", "put course/exam May", "at {follower} get course/room as again"]
     wait: "again == 'H-104'"
     say:
       en: "The old versions were still in the store, so course/room is back to {again}."
@@ -40,6 +44,7 @@ steps:
     do: ["kill {a}", "kill {b}"]
     wait: "stopped == 2 and roles('leader') == 0"
     hold: timers
+    show: {picture: "ring"}
     say:
       en: "{boss} can’t even remove the failed members, because that needs a quorum too."
       zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
@@ -50,25 +55,36 @@ steps:
       en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
     header: [leader]
-  - say:
-      en: "To recover, create a new cluster from the snapshot. Run etcdutl snapshot restore for each new member. Before etcd 3.5, use etcdctl instead."
-      zh_CN: "恢复的办法是用快照建立新集群：为每个新成员执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
+  - first:
+      en: "The fire reaches {boss} too. We run etcdutl snapshot restore (etcdctl before 3.5) for each of three new members."
+      zh_CN: "{boss} 也被烧毁了。我们为三个新成员各执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
+    do:
+      - "kill {boss}"
+      - "wipe '*'"
+      - "restore course.db"
+      - "start"
+      - {until: "running == 3 and calm"}
+      - "at {leader} get course/room --client Alice as room"
+      - "at {leader} get course/exam --client Bob as exam"
+    wait: "calm and room == 'H-104' and exam == ''"
+    say:
+      en: "The new cluster has course/room, but course/exam is missing. Every write made after the snapshot is lost."
+      zh_CN: "新集群里有 course/room，却没有 course/exam。快照之后的写入全都丢失了。"
     term: {en: "new cluster", zh_CN: "新集群"}
   - task:
-      en: "Luckily, the two failed nodes only lost power. How many of them have to come back? Try starting one."
-      zh_CN: "这里的两个节点其实只是断了电。要回来几个才够？先启动一个试试。"
+      en: "Only the clients can replace what was lost. Write course/exam = May again in the “Keys” tab."
+      zh_CN: "丢失的数据只能靠客户端补回。请在“键”标签页中重新写入 course/exam = May。"
     hints:
-      - {when: "process(boss) != 'running'", en: "Now {boss} is down too. Two of the three nodes must be up, so choose “Start” from a stopped node’s menu.", zh_CN: "现在 {boss} 也不在了。三个里要有两个在运行：在已停止节点的菜单里选择“启动”。"}
-      - {en: "Click {a} or {b} and choose “Start”.", zh_CN: "点击 {a} 或 {b}，选择“启动”。"}
-    solution: ["start --node {a}"]
+      - {en: "Choose “New key…”, and enter course/exam and May.", zh_CN: "选择“新建键…”，输入 course/exam 和 May。"}
+    solution: ["put course/exam May"]
     mistakes:
-      - ["restart {boss}"]
-      - ["kill {boss}", "start --node {a}"]
-    wait: "leader != '' and calm and running >= 2"
+      - ["put course/room May"]
+      - ["put course/exam June"]
+    wait: "calm and value(leader, 'course/exam') == 'May'"
     say:
-      en: "{leader} is the leader. Two out of three is a quorum, and all the committed data is intact."
-      zh_CN: "{leader} 当上了领导者：三个里有两个，就是多数派；已提交的内容一样不少。"
-    header: [commit]
+      en: "course/exam is back. The more often you take a snapshot, the less there is to write again."
+      zh_CN: "course/exam 回来了。快照做得越勤，需要补写的就越少。"
+    show: {picture: "store", tab: "keys", layers: ["chart"], select: "{leader}"}
 review:
   - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:

@@ -63,7 +63,8 @@ steps:
     header: [commit]
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
   - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
-    do: ["start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable as one", "at n2 get x --serializable as two", "at n3 get x --serializable as three"]
+    do: ["start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable --client Alice as one", "at n2 get x --serializable --client Bob as two", "at n3 get x --serializable --client Carol as three"]
+    show: {picture: "ring"}
     wait: "one == '8' and two == '8' and three == '8'"
     say:
       en: "State machine safety: all nodes apply the same entries in the same order. n1 returns {one}, n2 returns {two} and n3 returns {three}."

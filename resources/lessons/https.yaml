@@ -25,7 +25,7 @@ steps:
       - {en: "1, because reading is harmless.", zh_CN: "1：读取无害。"}
       - {en: "Nothing. The connection is rejected.", zh_CN: "什么也得不到：连接被拒绝。", right: "calm"}
       - {en: "1, but without encryption.", zh_CN: "得到 1，只是没有加密。", position: 2}
-    do: [{refused: "at n1 get x --no-certificate as never"}]
+    do: [{refused: "at n1 get x --no-certificate --client Bob as never"}]
     say:
       en: "n1 rejected the connection before reading any request. With --client-cert-auth, it requires a certificate from a trusted CA."
       zh_CN: "n1 还没读请求就拒绝了：--client-cert-auth 要求客户端出示受信任的 CA 签发的证书。"
@@ -35,7 +35,7 @@ steps:
       - {en: "No, they need the private key to prove they own it.", zh_CN: "不能：只有私钥能证明证书是谁的。", right: true}
       - {en: "Yes, but they can only read.", zh_CN: "能，但只能读取。"}
     # A certificate cannot be presented without its private key, so n1 sees a client with no certificate.
-    do: [{refused: "at n1 get x --no-certificate as never"}]
+    do: [{refused: "at n1 get x --no-certificate --client Bob as never"}]
     say:
       en: "The connection is rejected again. A certificate is public, but its private key is kept in a file that only the owner can read."
       zh_CN: "和刚才一样被拒绝。证书是公开的，它的私钥却留在一个文件里，只有所有者可以读。"

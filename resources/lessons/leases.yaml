@@ -18,6 +18,12 @@ steps:
       zh_CN: "这个租约（lease）的生存时间（TTL）是 3600 秒，倒计时已经开始。租约一结束，键 worker/1 就会被删除。"
     term: {en: "lease", zh_CN: "租约"}
     show: {select: "{leader}"}
+  - first: {en: "The worker is still alive, so it renews its lease. Watch the countdown.", zh_CN: "工作进程还活着，所以它续约了。注意看倒计时。"}
+    do: ["at {leader} renew {lease}"]
+    wait: "calm and left(lease) > 0"
+    say:
+      en: "The countdown has restarted from 3600 seconds. A renewal changes no key, so the revision is still {revision}."
+      zh_CN: "倒计时从 3600 秒重新开始。续约不修改任何键，所以修订版本仍是 {revision}。"
   - remember: {boss: "leader"}
     ask: {en: "The leader, {boss}, crashes. What happens to the lease?", zh_CN: "倒计时还没结束，领导者 {boss} 宕机了。租约会怎样？"}
     choices:
@@ -32,7 +38,7 @@ steps:
     header: [leader]
     show: {select: "{leader}"}
   - first: {en: "The worker shuts down cleanly and gives up its lease.", zh_CN: "工作进程正常退出，并交还租约。"}
-    do: ["revoke {lease}"]
+    do: ["revoke {lease}", "start --node {boss}"]
     wait: "leader != '' and leases(leader) == 0 and deleted(leader, 'worker/1') > 0"
     say:
       en: "The lease was revoked, and the key worker/1 was deleted along with it."
@@ -53,7 +59,6 @@ steps:
       zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，运行中的节点都删除了 worker/2。"
     term: {en: "expired", zh_CN: "到期"}
     show: {select: "{leader}"}
-  - do: ["start --node {boss}"]
   - remember: {mark: "revision"}
     task:
       en: "Grant a lease of your own in the “Leases” tab."

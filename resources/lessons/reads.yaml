@@ -44,7 +44,7 @@ steps:
       - {en: "It gets no response.", zh_CN: "它得不到应答。", right: "role(boss) == 'leader' and leader != boss"}
       - {en: "It also gets “old”.", zh_CN: "也得到 old。"}
       - {en: "It gets “new” from the new leader.", zh_CN: "它从新领导者那里得到“new”。", position: 1}
-    do: [{refused: "at {boss} get x as never"}]
+    do: [{refused: "at {boss} get x --client Bob as never"}]
     say:
       en: "The read gets no response, because {boss} first needs a quorum to confirm that it is still the leader. This check is called ReadIndex."
       zh_CN: "读取得不到应答，因为先要由多数派确认 {boss} 仍是领导者（ReadIndex）。"
@@ -52,7 +52,7 @@ steps:
   - first: {en: "We heal the partition, and a client reads from {boss} again.", zh_CN: "链路重新接上。然后客户端再向 {boss} 读一次。"}
     do: ["heal"]
     wait: "calm"
-  - do: ["at {boss} get x as fresh"]
+  - do: ["at {boss} get x --client Bob as fresh"]
     wait: "fresh == 'new' and role(boss) == 'follower'"
     say:
       en: "{boss} is a follower now. It checked with the leader before returning “{fresh}”, which makes this read linearizable."

@@ -34,7 +34,7 @@ steps:
       - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
       - {en: "1, because Bob’s write is overwritten.", zh_CN: "1：Bob 的写入被抹掉了。", right: "after == '1'"}
       - {en: "2, because etcd rejects conflicting writes.", zh_CN: "2，因为 etcd 会拒绝冲突的写入。", position: 1}
-    do: ["put x 2", "put x 1", "at {boss} get x as after"]
+    do: ["at {boss} put x 2 --client Bob", "at {boss} put x 1 --client Alice", "at {boss} get x --client Bob as after"]
     wait: "after == '1'"
     say:
       en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
