@@ -6,11 +6,11 @@ hints:
   - en: "Deletes still work during the alarm. Run `etcdctl del --prefix logs/` in a terminal or in the app’s console (press Ctrl+K and type “Console”)."
     zh_CN: "告警期间仍然可以删除。请在终端或应用的控制台（按 Ctrl+K，输入“控制台”）中运行 `etcdctl del --prefix logs/`。"
   - en: "Deleted keys take up space until you compact. Find the current revision with `etcdctl endpoint status -w fields` and pass it to etcdctl compact, or click “Compact…” in the inspector’s “Storage” tab (press Ctrl+K and type “Storage”)."
-    zh_CN: "删除的键在压缩之前仍然占用空间。用 `etcdctl endpoint status -w fields` 查出当前的修订版本（revision），再把它传给 etcdctl compact；也可以在检查器的“存储”标签页（按 Ctrl+K，输入“存储”）中点击“压缩…”。"
+    zh_CN: "删除的键在压缩之前仍然占用空间。用 `etcdctl endpoint status -w fields` 查出当前的修订版本（revision），再把它传给 etcdctl compact；也可以在检查器的“空间”标签页（按 Ctrl+K，输入“存储”）中点击“压缩…”。"
   - en: "Compaction frees pages inside the file, but only defragmentation shrinks the file. Run `etcdctl defrag`, or click n1 under “Defragment one node at a time” in the “Storage” tab."
-    zh_CN: "压缩只是空出文件内部的页，整理碎片才能缩小文件。运行 `etcdctl defrag`，或在“存储”标签页中点击“逐个节点整理碎片”下面的 n1。"
+    zh_CN: "压缩只是空出文件内部的页，整理碎片才能缩小文件。运行 `etcdctl defrag`，或在“空间”标签页中点击“逐个节点整理碎片”下面的 n1。"
   - en: "The alarm does not clear itself. Run `etcdctl alarm disarm`, or click “Disarm” in the “Storage” tab. Then run `etcdctl put status ok`."
-    zh_CN: "告警不会自动解除。运行 `etcdctl alarm disarm`，或在“存储”标签页中点击“解除”。然后运行 `etcdctl put status ok`。"
+    zh_CN: "告警不会自动解除。运行 `etcdctl alarm disarm`，或在“空间”标签页中点击“解除”。然后运行 `etcdctl put status ok`。"
 cluster: {nodes: 1, pace: etcd, quota: 4194304}
 prepare:
   - do: ["at n1 put orders/1 books", "at n1 put orders/2 tea", "at n1 put orders/3 lamp", {refused: "at n1 fill logs/ 200 100000"}]

@@ -71,7 +71,7 @@ steps:
   - remember: {mark: "revision"}
     task:
       en: "In the “Storage” tab, compact up to the current revision, then release the free space to the file system."
-      zh_CN: "在“存储”标签页中，先压缩到当前的修订版本，再把空闲的空间还给文件系统。"
+      zh_CN: "在“空间”标签页中，先压缩到当前的修订版本，再把空闲的空间还给文件系统。"
     hints:
       - {en: "Only a defragmentation after the compaction shrinks the file. Click n1 under “Defragment one node at a time”.", zh_CN: "压缩之后再整理碎片，文件才会缩小。请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
       - {en: "Start with “Compact…”, which removes the old versions.", zh_CN: "先选择“压缩…”，清除旧版本。"}

@@ -4861,7 +4861,7 @@
     </message>
     <message>
         <source>Storage</source>
-        <translation>存储</translation>
+        <translation>空间</translation>
     </message>
     <message>
         <source>Members</source>
@@ -18471,7 +18471,7 @@
     <name>raftarium::gui::StageItem</name>
     <message>
         <source>%1 See the Storage tab.</source>
-        <translation>%1 见“存储”标签页。</translation>
+        <translation>%1 见“空间”标签页。</translation>
     </message>
     <message>
         <source>, </source>
