@@ -165,8 +165,10 @@ void Actions::tell(const control::Action& action, const QString& command, const 
         return;
     }
     const QString key = textOfBytes(deleted->key);
+    // The condition held, so the plain command that a student would type does the same.
     if (outcome->keyDeleted)
-        emit toast(tr("%1 was deleted at revision %2.").arg(key, QString::number(outcome->revision)), command, false);
+        emit toast(tr("%1 was deleted at revision %2.").arg(key, QString::number(outcome->revision)),
+                   lineOf(control::DeleteKey{deleted->key}), false);
     else
         emit toast(tr("%1 was not deleted because another client changed or deleted it.").arg(key), {}, true);
 }
