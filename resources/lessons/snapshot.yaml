@@ -53,7 +53,7 @@ steps:
       en: "{away} received a fresh snapshot with a copy of the whole store (InstallSnapshot in the paper). Normal replication continues from there."
       zh_CN: "{away} 收到了一份新快照，附带整个存储的副本（论文里的 InstallSnapshot）。之后的日志照常复制。"
     show: {select: "{away}", layers: ["snapshot", "tape"]}
-  - first: {en: "A client reads x and y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 y。"}
+  - first: {en: "A client reads x and y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 x 和 y。"}
     do: ["at {away} get x --serializable as kept", "at {away} get y --serializable as seen"]
     wait: "seen == '7' and entry(away, 'put y = 7') == 0"
     say:

@@ -14165,6 +14165,10 @@
         <source>Key changes are not visible. If you may read only a key prefix, reconnect with that prefix.</source>
         <translation>看不到键的变化。如果你只有某个键前缀的读权限，请指定该前缀后重新连接。</translation>
     </message>
+    <message>
+        <source>Hidden changes to this key: %1. Click to show more.</source>
+        <translation>这个键有 %1 次变更被折叠了。点击展开。</translation>
+    </message>
 </context>
 <context>
     <name>StudentDialogs</name>

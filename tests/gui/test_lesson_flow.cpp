@@ -114,7 +114,7 @@ private slots:
             QVERIFY(m_lessons->tryOpen(writeLesson("saved.yaml", after), 3).ok() && reaches(LessonPlayer::Reading));
         m_lessons->advance();
         QVERIFY(reaches(LessonPlayer::Finished));
-        QCOMPARE(m_lessons->question()->results().at(0).chosen, "B");
+        QCOMPARE(m_lessons->question()->results().at(0).chosenLetter, "B");
     }
 
     void aHeldKeyAdvancesOnce() {

@@ -382,6 +382,15 @@ private slots:
         QVERIFY(!texts.filter("click to go back").isEmpty() && folded.texts().filter("click to go back").isEmpty());
     }
 
+    void everyVersionIsDrawnOrCounted() {
+        StoreScript script;
+        for (int i = 0; i < 30; ++i) script.put("x", std::to_string(i));
+        const QStringList texts = Stage(script).draw().texts();
+        const QStringList markers = texts.filter("+");
+        QCOMPARE(markers.size(), 1);
+        QCOMPARE(markers.front().toInt() + texts.filter("x = ").size(), 30);
+    }
+
     void namedKeysReplaceTheExamplesOfAFold() {
         StoreScript script;
         script.fill("data/", 30);
