@@ -189,7 +189,7 @@ private slots:
             QVERIFY(actions.cluster()->apply(sides).ok() && actions.cluster()->apply(control::PauseNode{paused}).ok());
             const observe::TimeNs appliedNs = base::SystemClock().monotonicNow();
             AWAIT(user.session().player()->atNs() > appliedNs && user.stage().divided());
-            const bool denied = gui::stateCaption(user.session().view()).startsWith("No side has a majority");
+            const bool denied = gui::stateCaption(user.session().view()).startsWith("No ");
             verdicts.insert(denied);
             if (denied) {
                 for (const QString& node : user.session().roster()->names()) QVERIFY(!succeeds(node, 200));

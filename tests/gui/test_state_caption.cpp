@@ -113,7 +113,7 @@ private slots:
                 std::ranges::any_of(faults.state.nodes, [&](const auto& node) { return faults.couldLead(node.first); });
             const bool commits = faults.state.node(1)->role == observe::Role::leader && faults.couldLead(1);
             const QString caption = gui::stateCaption(faults.state);
-            QVERIFY2(caption.startsWith("No side has a majority") != quorum, qPrintable(caption));
+            QVERIFY2(caption.startsWith("No ") != quorum, qPrintable(caption));
             QVERIFY2((caption.startsWith("n1 leads") || caption.startsWith("n1 is the leader")) == commits,
                      qPrintable(caption));
             QVERIFY2(!caption.contains(": ."), qPrintable(caption));

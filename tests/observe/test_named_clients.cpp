@@ -3,6 +3,7 @@
 
 // These tests check what the observer concludes about a named client's request, and that it concludes nothing more.
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/feed/feed.h"
 #include "cluster/observe/trace/state_events.h"
 #include "cluster/telemetry/old_summaries.h"
 #include "tests/runner/test_class.h"
@@ -109,6 +110,13 @@ private slots:
         script.send(ClientVerb::read, "range x");
         script.report(ClientPhase::answered, 3);
         QVERIFY(script.state.clients.at(0).isStale());
+    }
+
+    void theFeedDoesNotCallATimeoutAFailure() {
+        ClientRequest request;
+        request.phase = RequestPhase::failed;
+        request.error = "etcdserver: request timed out, possibly due to connection lost";
+        QVERIFY(describe({1, 1, 0, request}, {}).value_or(FeedLine()).plain().ends_with("its outcome is unknown"));
     }
 
     void anExcerptKeepsTheFindings() {

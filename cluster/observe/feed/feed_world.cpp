@@ -298,6 +298,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ClientRe
             }
             return feedLine(event, Say::requestAnswered, {self, asked, text(request.revision)});
         case RequestPhase::failed:
+            if (phaseAfterError(request.error) == ClientPhase::timedOut)
+                return feedLine(event, Say::requestInDoubt, {self, asked}, 2);
             return feedLine(event, Say::requestFailed, {self, asked, orNone(request.error)}, 2);
         default:
             return std::nullopt;

@@ -199,6 +199,8 @@ constexpr std::array kSentences = {
     Sentence{Say::requestForwarded, RAFTARIUM_TEXT("Feed", "{0} forwards a request to {1}: {2}"), 3, Tone::quiet},
     Sentence{Say::requestAnswered, RAFTARIUM_TEXT("Feed", "{0} responds to {1} at revision {2}"), 3, Tone::quiet},
     Sentence{Say::requestFailed, RAFTARIUM_TEXT("Feed", "Request to {0} failed ({1}): {2}"), 3},
+    Sentence{Say::requestInDoubt, RAFTARIUM_TEXT("Feed", "A request to {0} timed out ({1}), so its outcome is unknown"),
+             2},
 
     Sentence{Say::eventsLost,
              RAFTARIUM_TEXT("Feed",

@@ -113,6 +113,7 @@ enum class Say : std::uint8_t {
     requestForwarded,
     requestAnswered,
     requestFailed,
+    requestInDoubt,
     eventsLost,
     eventsSampled,
     actionTaken,

@@ -138,6 +138,8 @@ QStringList verdict(const ClusterState& state) {
     QStringList sentences;
     if (leader != 0)
         sentences << withLeader(state, leader, causes);
+    else if (quorum.empty() && networkFaults(state).isEmpty())
+        sentences << QCoreApplication::translate("StateCaption", "No majority is available: %1.").arg(causes);
     else if (quorum.empty())
         sentences << QCoreApplication::translate("StateCaption", "No side has a majority: %1.").arg(causes);
     else if (causes.isEmpty())

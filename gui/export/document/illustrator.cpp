@@ -102,9 +102,11 @@ observe::TimeNs Illustrator::settledTime(const page::Section& section) {
     if (view.view != observe::kViewNames.front() || page::hasRingLook(view, observe::kLookPaused)) return atNs;
     const observe::TimeNs limitNs =
         nextActionOrRoleChange(m_session.timeline(), atNs, std::min(endNs, atNs + kMaxSettleNs));
-    for (observe::TimeNs time = atNs; time < limitNs; time += kSettleStepNs)
+    // An event's caption has the time of the first node's report, but a partition reaches the nodes one by one.
+    const observe::TimeNs firstNs = m_content.captions.empty() ? std::min(atNs + 4 * kSettleStepNs, endNs) : atNs;
+    for (observe::TimeNs time = firstNs; time < limitNs; time += kSettleStepNs)
         if (!hasMessageInFlight(history, time)) return time;
-    return atNs;
+    return firstNs;
 }
 
 const ShapeList& Illustrator::draw(const page::Section& section, QSizeF size) {
