@@ -9,6 +9,8 @@
 #include "tests/gui/mouse_user.h"
 #include "tests/runner/test_class.h"
 
+#include <QSignalSpy>
+
 #define AWAIT(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, gui::kWithinMs)
 #define AWAIT_CARD(name, text) \
     QTRY_VERIFY2_WITH_TIMEOUT(user.card(name).contains(text), qPrintable(user.card(name)), gui::kWithinMs / 2)
@@ -93,7 +95,7 @@ private slots:
         AWAIT_CARD("Carol", "read x | waiting | " + follower);
         QVERIFY(user.gestures() <= kMaxGestures);
         VERIFY_LAYOUT("stale");
-        AWAIT_CARD("Carol", "no answer | timed out");
+        AWAIT_CARD("Carol", "no response | timed out");
 
         user.drag(user.clientAt(2), user.nodeAt(workingLeader(user)));
         AWAIT_CARD("Carol", "read x | x = 2 | revision");
@@ -168,6 +170,12 @@ private slots:
         VERIFY_LAYOUT("offer");
         QVERIFY(user.click("Start a watch"));
         AWAIT(user.control("Start a watch") == nullptr && user.session().view().clients.size() == 1);
+
+        // A fifth request does not replace the watcher.
+        const QSignalSpy notices(user.session().actions(), &gui::Actions::toast);
+        for (int i = 0; i < 4; ++i) user.session().clients()->send(gui::StageClients::Write);
+        QVERIFY(notices.last().first().toString().startsWith("Nothing was sent"));
+        AWAIT(user.session().view().clients.front().count == 3);
     }
 
     // Real writes are the judge: one succeeds if the caption names a leader, and none does if it denies a majority.

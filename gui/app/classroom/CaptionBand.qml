@@ -41,7 +41,7 @@ CaptionFrame {
     Notice {
         id: notice
         anchors { right: parent.right; top: parent.top; bottom: parent.bottom; margins: Theme.gap }
-        width: root.wide ? 400 * Theme.u : root.width
+        width: root.wide ? 400 * Theme.u : root.width - 2 * Theme.gap
         session: root.session
     }
 }

@@ -12,6 +12,7 @@ Row {
 
     required property Session session
     property bool partitioning: false  // the next drag draws a partition
+    property string shownNode  // if the view shows a single node, reads and watches go there
     property bool narrow: false
     signal partitioningRequested(bool on)
     readonly property StageClients clients: session.clients
@@ -47,16 +48,16 @@ Row {
             small: root.narrow
             letters: Theme.bodySize
             text: qsTr("Read")
-            hint: qsTr("Read %1 from the leader, or repeat the last read (Shift+R)").arg(root.clients.key)
-            onClicked: root.clients.send(StageClients.Read)
+            hint: qsTr("Read %1 (Shift+R). To choose the node, use its menu.").arg(root.clients.key)
+            onClicked: root.clients.send(StageClients.Read, root.shownNode)
         }
         PushButton {
             objectName: "barWatch"
             small: root.narrow
             letters: Theme.bodySize
             text: qsTr("Watch")
-            hint: qsTr("Watch %1 on a follower (Shift+T)").arg(root.clients.key)
-            onClicked: root.clients.send(StageClients.Watch)
+            hint: qsTr("Watch %1 (Shift+T). To choose the node, use its menu.").arg(root.clients.key)
+            onClicked: root.clients.send(StageClients.Watch, root.shownNode)
         }
     }
     PushButton {

@@ -103,6 +103,7 @@ Item {
         x: Theme.gapLarge
         y: root.height - height - Theme.gap
         session: root.session
+        shownNode: root.showsStorage ? root.session.roster.selected : ""
         narrow: root.width < 680 * Theme.u
         partitioning: root.partitionTool
         onPartitioningRequested: on => {

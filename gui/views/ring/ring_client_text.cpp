@@ -3,6 +3,7 @@
 
 #include "gui/views/ring/ring_client_text.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/telemetry/compare_failed.h"
@@ -28,7 +29,12 @@ QString keysText(const observe::BasicOperation& operation) {
 }
 
 QString resultText(const observe::BasicOperation& result) {
-    if (result.kind == OperationKind::put) return QString::fromStdString(assignmentText(result));
+    if (result.kind == OperationKind::put) {
+        constexpr std::size_t kMaxKeyLength = 18;  // leaves room for the value
+        observe::BasicOperation shortened = result;
+        if (result.key.size() > kMaxKeyLength) shortened.key = base::byteTextEnds(result.key, kMaxKeyLength);
+        return QString::fromStdString(assignmentText(shortened));
+    }
     return QCoreApplication::translate("Ring", "%1 deleted").arg(keysText(result));
 }
 
@@ -159,7 +165,7 @@ ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) 
         return {cause, QCoreApplication::translate("Ring", "retrying %1").arg(nodeName(state, client.node)),
                 ClientTone::doubtful};
     if (client.verb == ClientVerb::read || client.verb == ClientVerb::backup)
-        return {QCoreApplication::translate("Ring", "no answer"), cause, ClientTone::bad};
+        return {QCoreApplication::translate("Ring", "no response"), cause, ClientTone::bad};
     if (client.findings.fate == observe::EntryFate::committed)
         return {QCoreApplication::translate("Ring", "committed after all"), cause, ClientTone::good};
     return {QCoreApplication::translate("Ring", "outcome unknown"), cause, ClientTone::doubtful};
@@ -193,6 +199,10 @@ QString clientRequestText(const observe::ClientStatus& client) {
 
 ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::ClusterState& state) {
     using observe::ClientPhase;
+    // The stream stays open on a node that is cut off, but no events come.
+    if (client.verb == observe::ClientVerb::watch && client.phase == ClientPhase::answered)
+        if (const QString problem = client_text::quorumProblem(state, client.node); !problem.isEmpty())
+            return {client_text::watchResult(client).text, problem, ClientTone::doubtful};
     if (client.phase == ClientPhase::answered) return client_text::response(client);
     if (client.findings.fate == observe::EntryFate::overwritten)
         return {QCoreApplication::translate("Ring", "overwritten"),

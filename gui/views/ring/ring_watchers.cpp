@@ -4,6 +4,7 @@
 #include "gui/views/ring/ring_watchers.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/observe/client_watchers.h"
 #include "cluster/observe/store_events.h"
 #include "cluster/telemetry/app_watch.h"
 #include "cluster/telemetry/operation_text.h"
@@ -144,26 +145,6 @@ private:
 }  // namespace ring_watchers
 
 bool enlargesWatchers(const ViewInput& input) { return input.options.accent == "watchers" && !isNarrow(input); }
-
-const observe::Watcher* watcherOf(const observe::ClusterState& state, const observe::ClientStatus& client) {
-    const auto hasKeys = [&client](const auto& other) {
-        return other.key == client.operation.key && other.rangeEnd == client.operation.rangeEnd;
-    };
-    const auto isEqualWatch = [&](const observe::ClientStatus& other) {
-        return other.verb == observe::ClientVerb::watch && other.phase == observe::ClientPhase::answered &&
-               other.node == client.node && hasKeys(other.operation);
-    };
-    if (!isEqualWatch(client)) return nullptr;
-    auto earlier = std::count_if(state.clients.begin(), state.clients.end(), [&](const observe::ClientStatus& other) {
-        return isEqualWatch(other) && other.sentNs < client.sentNs;
-    });
-    const observe::Watcher* found = nullptr;
-    ring_watchers::visitWatchers(state.node(client.node), [&](const observe::Watcher& watcher) {
-        if (hasKeys(watcher) && earlier-- == 0) found = &watcher;
-        return found == nullptr;
-    });
-    return found;
-}
 
 std::string watchedKeysText(const std::string& key, const std::string& rangeEnd) {
     std::string text = base::byteTextEnds(key, ring_watchers::kPreviewBytes);

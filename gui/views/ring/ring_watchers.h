@@ -34,9 +34,6 @@ struct RingWatchClient {
 // True if the caption is about the watchers. They are then enlarged, and named clients get an icon instead of a card.
 bool enlargesWatchers(const ViewInput& input);
 
-// Returns the node's watcher for one of the state's named clients, or null. Equal watches are paired in order.
-const observe::Watcher* watcherOf(const observe::ClusterState& state, const observe::ClientStatus& client);
-
 // Returns "x" for a key, "x*" for a prefix and "[a, c)" for any other range.
 std::string watchedKeysText(const std::string& key, const std::string& rangeEnd);
 

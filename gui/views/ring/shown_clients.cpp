@@ -3,6 +3,7 @@
 
 #include "gui/views/ring/shown_clients.h"
 
+#include "cluster/observe/client_watchers.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/ring/ring_watchers.h"

@@ -42,7 +42,7 @@ QSizeF capsuleSize(const StageLayout& layout, const QString& label, bool waiting
 
 QString capsuleLabel(const StageFrame& frame, const observe::Message& message) {
     constexpr qreal kMaxWidthEm = 9;
-    const QString label = frame.looks.values ? valueOf(*frame.state, message) : QString();
+    const QString label = frame.looks.values && !frame.crowded ? valueOf(*frame.state, message) : QString();
     return textWidthInEm(label) <= kMaxWidthEm ? label : QString();
 }
 

@@ -128,6 +128,10 @@ void StageFrame::takeFlights(const observe::History& history) {
                     one.message.kind == observe::MessageKind::heartbeatAck);
         });
     lineUpHeld();
+    crowded = std::count_if(flights.begin(), flights.end(), [](const observe::Flight& flight) {
+                  return flight.message.kind == observe::MessageKind::append && flight.message.entryCount > 0 &&
+                         flight.heldNs == 0;
+              }) > 4 * std::ssize(ids);
     const auto latency = medianLatency(flights);
     typicalFlightNs = latency ? *latency : typicalFlightAt(history, now);
 }

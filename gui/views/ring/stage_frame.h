@@ -71,6 +71,7 @@ struct StageFrame {
     const StageLayout* layout = nullptr;
     const Palette* palette = nullptr;
     observe::TimeNs typicalFlightNs = 1'000'000;
+    bool crowded = false;  // so many writes are in flight that their labels would pile up
     bool reducedMotion = false;
     bool canAct = true;       // on the cluster; not on a recording
     int bodySize = 15;        // of texts

@@ -66,6 +66,7 @@ QString valueCellLabel(const observe::LogEntry& entry, const StageLayout& layout
     if (QString write = valueLabel(*entry.operation); fits(write)) return write;
     if (entry.operation->kind == telemetry::OperationKind::put)
         if (QString key = QString::fromStdString(keyRangeText(*entry.operation)); fits(key)) return key;
+    if (changesKeys(entry.operation->kind)) return QCoreApplication::translate("Ring", "write");
     return QCoreApplication::translate("StageModel", "term %1").arg(entry.term);
 }
 
@@ -151,8 +152,11 @@ std::vector<ValueCell> withOverwritten(std::vector<ValueCell> cells, const obser
     const auto isNewer = [&entry](const ValueCell& cell) { return cell.last >= entry.index && cell.first > 1; };
     cells.insert(std::find_if(cells.begin(), cells.end(), isNewer),
                  {.first = entry.index, .last = entry.index, .width = width, .overwritten = true});
-    for (lineUpCells(cells, layout); cells.size() > 1 && cells.front().unused < 0; lineUpCells(cells, layout))
-        cells.erase(cells.begin() + (cells.front().overwritten ? 1 : 0));
+    // The leading "…" takes in the cells that give way, or the log would seem to have lost them.
+    for (lineUpCells(cells, layout); cells.size() > 2 && cells.front().unused < 0; lineUpCells(cells, layout)) {
+        if (!cells[1].overwritten && cells.front().folded) cells.front().last = cells[1].last;
+        cells.erase(cells.begin() + (cells[1].overwritten ? 2 : 1));
+    }
     return cells;
 }
 

@@ -39,7 +39,7 @@ QString valueOf(const observe::LogView& log);
 // Returns the label of the last write in an append message, looked up in the sender's log.
 QString valueOf(const observe::ClusterState& state, const observe::Message& message);
 
-// What a cell says: the write, or its key if that is too long, or else the entry's term.
+// What a cell says: the write, or less of it if that is too long. Any other entry shows its term.
 QString valueCellLabel(const observe::LogEntry& entry, const StageLayout& layout);
 Lettering valueCellLettering(const StageLayout& layout);
 

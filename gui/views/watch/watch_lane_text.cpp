@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file writes the text of a lane: its names, how far behind it is, and what its client last received.
+#include "cluster/observe/client_watchers.h"
 #include "cluster/observe/storage/storage_names.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/watch/watch_scene.h"
@@ -121,6 +122,10 @@ void describeLane(const ViewInput& input, const Scene& scene, Lane& lane) {
     lane.kind = watcherKindLabel(*lane.watcher);
     lane.keys = watchedKeysLabel(*lane.watcher, scene.keyEm - 1);
     lane.client = clientLabel(lane.name.client);
+    for (const observe::ClientStatus& client : input.state->clients) {
+        const observe::Watcher* own = client.node == scene.node->id ? watcherOf(*input.state, client) : nullptr;
+        if (own != nullptr && own->stream == lane.watcher->stream) lane.client = nameLabel(client.name);
+    }
     lane.flag = numberLabel(lane.cursor);
     lane.note = proseLabel(laneNote(scene, lane));
     if (lane.queueFull)

@@ -90,24 +90,28 @@ std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& 
     return request;
 }
 
-// A client whose card shows a fault stays, so that it can be compared with the next request.
+// A client whose card shows a fault stays, so that it can be compared with the next request. Returns an empty
+// string if all clients are waiting or watching.
 QString StageClients::chooseClient(const Request& request, bool mayMove) const {
     const auto& shown = m_history->live().clients;
     for (const observe::ClientStatus& status : shown) {
         const auto previous = nextRequestOf(QString::fromStdString(status.name));
         if (!previous || previous->kind != request.kind || m_inFlight.contains(previous->client)) continue;
+        const bool inDoubt = status.isUnanswered() && status.findings.fate != observe::EntryFate::committed &&
+                             status.findings.fate != observe::EntryFate::overwritten;
         const bool sameNode = previous->node == request.node;
-        if (request.kind == Write ? !status.isUnanswered() && (sameNode || mayMove)
-                                  : sameNode && previous->key == request.key)
+        if (request.kind == Write ? !inDoubt && (sameNode || mayMove) : sameNode && previous->key == request.key)
             return previous->client;
     }
     const auto importance = [&](const char* name) {
         const auto status = std::ranges::find(shown, name, &observe::ClientStatus::name);
         const bool isShown = status != shown.end();
-        return std::tuple(m_inFlight.contains(QLatin1String(name)),
-                          isShown && status->verb == observe::ClientVerb::watch, isShown ? status->changedNs : 0);
+        const bool busy = m_inFlight.contains(QLatin1String(name)) ||
+                          (isShown && status->verb == observe::ClientVerb::watch && status->error.empty());
+        return std::pair(busy, isShown ? status->changedNs : 0);
     };
-    return QLatin1String(std::ranges::min(std::span(control::kClientNames).first(kMaxStageClients), {}, importance));
+    const char* const name = std::ranges::min(std::span(control::kClientNames).first(kMaxStageClients), {}, importance);
+    return importance(name).first ? QString() : QString::fromLatin1(name);
 }
 
 void StageClients::send(Kind kind, const QString& node) {
@@ -119,6 +123,10 @@ void StageClients::send(Kind kind, const QString& node) {
         request.kind = m_lastRead->kind;
     }
     request.client = chooseClient(request, node.isEmpty());
+    if (request.client.isEmpty())
+        return m_actions.say(
+            tr("Nothing was sent, because all four clients are waiting or watching. Click one to remove it."), {},
+            true);
     submit(request);
 }
 
