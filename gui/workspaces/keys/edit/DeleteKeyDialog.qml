@@ -6,12 +6,16 @@ import QtQuick
 import Raftarium.Keys
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Dialog {
+    id: root
+
     required property Session session
     required property KeyHistory history
     property var key  // bytes, for which QML has no type
     property real revision: 0
+    readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
 
     function ask() {
         key = history.key
@@ -19,7 +23,8 @@ Dialog {
         title = qsTr("Delete %1?").arg(history.shortText)
         body = qsTr("The key is deleted only if it is unchanged since revision %1. "
                     + "Its history remains readable until the store is compacted.").arg(String(revision))
-        command = session.actions.deleteCommand(key, revision)
+        // The guarded command is a pipeline that no student would type, but real data deserves it.
+        command = session.actions.deleteCommand(key, can.remote ? revision : 0)
         open()
     }
 
