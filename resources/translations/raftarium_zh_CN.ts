@@ -78,16 +78,8 @@
         <translation>读取</translation>
     </message>
     <message>
-        <source>Read %1 from the leader, or repeat the last read (Shift+R)</source>
-        <translation>从领导者读取 %1，或重复上一次读取（Shift+R）</translation>
-    </message>
-    <message>
         <source>Watch</source>
         <translation>监听</translation>
-    </message>
-    <message>
-        <source>Watch %1 on a follower (Shift+T)</source>
-        <translation>在一个跟随者上监听 %1（Shift+T）</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -112,6 +104,14 @@
     <message>
         <source>Remove all network and disk faults</source>
         <translation>清除所有网络和磁盘故障</translation>
+    </message>
+    <message>
+        <source>Read %1 (Shift+R). To choose the node, use its menu.</source>
+        <translation>读取 %1（Shift+R）。要指定节点，请使用节点的菜单。</translation>
+    </message>
+    <message>
+        <source>Watch %1 (Shift+T). To choose the node, use its menu.</source>
+        <translation>监听 %1（Shift+T）。要指定节点，请使用节点的菜单。</translation>
     </message>
 </context>
 <context>
@@ -4329,6 +4329,10 @@
     <message>
         <source>{0} responds again</source>
         <translation>{0} 恢复响应</translation>
+    </message>
+    <message>
+        <source>A request to {0} timed out ({1}), so its outcome is unknown</source>
+        <translation>发给 {0} 的请求超时（{1}），结果未知</translation>
     </message>
 </context>
 <context>
@@ -11671,10 +11675,6 @@
         <translation>正在重连 %1</translation>
     </message>
     <message>
-        <source>no answer</source>
-        <translation>没有响应</translation>
-    </message>
-    <message>
         <source>committed after all</source>
         <translation>最终已提交</translation>
     </message>
@@ -11757,6 +11757,14 @@
     <message>
         <source>Other clients</source>
         <translation>其他客户端</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>没有响应</translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation>写入</translation>
     </message>
 </context>
 <context>
@@ -13513,6 +13521,10 @@
     <message>
         <source>Writes are rejected because of a CORRUPT alarm for %1.</source>
         <translation>%1 有 CORRUPT 告警，写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>No majority is available: %1.</source>
+        <translation>凑不齐多数派：%1。</translation>
     </message>
 </context>
 <context>
@@ -18469,6 +18481,10 @@
     <message>
         <source>This connection is read-only. You can allow writes from the menu.</source>
         <translation>此连接是只读的。可以在菜单中允许写入。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because all four clients are waiting or watching. Click one to remove it.</source>
+        <translation>四个客户端都在等待或监听，所以没有发送请求。点击其中一个即可移除。</translation>
     </message>
 </context>
 <context>
