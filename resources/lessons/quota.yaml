@@ -40,7 +40,7 @@ steps:
       en: "Free up space. Delete the more/ folder in the “Keys” tab, then compact and defragment in the “Storage” tab."
       zh_CN: "腾出空间：先在“键”标签页中删除 more/ 文件夹，再到“空间”标签页压缩并整理碎片。"
     hints:
-      - {when: "keys(n1) < 50", en: "You also deleted keys under data/, which we still need. Choose “Show me” to write them again and free up the space.", zh_CN: "data/ 下的键还有用，却也被删除了。请选择“演示给我看”，重新写入它们并腾出空间。"}
+      - {when: "db_used(n1) <= 1000000", en: "You also deleted keys under data/, which we still need. Choose “Show me” to write them again and free up the space.", zh_CN: "data/ 下的键还有用，却也被删除了。请选择“演示给我看”，重新写入它们并腾出空间。"}
       - {when: "alarms == 0", en: "You disarmed the alarm too early, and the lesson still needs it. Choose “Show me” to raise it again and free up the space.", zh_CN: "告警解除得太早了，本课还要用到它。请选择“演示给我看”，重新触发告警并腾出空间。"}
       - {en: "The pages are free, but the file is still large. In the “Storage” tab, click n1 under “Defragment one node at a time”.", zh_CN: "页已经空出来了，但文件还是很大。请在“空间”标签页中点击“逐个节点整理碎片”下面的 n1。", when: "db_used(n1) < 2097152"}
       - {en: "Deleted keys take up space until you compact. In the “Storage” tab, choose “Compact…”.", zh_CN: "删除的键在压缩之前仍然占用空间。请在“空间”标签页中选择“压缩…”。", when: "keys_under(n1, 'more/') == 0"}
@@ -55,7 +55,7 @@ steps:
       - ["delete-keys 'data/*'", "compact", "defragment n1"]
       - ["delete-keys 'more/*'", "compact", "disarm", "defragment n1"]
       - ["delete-keys 'data/*'", "delete-keys 'more/*'", "compact", "defragment n1"]
-    wait: "alarms == 1 and keys(n1) >= 50 and purged(n1) > mark and db_size(n1) < 2097152"
+    wait: "alarms == 1 and db_used(n1) > 1000000 and purged(n1) > mark and db_size(n1) < 2097152"
     show: {tab: "keys", layers: ["size"], accent: "size"}
   - say:
       en: "Compaction freed the pages of the deleted keys, and defragmentation shrank the file. It’s now far below the quota."
