@@ -20,10 +20,10 @@ void encodeClient(const ClientStatus& client, ClientRecord& out) {
     out.set_node_id(client.node);
     out.set_sent_ns(client.sentNs);
     out.set_changed_ns(client.changedNs);
-    out.set_verb(static_cast<ClientRecord::Verb>(client.verb));
+    out.set_verb(toProto(client.verb));
     toProto(client.operation, *out.mutable_operation());
     out.set_serializable(client.serializable);
-    out.set_phase(static_cast<ClientRecord::Phase>(client.phase));
+    out.set_phase(toProto(client.phase));
     out.set_revision(client.revision);
     for (const BasicOperation& result : client.results) toProto(Operation(result), *out.add_results());
     out.set_count(client.count);
@@ -32,7 +32,7 @@ void encodeClient(const ClientStatus& client, ClientRecord& out) {
     out.set_entry_index(client.findings.entryIndex);
     out.set_entry_term(client.findings.entryTerm);
     out.set_appended_by(client.findings.appendedBy);
-    out.set_fate(static_cast<ClientRecord::EntryFate>(client.findings.fate));
+    out.set_fate(toProto(client.findings.fate));
     out.set_key_revision(client.findings.keyRevision);
 }
 
@@ -43,20 +43,17 @@ ClientStatus decodeClient(const ClientRecord& in) {
     client.node = in.node_id();
     client.sentNs = in.sent_ns();
     client.changedNs = in.changed_ns();
-    if (ClientRecord::Verb_IsValid(in.verb())) client.verb = static_cast<ClientVerb>(in.verb());
+    client.verb = fromProto(in.verb(), ClientVerb::other);
     client.operation = fromProto(in.operation(), {});
     client.serializable = in.serializable();
-    client.phase = ClientRecord::Phase_IsValid(in.phase()) ? static_cast<ClientPhase>(in.phase()) : ClientPhase::gone;
+    client.phase = fromProto(in.phase(), ClientPhase::gone);
     client.revision = in.revision();
     for (const v1::Operation& result : in.results()) client.results.push_back(fromProto(result, {}));
     client.count = in.count();
     client.error = in.error();
-    client.findings = {in.request_id(),
-                       in.entry_index(),
-                       in.entry_term(),
-                       in.appended_by(),
-                       ClientRecord::EntryFate_IsValid(in.fate()) ? static_cast<EntryFate>(in.fate()) : EntryFate::open,
-                       in.key_revision()};
+    client.findings = {
+        in.request_id(),  in.entry_index(), in.entry_term(), in.appended_by(), fromProto(in.fate(), EntryFate::open),
+        in.key_revision()};
     return client;
 }
 
