@@ -45,6 +45,7 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     caption.text = m_text;
     caption.lesson = run.lesson().name;
     caption.title = run.lesson().title;
+    caption.announces = run.isAnnouncing();
     caption.view = viewWithLook(run);
     if (!told) caption.view.pendingRequest.clear();  // it belongs to the caption that has the question
     if (const Answer* mark = run.currentAnswer(); mark != nullptr && told) {

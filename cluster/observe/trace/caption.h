@@ -28,6 +28,7 @@ struct Caption {
     std::vector<Said> choices;
     std::uint32_t right = 0;  // the choice that was right, from 1; 0: not known
     ViewChoice view{};
+    bool announces = false;  // the text describes what happens between this caption and the next
     friend bool operator==(const Caption&, const Caption&) = default;
 };
 

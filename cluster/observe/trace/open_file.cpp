@@ -41,6 +41,7 @@ Caption captionOf(const pb::Caption& in) {
     for (const pb::Said& choice : in.choices()) out.choices.push_back(saidOf(choice));
     out.right = in.right() <= out.choices.size() ? in.right() : 0;
     out.view = viewChoiceOf(in.view());
+    out.announces = in.announces();
     return out;
 }
 

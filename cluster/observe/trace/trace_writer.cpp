@@ -72,6 +72,7 @@ public:
         say(caption.question, *out.mutable_question());
         for (const Said& choice : caption.choices) say(choice, *out.add_choices());
         out.set_right(caption.right);
+        out.set_announces(caption.announces);
         if (caption.view != ViewChoice()) encodeViewChoice(caption.view, *out.mutable_view());
         return add(record);
     }

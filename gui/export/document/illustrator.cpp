@@ -99,6 +99,7 @@ observe::TimeNs Illustrator::settledTime(const page::Section& section) {
     const observe::TimeNs endNs =
         section.endNs == 0 ? history.endNs() : std::clamp(section.endNs - kJustBeforeNs, atNs, history.endNs());
     if (page::hasRingLook(view, observe::kLookSheet)) return endNs;
+    if (section.caption.announces && view.view != observe::kViewNames.front()) return endNs;
     if (view.view != observe::kViewNames.front() || page::hasRingLook(view, observe::kLookPaused)) return atNs;
     const observe::TimeNs limitNs =
         nextActionOrRoleChange(m_session.timeline(), atNs, std::min(endNs, atNs + kMaxSettleNs));
