@@ -48,8 +48,8 @@ steps:
       zh_CN: "唤醒 {boss}，不杀死任何节点，让它重新当上领导者。"
     hints:
       - {when: "stopped > 0", en: "A node has been killed. Choose “Start” from its menu, then continue.", zh_CN: "有节点被杀死了：在它的菜单里选择“启动”，再继续。"}
-      - {when: "process(boss) == 'running' and leader != boss", en: "{boss} is back as a follower. Now choose “Transfer leadership” from its menu.", zh_CN: "{boss} 回来了，现在是跟随者。接着在它的菜单里选择“把领导权移交给它”。"}
-      - {en: "In {boss}’s menu, choose “Resume” and then “Transfer leadership”.", zh_CN: "先“继续”，再“把领导权移交给它”，都在 {boss} 的菜单里。"}
+      - {when: "process(boss) == 'running' and leader != boss", en: "{boss} is back as a follower. Now choose “More” → “Transfer leadership” from its menu.", zh_CN: "{boss} 回来了，现在是跟随者。接着在它的菜单里选择“更多”→“把领导权移交给它”。"}
+      - {en: "In {boss}’s menu, choose “Resume” and then “More” → “Transfer leadership”.", zh_CN: "先“继续”，再“更多”→“把领导权移交给它”，都在 {boss} 的菜单里。"}
     solution: ["resume {boss}", "transfer {boss}"]
     mistakes:
       - ["resume {boss}", {until: "running == 3 and calm"}]
