@@ -46,6 +46,16 @@ std::vector<EventKind> storageEventsAfter(const KeyChanged& change, bool isFirst
     return kinds;
 }
 
+ClientStatus timedOutWrite(NodeId node) {
+    ClientStatus client;
+    client.name = "Alice";
+    client.node = node;
+    client.verb = ClientVerb::write;
+    client.operation = Operation({.kind = OperationKind::put, .valueSize = 1, .key = "x", .value = "1"});
+    client.phase = ClientPhase::timedOut;
+    return client;
+}
+
 std::vector<Event> eventsWithStorage() {
     std::vector<Event> events;
     std::map<NodeId, std::uint64_t> changes, added;
@@ -55,6 +65,7 @@ std::vector<Event> eventsWithStorage() {
         if (event.sequence != 0) event.sequence += added[event.node];
         event.cause = {};
         events.push_back(event);
+        if (events.size() == 1) events.push_back({event.atNs, 0, 0, Shared<ClientStatus>(timedOutWrite(event.node))});
         if (const auto* change = std::get_if<KeyChanged>(&event.kind))
             for (EventKind& kind : storageEventsAfter(*change, changes[event.node]++ == 0)) {
                 events.push_back({event.atNs, event.node, events.back().sequence + 1, std::move(kind)});
@@ -136,6 +147,7 @@ private slots:
         const QByteArrayList native = test::nativeAnswers(recording(), m_beginNs, queries);
         QCOMPARE(results.size(), expressions.size());
         QCOMPARE(native.size(), expressions.size());
+        QVERIFY(results[0].toString().contains(R"("Alice","write x = 1","outcome unknown")"));
         for (qsizetype i = 0; i < native.size(); ++i) {
             const QJsonArray expected = QJsonDocument::fromJson(native[i]).array();
             const QJsonArray actual = QJsonDocument::fromJson(results[i].toString().toUtf8()).array();
