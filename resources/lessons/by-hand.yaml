@@ -8,7 +8,7 @@ cluster: {nodes: 3}
 engine: raftarium  # no proxy sees the vote requests that a lone etcd member sends to stopped ones
 steps:
   - wait: "running == 3"
-  - do: ["kill n1", "kill n2", "kill n3", "wipe '*'"]
+  - do: ["stop n1", "stop n2", "stop n3", "wipe '*'"]
     wait: "stopped == 3"
     say:
       en: "We have three machines with empty disks. Each member gets its own --name, and a --data-dir for its log and store."

@@ -58,8 +58,8 @@ steps:
   - ask: {en: "An entry from an earlier term is on three of five disks. Can the leader consider it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
     choices:
       - {en: "Yes, three is a majority.", zh_CN: "能，三个就是多数派。"}
-      - {en: "Not yet. A node with a newer last entry could win and overwrite it.", zh_CN: "还不行：日志末尾任期更高的节点仍可能当选，把它覆盖掉。", right: true}
-      - {en: "No, entries from earlier terms are always dropped.", zh_CN: "不能，更早任期的条目一律丢弃。"}
+      - {en: "Not yet. It could still be overwritten.", zh_CN: "还不能，它仍可能被覆盖。", right: true}
+      - {en: "No, old entries are always dropped.", zh_CN: "不能，旧条目一律丢弃。"}
     # Write a key so that the Rules tab shows the rule being used.
     do: ["put y 1"]
     wait: "calm"

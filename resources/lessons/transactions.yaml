@@ -9,6 +9,7 @@ looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {disc: "term"}
   - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。Alice 和 Bob 都去查看余票。"}
     do: ["put tickets 10", "at {leader} get tickets --client Alice as alice", "at {leader} get tickets --client Bob as bob"]
     wait: "alice == '10' and bob == '10'"
