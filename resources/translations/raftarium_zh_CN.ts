@@ -11743,14 +11743,6 @@
         <translation>客户端</translation>
     </message>
     <message>
-        <source>%1+ failed</source>
-        <translation>%1+ 个失败</translation>
-    </message>
-    <message>
-        <source>%1+ done</source>
-        <translation>%1+ 个完成</translation>
-    </message>
-    <message>
         <source>%1+ waiting</source>
         <translation>%1+ 个等待中</translation>
     </message>
@@ -11765,6 +11757,22 @@
     <message>
         <source>write</source>
         <translation>写入</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>落后 %1 条</translation>
+    </message>
+    <message>
+        <source>%1+ got no response</source>
+        <translation>%1+ 个没有响应</translation>
+    </message>
+    <message>
+        <source>%1+ rejected</source>
+        <translation>%1+ 个被拒绝</translation>
+    </message>
+    <message>
+        <source>%1+ just done</source>
+        <translation>%1+ 个刚完成</translation>
     </message>
 </context>
 <context>
@@ -18485,6 +18493,10 @@
     <message>
         <source>Nothing was sent, because all four clients are waiting or watching. Click one to remove it.</source>
         <translation>四个客户端都在等待或监听，所以没有发送请求。点击其中一个即可移除。</translation>
+    </message>
+    <message>
+        <source>%1 was not written, because another program has changed it. Click the client to choose another key.</source>
+        <translation>%1 被其他程序修改过，所以没有写入。点击客户端可以换一个键。</translation>
     </message>
 </context>
 <context>

@@ -178,6 +178,9 @@ private:
             QVERIFY2(!succeeds(line), line);
         QVERIFY(succeeds("get k"));
         QVERIFY(!session.actions()->cluster()->apply(control::Put{"k", "x"}).ok());
+        const QSignalSpy notices(session.actions(), &Actions::toast);
+        session.clients()->send(gui::StageClients::Write);
+        QVERIFY(notices.last().front().toString().contains("read-only"));
         QCOMPARE(revision(), before);
 
         gui::RemoteAccess rights;
@@ -190,9 +193,12 @@ private:
         session.actions()->put(QStringLiteral("k"), QStringLiteral("demo"));  // Put in the controls
         QTRY_COMPARE_WITH_TIMEOUT(toasts.size(), 1, gui::kWithinMs);
         QVERIFY(toasts.front().front().toString().contains(QStringLiteral("already exists")));
+        QVERIFY(succeeds("put x real"));
+        session.clients()->send(gui::StageClients::Write);
+        QTRY_VERIFY_WITH_TIMEOUT(notices.last().front().toString().startsWith("x was not written"), gui::kWithinMs);
         rights.setWrites(false);
         QVERIFY(!succeeds("put k z"));
-        QCOMPARE(revision(), before + 2);
+        QCOMPARE(revision(), before + 3);
     }
 
     static void checkAccessBadge(Session& session) {

@@ -26,6 +26,7 @@ Row {
     }
 
     spacing: Theme.gapSmall
+    Keys.onReturnPressed: (root.Window.activeFocusItem as PushButton)?.clicked()
     Accessible.role: Accessible.ToolBar
     Accessible.name: qsTr("Actions")
 

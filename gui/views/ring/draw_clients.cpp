@@ -13,7 +13,7 @@
 namespace raftarium::gui {
 namespace client_cards {
 
-constexpr qreal kSidePadding = 0.5, kGap = 0.3, kMinWidth = 12, kMaxWidth = 24;
+constexpr qreal kSidePadding = 0.5, kGap = 0.3, kMinWidth = 12, kMaxBriefWidth = 17, kMaxWidth = 24;
 
 qreal emWidth(const QString& text, int weight = QFont::Normal) {
     return textWidth(text, {.color = {}, .pixels = 100, .weight = weight}) / 100;
@@ -89,6 +89,7 @@ ClientNeeds measureClient(const ShownClient& client) {
     ClientNeeds needs;
     needs.briefWidth = padded(std::max(heading, emWidth(client.outcome.text, QFont::Bold)));
     needs.fullWidth = std::max({needs.briefWidth, padded(emWidth(client.outcome.detail)), client_cards::kMinWidth});
+    needs.briefWidth = std::min(needs.briefWidth, client_cards::kMaxBriefWidth);
     return needs;
 }
 

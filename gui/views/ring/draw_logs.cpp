@@ -98,10 +98,26 @@ void drawOverwritten(ShapeList& shapes, const StageFrame& frame, const QRectF& r
                          {valueCellLabel(entry, *frame.layout), QStringLiteral("…")}, look, frame.bodySize);
 }
 
+// The empty cells understate the lag of a log that ends inside the folded cell.
+void drawLag(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node,
+             const std::vector<ValueCell>& cells) {
+    const auto isOverwritten = [](const ValueCell& cell) { return cell.overwritten; };
+    if (frame.looks.sheet || cells.size() < 2 || node.log.lastIndex >= cells.front().last ||
+        std::any_of(cells.begin(), cells.end(), isOverwritten))
+        return;
+    const QRectF empty = placeOf(cells[1], *frame.layout, place).united(placeOf(cells.back(), *frame.layout, place));
+    const QString count = QString::number(cells.back().last - node.log.lastIndex);
+    drawFirstFittingText(
+        shapes, empty, {QCoreApplication::translate("Ring", "%1 behind").arg(count), QStringLiteral("−") + count},
+        {.color = frame.palette->dim, .pixels = frame.bodySize, .halo = frame.palette->stage}, frame.bodySize);
+}
+
 void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node) {
     const Palette& p = *frame.palette;
     const bool down = isDown(&node);
-    for (const ValueCell& cell : frame.cellsOf(node)) {
+    const std::vector<ValueCell> cells = frame.cellsOf(node);
+    drawLag(shapes, frame, place, node, cells);
+    for (const ValueCell& cell : cells) {
         const QRectF rect = placeOf(cell, *frame.layout, place);
         if (cell.overwritten) {
             drawOverwritten(shapes, frame, rect, node.overwritten);

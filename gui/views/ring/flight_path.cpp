@@ -67,7 +67,7 @@ std::optional<FlightInstant> instantOf(const observe::Flight& flight, observe::T
                 instant.ending = static_cast<qreal>(now - flight.endNs) / 1e9;
                 break;
             }
-            const qreal reach = flight.droppedAtReceiver ? 0.97 : timing.breakShare;
+            const qreal reach = flight.droppedAtReceiver ? timing.receiverShare : timing.breakShare;
             const qreal way = told > expected * 0.3 ? told : expected * reach;
             instant.share = std::min(reach, reach * age / way);
             if (age >= way) instant.ending = (age - way) / 1e9;

@@ -25,6 +25,7 @@ struct FlightPath {
 struct FlightTiming {
     observe::TimeNs expectedNs = 0;  // how long such a message takes, for those whose end is not known
     qreal breakShare = 0.5;          // where on its way a lost one breaks
+    qreal receiverShare = 0.97;      // where one breaks that its receiver lost
     qreal holdShare = 0.34;          // where a held one waits
 };
 

@@ -60,14 +60,14 @@ public:
         for (const auto& [distance, card] : freeCards(size)) {
             if (distance >= bestCost) break;
             const QRectF inner = card.adjusted(m_em / 3, m_em / 3, -m_em / 3, -m_em / 3);
-            const auto consider = [&](QPointF bend, qreal restCost) {
+            const auto consider = [&, area = card](QPointF bend, qreal restCost) {
                 const QPointF start = nearestIn(inner, bend);
                 if (restCost + lengthOf(bend - start) / m_em >= bestCost) return;
                 if (bend != m_node && distanceToLine(m_node, start, bend) < m_layout.ringRadius + m_em / 3) return;
                 const qreal cost = restCost + lineCost(start, bend);
                 if (cost >= bestCost) return;
                 bestCost = cost;
-                best.card = card;
+                best.card = area;
                 best.line = bend == m_node ? std::vector{start, m_node} : std::vector{start, bend, m_node};
             };
             consider(m_node, 0);
@@ -157,6 +157,18 @@ Rating placeCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
     return rating;
 }
 
+// If not all cards fit, the newest request must not be the one that shrinks to an icon.
+void favorNewest(StageLayout& layout, std::span<const ClientNeeds> clients) {
+    for (std::size_t i = 1; i < clients.size(); ++i) {
+        if (!clients[i].isNewest || layout.clients[i].detail != CardDetail::icon) continue;
+        std::vector<ClientNeeds> reordered(clients.begin(), clients.end());
+        std::swap(reordered.front(), reordered[i]);
+        layout.clients.clear();
+        placeCards(layout, reordered);
+        std::swap(layout.clients.front(), layout.clients[i]);
+    }
+}
+
 }  // namespace layout_clients
 
 void addClientCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
@@ -201,7 +213,9 @@ StageLayout ClientLayout::arrange(std::span<const ClientNeeds> clients) {
                                                                     {0, 0, cards * (2 * kCardLine + 2) * whole.text}};
     for (const Margins& margins : choices) {
         StageLayout layout = ring(margins);
-        if (layout.places.empty()) continue;
+        const bool collapses = m_size.width() > m_size.height() &&
+                               layout.discRadius < std::min(0.7 * whole.discRadius, 18 * m_metrics.unit);
+        if (layout.places.empty() || collapses) continue;
         layout_clients::Rating other = layout_clients::placeCards(layout, clients);
         other.cost += kShrinkCost * (1 + std::max(0, std::min(whole.columns, 5) - layout.columns) * 2);
         if (layout.detail > std::max(whole.detail, NodeDetail::noRuler)) other.cost += kLostLogCost;
@@ -210,6 +224,7 @@ StageLayout ClientLayout::arrange(std::span<const ClientNeeds> clients) {
         rating = other;
         if (rating.satisfies) break;
     }
+    layout_clients::favorNewest(best, clients);
     return best;
 }
 

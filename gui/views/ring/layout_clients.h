@@ -20,7 +20,7 @@ struct ClientNeeds {
     std::size_t place = 0;  // of its node
     qreal fullWidth = 0, briefWidth = 0;
     CardDetail detail = CardDetail::full;  // the most that it has to show
-    bool mayShrinkRing = false;
+    bool mayShrinkRing = false, isNewest = false;
     friend bool operator==(const ClientNeeds&, const ClientNeeds&) = default;
 };
 

@@ -91,6 +91,9 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
             if (m_nodes[place].id == node) needs.place = place;
         if (looks.sheet || looks.scripted) needs.detail = CardDetail::brief;
         needs.mayShrinkRing = client.isNamed();
+        needs.isNewest = client.isNamed() &&
+                         std::none_of(input.state->clients.begin(), input.state->clients.end(),
+                                      [&client](const auto& other) { return other.sentNs > client.status.sentNs; });
     }
     return all;
 }

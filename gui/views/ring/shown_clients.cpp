@@ -106,23 +106,27 @@ ShownClient single(const ViewInput& input, const ClientStatus& status) {
 // The counts are lower bounds, because nodes sample their events and the state keeps only the latest requests.
 ShownClient combined(const ShownCalls& calls) {
     std::set<observe::NodeId> nodes;
-    int done = 0, waiting = 0, failed = 0;
+    int done = 0, waiting = 0, rejected = 0, unknown = 0;
     for (const observe::ClientCall* call : calls) {
         nodes.insert(call->node);
         const ClientPhase phase = phaseOf(*call);
-        ++(phase == ClientPhase::waiting ? waiting : phase == ClientPhase::answered ? done : failed);
+        ++(phase == ClientPhase::waiting    ? waiting
+           : phase == ClientPhase::answered ? done
+           : phase == ClientPhase::rejected ? rejected
+                                            : unknown);
     }
     QStringList counts;
-    if (failed > 0) counts.append(QCoreApplication::translate("Ring", "%1+ failed").arg(failed));
-    if (done > 0) counts.append(QCoreApplication::translate("Ring", "%1+ done").arg(done));
+    if (unknown > 0) counts.append(QCoreApplication::translate("Ring", "%1+ got no response").arg(unknown));
+    if (rejected > 0) counts.append(QCoreApplication::translate("Ring", "%1+ rejected").arg(rejected));
+    if (done > 0) counts.append(QCoreApplication::translate("Ring", "%1+ just done").arg(done));
     if (waiting > 0) counts.append(QCoreApplication::translate("Ring", "%1+ waiting").arg(waiting));
     ShownClient client;
     client.nodes.assign(nodes.begin(), nodes.end());
     client.name = QCoreApplication::translate("Ring", "Other clients");
     client.outcome = {counts.value(0), counts.value(1),
-                      failed > 0 ? ClientTone::bad
-                      : done > 0 ? ClientTone::good
-                                 : ClientTone::waiting};
+                      unknown + rejected > 0 ? ClientTone::bad
+                      : done > 0             ? ClientTone::good
+                                             : ClientTone::waiting};
     return client;
 }
 

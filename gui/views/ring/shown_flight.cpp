@@ -65,6 +65,7 @@ std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& fl
         if (flight.dropReason == DropReason::linkCut) timing.breakShare = kGateShare - 0.04;
         const std::array way{shown.path.from, shown.path.to};
         timing.breakShare = crossing(way, frame.walls, timing.breakShare);
+        timing.receiverShare = crossing(way, frame.walls, timing.receiverShare);
     }
     // An end is to be read, so it stays for a while; at fast paces there are too many for that.
     const double speed = std::min(1.0, frame.speed);

@@ -81,7 +81,9 @@ std::vector<StageNotes::Note> StageNotes::collect(const StageFrame& frame,
     std::size_t losses = 0;
     for (auto flight = frame.flights.rbegin(); flight != frame.flights.rend() && losses < kLossesMost; ++flight) {
         if (flight->end != observe::FlightEnd::dropped || flight->endNs > frame.now + 1'000'000'000) continue;
-        if (flight->dropReason == observe::DropReason::linkCut && !frame.walls.empty()) continue;  // the wall says it
+        const bool cut = flight->dropReason == observe::DropReason::linkCut ||
+                         isCut(*frame.state, flight->message.from, flight->message.to);
+        if (cut && !frame.walls.empty()) continue;  // the wall says it
         const auto shown = shownFlight(frame, *flight);
         if (!shown || shown->instant.ending < 0 || shown->lingerS < 0.9 * std::min(1.0, frame.speed)) continue;
         const int to = frame.placeOf(flight->message.to);

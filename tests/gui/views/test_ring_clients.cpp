@@ -98,7 +98,7 @@ private slots:
             ring.unnamedWrite(id, id % 10 == 0 ? "etcdserver: too many requests" : "");
         const QStringList texts = ring.texts();
         QCOMPARE(texts.count("Other clients"), 1);
-        QVERIFY(texts.contains("45+ done") && texts.contains("5+ failed") && !texts.contains("Client"));
+        QVERIFY(texts.contains("45+ just done") && texts.contains("5+ rejected") && !texts.contains("Client"));
     }
 };
 

@@ -200,16 +200,27 @@ void StageClients::submit(const Request& request) {
     if (!request.node.isEmpty()) m_actions.whenAllowed(commandOf(request), [this, request] { start(request); });
 }
 
+// The revision is 0 if the compare failed. The next write then succeeds only if the key has been deleted.
+void StageClients::rememberWrite(const QString& key, qint64 revision) {
+    m_writtenAt[key] = revision;
+    if (revision == 0)
+        m_actions.say(
+            tr("%1 was not written, because another program has changed it. Click the client to choose another key.")
+                .arg(key),
+            {}, true);
+}
+
 void StageClients::start(const Request& request) {
     cancel(request.client);
     const std::stop_token stop = m_inFlight[request.client].get_token();
     m_workers.start([this, request, stop, sent = build(request), clients = m_actions.namedClients()] {
         const auto response = clients->send(sent, kStageRequestTimeoutMs, stop);
-        QMetaObject::invokeMethod(this, [this, request, stop, revision = response ? response->revision : 0] {
-            if (stop.stop_requested()) return;
-            m_inFlight.erase(request.client);
-            if (request.kind == Write && revision > 0) m_writtenAt[request.key] = revision;
-        });
+        QMetaObject::invokeMethod(
+            this, [this, request, stop, answered = response.ok(), revision = response ? response->revision : 0] {
+                if (stop.stop_requested()) return;
+                m_inFlight.erase(request.client);
+                if (request.kind == Write && answered) rememberWrite(request.key, revision);
+            });
     });
     m_actions.say({}, commandOf(request), false);
     if (m_actions.both() && !m_mirror) {

@@ -74,6 +74,7 @@ private:
     control::ClientRequest build(const Request& request) const;
     void submit(const Request& request);
     void start(const Request& request);
+    void rememberWrite(const QString& key, qint64 revision);
     void cancel(const QString& client);
 
     Actions& m_actions;
