@@ -44,7 +44,7 @@ steps:
     do: ["kill {a}", "kill {b}"]
     wait: "stopped == 2 and roles('leader') == 0"
     hold: timers
-    show: {picture: "ring"}
+    show: {picture: "ring", select: "{boss}"}
     say:
       en: "{boss} can’t even remove the failed members, because that needs a quorum too."
       zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
@@ -75,6 +75,7 @@ steps:
       en: "Only the clients can replace what was lost. Write course/exam = May again in the “Keys” tab."
       zh_CN: "丢失的数据只能靠客户端补回。请在“键”标签页中重新写入 course/exam = May。"
     hints:
+      - {when: "exists(leader, 'course/exam')", en: "course/exam exists, but its value must be exactly May. Select the key and choose “Edit”.", zh_CN: "course/exam 已经存在，但它的值必须正好是 May。请选中这个键，选择“编辑”。"}
       - {en: "Choose “New key…”, and enter course/exam and May.", zh_CN: "选择“新建键…”，输入 course/exam 和 May。"}
     solution: ["put course/exam May"]
     mistakes:

@@ -73,6 +73,7 @@ steps:
       zh_CN: "重试一次：在“键”标签页中读取 tickets，用“编辑”把它减一。保存时会使用比较并交换。"
     hints:
       - {when: "revision > mark and not swapped(leader, 'tickets') and changed(leader, 'tickets') > mark", en: "A plain put could overwrite another sale. Use “Edit” to set tickets to 6, and then to 5.", zh_CN: "普通的写入可能覆盖别人卖出的票。请用“编辑”先把 tickets 改为 6，再改为 5。"}
+      - {when: "changed(leader, 'tickets') > mark", en: "Bob left 6 tickets, so your sale should leave 5.", zh_CN: "Bob 卖完还剩 6 张，所以你卖完应该剩 5 张。"}
       - {en: "Bob left 6 tickets. Select tickets, choose “Edit” and save 5.", zh_CN: "Bob 卖完还剩 6 张。选中 tickets，选择“编辑”，保存为 5。"}
     solution: ["at {leader} txn tickets=5 if tickets@{mod_revision(leader, 'tickets')} --client Alice as retried"]
     mistakes:

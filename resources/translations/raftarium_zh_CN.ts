@@ -11774,6 +11774,10 @@
         <source>%1+ just done</source>
         <translation>%1+ 个刚完成</translation>
     </message>
+    <message>
+        <source>before %1 went down</source>
+        <translation>在 %1 宕机之前</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>

@@ -98,8 +98,7 @@ observe::TimeNs Illustrator::settledTime(const page::Section& section) {
     const observe::TimeNs atNs = std::min(section.caption.atNs, history.endNs());
     const observe::TimeNs endNs =
         section.endNs == 0 ? history.endNs() : std::clamp(section.endNs - kJustBeforeNs, atNs, history.endNs());
-    if (page::hasRingLook(view, observe::kLookSheet)) return endNs;
-    if (section.caption.announces && view.view != observe::kViewNames.front()) return endNs;
+    if (page::hasRingLook(view, observe::kLookSheet) || section.caption.announces) return endNs;
     if (view.view != observe::kViewNames.front() || page::hasRingLook(view, observe::kLookPaused)) return atNs;
     const observe::TimeNs limitNs =
         nextActionOrRoleChange(m_session.timeline(), atNs, std::min(endNs, atNs + kMaxSettleNs));

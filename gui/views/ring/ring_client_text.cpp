@@ -203,7 +203,14 @@ ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::
     if (client.verb == observe::ClientVerb::watch && client.phase == ClientPhase::answered)
         if (const QString problem = client_text::quorumProblem(state, client.node); !problem.isEmpty())
             return {client_text::watchResult(client).text, problem, ClientTone::doubtful};
-    if (client.phase == ClientPhase::answered) return client_text::response(client);
+    if (client.phase == ClientPhase::answered) {
+        ClientOutcome outcome = client_text::response(client);
+        if (const observe::NodeState* node = state.node(client.node);
+            node != nullptr && node->process == observe::ProcessState::stopped)
+            outcome.detail = QCoreApplication::translate("Ring", "before %1 went down")
+                                 .arg(client_text::nodeName(state, client.node));
+        return outcome;
+    }
     if (client.findings.fate == observe::EntryFate::overwritten)
         return {QCoreApplication::translate("Ring", "overwritten"),
                 QCoreApplication::translate("Ring", "never acknowledged"), ClientTone::bad};
