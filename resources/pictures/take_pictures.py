@@ -54,7 +54,9 @@ def partition(stage: Stage, _: Path) -> None:
                 stage.input("mousemove", 500, 340, "mousedown", 1)
                 stage.input("mousemove", 800, 515)
                 stage.input("mousemove", 1100, 690, "mouseup", 1)
+                stage.input("sleep", "0.3", "key", "shift+w")
                 wait_for(lambda: cluster.leader() not in ("", "n1"), "a leader on the majority side")
+                stage.input("sleep", 3, "key", "shift+w")
                 time.sleep(2)
                 stage.grab(FOLDER / f"partition{suffix}.png")
 
