@@ -90,9 +90,9 @@ review:
   - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:
       - {en: "A failed disk", zh_CN: "一块磁盘损坏"}
-      - {en: "An accidental delete", zh_CN: "一次误删", right: true}
+      - {en: "A delete noticed too late", zh_CN: "发现得太晚的误删", right: true}
       - {en: "Two nodes failing at once", zh_CN: "两个节点同时宕机", position: 1}
-    say: {en: "All five nodes will apply the delete.", zh_CN: "五个节点都会执行它。"}
+    say: {en: "All five nodes apply the delete, and compaction then removes the old value.", zh_CN: "五个节点都会执行删除，随后的压缩又会清掉旧值。"}
   - ask: {en: "Why does a restored cluster get a new cluster ID?", zh_CN: "恢复的集群为什么要有新的 ID？"}
     choices:
       - {en: "So that old members can’t join it if they come back.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}

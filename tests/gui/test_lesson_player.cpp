@@ -198,8 +198,13 @@ void TestLessonPlayer::leftAndTakenUpAgain() {
     QCOMPARE(m_lessons->question()->results()[0].chosenLetter, QStringLiteral("B"));
     m_lessons->showSolution();
     QVERIFY(reaches(LessonPlayer::Reading));
+    const QString newest = m_lessons->caption();
     m_lessons->goBack();
     QCOMPARE(m_lessons->caption(), QStringLiteral("It is 5."));
+
+    press(Qt::Key_L);
+    QCOMPARE(m_lessons->state(), LessonPlayer::Reading);
+    QCOMPARE(m_lessons->caption(), newest);
 }
 
 void TestLessonPlayer::handsAreCounted_data() {

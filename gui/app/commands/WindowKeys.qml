@@ -35,7 +35,7 @@ Item {
     readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
 
     function goBack() {
-        if (focused && (typing || focused.activeFocusOnTab))
+        if (focused && (typing || (focused.activeFocusOnTab && !pictures.partitionTool)))
             focused.focus = false
         else if (pictures.partitionTool)
             pictures.partitionTool = false

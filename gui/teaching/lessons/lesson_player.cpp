@@ -35,6 +35,12 @@ LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_p
     connect(&m_question, &QuestionModel::choicesChanged, this, [this] {
         if (std::exchange(m_playback.skipPromptNs, std::nullopt)) publish();
     });
+    // Going live ends a review, so that an earlier caption never describes the present.
+    connect(m_session.player(), &Player::jumped, this, [this] {
+        if (!m_session.player()->following() || !m_playback.captions.reviewing()) return;
+        while (m_playback.captions.reviewing()) m_playback.captions.goForward();
+        publish();
+    });
     m_session.actions()->setObjection(this, [this] { return whyNoAction(); });
 }
 
