@@ -11,6 +11,7 @@
 #include <QJSValue>
 #include <QPointer>
 #include <QQuickWindow>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -186,6 +187,21 @@ void suspendPainting(QQuickItem& item, std::vector<QPointer<QQuickItem>>& suspen
     for (QQuickItem* child : children) suspendPainting(*child, suspended);
 }
 
+// A view reports the position of its button from a zero timer after each frame. This fires those timers alone,
+// because running the event loop would also move the cluster on.
+void publishViews(QQuickItem& item) {
+    if (!item.isVisible()) return;
+    if (item.inherits("raftarium::gui::ViewItem")) {
+        const QList<QTimer*> timers = item.findChildren<QTimer*>(Qt::FindDirectChildrenOnly);
+        for (QTimer* timer : timers) {
+            QTimerEvent due(timer->timerId());
+            if (timer->isActive() && timer->interval() == 0) QCoreApplication::sendEvent(timer, &due);
+        }
+    }
+    const QList<QQuickItem*> children = item.childItems();
+    for (QQuickItem* child : children) publishViews(*child);
+}
+
 }  // namespace window_contents
 
 // Only a real frame lays out everything: QQuickItem::ensurePolished() has no effect on a SplitView.
@@ -196,6 +212,7 @@ void finishLayout(QQuickWindow& window) {
     for (int frame = 0; frame < kFrames; ++frame) {
         QCoreApplication::sendPostedEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        window_contents::publishViews(*window.contentItem());
         QEvent request(QEvent::UpdateRequest);
         static_cast<QObject&>(window).event(&request);  // bypasses any filter that blocks frames
     }
