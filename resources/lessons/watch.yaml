@@ -81,7 +81,14 @@ steps:
       zh_CN: "慢客户端的事件积压在节点上的队列里。只要队列还有空位，它的 watcher 就留在 synced 组。"
     show: {layers: [synced, queues], accent: queues}
   - first: {en: "The changes keep coming, until this watcher’s keys have changed 2,000 times.", zh_CN: "变更还在继续，直到这个 watcher 监听的键一共变更了 2000 次。"}
-    do: ["at {node} fill job/ 1878 1", "put x 5", "at {node} await w 2 as events"]
+    do:
+      - "at {node} fill job/ 1877 1"
+      # A node reports only a sample of a burst, so x is written after the cluster has settled.
+      - {until: "calm and watchers(node, 'victim') >= 1"}
+      - "at {node} put job/1877 x"
+      - {until: "calm"}
+      - "put x 5"
+      - "at {node} await w 2 as events"
     wait: "watchers(node, 'victim') >= 1"
     say:
       en: "The queue is full, so the watcher is blocked. etcd calls it a victim. Writes continue, and the other watcher still gets its events."
