@@ -36,7 +36,7 @@ class PlayerInputsTest(unittest.TestCase):
             path.write_text(text, "utf-8")
 
     def test_translation_that_the_player_uses(self) -> None:
-        self.assertTrue(self.changes_checksum(CHINESE, ">等待提交<", ">等待<"))
+        self.assertTrue(self.changes_checksum(CHINESE, ">结果未知<", ">未知<"))
 
     def test_english_plural(self) -> None:
         catalog = "resources/translations/raftarium_en.ts"
