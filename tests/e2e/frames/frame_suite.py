@@ -66,7 +66,7 @@ class Runner:
                 seen = f"{type(error).__name__}: {error}"
             if not row.own and not self.serves(server):
                 return f"{seen}; then it serves nobody", False
-            return seen, row.accepts(seen)
+            return seen, row.accepts(seen, self.arguments.reference)
         finally:
             if server is not None and server is not self.common:
                 server.stop()

@@ -16,8 +16,11 @@ class Row:
     flags: tuple  # of a server of its own; empty: the common one
     own: bool  # needs a server of its own, which it may end
     tls: typing.Optional[bool]  # only with TLS, only without, or None: both
+    reference_also: str  # a second result that is accepted from a real etcd, and never from our node
 
-    def accepts(self, seen):
+    def accepts(self, seen, reference):
+        if reference and self.reference_also and seen == self.reference_also:
+            return True
         return re.fullmatch(self.want, seen, re.DOTALL) is not None
 
     @property
@@ -32,11 +35,12 @@ class Skipped(Exception):
     """The row cannot be tried on this server; says why."""
 
 
-def row(name, want, differs="", differs_tls="", flags=(), own=False, tls=None):
+def row(name, want, differs="", differs_tls="", flags=(), own=False, tls=None, reference_also=""):
     """A row's function takes the server and returns what it saw, in words; its docstring is the rule."""
 
     def register(function):
-        ALL.append(Row(name, want, function, differs, differs_tls or differs, tuple(flags), own or bool(flags), tls))
+        ALL.append(Row(name, want, function, differs, differs_tls or differs, tuple(flags), own or bool(flags), tls,
+                       reference_also))
         return function
 
     return register

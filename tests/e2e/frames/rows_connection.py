@@ -211,7 +211,9 @@ def reused_id(server):
         return c.fate(1)
 
 
-@row("stream/DATA behind END_STREAM", stream_error("STREAM_CLOSED", "PROTOCOL_ERROR"))
+# grpc-go's closeStream() cancels the handler before it queues RST_STREAM, so the handler's status can arrive first.
+@row("stream/DATA behind END_STREAM", stream_error("STREAM_CLOSED", "PROTOCOL_ERROR"),
+     reference_also="grpc 1 'etcdserver: watch canceled', goes on")
 def data_behind_end(server):
     """Who has ended its side of a stream sends no more on it."""
     with server.connect() as c:
