@@ -7111,6 +7111,14 @@
         <source>Index %1, term %2: %3 (%4)</source>
         <translation>索引 %1，任期 %2：%3（%4）</translation>
     </message>
+    <message>
+        <source>The cluster wrote these entries when it started. Click to show them.</source>
+        <translation>这些条目是集群启动时写入的。点击可展开。</translation>
+    </message>
+    <message>
+        <source>startup</source>
+        <translation>启动</translation>
+    </message>
 </context>
 <context>
     <name>Main</name>

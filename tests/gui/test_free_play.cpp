@@ -163,6 +163,23 @@ private slots:
         QVERIFY(user.control("actionBar") == nullptr);
     }
 
+    void theLogsViewShowsWritesAndFoldsTheStartup() {
+        MouseUser user;
+        QVERIFY(startFast(user, {"--nodes", "3", "--view", "logs"}));
+        const auto cells = [&user](const QString& label) {
+            const auto texts = user.window()->findChild<gui::ShapeItem*>("viewPane")->shapes().texts();
+            return std::ranges::count(texts, label, &gui::LetteredText::text);
+        };
+        for (const char* newest : {"put x = 1", "put x = 2"}) {
+            QVERIFY(user.click("barWrite"));
+            AWAIT(cells(newest) == 3);
+        }
+        AWAIT(cells("x = 1") == 3 && cells("startup") == 3);
+        VERIFY_LAYOUT("logs");
+        user.session().selection()->selectEntry(1, 1);
+        AWAIT(cells("startup") == 0);
+    }
+
     void anEmptyViewOffersAWatch() {
         MouseUser user;
         QVERIFY(startFast(user, {"--nodes", "1", "--view", "watch"}));

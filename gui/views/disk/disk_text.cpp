@@ -79,4 +79,9 @@ SyncStatus syncStatus(const Canvas& canvas, const DiskMoment& moment) {
             QCoreApplication::translate("DiskView", "slow disk")};
 }
 
+qreal keyWidth(const Canvas& canvas, std::string_view key) {
+    const Lettering look = smallestBold(canvas);
+    return textWidth(keyLabel(key, look, (isNarrow(canvas.input) ? 4 : 12) * canvas.minPixels), look);
+}
+
 }  // namespace raftarium::gui::diskview

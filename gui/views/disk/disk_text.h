@@ -26,4 +26,7 @@ struct SyncStatus {
 };
 SyncStatus syncStatus(const Canvas& canvas, const DiskMoment& moment);
 
+// The width of a key at the smallest text size. A very long key gets a limited width, and is shortened.
+qreal keyWidth(const Canvas& canvas, std::string_view key);
+
 }  // namespace raftarium::gui::diskview

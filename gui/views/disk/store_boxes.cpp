@@ -7,6 +7,8 @@
 #include "gui/views/disk/disk_text.h"
 #include "gui/views/disk/tape_shapes.h"
 
+#include <span>
+
 namespace raftarium::gui::diskview {
 namespace {
 
@@ -49,7 +51,13 @@ QString storeNote(const DiskMoment& moment) {
 }
 
 void drawChanges(const Canvas& canvas, const StoreBox& store, const QRectF& area, qreal unit) {
-    const auto capacity = static_cast<std::size_t>(std::clamp(area.width() / (6.2 * unit), 1.0, 3.0));
+    auto capacity = static_cast<std::size_t>(std::clamp(area.width() / (6.2 * unit), 1.0, 3.0));
+    const auto isCut = [&](const observe::KeyChanged* change) {
+        return keyWidth(canvas, change->key.view()) + unit > (area.width() + 0.4 * unit) / static_cast<qreal>(capacity);
+    };
+    while (capacity > 1 &&
+           std::ranges::any_of(std::span(store.changes).first(std::min(capacity, store.changes.size())), isCut))
+        --capacity;
     const std::size_t count = std::min(capacity, store.changes.size());
     const qreal pitch =
         (area.width() + 0.4 * unit) / static_cast<qreal>(std::max(count, std::min<std::size_t>(capacity, 2)));
@@ -176,7 +184,7 @@ void drawStores(const Canvas& canvas, const DiskMotion& motion, const QRectF& ar
     const bool showsStep = !tape.items.empty();
     const bool stepIsAbove = showsStep && area.height() >= 9.6 * minPixels;
     const qreal stepWidth = showsStep && !stepIsAbove ? 8 * minPixels : 0;
-    const qreal width = std::min(area.width() - stepWidth, std::max(50 * minPixels, 4.6 * area.height()));
+    const qreal width = std::min(area.width() - stepWidth, std::max(56 * minPixels, 4.6 * area.height()));
     QRectF boxes = inset(area, (area.width() - width) / 2);
     boxes.moveLeft(std::min(boxes.left(), area.right() - stepWidth - width));
     if (stepIsAbove) boxes.setTop(area.top() + 1.9 * minPixels);

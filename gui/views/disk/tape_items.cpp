@@ -3,6 +3,8 @@
 
 #include "gui/views/disk/tape_items.h"
 
+#include "gui/views/disk/disk_text.h"
+
 #include <charconv>
 #include <numeric>
 #include <set>
@@ -217,6 +219,11 @@ void fold(const Canvas& canvas, const TapeItems& items, std::vector<char> open, 
 
 }  // namespace
 
+const observe::LogEntry* logEntryOf(const DiskMoment& moment, const TapeItem& item) {
+    const observe::LogEntry* entry = item.kind == TapeItem::Kind::entry ? moment.node->log.find(item.first) : nullptr;
+    return entry != nullptr && entry->term == item.term ? entry : nullptr;
+}
+
 TapeItem entryItem(const Canvas& canvas, const DiskMoment& moment, std::uint64_t index) {
     const observe::LogEntry* entry = moment.node->log.find(index);
     const bool written = index <= moment.writtenIndex;
@@ -243,6 +250,8 @@ TapeItems foldedTape(const Canvas& canvas, const DiskMoment& moment,
     for (const std::size_t i : order) {
         if (priorities[i] < (full ? kPinned : 0)) break;
         open[i] = 1;
+        if (const observe::LogEntry* entry = logEntryOf(moment, items[i]))
+            items[i].keyWidth = keyWidth(canvas, entry->operation->key) / canvas.minPixels;
         fold(canvas, items, open, folded);
         if (i == order.front() || fits(folded)) continue;
         open[i] = 0;

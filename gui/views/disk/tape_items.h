@@ -27,6 +27,7 @@ struct TapeItem {
     bool committed = false;
     bool overwritten = false;
     bool unfolded = false;  // it is visible because the user opened a fold
+    qreal keyWidth = 0;     // of the key that an entry writes, in multiples of the text size
     QRectF rect{};
 
     bool hasEntries() const { return first != 0; }
@@ -37,6 +38,8 @@ struct TapeItem {
 };
 using TapeItems = std::vector<TapeItem>;
 
+// Returns null if the item is not an entry, or if the log no longer has it.
+const observe::LogEntry* logEntryOf(const DiskMoment& moment, const TapeItem& item);
 TapeItem entryItem(const Canvas& canvas, const DiskMoment& moment, std::uint64_t index);
 
 // Opens as many records as `fits` accepts, starting with those next to the consistent index, the commit line and the

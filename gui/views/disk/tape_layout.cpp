@@ -14,8 +14,9 @@ qreal itemWidth(const TapeItem& item, qreal unit) {
     if (item.kind == TapeItem::Kind::gap) return 1.5 * unit;
     const auto digits = static_cast<qreal>(std::to_string(item.last).size());
     if (item.kind == TapeItem::Kind::run) return std::clamp(1.4 * digits + 2.6, 6.0, 12.0) * unit;
-    return (std::max(0.0, std::min(digits, 8.0) - 3) * 0.6 + (item.kind == TapeItem::Kind::hardState ? 8.2 : 6.4)) *
-           unit;
+    const qreal width =
+        std::max(0.0, std::min(digits, 8.0) - 3) * 0.6 + (item.kind == TapeItem::Kind::hardState ? 8.2 : 6.4);
+    return std::max(width, item.keyWidth + 1.8) * unit;
 }
 
 qreal headingWidth(const Canvas& canvas) { return canvas.layers.restart ? 6.8 * canvas.minPixels : 0; }

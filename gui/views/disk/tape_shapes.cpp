@@ -21,11 +21,6 @@ struct CellText {
     bool titleIsData = false;
 };
 
-const observe::LogEntry* logEntryOf(const DiskMoment& moment, const TapeItem& item) {
-    const observe::LogEntry* entry = item.kind == TapeItem::Kind::entry ? moment.node->log.find(item.first) : nullptr;
-    return entry != nullptr && entry->term == item.term ? entry : nullptr;
-}
-
 CellText cellText(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item, qreal width) {
     CellText text;
     if (item.term != 0)

@@ -40,8 +40,10 @@ void drawMatrixCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t pl
             // The number stands on a plain ground.
             const qreal side = cell.height() * 0.56;
             shapes.roundRect(
-                {cell.left() + (frame.layout.cellWidth - side) / 2, cell.center().y() - side / 2, side, side}, 3 * u,
-                palette.stage);
+                {cell.left() +
+                     ((column.index == frame.atHand ? frame.layout.termWidth : frame.layout.cellWidth) - side) / 2,
+                 cell.center().y() - side / 2, side, side},
+                3 * u, palette.stage);
         }
         if (isSelectedEntry(frame, row.node->log.find(column.index)))
             shapes.roundFrame(cell.adjusted(-3 * u, -3 * u, 3 * u, 3 * u), 9 * u, 2.2 * u, palette.text);

@@ -109,11 +109,14 @@ void addRowHitAreas(const MatrixFrame& frame, std::size_t place, bool tooltips, 
     for (const MatrixColumn& column : frame.columns) {
         const observe::LogEntry* entry = row.node->log.find(column.index);
         if (!entry) continue;
-        const QString tooltip = !tooltips ? QString()
-                                          : QCoreApplication::translate("LogsView", "Index %1, term %2: %3 (%4)")
-                                                .arg(QString::number(entry->index), QString::number(entry->term),
-                                                     entrySummary(frame.view, *entry),
-                                                     entryStateText(entryLook(*row.node, entry->index).state));
+        const QString tooltip =
+            !tooltips ? QString()
+            : column.index == frame.view.foldedIndex
+                ? QCoreApplication::translate("LogsView",
+                                              "The cluster wrote these entries when it started. Click to show them.")
+                : QCoreApplication::translate("LogsView", "Index %1, term %2: %3 (%4)")
+                      .arg(QString::number(entry->index), QString::number(entry->term),
+                           entrySummary(frame.view, *entry), entryStateText(entryLook(*row.node, entry->index).state));
         output.hitAreas.push_back({.rect = frame.cell(place, column),
                                    .node = row.id,
                                    .subject = observe::EntryRef{entry->index, entry->term},

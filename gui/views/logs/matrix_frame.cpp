@@ -4,8 +4,11 @@
 #include "gui/views/logs/matrix_frame.h"
 
 #include "gui/kit/canvas/short_names.h"
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/views/logs/matrix_text.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace raftarium::gui {
 
@@ -21,15 +24,33 @@ void shortenRowNames(MatrixView& view, const MatrixLayout& layout) {
     for (std::size_t row = 0; row < names.size(); ++row) view.rows[row].shortName = names[row];
 }
 
+// The width grows in coarse steps, so that the columns do not move with every write.
+qreal recentLabelWidth(const MatrixView& view, const MatrixMetrics& metrics) {
+    constexpr std::uint64_t kEntriesMeasured = 8;
+    const Lettering look{.color = {}, .pixels = static_cast<int>(metrics.small), .weight = QFont::DemiBold};
+    const qreal step = 2 * metrics.small;
+    qreal width = 1.5 * step;
+    const observe::NodeState* node = view.rows.empty() ? nullptr : view.rows.front().node;
+    for (std::uint64_t age = 1; node && age <= std::min(kEntriesMeasured, node->log.lastIndex); ++age)
+        if (const auto* entry = node->log.find(node->log.lastIndex - age); entry && changesKeys(entry->operation->kind))
+            width = std::max(width, textWidth(entryLabel(view, *entry), look));
+    return std::min(std::ceil(width / step + 0.45), 6.0) * step;
+}
+
 }  // namespace
 
-void MatrixFrame::read(const ViewInput& input, const MatrixMetrics& metrics) {
+void MatrixFrame::read(const ViewInput& input, MatrixMetrics metrics) {
     palette = input.palette;
     view = matrixView(*input.state, input.nodes);
+    if (input.options.values && !metrics.compact) metrics.labelWidth = recentLabelWidth(view, metrics);
     layout = layOutMatrix(input.size, view.rows.size() - view.learners(), view.learners(), metrics);
     selected = {};
     for (const observe::Subject& subject : input.selection)
         if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) selected = *entry;
+    // Selecting one of the bootstrap entries unfolds them.
+    const std::uint64_t bootstrap = input.options.values ? lastBootstrapIndex(view) : 0;
+    if (bootstrap > 1 && (selected.index == 0 || selected.index > bootstrap))
+        view.firstIndex = view.foldedIndex = bootstrap;
     selectedRow = -1;
     rowTops.clear();
     shortenRowNames(view, layout);

@@ -28,7 +28,7 @@ struct MatrixFrame {
     const Palette* palette = nullptr;
 
     // Sets the rows, the layout and the selection. The caller then sets `columns` and `atHand`.
-    void read(const ViewInput& input, const MatrixMetrics& metrics);
+    void read(const ViewInput& input, MatrixMetrics metrics);
 
     // The leftmost index when the view is scrolled to the newest entry.
     std::uint64_t maxFirstIndex() const;

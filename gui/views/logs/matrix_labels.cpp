@@ -52,6 +52,8 @@ struct MatrixLabeler {
     void member(std::size_t place);
     void cells(std::size_t place);
     void content(const MatrixRow& row, const QRectF& cell, const EntryLook& look, const observe::LogEntry* entry);
+    bool write(const MatrixRow& row, const QRectF& cell, std::uint64_t index, const EntryLook& look);
+    void fold(const QRectF& cell, const EntryLook& look);
     void conflict(std::size_t place);
     void progress(std::size_t place);
 };
@@ -70,8 +72,10 @@ void MatrixLabeler::header() {
         const bool crowded = selected && std::abs(column.centre() - selected->centre()) < letters;
         if (!inView(column) || (!atHand && (crowded || column.index % every != 0))) continue;
         const qreal width = std::max(column.width, letters);
-        MatrixLabel& text = put({column.centre() - width / 2, layout.header, width, line}, number(column.index), body,
-                                atHand ? palette.text : palette.dim);
+        MatrixLabel& text =
+            put({column.centre() - width / 2, layout.header, width, line},
+                (column.index == frame.view.foldedIndex ? QStringLiteral("1–") : QString()) + number(column.index),
+                body, atHand ? palette.text : palette.dim);
         text.look.across = Qt::AlignHCenter;
         text.look.fixed = true;
         text.look.weight = atHand ? QFont::DemiBold : QFont::Normal;
@@ -164,7 +168,7 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
         return;
     }
     const QRectF place =
-        cell.adjusted(frame.layout.cellWidth * (frame.layout.metrics.compact ? 0.8 : 0.62), 0, -7 * u, 0);
+        cell.adjusted(frame.layout.termWidth * (frame.layout.metrics.compact ? 0.8 : 0.62), 0, -7 * u, 0);
     const QString said = entry ? entrySummary(frame.view, *entry)
                                : QCoreApplication::translate("raftarium::gui::MatrixItem", "not reported");
     MatrixLabel& text = put(place, said, body, filled ? palette.termText(look.term) : palette.text);
@@ -174,11 +178,41 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
     if (row.conflictFrom != 0 && entry && entry->index >= row.conflictFrom) text.back = palette.stage;
 }
 
+// Labels a narrow cell with its write, above its term if there is room for both. Returns false if nothing fits.
+bool MatrixLabeler::write(const MatrixRow& row, const QRectF& cell, std::uint64_t index, const EntryLook& look) {
+    const observe::LogEntry* entry = row.node->log.find(index);
+    if (frame.layout.metrics.labelWidth == 0 || !entry || entry->term != look.term) return false;
+    Lettering style{.color = isFilled(look.state) ? frame.palette->termText(look.term) : frame.palette->text,
+                    .pixels = static_cast<int>(small),
+                    .weight = QFont::DemiBold};
+    const qreal width = cell.width() - 0.8 * small, line = 1.2 * small;
+    const QString label = fittingSummary(entryLabel(frame.view, *entry).toStdString(), style, width);
+    if (label == QStringLiteral("…")) return false;
+    const QString term = QCoreApplication::translate("raftarium::gui::MatrixItem", "term %1").arg(look.term);
+    const bool twoLines = cell.height() >= 2.1 * line && strongWidth(term) <= width;
+    const QColor back =
+        row.conflictFrom != 0 && index >= row.conflictFrom ? frame.palette->stage : QColor(Qt::transparent);
+    const QRectF box = centeredRect(cell.center(), width, line);
+    out.push_back({box.translated(0, twoLines ? -line / 2 : 0), label, style, back});
+    style.weight = QFont::Normal;
+    style.isData = false;
+    if (twoLines) out.push_back({box.translated(0, line / 2), term, style, back});
+    return true;
+}
+
+void MatrixLabeler::fold(const QRectF& cell, const EntryLook& look) {
+    const QString name = QCoreApplication::translate("LogsView", "startup");
+    MatrixLabel& text = put(cell, strongWidth(name) < cell.width() ? name : QStringLiteral("…"), small,
+                            isFilled(look.state) ? frame.palette->termText(look.term) : frame.palette->text);
+    text.look.across = Qt::AlignHCenter;
+    text.look.isData = false;
+}
+
 void MatrixLabeler::cells(std::size_t place) {
     const MatrixRow& row = frame.view.rows[place];
     const MatrixColumn* wide = frame.column(frame.atHand);
     if (!hasFacet(row.node, observe::Facet::log)) return;
-    const bool reads = wide && inView(*wide) && open(*wide);
+    const bool reads = wide && inView(*wide) && open(*wide) && wide->index != frame.view.foldedIndex;
     const ShownEntry shown = reads ? frame.cuts.shown(*row.node, wide->index) : ShownEntry{{}, 0};
     if (reads && shown.strength >= 0.5F &&
         (shown.look.state != EntryState::missing || frame.view.isWanted(wide->index)))
@@ -190,7 +224,12 @@ void MatrixLabeler::cells(std::size_t place) {
         if (entry.strength < 0.5F || entry.look.term == 0) continue;
         const EntryLook& look = entry.look;
         QRectF box = frame.cell(place, column);
-        if (open(column)) box.setWidth(frame.layout.cellWidth * 0.66);
+        if (column.index == frame.view.foldedIndex) {
+            fold(box, look);
+            continue;
+        }
+        if (!open(column) && write(row, box, column.index, look)) continue;
+        if (open(column)) box.setWidth(frame.layout.termWidth * 0.66);
         MatrixLabel& text = put(box, cellTermText(look.term), pixels,
                                 isFilled(look.state) ? palette.termText(look.term) : palette.text);
         text.look.across = Qt::AlignHCenter;

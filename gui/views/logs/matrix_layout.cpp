@@ -64,6 +64,9 @@ MatrixLayout layOutMatrix(const QSizeF& size, std::size_t voters, std::size_t le
         out.cellWidth = std::round(std::clamp((width - text) / kOthersLeast - out.gap,
                                               std::min(kNarrowLeast * u, out.cellWidth), out.cellWidth));
     }
+    out.termWidth = out.cellWidth;
+    const qreal maxWidth = std::min(out.wideWidth, (width - out.wideWidth) / kOthersLeast - out.gap);
+    out.cellWidth = std::max(out.cellWidth, std::floor(std::min(metrics.labelWidth, maxWidth)));
     out.count = 1 + std::max(0, static_cast<int>((width - out.wideWidth) / out.pitch()));
     out.wideWidth = width - (out.count - 1) * out.pitch();
     out.columns = QRectF(out.names, out.header, width, out.bottom() - out.header);

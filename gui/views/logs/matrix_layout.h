@@ -20,6 +20,7 @@ struct MatrixMetrics {
     qreal title = 17;             // a cell's term is at most a quarter larger
     qreal minText = 0;            // text in a low row shrinks down to this size
     bool compact = false;         // for phones: cells are small, so that more columns fit
+    qreal labelWidth = 0;         // of the writes that the cells show; 0 if they show only terms
 };
 
 struct MatrixLayout {
@@ -33,6 +34,7 @@ struct MatrixLayout {
     std::size_t voters = 0, rows = 0;
     qreal cellTop = 0;  // within a row
     qreal cellWidth = 0, cellHeight = 0, gap = 0, wideWidth = 0;
+    qreal termWidth = 0;     // of a cell that shows only its term
     qreal discs = 0;         // width of the place of the discs
     qreal names = 0;         // width of the part at the left
     qreal sides = 0;         // width of the part at the right; 0: there is no room for it

@@ -65,8 +65,13 @@ QString indexRangeText(const MatrixView& view, const IndexRange& visible) {
     if (view.lastIndex == 0) return QCoreApplication::translate("raftarium::gui::MatrixItem", "all logs are empty");
     constexpr std::size_t kMaxDigits = 5;
     return QCoreApplication::translate("raftarium::gui::MatrixItem", "index %1–%2 of %3")
-        .arg(lastDigitsText(visible.first, kMaxDigits), lastDigitsText(visible.last, kMaxDigits),
-             QString::number(view.lastIndex));
+        .arg(lastDigitsText(visible.first == view.foldedIndex ? 1 : visible.first, kMaxDigits),
+             lastDigitsText(visible.last, kMaxDigits), QString::number(view.lastIndex));
+}
+
+QString entryLabel(const MatrixView& view, const observe::LogEntry& entry) {
+    if (entry.operation->kind != observe::OperationKind::put) return entrySummary(view, entry);
+    return QString::fromStdString(assignmentText(*entry.operation));
 }
 
 }  // namespace raftarium::gui

@@ -15,4 +15,7 @@ QString rowDescription(const MatrixView& view, const MatrixRow& row);
 QString entrySummary(const MatrixView& view, const observe::LogEntry& entry);
 QString indexRangeText(const MatrixView& view, const IndexRange& visible);  // "index 31–40 of 40"
 
+// The same as entrySummary(), but a put is only "x = 5".
+QString entryLabel(const MatrixView& view, const observe::LogEntry& entry);
+
 }  // namespace raftarium::gui

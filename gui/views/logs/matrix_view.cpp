@@ -14,6 +14,16 @@ namespace {
 
 int rankOfRow(const MatrixRow& row, observe::NodeId leader) { return row.id == leader ? 0 : row.learner ? 2 : 1; }
 
+bool isBootstrapEntry(const observe::LogView& log, std::uint64_t index) {
+    using Kind = observe::OperationKind;
+    const observe::LogEntry* entry = index <= log.commitIndex ? log.find(index) : nullptr;
+    if (!entry) return false;
+    const Kind kind = entry->operation->kind;
+    const observe::LogEntry* previous = log.find(index - 1);
+    if (kind == Kind::noop) return previous && previous->term == 1;  // from the first leader
+    return kind == Kind::publish || kind == Kind::clusterVersion || (kind == Kind::addMember && entry->term == 1);
+}
+
 }  // namespace
 
 std::size_t MatrixView::learners() const {
@@ -90,6 +100,15 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<View
         return rankOfRow(a, state.leader) < rankOfRow(b, state.leader);
     });
     return view;
+}
+
+std::uint64_t lastBootstrapIndex(const MatrixView& view) {
+    std::uint64_t last = 0;
+    const auto continues = [&last](const observe::NodeState& node) {
+        return !node.has(observe::Facet::log) || isBootstrapEntry(node.log, last + 1);
+    };
+    while (last < view.lastIndex && std::ranges::all_of(view.nodes, continues)) ++last;
+    return last;
 }
 
 }  // namespace raftarium::gui

@@ -36,6 +36,7 @@ struct MatrixView {
     const observe::NodeState* leader = nullptr;
     // Of all logs together. Where all are compacted, the last entry that is gone still has a column, to show it.
     std::uint64_t firstIndex = 1, lastIndex = 0;
+    std::uint64_t foldedIndex = 0;  // its column represents all entries up to it; 0 if none are folded
     std::uint64_t commitIndex = 0;
     std::uint64_t term = 0;
     bool polled = false;  // see isPolledCluster()
@@ -53,5 +54,8 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<View
 // leader, what lies behind its end is of an older term then; of any other member only what it knows to be committed
 // counts. Looks no further back than what `node` has committed. 0: there is none.
 std::uint64_t conflictOf(const observe::NodeState& node, const observe::NodeState& other, bool otherLeads);
+
+// The last of the entries that the cluster wrote to start itself, as far as every visible log has committed them.
+std::uint64_t lastBootstrapIndex(const MatrixView& view);
 
 }  // namespace raftarium::gui

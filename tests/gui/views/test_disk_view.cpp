@@ -8,6 +8,7 @@
 #include "tests/observe/disk_script.h"
 #include "tests/runner/test_class.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 #include <random>
@@ -78,6 +79,18 @@ private slots:
             unnamed += !texts.contains("Append to the WAL");
         }
         QVERIFY(unnamed > 0);
+    }
+
+    void ordinaryKeysAreNotCut() {
+        Script script;
+        for (const char* key : {"course/room", "course/students"}) script.put(1, key, "H-104");
+        script.save(1);
+        load(script);
+        for (const QSizeF size : {test::kLaptopStage, QSizeF(1256, 400), test::kProjectorStage}) {
+            const QStringList texts = test::DrawnView(*m_view, input(size)).texts();
+            QVERIFY(texts.filter("course/students").size() >= 3);  // on the tape and in both stores
+            QVERIFY2(texts.filter(QRegularExpression("^c\\S*…")).isEmpty(), qPrintable(texts.join('|')));
+        }
     }
 
     void foldsOpen() {

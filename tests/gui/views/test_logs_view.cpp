@@ -82,8 +82,9 @@ private slots:
         for (const QString& code : {QStringLiteral("zh_CN"), QStringLiteral("en")}) {
             language.use(code);
             for (const auto& [name, size] : kNamedStages)
-                for (const double seconds : {0.5, 5.0, 8.0, 14.5}) {
+                for (const double seconds : {0.5, 5.0, 8.0, 14.5, 14.6}) {
                     gui::ViewInput input = m_scene.inputAt(seconds, size);
+                    input.options.values = seconds == 5.0 || seconds == 14.6;
                     if (seconds == 8.0) input.palette = &gui::Palette::night();
                     const DrawnView drawn(*m_view, input);
                     const QString scene = QStringLiteral("logs-%1-%2-%3").arg(code, name).arg(seconds);
