@@ -303,9 +303,13 @@ void Raft::drawElectionTimeout() {
     addTrace(trace::ElectionTimeoutDrawn{m_electionTimeoutTicks});
 }
 
-// The order of the voters' parts is shuffled by the term, which all of them know. The end of each part stays free.
+// After the first election, the order of the voters' parts is shuffled by the term, which all of them know. The end of
+// each part stays free.
 std::uint64_t Raft::inOwnPart(std::uint64_t drawn, std::uint64_t span) const {
-    const auto orderOf = [this](NodeId voter) { return base::Rng(base::Rng(m_term).next() ^ voter).next(); };
+    const auto orderOf = [this](NodeId voter) {
+        const std::uint64_t key = m_staggerKeyOf ? m_staggerKeyOf(voter) : voter;
+        return std::pair(m_term <= 1 ? key : base::Rng(base::Rng(m_term).next() ^ key).next(), voter);
+    };
     const std::vector<NodeId> voters = m_tracker.configuration.state().voters;
     const auto parts = std::max<std::uint64_t>(voters.size(), 1);
     const auto before = static_cast<std::uint64_t>(

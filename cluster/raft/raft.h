@@ -17,6 +17,7 @@
 #include "cluster/raft/step_error.h"
 #include "cluster/raft/tracker/tracker.h"
 
+#include <functional>
 #include <initializer_list>
 #include <utility>
 #include <vector>
@@ -54,6 +55,8 @@ public:
     void setDrawsApart(int ticks) {
         if (std::exchange(m_apartTicks, ticks) != ticks) drawElectionTimeout();
     }
+    // Staggered timeouts are ordered by the term and by this key of each voter. The default key is the voter's ID.
+    void setStaggerKeys(std::function<std::uint64_t(NodeId)> keyOf) { m_staggerKeyOf = std::move(keyOf); }
 
 private:
     friend class RawNode;
@@ -167,6 +170,7 @@ private:
     int m_heartbeatElapsedTicks = 0;
     int m_electionTimeoutTicks = 0;  // drawn
     int m_apartTicks = 0;
+    std::function<std::uint64_t(NodeId)> m_staggerKeyOf;
     bool m_timerHeld = false;
 
     std::vector<Message> m_messages;

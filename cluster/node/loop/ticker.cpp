@@ -36,6 +36,15 @@ void Ticker::setTimer(bool held, base::Nanoseconds apartNs) {
     m_raft.core().setDrawsApart(apartNs == 0 ? 0 : static_cast<int>(apartNs / m_pace.tickNs + kTicksMore));
 }
 
+void Ticker::staggerByName(const Membership& members) {
+    m_raft.core().setStaggerKeys([&members](std::uint64_t id) {
+        std::uint64_t key = 0;
+        if (const auto* member = members.find(id))
+            for (const char letter : member->name) key = key * 257 + static_cast<unsigned char>(letter);
+        return key;
+    });
+}
+
 void Ticker::runOut() {
     m_raft.core().holdElectionTimer(false);
     const std::size_t told = m_raft.traceSize();

@@ -15,6 +15,8 @@
 namespace raftarium::gui {
 namespace {
 
+constexpr const char* kFirstLeader = "n1";
+
 // Returns the condition if the lesson starts by silently waiting for a calm cluster, and null otherwise.
 const lesson::Expression* initialCalmCondition(const lesson::Lesson& source) {
     const lesson::Step& step = source.steps.front();
@@ -34,9 +36,7 @@ LessonRunner::LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::v
     : m_run(std::move(source)), m_resumeStep(resumeStep), m_savedAnswers(std::move(savedAnswers)), m_worker(worker) {
     m_run.setFastForward(resuming());
     const lesson::Lesson& opened = m_run.lesson();
-    if (!resuming() && !opened.usesEtcd() && opened.cluster.pace == control::PacePreset::classroom &&
-        initialCalmCondition(opened))
-        m_pace = Pace::fastStart;
+    if (canChangePace(opened) && initialCalmCondition(opened)) m_startup = Startup::electing;
 }
 
 // The performer's destructor may wait for requests that only end with the cluster, so it runs on the worker.
@@ -49,7 +49,9 @@ LessonRunner::~LessonRunner() {
 
 control::CreateOptions LessonRunner::clusterOptions() const {
     control::CreateOptions options = m_run.lesson().cluster;
-    if (m_pace == Pace::fastStart || (resuming() && canChangePace(m_run.lesson())))
+    if (m_startup == Startup::electing)
+        options.pace = control::PacePreset::classroom;
+    else if (resuming() && canChangePace(m_run.lesson()))
         options.pace = control::PacePreset::etcd;
     return options;
 }
@@ -68,14 +70,14 @@ base::Status LessonRunner::connectToCluster() {
 
 void LessonRunner::update(const observe::ClusterState& state, observe::TimeNs nowNs,
                           const observe::ClusterState* beside) {
-    if (m_pace == Pace::fastStart) finishFastStart(state, nowNs);
-    if (m_pace != Pace::asIs || nowNs < m_settledNs) return;
+    if (m_startup == Startup::electing) awaitFirstLeader(state, nowNs);
+    if (m_startup != Startup::done || nowNs < m_settledNs) return;
     m_run.update(state, nowNs, beside);
     if (showsText()) m_settingUp = false;
     if (resuming() && (m_run.step() >= m_resumeStep || m_run.phase() == lesson::Run::Phase::failed)) {
         m_resumeStep = 0;
         m_run.setFastForward(false);
-        if (canChangePace(m_run.lesson())) restorePace();
+        if (canChangePace(m_run.lesson())) setPace(m_run.lesson().cluster.pace);
     }
     if (auto command = m_run.takeCommand())
         perform(std::move(*command), [this](const lesson::CommandResult& outcome) { m_run.finishCommand(outcome); });
@@ -117,21 +119,29 @@ bool LessonRunner::showsText() const {
 }
 
 // If the cluster does not settle in time, the lesson starts anyway, and its first step reports the problem.
-void LessonRunner::finishFastStart(const observe::ClusterState& state, observe::TimeNs nowNs) {
-    constexpr observe::TimeNs kMaxFastStartNs = 15'000'000'000;
-    if (m_startedNs == 0) m_startedNs = nowNs;
-    const lesson::Expression* const calm = initialCalmCondition(m_run.lesson());
-    if (calm && !calm->holds(state, {}) && nowNs - m_startedNs < kMaxFastStartNs) return;
+void LessonRunner::awaitFirstLeader(const observe::ClusterState& state, observe::TimeNs nowNs) {
+    constexpr observe::TimeNs kMaxStartupNs = 15'000'000'000;
     // The stage shows the ballots of an election for three seconds, and they belong to the setup.
     constexpr observe::TimeNs kBallotsShownNs = 3'000'000'000, kTelemetryDelayNs = 400'000'000;
-    m_settledNs = nowNs + (state.nodes.size() > 1 ? kBallotsShownNs : kTelemetryDelayNs);
-    m_pace = Pace::restoring;
-    restorePace();
+    if (m_startedNs == 0) m_startedNs = nowNs;
+    if (m_settledNs == 0 && state.leader != 0)
+        m_settledNs = nowNs + (state.nodes.size() > 1 && !resuming() ? kBallotsShownNs : kTelemetryDelayNs);
+    const lesson::Expression* const calm = initialCalmCondition(m_run.lesson());
+    const bool timedOut = nowNs - m_startedNs >= kMaxStartupNs;
+    if (calm && !calm->holds(state, {}) && !timedOut) return;
+    m_startup = Startup::busy;
+    if (timedOut || state.nameOf(state.leader) == kFirstLeader)
+        return setPace(resuming() ? control::PacePreset::etcd : m_run.lesson().cluster.pace);
+    // Another node wins if the first one was slow to start.
+    perform(lesson::Command(control::Action(control::TransferLeadership{kFirstLeader})), [this](const auto&) {
+        m_settledNs = 0;
+        m_startup = Startup::electing;
+    });
 }
 
-void LessonRunner::restorePace() {
-    lesson::Command command(control::Action(control::SetPace{control::paceOf(m_run.lesson().cluster.pace)}));
-    perform(std::move(command), [this](const lesson::CommandResult&) { m_pace = Pace::asIs; });
+void LessonRunner::setPace(control::PacePreset pace) {
+    lesson::Command command(control::Action(control::SetPace{control::paceOf(pace)}));
+    perform(std::move(command), [this](const lesson::CommandResult&) { m_startup = Startup::done; });
 }
 
 void LessonRunner::perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonRunner takes one lesson through its steps on a live cluster. It runs the commands on a worker thread, speeds up
-// the setup, and replays earlier steps when a lesson is resumed. It is used on the GUI thread.
+// LessonRunner takes one lesson through its steps on a live cluster. It runs the commands on a worker thread, awaits
+// the first leader, and replays earlier steps when a lesson is resumed. It is used on the GUI thread.
 #pragma once
 
 #include "cluster/lesson/run.h"
@@ -47,12 +47,12 @@ signals:
     void commandFinished();
 
 private:
-    // A cluster may start at etcd's pace, which is faster than the lesson's, to get the first election over with.
-    enum class Pace : std::uint8_t { fastStart, restoring, asIs };
+    // The first election runs at the classroom pace, whose staggered timeouts make the same node win in every run.
+    enum class Startup : std::uint8_t { electing, busy, done };
 
     bool showsText() const;
-    void finishFastStart(const observe::ClusterState& state, observe::TimeNs nowNs);
-    void restorePace();
+    void awaitFirstLeader(const observe::ClusterState& state, observe::TimeNs nowNs);
+    void setPace(control::PacePreset pace);
     void perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished);
 
     lesson::Run m_run;
@@ -61,9 +61,9 @@ private:
     QThreadPool& m_worker;
     std::shared_ptr<lesson::CommandExecutor> m_performer;
     std::shared_ptr<lesson::CommandExecutor> m_besidePerformer;  // null unless etcd runs beside the cluster
-    Pace m_pace = Pace::asIs;
+    Startup m_startup = Startup::done;
     observe::TimeNs m_startedNs = 0;
-    observe::TimeNs m_settledNs = 0;  // after a fast start, the first step waits until then
+    observe::TimeNs m_settledNs = 0;  // the first step waits until then
     bool m_settingUp = true;
 };
 
