@@ -3,12 +3,23 @@
 
 #include "cluster/laboratory/clients.h"
 
-#include "cluster/client/etcd_client.h"
-
 #include <algorithm>
 #include <utility>
 
 namespace raftarium::laboratory {
+
+namespace {
+
+control::ClientRequest requestTo(const std::string& node, control::ClientRequest::Verb verb, const std::string& key) {
+    control::ClientRequest request;
+    request.verb = verb;
+    request.node = node;
+    request.key = key;
+    request.useLogin = true;
+    return request;
+}
+
+}  // namespace
 
 Clients::~Clients() {
     for (std::thread& thread : m_threads) thread.join();
@@ -28,26 +39,30 @@ void Clients::begin(const std::string& node, Call call) {
     });
 }
 
-void Clients::write(const std::string& node, client::ClientOptions options, const std::string& key,
-                    const std::string& value, std::size_t bytes) {
-    std::string whole = value;
-    whole.resize(std::max(whole.size(), bytes), '.');
-    begin(node, [node, options = std::move(options), key, value, whole = std::move(whole)]() -> base::Text {
-        if (!client::EtcdClient::create(options)->put(key, whole)) return {};
+void Clients::write(const std::string& node, const std::string& key, const std::string& value, std::size_t bytes) {
+    control::ClientRequest request = requestTo(node, control::ClientRequest::Verb::put, key);
+    request.value = value;
+    request.value.resize(std::max(value.size(), bytes), '.');
+    begin(node, [this, node, key, value, request = std::move(request)]() -> base::Text {
+        if (!m_named.send(request, m_timeoutMs)) return {};
         return {RAFTARIUM_TEXT("Schedule", "The client’s write {1} = {2} is acknowledged"), {node, key, value}};
     });
 }
 
-void Clients::read(const std::string& node, client::ClientOptions options, const std::string& key) {
-    begin(node, [node, options = std::move(options), key]() -> base::Text {
-        const auto found = client::EtcdClient::create(options)->range(key);
+void Clients::read(const std::string& node, const std::string& key) {
+    begin(node, [this, node, key]() -> base::Text {
+        const auto found = m_named.send(requestTo(node, control::ClientRequest::Verb::get, key), m_timeoutMs);
         if (!found) return {};
-        if (found->kvs.empty())
+        if (found->modRevision == 0)
             return {RAFTARIUM_TEXT("Schedule", "{0} responds that {1} does not exist"), {node, key}};
-        std::string value = found->kvs.front().value;
+        std::string value = std::get<std::string>(found->value);
         value.resize(std::min(value.find(".."), value.size()));  // strip the padding
         return {RAFTARIUM_TEXT("Schedule", "{0} returns {1} = {2}"), {node, key, value}};
     });
+}
+
+void Clients::hide() {
+    for (const char* name : control::kClientNames) m_named.remove(name);
 }
 
 std::size_t Clients::waiting(const std::string& node) const {

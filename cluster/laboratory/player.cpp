@@ -58,6 +58,7 @@ public:
     base::Status begin() override {
         m_reports.clear();
         m_hanging.clear();
+        m_clients.hide();
         m_safety = {};
         m_state = {};
         m_lastEventTimes.clear();
@@ -272,15 +273,11 @@ private:
 
     base::Result<Text> call(const Step& step) {
         const auto before = m_memberControl.stateOf(step.node);
-        client::ClientOptions options;
-        options.endpoints = {m_memberControl.specOf(step.node)->clientUrl()};
-        options.credentials = m_memberControl.spec().credentials();
-        options.requestTimeoutMs = kCallWithinMs;
         const std::size_t open = m_clients.waiting(step.node);
         if (step.act == Act::writes)
-            m_clients.write(step.node, std::move(options), step.key, step.value, step.bytes);
+            m_clients.write(step.node, step.key, step.value, step.bytes);
         else
-            m_clients.read(step.node, std::move(options), step.key);
+            m_clients.read(step.node, step.key);
         const auto come = m_subscriber.await("the client's request to arrive", [&](const Subscriber::Events&) {
             if (m_clients.waiting(step.node) <= open) return true;  // the client has its response
             const auto now = m_memberControl.stateOf(step.node);
@@ -296,7 +293,7 @@ private:
     const base::SystemClock m_clock;
     Subscriber m_subscriber;
     MemberControl m_memberControl;
-    Clients m_clients;
+    Clients m_clients{m_cluster, kCallWithinMs};
     SafetyMonitor m_safety;
     observe::ClusterState m_state;
     std::map<observe::NodeId, observe::TimeNs> m_lastEventTimes;
