@@ -7,6 +7,6 @@ add_custom_command(OUTPUT ${RAFTARIUM_SCREEN_LABELS}
   DEPENDS ${RAFTARIUM_CHINESE} embed_labels.cmake VERBATIM)
 set_source_files_properties(${RAFTARIUM_SCREEN_LABELS} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 raftarium_layer(lesson PRECOMPILED messages SOURCES ${RAFTARIUM_LESSON_SOURCES} ${RAFTARIUM_SCREEN_LABELS}
-  DEPS raftarium_laboratory raftarium_control nlohmann_json::nlohmann_json PRIVATE_DEPS raftarium_yaml)
+  DEPS raftarium_laboratory raftarium_control nlohmann_json::nlohmann_json PRIVATE_DEPS raftarium_inspect raftarium_yaml)
 raftarium_embed_files(lesson lessons lessonFiles)
 raftarium_embed_files(lesson glossary glossaryFiles)

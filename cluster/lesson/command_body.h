@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A CommandBody says what a lesson's command does, as one of four kinds of values.
+// A CommandBody says what a lesson's command does, as one of six kinds of values.
 #pragma once
 
 #include "cluster/control/action/action.h"
 #include "cluster/control/requests/client_request.h"
 #include "cluster/lesson/expression.h"
+#include "cluster/observe/target.h"
 
 #include <cstdint>
 #include <string>
@@ -29,7 +30,17 @@ struct WaitUntil {
     Expression condition;
 };
 
+// Run adds this command before a caption that points at files or settings. It cannot be written in a lesson.
+struct ReadTargets {
+    std::vector<observe::Target> targets;
+};
+
+// Run adds this command to take the clients of earlier steps off the stage.
+struct DismissClients {
+    std::vector<std::string> names;
+};
+
 // An Action is written as for `raftariumctl cluster`: "kill n2", "partition n1,n2 n3,n4,n5".
-using CommandBody = std::variant<control::Action, ClientRequest, PlaySchedule, WaitUntil>;
+using CommandBody = std::variant<control::Action, ClientRequest, PlaySchedule, WaitUntil, ReadTargets, DismissClients>;
 
 }  // namespace raftarium::lesson

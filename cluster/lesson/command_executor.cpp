@@ -7,6 +7,7 @@
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/why_not.h"
 #include "cluster/lesson/action_kinds.h"
+#include "cluster/lesson/target_facts.h"
 #include "cluster/schedule/library.h"
 
 #include <algorithm>
@@ -82,6 +83,17 @@ CommandResult CommandExecutor::execute(Command command) {
     if (command.until() != nullptr || !command.placeholders.empty())
         return {base::Error{base::Errc::internal, "only a Run can evaluate conditions and placeholders"}, {}};
     const std::lock_guard lock(m_mutex);
+    if (const auto* dismiss = std::get_if<DismissClients>(&command.body)) {
+        for (const std::string& name : dismiss->names) m_clients.remove(name);
+        return {};
+    }
+    if (auto* read = std::get_if<ReadTargets>(&command.body)) {
+        const control::ClusterStatus cluster = m_cluster->status();
+        for (observe::Target& target : read->targets) target.facts = readTargetFacts(target, cluster, m_rootPassword);
+        return {{}, {}, 0, std::move(read->targets)};
+    }
+    if (hasVerb(command, {ClientRequest::Verb::user}) && command.request()->name == "root" && m_rootPassword.empty())
+        m_rootPassword = command.request()->value;
     m_stalled |= isActionOf<control::StallBackend, control::StallCatchUp, control::StallCompaction>(command);
     if (hasVerb(command, {ClientRequest::Verb::grant})) std::get<ClientRequest>(command.body).lease = newLeaseId();
     if (hasVerb(command, {ClientRequest::Verb::watch})) std::get<ClientRequest>(command.body).name = command.resultName;

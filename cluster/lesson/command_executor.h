@@ -20,8 +20,9 @@ namespace raftarium::lesson {
 
 struct CommandResult {
     base::Status status;
-    Names named;                // the value that "as NAME" saves
-    std::int64_t revision = 0;  // of the store after the command, or 0 if it is not known
+    Names named;                             // the value that "as NAME" saves
+    std::int64_t revision = 0;               // of the store after the command, or 0 if it is not known
+    std::vector<observe::Target> targets{};  // of ReadTargets, with their facts
 };
 
 class CommandExecutor {
@@ -52,6 +53,7 @@ private:
     mutable std::mutex m_errorsMutex;
     std::vector<std::string> m_backgroundErrors;
     std::unique_ptr<laboratory::Player> m_player;
+    std::string m_rootPassword;  // if the lesson has created that user
     bool m_playsWithRule = false;
     bool m_stalled = false;  // the lesson has stalled background work on a node
 };

@@ -94,7 +94,7 @@ void HeadlessRun::advance(const std::function<void(const observe::Event&)>& onEv
     if (m_run.phase() == Run::Phase::caption) m_untrueCaption = m_run.problem();
     if (m_pauses->mayContinue(m_run, nowNs)) actAsStudent();
     if (const auto command = m_run.takeCommand()) {
-        if (m_options.onCommand) m_options.onCommand(command->line);
+        if (m_options.onCommand && !command->line.empty()) m_options.onCommand(command->line);
         m_run.finishCommand(executeOnBoth(*command, m_cluster->executor(), m_beside ? &m_beside->executor() : nullptr));
     }
 }

@@ -80,6 +80,7 @@ struct Step {
     LocalizedText say;                               // the caption
     LocalizedText term;                              // the new term that the caption introduces
     std::optional<std::vector<std::string>> header;  // of kHeaderValues: those that appear with this caption
+    std::vector<observe::Target> targets;            // of the caption; they may have placeholders
     View view;
     // The view and the options in effect, including those kept from earlier steps. The node is View::select.
     observe::ViewChoice viewChoice;

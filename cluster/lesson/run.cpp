@@ -68,6 +68,7 @@ void Run::startStep() {
         enter(Phase::question);
     } else if (!current().task.empty()) {
         setText(current().task, false);
+        dismissClients();
         m_taskFromNs = m_nowNs;
         enter(Phase::task);
     } else {
@@ -108,6 +109,7 @@ void Run::startCommands() {
         if (m_stopsAtAnnouncements && !m_fastForward && !isSheet(m_lesson) && !step.commands.empty())
             m_readUntilNs = kUntilSkipped;
     }
+    dismissClients();
     m_queue.assign(step.commands.begin(), step.commands.end());
     enter(hasCommands() ? Phase::executing : Phase::waiting);
 }
@@ -124,7 +126,7 @@ void Run::showSolution() {
 }
 
 void Run::checkWait() {
-    if (m_nowNs < m_readUntilNs || m_running || !isFresh()) return;
+    if (m_nowNs < m_readUntilNs || m_running || !m_dismissed.empty() || !isFresh()) return;
     const Step& step = current();
     if (!step.wait || holds(*step.wait)) return showCaption();
     if (!timedOut()) return;
@@ -140,7 +142,8 @@ void Run::checkWait() {
 }
 
 void Run::showCaption() {
-    if (!gradeQuestion()) return;
+    if (!prepareTargets() || !gradeQuestion()) return;
+    m_viewChoice.targets = std::exchange(m_targets, {});
     m_queue.clear();  // a task can be complete before the end of its solution
     m_solving = false;
     updateSelection();
@@ -163,6 +166,7 @@ void Run::checkCaption() {
 void Run::next() {
     if (m_phase != Phase::caption) return;
     m_problem.clear();
+    m_viewChoice.targets.clear();
     m_freshness.reset();
     if (m_step + 1 == m_lesson.steps.size()) return enter(Phase::ended);
     ++m_step;

@@ -122,6 +122,8 @@ private:
     void setText(const LocalizedText& text, bool announcing);
     void startView();
     void updateSelection();
+    void dismissClients();
+    bool prepareTargets();
     void openQuestion();
     bool gradeQuestion();
 
@@ -143,6 +145,8 @@ private:
     std::deque<Command> m_queue;       // the remaining commands of the step or its solution
     std::optional<Command> m_running;  // the first of them, resolved, from takeCommand() to finishCommand()
     bool m_solving = false;
+    std::vector<std::string> m_dismissed;    // clients that leave before the next command
+    std::vector<observe::Target> m_targets;  // for the coming caption
 
     LocalizedText m_text, m_failureMessage;
     bool m_announcing = false;

@@ -9,7 +9,9 @@
 namespace raftarium::lesson {
 
 std::optional<Command> Run::takeCommand() {
-    if ((m_phase != Phase::executing && m_phase != Phase::task) || m_running || m_nowNs < m_readUntilNs)
+    if (!m_running && !m_dismissed.empty()) return m_running = Command(DismissClients{std::exchange(m_dismissed, {})});
+    if ((m_phase != Phase::executing && m_phase != Phase::task && m_phase != Phase::waiting) || m_running ||
+        m_nowNs < m_readUntilNs)
         return std::nullopt;
     while (hasCommands() && m_queue.front().until() != nullptr) {
         if (!passWaitUntil(m_queue.front())) return std::nullopt;
@@ -48,10 +50,14 @@ std::optional<Command> Run::resolve(const Command& command) {
 // A command that fails stays in the queue, so retry() runs it again.
 void Run::finishCommand(const CommandResult& result) {
     const std::optional<Command> command = std::exchange(m_running, std::nullopt);
-    if (!command) return;
+    if (!command || std::holds_alternative<DismissClients>(command->body)) return;
     if (command->refused && result.status) return fail(commandSucceeded(*command));
     if (!command->refused && !result.status) return fail(commandFailed(*command, result.status.error()));
     for (const auto& [name, value] : result.named) m_names[name] = value;
+    if (const auto* read = std::get_if<ReadTargets>(&command->body)) {
+        m_targets = result.targets.empty() ? read->targets : result.targets;
+        return m_queue.clear();
+    }
     m_freshness.expectRevision(result.revision);
     popCommand();
 }

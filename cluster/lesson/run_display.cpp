@@ -47,6 +47,39 @@ void Run::updateSelection() {
     m_view.entry = std::holds_alternative<std::int64_t>(index) ? std::get<std::int64_t>(index) : 0;
 }
 
+// A step that says what it is about has no use for the results of earlier steps.
+void Run::dismissClients() {
+    if (current().targets.empty()) return;
+    for (const observe::ClientStatus& client : m_state.clients) {
+        const observe::EntryFate fate = client.findings.fate;
+        const bool isOpen = client.phase == observe::ClientPhase::waiting ||
+                            (client.isUnanswered() && client.verb == observe::ClientVerb::write);
+        const bool isDone = !isOpen || fate == observe::EntryFate::committed || fate == observe::EntryFate::overwritten;
+        const auto isThisClient = [&](const observe::Target& target) {
+            return target.kind == "client" && target.name == client.name;
+        };
+        if (isDone && client.verb != observe::ClientVerb::watch &&
+            std::ranges::none_of(current().targets, isThisClient))
+            m_dismissed.push_back(client.name);
+    }
+}
+
+// Returns false if a command has to read the targets first.
+bool Run::prepareTargets() {
+    if (!m_targets.empty()) return true;
+    std::vector<observe::Target> targets;
+    bool hasFacts = false;
+    for (const observe::Target& target : current().targets) {
+        targets.push_back({target.kind, fillIn(target.node, m_state, m_names), fillIn(target.name, m_state, m_names)});
+        hasFacts |= observe::targetKind(target.kind)->hasFacts;
+    }
+    if (hasFacts)
+        m_queue.assign(1, Command(ReadTargets{std::move(targets)}));
+    else
+        m_targets = std::move(targets);
+    return !hasFacts;
+}
+
 std::optional<LocalizedText> Run::hint() const {
     if (m_phase != Phase::task) return std::nullopt;
     auto due = (m_nowNs - m_taskFromNs) / kHintIntervalNs;

@@ -117,7 +117,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     step.review = review;
     if (!m_yaml.isMap(node, "a step",
                       {"remember", "ask", "choices", "task", "hints", "solution", "mistakes", "first", "do", "wait",
-                       "within", "otherwise", "hold", "say", "term", "header", "show"}))
+                       "within", "otherwise", "hold", "say", "term", "header", "show", "point"}))
         return step;
     step.remember = names(node["remember"]);
     readTask(node, step);
@@ -144,6 +144,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
         for (const YAML::Node& value : m_yaml.list(node, "header")) values.push_back(oneOf(value, kHeaderValues));
     }
     readShow(node["show"], step);
+    readTargets(node, step);
     return step;
 }
 

@@ -61,6 +61,7 @@ private:
     void checkNodeName(const YAML::Node& where, const std::string& name);
     // show_reader.cpp
     std::string textWithPlaceholders(const YAML::Node& node);
+    void readTargets(const YAML::Node& node, Step& step);
     void readShow(const YAML::Node& show, Step& step);
     void readViewChoice(const YAML::Node& show, Step& step);
     void readViewOptions(const YAML::Node& show, const Step& step);

@@ -5,6 +5,8 @@
 // layers. resources/lessons/README.md says what each layer shows.
 #pragma once
 
+#include "cluster/observe/target.h"
+
 #include <array>
 #include <span>
 #include <string>
@@ -15,8 +17,9 @@ namespace raftarium::observe {
 
 inline constexpr std::array<std::string_view, 6> kViewNames{"ring", "logs", "space-time", "store", "watch", "disk"};
 
-inline constexpr std::array<std::string_view, 10> kStoreLayers{
-    "chart", "versions", "transactions", "generations", "leases", "compaction", "read", "index", "backend", "size"};
+inline constexpr std::array<std::string_view, 11> kStoreLayers{"chart",   "versions",   "transactions", "generations",
+                                                               "leases",  "compaction", "read",         "index",
+                                                               "backend", "size",       "rebuild"};
 inline constexpr std::array<std::string_view, 7> kWatchLayers{"stream", "keys",   "synced",    "unsynced",
                                                               "victim", "queues", "compaction"};
 inline constexpr std::array<std::string_view, 10> kDiskLayers{"request", "entry",  "tape",   "commit",   "cache",
@@ -36,7 +39,8 @@ struct ViewChoice {
     std::vector<std::string> layers;
     std::string accent;
     std::vector<std::string> keys;
-    std::string pendingRequest;  // shown only while the caption's question is open
+    std::string pendingRequest;     // shown only while the caption's question is open
+    std::vector<Target> targets{};  // shown only with the caption itself
     friend bool operator==(const ViewChoice&, const ViewChoice&) = default;
 };
 

@@ -44,8 +44,14 @@ ordered_json said(const observe::Said& words) { return {{"en", words.en}, {"zh",
 ordered_json viewJson(const observe::ViewChoice& choice) {
     auto keys = ordered_json::array();
     for (const std::string& key : choice.keys) keys.push_back(base::byteText(key));
+    auto targets = ordered_json::array();
+    for (const observe::Target& target : choice.targets) {
+        auto& fields = targets.emplace_back(ordered_json::array({target.kind, target.node, target.name}));
+        for (const std::string& fact : target.facts) fields.push_back(fact);
+    }
     return {{"view", choice.view},     {"node", choice.node}, {"layers", choice.layers},
-            {"accent", choice.accent}, {"keys", keys},        {"pendingRequest", choice.pendingRequest}};
+            {"accent", choice.accent}, {"keys", keys},        {"pendingRequest", choice.pendingRequest},
+            {"targets", targets}};
 }
 
 ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginNs) {

@@ -58,6 +58,7 @@ std::vector<Section> sectionsOf(const std::vector<observe::Caption>& captions, c
         const auto next = std::ranges::upper_bound(captions, atNs, {}, &observe::Caption::atNs);
         caption.view = viewOf(next == captions.begin() ? caption : *(next - 1));
         caption.view.pendingRequest.clear();
+        caption.view.targets.clear();
         std::erase(caption.view.layers, observe::kLookSheet);
         if (caption.view.view == observe::kViewNames.front()) caption.view.layers.emplace_back(observe::kLookPaused);
         sections.push_back({std::move(caption)});

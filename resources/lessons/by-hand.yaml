@@ -4,21 +4,26 @@ about:
   en: "Start three members one at a time, and learn what each of etcd’s startup flags means."
   zh_CN: "逐个启动三个成员，了解 etcd 各个启动参数的含义。"
 minutes: 6
+looks: cells
 cluster: {nodes: 3}
 engine: raftarium  # no proxy sees the vote requests that a lone etcd member sends to stopped ones
 steps:
   - wait: "running == 3"
+    show: {disc: term}
   - do: ["stop n1", "stop n2", "stop n3", "wipe '*'"]
     wait: "stopped == 3"
     say:
       en: "We have three machines with empty disks. Each member gets its own --name, and a --data-dir for its log and store."
       zh_CN: "三台机器，磁盘都是空的。每个成员有自己的 --name，还有存放日志和存储的 --data-dir。"
+    point: ["at n1 flags name data-dir", "at n2 flags name data-dir", "at n3 flags name data-dir"]
   - say:
       en: "Each member listens on two ports: --listen-client-urls for clients (2379 by default) and --listen-peer-urls for peers (2380)."
       zh_CN: "每个成员开两个端口：--listen-client-urls 给客户端（默认 2379），--listen-peer-urls 给其他成员（默认 2380）。"
+    point: ["at n1 flags listen-client-urls listen-peer-urls"]
   - say:
       en: "If others reach the member at a different address, set it with --advertise-client-urls and --initial-advertise-peer-urls."
       zh_CN: "如果别人要通过另一个地址访问它，就用 --advertise-client-urls 和 --initial-advertise-peer-urls 指定。"
+    point: ["at n1 flags advertise-client-urls initial-advertise-peer-urls"]
   - ask: {en: "n1 starts on its own with --initial-cluster n1=…,n2=…,n3=…. Does it become the leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 独自启动。它会当选吗？"}
     choices:
       - {en: "Yes, the first member creates the cluster.", zh_CN: "会：第一个成员建立集群。", right: "leader == n1"}
@@ -29,6 +34,7 @@ steps:
     say:
       en: "n1 has recorded all three members in its log. It is requesting votes, but no one responds."
       zh_CN: "n1 把三个成员写进了日志。它请求投票，却没有谁应答。"
+    point: ["members", "at n1 message pre-vote-request"]
   - task:
       en: "Get the cluster to elect a leader."
       zh_CN: "让集群有一个领导者。"
@@ -43,12 +49,14 @@ steps:
     say:
       en: "A quorum is up. The members have the same member list and --initial-cluster-token, so they computed the same cluster ID."
       zh_CN: "多数派在运行了。这些成员的名单和 --initial-cluster-token 都相同，所以算出的集群 ID 也相同。"
+    point: ["at {leader} flags initial-cluster-token", "at {follower} flags initial-cluster-token"]
   - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "现在所有成员都运行起来，一个客户端写入 x = 1。"}
     do: ["heal", "start", {until: "running == members and calm"}, "put x 1"]
     wait: "running == members and calm"
     say:
       en: "The cluster is complete. Any additional member must first be registered with etcdctl member add."
       zh_CN: "集群齐了。再要加成员，得先用 etcdctl member add 登记。"
+    point: ["members"]
   - ask: {en: "We register a new member and start it with an empty disk. What will its log contain?", zh_CN: "登记了一个新成员，它带着空磁盘启动。它的日志里会有什么？"}
     choices:
       - {en: "Only the writes made after it joins.", zh_CN: "只有它加入之后写入的内容。", right: "logs_with('put x = 1') < members"}
@@ -61,6 +69,7 @@ steps:
       en: "The new member uses --initial-cluster-state existing, so it joins the cluster and gets its log from the leader."
       zh_CN: "新成员用的是 --initial-cluster-state existing：它不建立集群，日志从领导者那里来。"
     header: [leader]
+    point: ["node {newest}", "at {newest} flags initial-cluster-state"]
 review:
   - ask: {en: "You change --initial-cluster and restart a member that already has data. What happens?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}
     choices:

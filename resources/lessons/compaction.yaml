@@ -16,6 +16,7 @@ steps:
       en: "The store has only two keys, but its database file, the backend, holds five rows. Every write adds another."
       zh_CN: "存储里只有两个键，数据库文件（后端）里却有五行。每写一次，就多一行。"
     show: {layers: ["chart", "backend"], accent: "backend"}
+    point: ["layer backend"]
   - first: {en: "A client requests a compaction at revision 5.", zh_CN: "一个客户端请求压缩到修订版本（revision）5。"}
     do: ["stall compaction n1", "at n1 compact 5"]
     wait: "compacted(n1) == 5 and purged(n1) < 5"
@@ -25,12 +26,14 @@ steps:
     header: [revision]
     term: {en: "compaction", zh_CN: "压缩"}
     show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
+    point: ["layer compaction", "layer backend"]
   - first: {en: "A client tries to read x at revision 2.", zh_CN: "一个客户端试着在修订版本 2 读取 x。"}
     do: [{refused: "at n1 get x --revision 2 as never"}]
     say:
       en: "The read fails, even though x = a hasn’t been removed yet. Revisions before the boundary count as compacted right away."
       zh_CN: "x = a 还没有清除，读取却失败了。边界一旦划定，在它之前的修订版本就算已压缩。"
     show: {layers: ["chart", "read"], accent: "read"}
+    point: ["layer read"]
   - first: {en: "We let the compaction continue.", zh_CN: "我们让压缩继续进行。"}
     do: ["unstall n1"]
     wait: "purged(n1) == 5"
@@ -38,6 +41,7 @@ steps:
       en: "The compaction removed x = a and y = 1. It kept x = b, because a read at revision 5 still needs that value."
       zh_CN: "压缩清除了 x = a 和 y = 1。x = b 得以保留，因为在修订版本 5 读取时还要用到它。"
     show: {layers: ["chart", "compaction"], accent: "compaction"}
+    point: ["key x = b", "layer compaction"]
   - first: {en: "Now a client writes 200 large keys, three times each.", zh_CN: "现在，一个客户端写入 200 个很大的键，每个写三次。"}
     do: ["at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000"]
     wait: "calm and saved(n1) == applied(n1)"
@@ -45,6 +49,7 @@ steps:
       en: "The database file now holds 600 versions of these 200 keys, so two thirds of its data is old versions."
       zh_CN: "数据库文件里现在有这 200 个键的 600 个版本，其中三分之二是旧版本。"
     show: {layers: ["size"], accent: "size"}
+    point: ["layer size", "client Alice"]
   - remember: {full: "db_size(n1)", top: "revision"}
     ask: {en: "We compact away all the old versions. How big is the file afterward?", zh_CN: "再压缩一次，清除所有旧版本。之后文件有多大？"}
     choices:
@@ -57,6 +62,7 @@ steps:
       en: "The file didn’t shrink. Only about a third of it is in use, and the rest has become free pages."
       zh_CN: "文件没有变小。只有大约三分之一还在使用，其余都成了空闲页。"
     term: {en: "free pages", zh_CN: "空闲页"}
+    point: ["layer size"]
   - remember: {before: "db_size(n1)"}
     ask: {en: "A client updates 100 of the keys. What happens to the free pages?", zh_CN: "一个客户端更新其中 100 个键。空闲页会怎样？"}
     choices:
@@ -68,6 +74,7 @@ steps:
     say:
       en: "The 100 new versions went into free pages, so more of the file is in use and it didn’t have to grow."
       zh_CN: "100 个新版本写进了空闲页，所以使用中的部分变多了，文件却不必变大。"
+    point: ["layer size", "client Alice"]
   - remember: {mark: "revision"}
     task:
       en: "In the “Storage” tab, compact up to the current revision, then release the free space to the file system."
@@ -86,6 +93,7 @@ steps:
       zh_CN: "碎片整理（defragmentation）把使用中的数据复制到一个更小的新文件，其余的空间还给了文件系统。"
     term: {en: "Defragmentation", zh_CN: "碎片整理"}
     show: {layers: ["size"]}
+    point: ["layer size"]
 review:
   - ask: {en: "Does compaction remove the latest version of a key?", zh_CN: "压缩会删除键的最新版本吗？"}
     choices:

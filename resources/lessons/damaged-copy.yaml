@@ -4,15 +4,18 @@ about:
   en: "One bit flips in one node’s store, and Raft doesn’t notice. So how is the corruption detected?"
   zh_CN: "一个节点的存储里有一个比特变了。Raft 发现不了，那怎样才能发现？"
 minutes: 6
+looks: cells
 cluster: {nodes: 3, corrupt-check-time: 3s}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - first: {en: "A client writes price = 200.", zh_CN: "一个客户端写入 price = 200。"}
     do: ["put price 200"]
     wait: "calm"
     say:
       en: "All three nodes have applied price = 200 to their stores."
       zh_CN: "三个节点都把 price = 200 应用到了存储里。"
+    point: ["entry put price = 200"]
   - remember: {bad: "follower(1)", good: "follower(2)"}
     first: {en: "We stop {bad} and flip one bit of that value in its database file, as a faulty disk might.", zh_CN: "停止 {bad}，并在它的文件里改掉这个值的一个比特，就像磁盘出了毛病。"}
     do: ["stop {bad}", "damage {bad} price"]
@@ -20,6 +23,7 @@ steps:
     say:
       en: "{bad}’s store is now corrupt, but its log is intact."
       zh_CN: "{bad} 的存储损坏了，日志还是原样。"
+    point: ["at {bad} stored price", "at {bad} entry put price = 200"]
   - ask: {en: "{bad} restarts, and a client reads the price from it. What does the client get?", zh_CN: "{bad} 重新启动，一个客户端向它读 price。会得到什么？"}
     choices:
       - {en: "200, because the leader repairs it.", zh_CN: "200：领导者会修好它。", right: "seen == '200'"}
@@ -30,12 +34,14 @@ steps:
       en: "{bad} returns {seen}. Raft only compares log indexes and terms. It never looks inside the store."
       zh_CN: "{bad} 的应答是 {seen}。Raft 只比较日志的索引和任期，从不查看存储。"
     header: [term]
+    point: ["client Alice", "at {bad} entry put price = 200"]
   - wait: "alarms > 0"
     say:
       en: "The leader has raised the CORRUPT alarm. Here it compares the stores’ hashes every 3 s; in etcd, this check is off by default."
       zh_CN: "领导者发出了 CORRUPT 告警：在这里，它每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。"
     header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
+    point: ["alarms", "at {leader} flags experimental-corrupt-check-time"]
   - ask: {en: "Two of the three nodes are healthy. Can a client write through {good}?", zh_CN: "三个里有两个完好。客户端能在 {good} 写入吗？"}
     choices:
       - {en: "Yes, two nodes are a quorum.", zh_CN: "能：两个就是多数派。"}
@@ -45,13 +51,15 @@ steps:
     say:
       en: "The write is rejected. An operator has to decide which replica is correct."
       zh_CN: "写入被拒绝了。哪个副本是对的，要由人来判断。"
+    point: ["client Alice", "alarms"]
   - first: {en: "We remove {bad} and add it back with no data. Then we disarm the alarm.", zh_CN: "移除 {bad}，让它不带数据重新加入。然后解除告警。"}
-    do: ["wipe {bad}", {until: "running == 3 and calm"}, "disarm", "put open yes", "at {bad} get price as mended"]
+    do: ["wipe {bad}", {until: "running == 3 and calm"}, "disarm", {until: "alarms == 0"}, "at {leader} put open yes --client Bob", "at {bad} get price as mended"]
     wait: "alarms == 0 and calm and mended == '200'"
     within: 60s
     say:
       en: "{bad} has rebuilt its store from the leader’s log and now returns {mended}. Writes are accepted again."
       zh_CN: "{bad} 用领导者的日志重建了存储，应答是 {mended}。写入恢复了。"
+    point: ["client Alice", "client Bob"]
   - remember: {mark: "revision"}
     task:
       en: "Write a key in the “Keys” tab to check that the cluster is working again."
@@ -69,6 +77,7 @@ steps:
       en: "The write succeeded. The leader is still comparing hashes, and no alarm is active."
       zh_CN: "写入成功。领导者继续比较哈希，没有告警。"
     show: {tab: "keys"}
+    point: ["entry put", "alarms"]
 review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:

@@ -5,10 +5,11 @@ about:
   en: "Someone deletes keys by mistake, and then the nodes are lost for good. Each disaster needs a different kind of recovery."
   zh_CN: "误删的键，以及永久失去的节点：两种灾难，两种不同的恢复办法。"
 minutes: 8
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
-    show: {picture: "store", layers: ["chart"]}
+    show: {picture: store, layers: [chart], disc: term}
   - first: {en: "We write two keys and save a copy of the store to a file.", zh_CN: "写入两个键，并把存储保存到文件。"}
     do: ["put course/room H-104", "put course/students 40", "at {leader} save course.db as bytes"]
     wait: "calm"
@@ -16,6 +17,7 @@ steps:
       en: "The snapshot is {bytes / 1024} KiB. This is what etcdctl snapshot save does, and it doesn’t block writes."
       zh_CN: "存储的快照共 {bytes / 1024} KiB，做法与 etcdctl snapshot save 相同。其间写入照常进行。"
     term: {en: "snapshot", zh_CN: "快照"}
+    point: ["file course.db"]
   - remember: {good: "revision"}
     ask: {en: "Someone deletes every key under course/. Do the other nodes still have them?", zh_CN: "有人删除了 course/ 下的所有键。其他节点那里还有吗？"}
     choices:
@@ -29,12 +31,14 @@ steps:
       en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
       zh_CN: "副本防得了机器损坏，防不了人犯错。误删要靠备份或旧版本来挽回。"
     term: {en: "backup", zh_CN: "备份"}
+    point: ["key course/room deleted", "key course/students deleted"]
   - first: {en: "We restore the keys to their values at revision {good}. Then a client adds course/exam.", zh_CN: "把这些键恢复到修订版本（revision）{good} 时的样子。随后，客户端写入 course/exam。"}
     do: ["put-back --revision {good} 'course/*'", "put course/exam May", "at {follower} get course/room as again"]
     wait: "again == 'H-104'"
     say:
       en: "The old versions were still in the store, so course/room is back to {again}."
       zh_CN: "旧版本还留着：course/room 又是 {again} 了。"
+    point: ["key course/room = H-104"]
   - remember: {a: "follower(1)", b: "follower(2)", boss: "leader"}
     ask: {en: "A fire destroys {a} and {b}. Can {boss} carry on alone?", zh_CN: "{a} 和 {b} 被烧毁了。{boss} 可以独自继续工作吗？"}
     choices:
@@ -48,6 +52,7 @@ steps:
     say:
       en: "{boss} can’t even remove the failed members, because that needs a quorum too."
       zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
+    point: ["node {a}", "node {b}", "members"]
   - first: {en: "A client sends {boss} a serializable read.", zh_CN: "一个客户端向 {boss} 发出可串行化读。"}
     do: ["at {boss} get course/students --serializable as left_over"]
     wait: "left_over == '40'"
@@ -55,6 +60,7 @@ steps:
       en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
     header: [leader]
+    point: ["client Alice"]
   - first:
       en: "The fire reaches {boss} too. We run etcdutl snapshot restore (etcdctl before 3.5) for each of three new members."
       zh_CN: "{boss} 也被烧毁了。我们为三个新成员各执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
@@ -71,6 +77,7 @@ steps:
       en: "The new cluster has course/room, but course/exam is missing. Every write made after the snapshot is lost."
       zh_CN: "新集群里有 course/room，却没有 course/exam。快照之后的写入全都丢失了。"
     term: {en: "new cluster", zh_CN: "新集群"}
+    point: ["client Alice", "client Bob", "file course.db"]
   - task:
       en: "Only the clients can replace what was lost. Write course/exam = May again in the “Keys” tab."
       zh_CN: "丢失的数据只能靠客户端补回。请在“键”标签页中重新写入 course/exam = May。"
@@ -86,6 +93,7 @@ steps:
       en: "course/exam is back. The more often you take a snapshot, the less there is to write again."
       zh_CN: "course/exam 回来了。快照做得越勤，需要补写的就越少。"
     show: {picture: "store", tab: "keys", layers: ["chart"], select: "{leader}"}
+    point: ["key course/exam = May"]
 review:
   - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:

@@ -13,6 +13,7 @@ steps:
       en: "The ring around each follower shows its election timeout. It drains steadily, and every heartbeat from {leader} refills it."
       zh_CN: "跟随者外面的圆环就是它的选举超时，会一点点走空；{leader} 每来一次心跳，圆环就重新填满。"
     term: {en: "election timeout", zh_CN: "选举超时"}
+    point: ["node {follower(1)}", "node {follower(2)}", "at {leader} message heartbeat"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", old: "term"}
     ask: {en: "We pause {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
     choices:
@@ -26,11 +27,13 @@ steps:
       zh_CN: "{leader} 的计时器走完了，于是成为候选人，发出 RequestVote 请求投票。它拿到另一个节点的选票，当选领导者。"
     header: [leader]
     term: {en: "candidate", zh_CN: "候选人"}
+    point: ["votes", "at {leader} message vote-request"]
   - say:
       en: "Each election starts a new numbered period called a term. This election took the cluster from term {old} to term {term}."
       zh_CN: "每次选举都开始一段带编号的时期，叫任期（term）：原来是 {old}，现在是 {term}。"
     header: [term]
     term: {en: "term", zh_CN: "任期"}
+    point: ["node {boss}", "node {leader}"]
   - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。谁让步？"}
     choices:
       - {en: "{boss}, because its term is lower.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
@@ -41,6 +44,7 @@ steps:
     say:
       en: "Every message carries a term. As soon as {boss} saw a higher one, it stepped down and became a follower."
       zh_CN: "{boss} 一得知有更高的任期，就成了跟随者。每条消息都带着任期。"
+    point: ["node {boss}"]
   - remember: {now: "leader", other: "follower"}
     task:
       en: "Your turn: get a node other than {now} elected, any way you like."
@@ -58,6 +62,7 @@ steps:
     say:
       en: "{leader} is the leader for term {term(leader)}. Whichever method you used, that node had to win an election."
       zh_CN: "{leader} 成了任期 {term(leader)} 的领导者。不管用哪种办法，都要赢得选票。"
+    point: ["votes"]
 review:
   - ask: {en: "Why are election timeouts randomized?", zh_CN: "超时为什么是随机的？"}
     choices:

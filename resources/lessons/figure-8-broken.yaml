@@ -12,18 +12,21 @@ steps:
       en: "We have removed one rule: here, the leader commits any entry that a majority has, whatever its term."
       zh_CN: "这三个节点少了一条规则：只要多数派有了，不论哪个任期的条目，领导者都提交。"
     header: [term, leader, commit]
+    point: ["at n1 flags missing-rule"]
   - first: {en: "A client writes x = 1 to n1. Before the entry is replicated, n3 is elected.", zh_CN: "一个客户端在 n1 写入 x = 1。它还没传出去，n3 就当选了。"}
     do: ["play figure-8 4"]
     wait: "role(n3) == 'leader' and termat(n3, last(n1)) == 3"
     say:
       en: "n1 has x = 1 from term 2. At the same index, n3 has its empty entry from term 3."
       zh_CN: "n1 有任期 2 的 x = 1。在同一个索引上，n3 有任期 3 的空条目。"
+    point: ["at n1 entry put x = 1", "at n3 entry noop"]
   - first: {en: "n1 is reelected and replicates x = 1 to n2. The value is so large that it is sent in a message of its own.", zh_CN: "n1 重新当选，把 x = 1 复制给 n2。这个值很大，所以单独占一条消息。"}
     do: ["play figure-8 11 as light"]
     wait: "term(n1) == 4 and termat(n2, last(n2)) == 2 and last(n2) == last(n3) and light == ''"
     say:
       en: "Two of the three nodes have x = 1. n1 will commit it as soon as n2’s acknowledgment arrives."
       zh_CN: "三个里有两个存了 x = 1。n2 的确认一到，n1 就会提交它。"
+    point: ["entry put x = 1", "at n2 message append-accepted to n1"]
   - ask: {en: "Meanwhile, n3 requests votes again. Will n2, which has x = 1, vote for it?", zh_CN: "这时 n3 再次请求投票。有 x = 1 的 n2 会投给它吗？"}
     choices:
       - {en: "No, n3 lacks an entry that a majority has.", zh_CN: "不会：n3 缺少多数派都有的条目。", right: "vote(n2) != n3"}
@@ -34,6 +37,7 @@ steps:
     say:
       en: "Term 3 beats term 2, so n3 is elected. Its log will overwrite x = 1, even though a majority has that entry."
       zh_CN: "任期 3 高于任期 2，所以 n3 当选了。尽管多数派都有 x = 1，它还是会被 n3 的日志覆盖。"
+    point: ["node n3", "entry put x = 1"]
   - first: {en: "Now n2’s acknowledgment reaches n1, which hasn’t heard of the election.", zh_CN: "现在 n2 的确认到了 n1，而 n1 还不知道这次选举。"}
     do: ["play figure-8 as light"]
     wait: "commit(n1) == last(n2) and light == 'leaders-have-all'"
@@ -41,6 +45,7 @@ steps:
       en: "n1 commits x = 1 and tells the client that the write succeeded. The new leader doesn’t have it, so a safety check turns red."
       zh_CN: "n1 提交了 x = 1，告诉客户端写入成功。新领导者却没有它，于是一项安全检查变红了。"
     header: [checks]
+    point: ["client Alice", "log n3"]
   - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Can n3 still be elected?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。n3 还能当选吗？"}
     choices:
       - {en: "Yes, just as before.", zh_CN: "能，和刚才一样。", right: "role(n3) == 'leader'"}
@@ -51,6 +56,7 @@ steps:
     say:
       en: "n3 still wins. But n1 doesn’t commit x = 1 until a majority has its entry from term 4, so no guarantee is violated."
       zh_CN: "n3 还是当选了。但 n1 要等多数派存下任期 4 的条目才提交 x = 1，所以没有违反任何保证。"
+    point: ["node n3", "at n1 entry put x = 1"]
 review:
   - ask: {en: "What does a node compare first when deciding whether to vote for a candidate?", zh_CN: "投票时先比较什么？"}
     choices:

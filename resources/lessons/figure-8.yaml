@@ -23,6 +23,7 @@ steps:
       en: "{boss} and {a} have x = old on disk. That’s two nodes out of five."
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘：五块里的两块。"
     show: {picture: "logs", entry: "entry(boss, 'put x = old')"}
+    point: ["entry put x = old"]
   # The votes for {d} have been held since the last step. They are released once its outgoing messages are held, so
   # that it crashes before replicating its first entry.
   - remember: {place: "entry(a, 'put x = old')"}
@@ -39,6 +40,7 @@ steps:
       zh_CN: "{d} 得到三票当选，把自己任期的第一个条目写进自己的磁盘，还没发出去就宕机了。"
     header: [term]
     show: {picture: "logs", entry: "place"}
+    point: ["at {d} entry noop"]
   - ask: {en: "{boss} is reelected and replicates x = old to {b}, so three of five disks have it. Is it committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}：五块磁盘里有了三块。它会提交吗？"}
     choices:
       - {en: "Yes, a majority has it.", zh_CN: "会，多数派都有了。", right: "commit(boss) >= entry(boss, 'put x = old')"}
@@ -54,6 +56,7 @@ steps:
       zh_CN: "{boss} 没有提交 x = old：领导者只统计自己任期的条目存了几份。然后它又宕机了。"
     header: [leader, commit]
     show: {picture: "logs", entry: "place"}
+    point: ["entry put x = old"]
   # The timers stay frozen until {d} has won. Then they run, because the task needs them.
   - ask: {en: "{d} comes back, along with {b} and {c}. Can x = old still be lost?", zh_CN: "{d} 回来了，{b} 和 {c} 也醒了。x = old 还会消失吗？"}
     choices:
@@ -68,6 +71,7 @@ steps:
       en: "{b} and {c} voted for {d} because its last entry has a higher term than theirs. Its log then overwrote x = old."
       zh_CN: "{d} 的最后一个条目比 {b} 和 {c} 的都新，所以它们投票给 {d}。x = old 被它的日志覆盖了。"
     show: {picture: "logs", entry: "place"}
+    point: ["at {b} entry noop", "node {d}"]
   - task:
       en: "{boss} and {a} still have x = old. In the “Node” tab, use “Actions ▾” to bring them both back, and watch their logs."
       zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"
@@ -85,6 +89,7 @@ steps:
       en: "x = old is gone from every log. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "哪份日志里都没有 x = old 了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
     show: {picture: "logs", tab: "node", select: "{boss}", entry: "place"}
+    point: ["at {boss} entry noop", "at {a} entry noop"]
 review:
   - ask: {en: "What would have gone wrong if the leader had committed x = old once it was on three disks?", zh_CN: "如果三块磁盘存下 x = old 时领导者就提交了它，会出什么问题？"}
     choices:

@@ -15,6 +15,7 @@ steps:
       en: "Each write adds a row to the database file, or backend. The rows are sorted by revision and sub-revision: 2.0, 3.0 and 4.0."
       zh_CN: "每次写入都在数据库文件里新增一行，这个文件也叫后端（backend）。各行按修订版本和子版本排序：2.0、3.0、4.0。"
     header: [revision]
+    point: ["layer backend"]
   - first: {en: "A client reads x.", zh_CN: "一个客户端读取 x。"}
     do: ["at n1 get x as newest_x"]
     wait: "newest_x == 'b'"
@@ -23,6 +24,7 @@ steps:
       zh_CN: "内存中的键索引（key index）记着 x 的修订版本：2.0 和 4.0。存储选出其中最新的一个，再到后端的那一行取出 x 的值 {newest_x}。"
     term: {en: "key index", zh_CN: "键索引"}
     show: {layers: ["index", "backend", "read"], accent: "index"}
+    point: ["layer index", "layer read"]
   - ask: {en: "What do you get if you read x at revision 3?", zh_CN: "在修订版本 3 读 x，会得到什么？"}
     choices:
       - {en: "Nothing: row 3.0 is y’s.", zh_CN: "得不到值，3.0 属于 y。", right: "seen == ''"}
@@ -33,6 +35,7 @@ steps:
       en: "The key index finds the last change to x at or before revision 3. That’s 2.0, so you get “{seen}”."
       zh_CN: "键索引找出 x 不晚于修订版本 3 的最后一次变更，也就是 2.0，所以得到 {seen}。"
     show: {pending: "get x --rev=3"}
+    point: ["key x = a", "layer read"]
   - ask: {en: "n1 restarts and loses its key index. Can it still find the old value of x?", zh_CN: "n1 重启，内存中的键索引没有了。它还找得到 x 的旧值吗？"}
     choices:
       - {en: "No, it can find only the latest value.", zh_CN: "找不到，只能找到最新的值。", right: "again != 'a'"}
@@ -42,7 +45,8 @@ steps:
     say:
       en: "n1 finds “{again}”. Each row also contains its key, so a node rebuilds the key index at startup by scanning all the rows."
       zh_CN: "n1 找到了 {again}。每一行里也存着键，所以节点启动时扫描所有行，就能重建键索引。"
-    show: {pending: "get x --rev=3"}
+    show: {layers: [index, backend, rebuild], accent: rebuild}
+    point: ["layer rebuild", "client Alice"]
   - remember: {mark: "revision"}
     task:
       en: "Use the “Keys” tab to add a row to the backend."
@@ -59,6 +63,7 @@ steps:
       en: "The new row went to the end of the backend. None of the earlier rows was overwritten."
       zh_CN: "新的一行排在后端的末尾，原有的行都没有被覆盖。"
     show: {tab: "keys", layers: ["backend"], accent: "backend"}
+    point: ["layer backend"]
   - first: {en: "A client deletes y and then tries to read it.", zh_CN: "一个客户端删除 y，然后试着读取它。"}
     do: ["at n1 del y", "at n1 get y as gone"]
     wait: "gone == '' and deleted(n1, 'y') > 0"
@@ -66,6 +71,7 @@ steps:
       en: "The newest revision of y in the key index is a tombstone, so the store responds without fetching a row."
       zh_CN: "在键索引里，y 最新的修订版本是墓碑，所以存储不必读取任何一行就能应答。"
     show: {layers: ["index", "backend", "read"], accent: "index"}
+    point: ["layer index", "layer read"]
 review:
   - ask: {en: "Why is a node with many old versions slow to start?", zh_CN: "旧版本很多的节点，为什么启动得慢？"}
     choices:

@@ -5,9 +5,11 @@ about:
   en: "A follower misses some writes. See how the leader works out which entries are missing and sends only those."
   zh_CN: "一个跟随者错过了几次写入。领导者怎样发现它缺什么，并且只补发缺的部分？"
 minutes: 6
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["put a 1"]
     wait: "calm"
@@ -15,7 +17,8 @@ steps:
       en: "{leader} tracks a match index for each follower: the highest index where that follower’s log is known to match its own."
       zh_CN: "{leader} 为每个跟随者记着一个匹配索引（match index）：到这个索引为止，两份日志一致。"
     term: {en: "match index", zh_CN: "匹配索引"}
-    show: {tab: "node", select: "{leader}"}
+    show: {picture: logs}
+    point: ["entry put a = 1"]
   - remember: {boss: "leader", away: "follower", before: "commit"}
     ask: {en: "We kill {away}. Will {boss} still accept writes?", zh_CN: "{away} 被杀死。{boss} 还接受写入吗？"}
     choices:
@@ -28,6 +31,7 @@ steps:
       en: "All three writes succeeded. {away}’s log stops at the point where it crashed."
       zh_CN: "三次写入都成功了。{away} 的日志停在它宕机的地方。"
     show: {picture: "logs"}
+    point: ["log {away}", "entry put a = 4"]
   - remember: {end: "last(away)"}
     ask: {en: "{away} restarts. What does {boss} send it?", zh_CN: "{away} 重新启动。{boss} 会发给它什么？"}
     choices:
@@ -40,6 +44,7 @@ steps:
       en: "{boss} remembered the match index and probed from there with a single AppendEntries, which {away} accepted."
       zh_CN: "{boss} 记得匹配索引，就从那里发一条 AppendEntries 来探测；{away} 接受了。"
     term: {en: "probed", zh_CN: "探测"}
+    point: ["at {away} entry put a = 4", "at {away} message append-accepted to {boss}"]
   - remember: {mark: "revision", slow: "follower(2)"}
     task:
       en: "Make a follower miss at least two writes without killing it."
@@ -61,6 +66,7 @@ steps:
       zh_CN: "变慢、暂停、断网、宕机：在领导者看来都是没有回音。故障检测器只能靠猜。"
     header: [leader]
     term: {en: "failure detector", zh_CN: "故障检测器"}
+    point: ["log"]
   - do: ["heal"]
 review:
   - ask: {en: "A new leader doesn’t know where a follower’s log ends. How does it find out?", zh_CN: "新的领导者不知道跟随者的日志到哪里为止。它怎样弄清楚？"}

@@ -4,6 +4,7 @@ about:
   en: "Figure 3 of the Raft paper lists five properties that hold no matter what fails. We put each one to the test."
   zh_CN: "不管出什么故障，始终成立的是什么？这是 Raft 论文的图 3。每一条都来试一试。"
 minutes: 8
+looks: cells
 # CheckQuorum is off because the old leader would otherwise step down while the class talks.
 cluster: {nodes: 3, check-quorum: off}
 steps:
@@ -12,6 +13,8 @@ steps:
       en: "Raft makes five guarantees, even if nodes crash or messages are lost. The safety checks at the top of the window monitor them."
       zh_CN: "不管是节点宕机还是消息丢失，Raft 都保证五件事。窗口顶部的安全检查一直在验证它们。"
     header: [checks]
+    point: ["node"]
+    show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win in the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
     choices:
@@ -25,6 +28,7 @@ steps:
       zh_CN: "选举安全性：一个任期最多有一个领导者。这里 {leader} 赢得了任期 {term(leader)}。"
     header: [term, leader]
     term: {en: "Election safety", zh_CN: "选举安全性"}
+    point: ["votes"]
   - first: {en: "{boss} comes back.", zh_CN: "{boss} 回来了。"}
     do: ["start --node {boss}"]
     wait: "running == 3 and calm"
@@ -41,6 +45,7 @@ steps:
       zh_CN: "领导者只追加：领导者从不替换自己的条目。所以索引加上任期，就能确定一个条目。"
     term: {en: "Leader append-only", zh_CN: "领导者只追加"}
     show: {picture: "logs", entry: "place"}
+    point: ["entry put x = 3", "entry put x = 8"]
   - first: {en: "We heal the partition. Watch index {place} in {old}’s log.", zh_CN: "链路重新接上。注意 {old} 的索引 {place}。"}
     do: ["heal"]
     wait: "running == 3 and calm and logs_with('put x = 3') == 0 and logs_with('put x = 8') == 3"
@@ -49,6 +54,7 @@ steps:
       zh_CN: "日志匹配：两份日志有一个条目一致，它前面的就全都一致。后面不一样的已经被替换了。"
     term: {en: "Log matching", zh_CN: "日志匹配"}
     show: {picture: "logs"}
+    point: ["at {old} entry put x = 8"]
   - remember: {now: "leader"}
     ask: {en: "x = 8 is committed, and then {now} crashes. Could the next leader be missing x = 8?", zh_CN: "x = 8 已提交。{now} 宕机了。下一个领导者会不会缺少 x = 8？"}
     choices:
@@ -62,6 +68,7 @@ steps:
       zh_CN: "领导者完整性：已提交的条目，此后每个领导者的日志里都有。{leader} 也有 x = 8。"
     header: [commit]
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
+    point: ["at {leader} entry put x = 8"]
   - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
     do: ["start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable --client Alice as one", "at n2 get x --serializable --client Bob as two", "at n3 get x --serializable --client Carol as three"]
     show: {picture: "ring"}
@@ -70,6 +77,7 @@ steps:
       en: "State machine safety: all nodes apply the same entries in the same order. n1 returns {one}, n2 returns {two} and n3 returns {three}."
       zh_CN: "状态机安全性：大家以相同的顺序应用相同的条目。n1 说是 {one}，n2 说是 {two}，n3 说是 {three}。"
     term: {en: "State machine safety", zh_CN: "状态机安全性"}
+    point: ["client Alice", "client Bob", "client Carol"]
   - remember: {steady: "leader", other: "follower"}
     task:
       en: "Try to break a guarantee. Kill, pause or isolate nodes until {steady} is replaced as leader."
@@ -86,6 +94,7 @@ steps:
     say:
       en: "{leader} is the new leader. Look at the safety checks: the cluster may have stalled briefly, but every guarantee held."
       zh_CN: "{leader} 当上了领导者。看看安全检查：集群可能停顿了一会儿，但哪条保证也没有被破坏。"
+    point: ["node {leader}"]
 review:
   - ask: {en: "Do the guarantees depend on clocks?", zh_CN: "这些保证依赖时钟吗？"}
     choices:

@@ -14,6 +14,7 @@ steps:
     say:
       en: "All three nodes have x = 1."
       zh_CN: "三个节点都有 x = 1。"
+    point: ["entry put x = 1"]
   - remember: {boss: "leader", other: "follower(1)", one: "follower(2)"}
     first: {en: "{one} goes down briefly. Meanwhile, a client writes x = 2.", zh_CN: "{one} 暂时宕机。这期间一个客户端写入 x = 2。"}
     do: ["stop {one}", "at {boss} put x 2"]
@@ -22,6 +23,7 @@ steps:
       en: "x = 2 is committed on {boss} and {other}, and acknowledged to the client."
       zh_CN: "x = 2 已在 {boss} 和 {other} 上提交，客户端也知道了。"
     header: [commit]
+    point: ["entry put x = 2", "client Alice"]
   - ask: {en: "A fire destroys {boss} and {other}. Then {one} comes back. Who becomes the leader?", zh_CN: "{boss} 和 {other} 被烧毁了。{one} 回来了。之后谁是领导者？"}
     choices:
       - {en: "{one}, because it’s the only one left.", zh_CN: "{one}：只剩它了。", right: "leader == one"}
@@ -34,6 +36,7 @@ steps:
       en: "One node out of three can’t elect a leader or remove a member. Raft itself offers no way out."
       zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
     header: [leader]
+    point: ["node {one}", "members"]
   - ask: {en: "We restart {one} with --force-new-cluster. What is x now?", zh_CN: "用 --force-new-cluster 启动 {one}。之后 x 是多少？"}
     choices:
       - {en: "2, because that was committed.", zh_CN: "2：它已经提交了。", right: "seen == '2'"}
@@ -45,6 +48,7 @@ steps:
     say:
       en: "x is {seen}. {one} has dropped the other members and elected itself leader. A committed write has been lost."
       zh_CN: "x = {seen}。{one} 把其他成员从名单里划掉，独自当上领导者。一次已提交的写入丢了。"
+    point: ["client Alice", "members"]
   - task:
       en: "The data is now on a single disk. Add a second replica in the “Members” tab."
       zh_CN: "数据现在只在一块磁盘上。请在“成员”标签页里添加第二个副本。"
@@ -60,6 +64,7 @@ steps:
     say:
       en: "The cluster is growing again, one member at a time. It needs three members before it can tolerate a failure."
       zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个成员，才经得起再失去一个。"
+    point: ["at {newest} entry put x = 1", "members"]
 review:
   - ask: {en: "Two of five nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个里剩下两个。该用 --force-new-cluster 启动哪一个？"}
     choices:

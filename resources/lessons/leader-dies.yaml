@@ -5,9 +5,11 @@ about:
   en: "Learn which nodes can become the next leader, and why a committed write survives every change of leader."
   zh_CN: "谁可以接任？为什么换了领导者，已提交的写入也不会丢？"
 minutes: 7
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     first:
       en: "We cut the link between {boss} and {b}. Then a client writes x = 5."
@@ -20,6 +22,7 @@ steps:
       zh_CN: "x = 5 由 {boss} 和 {a} 提交了，而 {b} 从没见过它。"
     header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = 5')"}
+    point: ["entry put x = 5"]
   - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "{boss} 宕机了。{a} 和 {b} 可以互相联系。接下来谁当领导者？"}
     choices:
       - {en: "{a}", zh_CN: "{a}", right: "leader == a"}
@@ -32,11 +35,13 @@ steps:
       zh_CN: "是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
     term: {en: "up to date", zh_CN: "一样新"}
     show: {picture: "ring"}
+    point: ["node {leader}", "at {leader} entry put x = 5", "at {b} message vote-granted to {leader}"]
   - wait: "calm and entry(b, 'put x = 5') > 0"
     say:
       en: "{leader} has sent {b} the missing entries. x = 5 has outlived the leader that wrote it."
       zh_CN: "{leader} 把 {b} 缺的都补上了：写入 x = 5 的领导者不在了，x = 5 还在。"
     header: [leader]
+    point: ["at {b} entry put x = 5"]
   - ask: {en: "{boss} comes back. Will it be the leader again?", zh_CN: "{boss} 回来了。它会重新当领导者吗？"}
     choices:
       - {en: "Yes, it was the leader before.", zh_CN: "会，它本来就是领导者。", right: "leader == boss"}
@@ -47,6 +52,7 @@ steps:
     say:
       en: "Every node starts up as a follower and remains a follower as long as heartbeats from {leader} keep arriving."
       zh_CN: "和每个节点一样，它以跟随者的身份启动；{leader} 的心跳让它一直是跟随者。"
+    point: ["node {boss}", "at {leader} message heartbeat to {boss}"]
   - task:
       en: "Make {boss} the leader again."
       zh_CN: "让 {boss} 重新当上领导者。"
@@ -65,6 +71,7 @@ steps:
       en: "{boss} is the leader again, in a new term. Leadership never returns automatically; it takes an election every time."
       zh_CN: "{boss} 又当上了领导者，但已是新的任期：领导权不会自动恢复，每次都要重新赢得选票。"
     header: [term]
+    point: ["votes"]
 review:
   - ask: {en: "One log ends at (term 2, index 9), another at (term 3, index 5). Which is more up to date?", zh_CN: "两份日志的最后一个条目分别是（任期 2，索引 9）和（任期 3，索引 5）。哪份比较新？"}
     choices:

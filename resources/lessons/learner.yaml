@@ -5,14 +5,17 @@ about:
   en: "A new member joins as a non-voting learner and is promoted once it has caught up. Then another member leaves."
   zh_CN: "新成员先不带投票权加入，准备好后获得投票权；另一个成员离开。"
 minutes: 8
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - do: ["put x 1"]
     say:
       en: "This cluster has three members, all of them voters, so the quorum is two. We want to add a member that has no data yet."
       zh_CN: "现在有三个投票成员，两个同意就能作决定。接下来要加入一个新成员，它还没有数据。"
     term: {en: "voters", zh_CN: "投票成员"}
+    point: ["members"]
   - ask: {en: "If the new member could vote right away, how many of the four would have to agree?", zh_CN: "假如新成员一加入就有投票权，四个里要几个同意？"}
     choices:
       - {en: "Two, as before", zh_CN: "两个，和以前一样"}
@@ -25,13 +28,14 @@ steps:
       en: "That’s why {newest} joins as a learner. It receives the log, but it can’t vote and doesn’t count toward the quorum."
       zh_CN: "所以 {newest} 先以学习者（learner）的身份加入：它接收日志，但没有投票权，也不计入多数派。"
     term: {en: "learner", zh_CN: "学习者"}
-    show: {tab: "members"}
+    point: ["node {newest}", "members"]
   - remember: {fresh: "newest"}
     wait: "calm and match(fresh) == last(leader)"
     say:
       en: "{fresh} has caught up. It now has the same log as the leader, {leader}."
       zh_CN: "{fresh} 已经收齐了日志。它的日志和领导者 {leader} 的一致了。"
     header: [leader]
+    point: ["log {fresh}", "log {leader}"]
   - first: {en: "Now we promote {fresh} to voter.", zh_CN: "现在把 {fresh} 提升为投票成员。"}
     do: ["promote {fresh}"]
     wait: "voters == 4 and role(fresh) != 'learner' and calm"
@@ -39,6 +43,7 @@ steps:
       en: "{fresh} has been promoted to voter. From now on, the quorum is three out of four."
       zh_CN: "提升完成：{fresh} 有了投票权。从现在起，四个里要有三个同意。"
     term: {en: "promoted", zh_CN: "提升"}
+    point: ["node {fresh}", "members"]
   - remember: {old: "follower(1)"}
     ask: {en: "We want to retire {old} permanently. Is killing it enough?", zh_CN: "{old} 要永久离开。杀死它就够了吗？"}
     choices:
@@ -51,6 +56,8 @@ steps:
     say:
       en: "{old} was removed through a log entry. Every member that has applied the entry now counts three voters."
       zh_CN: "移除 {old} 的，是日志里的一个条目。成员应用了这个条目，就只算三个投票成员。"
+    point: ["entry remove", "members"]
+    show: {picture: logs}
   - remember: {mark: "revision"}
     task:
       en: "Write a key in the “Keys” tab to check that the cluster still works after these changes."
@@ -69,6 +76,7 @@ steps:
       zh_CN: "存储现在处于修订版本（revision）{revision}。成员变了，而集群一直在服务。"
     header: [revision]
     show: {picture: "ring", tab: "keys"}
+    point: ["entry put"]
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}
     choices:

@@ -18,12 +18,14 @@ steps:
       zh_CN: "这个租约（lease）的生存时间（TTL）是 3600 秒，倒计时已经开始。租约一结束，键 worker/1 就会被删除。"
     term: {en: "lease", zh_CN: "租约"}
     show: {select: "{leader}"}
+    point: ["layer leases", "key worker/1"]
   - first: {en: "The worker is still alive, so it renews its lease. Watch the countdown.", zh_CN: "工作进程还活着，所以它续约了。注意看倒计时。"}
     do: ["at {leader} renew {lease}"]
     wait: "calm and left(lease) > 0"
     say:
       en: "The countdown has restarted from 3600 seconds. A renewal changes no key, so the revision is still {revision}."
       zh_CN: "倒计时从 3600 秒重新开始。续约不修改任何键，所以修订版本仍是 {revision}。"
+    point: ["layer leases", "client Alice"]
   - remember: {boss: "leader"}
     ask: {en: "The leader, {boss}, crashes. What happens to the lease?", zh_CN: "倒计时还没结束，领导者 {boss} 宕机了。租约会怎样？"}
     choices:
@@ -37,6 +39,7 @@ steps:
       zh_CN: "{leader} 从 3600 秒重新开始倒计时。更换领导者可能让租约超出 TTL，但绝不会让它提前到期。"
     header: [leader]
     show: {select: "{leader}"}
+    point: ["layer leases", "node {leader}"]
   - first: {en: "The worker shuts down cleanly and gives up its lease.", zh_CN: "工作进程正常退出，并交还租约。"}
     do: ["revoke {lease}", "start --node {boss}"]
     wait: "leader != '' and leases(leader) == 0 and deleted(leader, 'worker/1') > 0"
@@ -45,6 +48,7 @@ steps:
       zh_CN: "租约被撤销了，键 worker/1 也随之删除。"
     term: {en: "revoked", zh_CN: "撤销"}
     show: {select: "{leader}"}
+    point: ["key worker/1 deleted"]
   - ask: {en: "Another worker, with a 5-second lease, crashes. Who deletes its key?", zh_CN: "另一个工作进程持有 5 秒的租约，却宕机了。谁来删除它的键？"}
     choices:
       - {en: "No one", zh_CN: "没有人删除", right: "deleted(leader, 'worker/2') == 0"}
@@ -59,6 +63,7 @@ steps:
       zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，运行中的节点都删除了 worker/2。"
     term: {en: "expired", zh_CN: "到期"}
     show: {select: "{leader}"}
+    point: ["key worker/2 deleted"]
   - remember: {mark: "revision"}
     task:
       en: "Grant a lease of your own in the “Leases” tab."
@@ -74,6 +79,7 @@ steps:
       en: "A lease expires unless someone renews it. A service keeps renewing its lease to show that it is still alive."
       zh_CN: "没有人续约，租约就会到期。服务靠不断续约来表明自己还在。"
     show: {tab: "leases", layers: ["leases"], select: "{leader}"}
+    point: ["layer leases"]
 review:
   - ask: {en: "Who keeps track of a lease’s remaining time?", zh_CN: "谁来计算租约的时间？"}
     choices:

@@ -11,12 +11,14 @@ steps:
     say:
       en: "We have removed one rule: these three nodes acknowledge an entry before it is on disk."
       zh_CN: "这三个节点少了一条规则：条目还没落盘，它们就确认。"
+    point: ["at n1 flags missing-rule"]
   - first: {en: "n2’s disk hangs. A client writes x = 1, and n1 sends it to n2.", zh_CN: "n2 的磁盘卡住了。一个客户端写入 x = 1，n1 把它发给 n2。"}
     do: ["play lost-write 4"]
     wait: "commit(n1) >= entry(n1, 'put x = 1') and disks_with('put x = 1') == 1"
     say:
       en: "n2 acknowledges x = 1, so n1 counts two replicas and reports success to the client. In fact, x = 1 is on only one disk."
       zh_CN: "n2 确认了：n1 算作两块磁盘，告诉客户端“已写入”。可是只有一块磁盘存了 x = 1。"
+    point: ["client Alice", "at n2 entry put x = 1"]
   - ask: {en: "n2 loses power and restarts. Can n3, which doesn’t have x = 1, be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
     choices:
       - {en: "No, x = 1 is committed.", zh_CN: "不能：x = 1 已经提交。", right: "role(n3) != 'leader'"}
@@ -28,12 +30,14 @@ steps:
       en: "n3 is elected without x = 1 and will overwrite it on n1. That write had been acknowledged, so a safety check turns red."
       zh_CN: "n3 当选了，它没有 x = 1，还会把 n1 上的那份覆盖掉。对客户端的承诺落空，一项安全检查变红了。"
     header: [checks]
+    point: ["log n3", "client Alice"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play lost-write 4 --with-rule"]
     wait: "logs_with('put x = 1') == 2 and commit(n1) < entry(n1, 'put x = 1')"
     say:
       en: "n2 has x = 1 in memory, but won’t acknowledge it until fsync completes. The client keeps waiting."
       zh_CN: "x = 1 在 n2 的内存里；fsync 完成之前，n2 不作确认。客户端还在等。"
+    point: ["client Alice", "at n2 entry put x = 1"]
   - ask: {en: "n2 loses power again, and n3 requests votes. Does the rule keep x = 1 from being lost?", zh_CN: "n2 再次断电，n3 请求投票。这条规则保得住 x = 1 吗？"}
     choices:
       - {en: "Yes, n3 loses the election.", zh_CN: "保得住：n3 会落选。", right: "role(n3) != 'leader'"}
@@ -44,6 +48,7 @@ steps:
     say:
       en: "n3 is again elected without x = 1. But this time the write was never acknowledged, so every safety check passes."
       zh_CN: "n3 还是当选了，还是没有 x = 1。但这次写入从未得到确认，所以安全检查全部通过。"
+    point: ["log n3", "client Alice"]
 review:
   - ask: {en: "Which writes does Raft guarantee to keep?", zh_CN: "Raft 保证保住哪些写入？"}
     choices:

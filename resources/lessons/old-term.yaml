@@ -5,9 +5,11 @@ about:
   en: "Watch an entry vanish from two disks, and learn why a leader only counts replicas of entries from its current term."
   zh_CN: "一个条目已经写进两块磁盘，却还是消失了。领导者为什么只统计本任期条目的副本数？"
 minutes: 9
+looks: cells
 cluster: {nodes: 5, check-quorum: off}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
     first:
       en: "We partition {boss} and {a} from the others. On their side, a client writes x = old."
@@ -20,6 +22,7 @@ steps:
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘。但五个里只有两个，什么也提交不了。"
     header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = old')"}
+    point: ["entry put x = old"]
   - first: {en: "On the other side, the three nodes elect a leader, and a client writes x = new.", zh_CN: "分区的另一边，三个节点选出领导者，一个客户端写入 x = new。"}
     wait: "leader != boss and leader != '' and commit(leader) == last(leader)"
   - remember: {now: "leader", place: "entry(boss, 'put x = old')"}
@@ -31,6 +34,7 @@ steps:
     header: [leader]
     term: {en: "conflict", zh_CN: "冲突"}
     show: {picture: "logs", entry: "place"}
+    point: ["entry put x = old", "entry put x = new"]
   - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
     choices:
       - {en: "{boss}’s, because it was written first.", zh_CN: "{boss} 的：它先写入。", right: "entry(boss, 'put x = old') > 0"}
@@ -42,6 +46,7 @@ steps:
       en: "x = old has been removed from both logs. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "x = old 从两份日志里截掉了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
     show: {picture: "logs", entry: "place"}
+    point: ["log {boss}", "log {a}", "client Alice"]
   - remember: {next: "follower"}
     ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
     choices:
@@ -55,6 +60,7 @@ steps:
       zh_CN: "每个领导者都先写一个自己任期的空条目（noop）。它一提交，前面的也就全部提交了。"
     header: [term]
     term: {en: "empty entry", zh_CN: "空条目"}
+    point: ["entry noop"]
   - ask: {en: "An entry from an earlier term is on three of five disks. Can the leader consider it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
     choices:
       - {en: "Yes, three is a majority.", zh_CN: "能，三个就是多数派。"}
@@ -66,7 +72,7 @@ steps:
     say:
       en: "A leader only counts replicas of entries from its current term, as it just did for y = 1. The next lesson shows why."
       zh_CN: "领导者只统计自己任期的条目存了几份，刚才的 y = 1 就是这样。为什么？看下一课。"
-    show: {tab: "rules"}
+    point: ["entry put y = 1"]
   - remember: {last_leader: "leader", heir: "follower"}
     task:
       en: "In the “Node” tab, use “Actions ▾” to make another node the leader. Watch the logs for its empty entry."
@@ -83,6 +89,7 @@ steps:
       en: "{leader} is the leader for term {term(leader)}. Its first entry in this term is the empty one, shown as noop."
       zh_CN: "{leader} 是任期 {term(leader)} 的领导者。它在这个任期的第一个条目，就是空条目 noop。"
     show: {picture: "logs", tab: "node", select: "{heir}"}
+    point: ["at {leader} entry noop"]
 review:
   - ask: {en: "When is an entry permanently safe?", zh_CN: "条目什么时候才永远安全？"}
     choices:

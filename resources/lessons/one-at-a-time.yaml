@@ -4,14 +4,17 @@ about:
   en: "We want to add two members to a three-member cluster. Why not add both at once?"
   zh_CN: "三个成员的集群要增加两个成员。为什么不一步到位？"
 minutes: 7
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - do: ["put x 1"]
     wait: "calm"
     say:
       en: "With three members, the quorum is two. We want to add two more members, which will raise the quorum to three out of five."
       zh_CN: "现在有三个成员，两个同意就能作决定。还要加入两个：以后就是五个里三个同意。"
+    point: ["members"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "Suppose both join at once, before {boss} and {a} find out. Could two leaders be elected in one term?", zh_CN: "假设两个同时加入，而 {boss} 和 {a} 还不知道。同一个任期里会不会选出两个领导者？"}
     choices:
@@ -25,6 +28,7 @@ steps:
       en: "{boss} and {a} could elect one leader, and {b} and the new members another. So etcd adds members one at a time, {newest} first."
       zh_CN: "{boss} 和 {a} 能选出一个，{b} 和两个新成员又能选出一个。所以 etcd 一次只变更一个：{newest} 先单独加入。"
     header: [leader]
+    point: ["node {newest}", "members"]
   - remember: {fresh: "newest"}
     ask: {en: "We partition the four members: {boss} and {a} on one side, {b} and {fresh} on the other. Which side has a leader?", zh_CN: "网络分区把四个成员隔开：{boss} 和 {a} 在这边，{b} 和 {fresh} 在那边。哪一边会有领导者？"}
     choices:
@@ -38,6 +42,7 @@ steps:
     say:
       en: "The quorum is now three of four. Any three members overlap with any two of the original three, so there can’t be two leaders."
       zh_CN: "四个里要有三个。而四个里的任意三个，和旧的三个里的任意两个，必有共同节点：不可能有两个领导者。"
+    point: ["members"]
   - first: {en: "We heal the partition, and the second new member joins.", zh_CN: "修复网络分区，然后第二个新成员加入。"}
     do: ["heal", {until: "running == 4 and calm"}, "add"]
     wait: "members == 5 and running == 5 and voters == 5 and calm"
@@ -46,7 +51,8 @@ steps:
       en: "We reached five voters in two steps. Each membership change is a log entry and must wait for the previous one to finish."
       zh_CN: "分两步，有了五个投票成员。每次成员变更都是日志里的一个条目，要等前一次变更完成。"
     term: {en: "membership change", zh_CN: "成员变更"}
-    show: {tab: "members"}
+    show: {picture: logs}
+    point: ["entry add {fresh}", "entry add {newest}", "members"]
   - task:
       en: "Now remove a member. Choose “More” → “Remove from the cluster…” from its menu."
       zh_CN: "再移出一个成员：在它的菜单里选择“更多”→“移出集群…”。"
@@ -62,6 +68,7 @@ steps:
     say:
       en: "{voters} voters remain, and the quorum is {majority}."
       zh_CN: "还剩 {voters} 个投票成员，要 {majority} 个同意。"
+    point: ["members"]
 review:
   - ask: {en: "Is there a safe way to change several members in one step?", zh_CN: "要一步变更几个成员，怎样做才安全？"}
     choices:

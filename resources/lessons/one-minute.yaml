@@ -15,6 +15,7 @@ steps:
     header: [leader]
     term: {en: "leader", zh_CN: "领导者"}
     show: {select: "{leader}"}
+    point: ["node {leader}"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     first:
       en: "A client writes x = 5. Watch the write travel to {boss} and then on to the followers."
@@ -25,6 +26,7 @@ steps:
       en: "{boss} appended x = 5 to its log, the ordered list of all changes, and sent it to {a} and {b}. Now all three have it."
       zh_CN: "{boss} 把 x = 5 加进自己的日志（所有变更的清单），再发给 {a} 和 {b}：现在三个节点都有了。"
     term: {en: "log", zh_CN: "日志"}
+    point: ["entry put x = 5"]
   # From here on, the timers and the messages from {boss} to {b} are held, so two nodes have the entry and one does not,
   # no matter how long the class talks.
   - ask: {en: "The next write, x = 8, can’t reach {b}. When can {boss} tell the client that the write succeeded?", zh_CN: "接着写入 x = 8，但 {b} 收不到。{boss} 什么时候可以答复客户端“已写入”？"}
@@ -40,6 +42,7 @@ steps:
       zh_CN: "三个里有两个存下就够了：x = 8 已提交，坏掉任何一个节点，它都不会丢。"
     header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
+    point: ["entry put x = 8"]
   - ask: {en: "We kill {boss}. What happens next?", zh_CN: "{boss} 被杀死。会发生什么？"}
     choices:
       - {en: "{a} and {b} elect a new leader.", zh_CN: "{a} 和 {b} 选出新的领导者。", right: "leader == a or leader == b"}
@@ -52,6 +55,7 @@ steps:
       zh_CN: "{leader} 收不到心跳（领导者定期发出的消息），于是请求投票，成了任期 {term(leader)} 的领导者。"
     header: [term]
     term: {en: "heartbeats", zh_CN: "心跳"}
+    point: ["votes"]
   - remember: {now: "leader"}
     first:
       en: "A client reads x from the new leader, {now}."
@@ -61,6 +65,7 @@ steps:
     say:
       en: "x is still {seen}. A node can only be elected if it has every committed write."
       zh_CN: "x 仍然是 {seen}：谁能当选，谁的日志里就一定有全部已提交的内容。"
+    point: ["client Alice"]
   - task:
       en: "Bring {boss} back: click it and choose “Start”."
       zh_CN: "让 {boss} 回来：点击它，选择“启动”。"
@@ -76,6 +81,7 @@ steps:
     say:
       en: "{boss} is running again and has caught up on everything it missed."
       zh_CN: "{boss} 又在运行了，错过的内容也补上了。"
+    point: ["log {boss}"]
 review:
   - ask: {en: "Who decides the order of writes?", zh_CN: "谁决定写入的顺序？"}
     choices:

@@ -15,6 +15,7 @@ steps:
   - say:
       en: "Here are three servers. Their job is to agree on a value. So far, they don’t have one."
       zh_CN: "这里有三台服务器。它们要就一个值达成一致，现在还没有这个值。"
+    point: ["node"]
   # Only n1's timer runs. Messages are held so that viewers have time to read each caption.
   - do: ["hold '*' '*'", "hold n1 timers --off", {until: "role(n1) == 'candidate'"}, "hold n1 timers"]
     hold: timers
@@ -22,6 +23,7 @@ steps:
     say:
       en: "Each server has a timer. n1’s runs out first, so it asks the others to vote for it."
       zh_CN: "每台服务器都有一个计时器。n1 的最先走完：它请求其他服务器投票。"
+    point: ["node n1"]
   - hold: timers
     wait: "term(n1) > term(n2) and term(n2) == term(n3)"
     say:
@@ -29,12 +31,14 @@ steps:
       zh_CN: "每次选举都开始一个新的任期，每个任期有自己的颜色。所以 n1 变了颜色。"
     header: [term]
     term: {en: "term", zh_CN: "任期"}
+    point: ["node n1"]
   - do: ["hold n1 '*' --off"]
     hold: timers
     wait: "vote(n2) == n1 and vote(n3) == n1"
     say:
       en: "n2 and n3 join the new term and take on its color. They both vote for n1."
       zh_CN: "n2 和 n3 进入新的任期，也换上了它的颜色。它们都投给 n1。"
+    point: ["at n2 votes", "at n3 votes"]
   - do: ["heal"]
     hold: timers
     wait: "leader == n1 and calm"
@@ -43,18 +47,21 @@ steps:
       zh_CN: "n1 得到多数票，成为领导者。从现在起，所有写入都经过它。"
     header: [leader]
     term: {en: "leader", zh_CN: "领导者"}
+    point: ["node n1"]
   - hold: timers
     wait: "leader == n1 and leader(n2) == n1 and leader(n3) == n1"
     say:
       en: "The leader sends regular heartbeats to show that it’s alive. Each one resets the others’ timers."
       zh_CN: "领导者定期发出心跳，表示自己还在。每次心跳都让其他服务器重新计时。"
     term: {en: "heartbeats", zh_CN: "心跳"}
+    point: ["node n2", "node n3"]
   - do: ["at n1 put x 5"]
     hold: timers
     wait: "entry(n1, 'put x = 5') > 0 and calm"
     say:
       en: "A client writes x = 5. The leader sends it to the others, and soon all three have it."
       zh_CN: "一个客户端写入 x = 5。领导者把它发给其他服务器，很快三台都有了。"
+    point: ["entry put x = 5"]
   - do: ["hold '*' '*'", {background: "at n1 put x 8"}]
     hold: timers
     wait: "entry(n1, 'put x = 8') > 0 and durable(n1) >= entry(n1, 'put x = 8') and value(n1, 'x') == '5'"
@@ -62,12 +69,14 @@ steps:
       en: "Next the client writes x = 8. At first the leader only appends it to its log, so x is still 5."
       zh_CN: "现在写入 x = 8。领导者先只把它记进日志：值仍然是 5。"
     term: {en: "log", zh_CN: "日志"}
+    point: ["at n1 entry put x = 8"]
   - do: ["hold n1 n2 --off"]
     hold: timers
     wait: "entry(n2, 'put x = 8') > 0 and durable(n2) >= entry(n2, 'put x = 8')"
     say:
       en: "The leader sends x = 8 to n2, which appends it to its own log. The leader hasn’t heard back yet."
       zh_CN: "领导者把 x = 8 发给 n2，n2 也把它记进日志。领导者还没有收到回音。"
+    point: ["at n2 entry put x = 8"]
   # The copy for n3 is still held, and n2 has not yet learned that x = 8 is committed.
   - do: ["hold n1 n2", "hold n2 n1 --off"]
     hold: timers
@@ -76,24 +85,29 @@ steps:
       en: "n2 confirms that it has x = 8. Two of the three disks are a majority, so the leader replies to the client."
       zh_CN: "n2 确认存下了 x = 8。三块磁盘里有两块，就是多数派，所以领导者答复客户端。"
     term: {en: "majority", zh_CN: "多数派"}
+    point: ["client Alice"]
   - do: ["heal"]
     hold: timers
     wait: "entry(n3, 'put x = 8') > 0 and calm"
     say:
       en: "The others catch up, and x is now 8 on all three servers."
       zh_CN: "其他服务器跟上来：现在三台服务器上的 x 都是 8。"
+    point: ["entry put x = 8"]
   - do: ["kill n1"]
     hold: timers
     wait: "process(n1) == 'stopped'"
     say:
       en: "Then the leader crashes. For the moment, no one can write."
       zh_CN: "然后领导者宕机了。现在谁也不能写入。"
+    point: ["node n1"]
   - wait: "leader != '' and calm"
     say:
       en: "The heartbeats stop, so another timer runs out. A new leader is elected in a new term, with a new color."
       zh_CN: "心跳停了，又一个计时器走完。新的任期选出了新的领导者，颜色也跟着变了。"
+    point: ["node {leader}"]
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:
       en: "x is still 8. Once a majority has stored a value, it survives a crash. That’s Raft."
       zh_CN: "x 仍然是 8。多数派存下的值，不会因为一台服务器宕机而丢失：这就是 Raft。"
+    point: ["client Alice"]

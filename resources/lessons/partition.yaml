@@ -32,6 +32,7 @@ steps:
       en: "The other three elected {leader}. {boss} could no longer reach a quorum, so it stepped down. This is called CheckQuorum."
       zh_CN: "另一边的三个节点选出了 {leader}。{boss} 收不到多数派的消息，就自己下台：这就是 CheckQuorum。"
     term: {en: "CheckQuorum", zh_CN: "CheckQuorum"}
+    point: ["node {leader}", "node {boss}"]
   - remember: {now: "leader"}
     first:
       en: "On the majority side, another client sends x = 8 to {now}."
@@ -44,6 +45,7 @@ steps:
       en: "The majority side has committed x = 8. Only {boss} and {a} have x = 3 in their logs, and two out of five can’t commit it."
       zh_CN: "节点多的一边提交了 x = 8。x = 3 只在 {boss} 和 {a} 的日志里：五个里只有两个，提交不了。"
     header: [commit]
+    point: ["entry put x = 3", "entry put x = 8"]
   - remember: {since: "term(a)"}
     ask: {en: "{a} hasn’t heard from a leader in a long time. What does it do?", zh_CN: "{a} 太久没有领导者的消息了。它会做什么？"}
     choices:
@@ -59,6 +61,7 @@ steps:
       zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
     header: [term]
     term: {en: "PreVote", zh_CN: "PreVote"}
+    point: ["node {a}", "at {a} message pre-vote-request to {boss}"]
   - first: {en: "Now we heal the partition. Watch x = 3.", zh_CN: "现在修复网络分区。注意 x = 3。"}
     do: ["heal"]
     wait: "calm and logs_with('put x = 8') == 5 and logs_with('put x = 3') == 0"
@@ -66,10 +69,12 @@ steps:
     say:
       en: "{boss} and {a} now follow {leader}, whose log has overwritten x = 3. That write was never acknowledged, and x is 8 everywhere."
       zh_CN: "{boss} 和 {a} 跟随了 {leader}，x = 3 被它的日志覆盖。这次写入从未得到确认，现在各处的 x 都是 8。"
+    point: ["entry put x = 3", "client Alice"]
   - do: ["protocol --pre-vote off --check-quorum off"]
     say:
       en: "We have turned off PreVote and CheckQuorum, as in Figure 2 of the Raft paper. Next we’ll isolate one node."
       zh_CN: "现在 PreVote 和 CheckQuorum 都关掉了，就像 Raft 论文的图 2 那样。接下来断开一个节点。"
+    point: ["at {leader} flags pre-vote", "at {leader} flags check-quorum"]
   - remember: {lone: "follower", steady: "leader", then: "term"}
     first: {en: "We isolate {lone} from all the other nodes. Watch its term.", zh_CN: "{lone} 与其他节点都断开了。注意它的任期。"}
     do: ["partition {lone}"]
@@ -79,6 +84,7 @@ steps:
     say:
       en: "On its own, {lone} starts one election after another. It has reached term {term(lone)}, while the others are still in term {then}."
       zh_CN: "孤立的 {lone} 一次次开始新任期：它已经到了任期 {term(lone)}，其他节点还在任期 {then}。"
+    point: ["node {lone}"]
   - ask: {en: "{lone} reconnects with its higher term. What happens to {steady}?", zh_CN: "{lone} 带着很高的任期回来。这对 {steady} 有什么影响？"}
     choices:
       - {en: "Nothing. It stays leader in the same term.", zh_CN: "没有影响：它在原任期继续当领导者。", right: "term == then"}
@@ -90,6 +96,7 @@ steps:
       en: "The higher term forced a healthy leader to step down and caused a needless election. PreVote prevents this."
       zh_CN: "更高的任期把一个好好的领导者赶下了台，重新选举又花了时间。有了 PreVote 就不会这样。"
     header: [leader]
+    point: ["votes"]
   - do: ["protocol --pre-vote on --check-quorum on"]
   - task:
       en: "PreVote and CheckQuorum are on again. Partition the network so that no side can write."
@@ -107,6 +114,7 @@ steps:
     say:
       en: "No group has a quorum, so there is no leader and nothing can be written. But no committed data is lost."
       zh_CN: "哪一组都没有多数派：没有领导者，什么也写不进去，已提交的内容也不会丢。"
+    point: ["node"]
   - do: ["heal"]
 review:
   - ask: {en: "Can two nodes both believe they are the leader?", zh_CN: "会不会同时有两个节点都以为自己是领导者？"}

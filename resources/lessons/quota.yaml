@@ -17,6 +17,7 @@ steps:
       zh_CN: "数据库文件增长到了大约 1 MiB。它的大小上限叫做配额（quota），在这个集群里是 8 MiB。"
     header: []
     term: {en: "quota", zh_CN: "配额"}
+    point: ["layer size"]
   - ask: {en: "A client writes 11 MiB more. What does the node do?", zh_CN: "客户端还要写入 11 MiB。节点会怎么做？"}
     choices:
       - {en: "It deletes the oldest keys.", zh_CN: "删除最旧的键。"}
@@ -28,13 +29,14 @@ steps:
       en: "The file reached the quota, so the node raised the NOSPACE alarm. From now on, the whole cluster rejects new data."
       zh_CN: "文件达到了配额，节点于是发出 NOSPACE 告警。从现在起，整个集群都拒绝写入新数据。"
     term: {en: "alarm", zh_CN: "告警"}
+    point: ["layer size", "client Alice"]
   - first: {en: "A client tries to write one tiny key, x = 1.", zh_CN: "一个客户端试着写入一个很小的键 x = 1。"}
-    do: [{refused: "at n1 put x 1"}]
+    do: [{refused: "at n1 put x 1"}, "at n1 get x --client Bob as missing"]
     wait: "not exists(n1, 'x')"
     say:
       en: "Even that write is rejected. Reads and deletes still work."
       zh_CN: "这么小的写入也被拒绝了。读取和删除不受影响。"
-    show: {layers: ["size", "read"], accent: "read"}
+    point: ["client Alice", "client Bob"]
   - remember: {mark: "revision"}
     task:
       en: "Free up space. Delete the more/ folder in the “Keys” tab, then compact and defragment in the “Storage” tab."
@@ -61,6 +63,7 @@ steps:
       en: "Compaction freed the pages of the deleted keys, and defragmentation shrank the file. It’s now far below the quota."
       zh_CN: "压缩腾出了已删除的键所占的页，碎片整理又缩小了文件。现在文件远小于配额。"
     show: {layers: ["size"]}
+    point: ["layer size"]
   - ask: {en: "There is space now. Will the next write clear the alarm?", zh_CN: "现在有空间了。下一次写入会让告警消失吗？"}
     choices:
       - {en: "Yes, and the write succeeds.", zh_CN: "会，写入也会成功。", right: "alarms == 0"}
@@ -71,7 +74,7 @@ steps:
       en: "The write is rejected again. The alarm stays active until an operator disarms it, so that a full store never goes unnoticed."
       zh_CN: "写入又被拒绝了。告警会一直保持到运维人员解除它，这样存储写满的事就不会没人发现。"
     term: {en: "disarms", zh_CN: "解除"}
-    show: {layers: ["size", "read"], accent: "read"}
+    point: ["client Alice"]
   - first: {en: "We disarm the alarm, and the client tries x = 1 again.", zh_CN: "我们解除告警，客户端再试一次 x = 1。"}
     do: ["disarm", "at n1 put x 1"]
     wait: "alarms == 0 and value(n1, 'x') == '1'"
@@ -79,6 +82,7 @@ steps:
       en: "The write x = 1 succeeds. Next time, compact before the store fills up."
       zh_CN: "x = 1 写入成功了。下次要在存储写满之前压缩。"
     show: {layers: ["chart", "size"], accent: "chart", keys: ["x"]}
+    point: ["key x = 1", "client Alice"]
 review:
   - ask: {en: "What is etcd’s default storage quota?", zh_CN: "etcd 的默认配额是多少？"}
     choices:

@@ -12,6 +12,7 @@ steps:
       en: "We have removed one rule: here, any node that believes it is the leader serves reads immediately."
       zh_CN: "这三个节点少了一条规则：谁自认为是领导者，就立刻应答读请求。"
     header: [leader]
+    point: ["at n1 flags missing-rule"]
   - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
     do: ["play read-from-yesterday 8"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
@@ -19,6 +20,7 @@ steps:
       en: "x = 1 is committed and acknowledged. n1 has heard none of this and still believes it is the leader."
       zh_CN: "x = 1 已经提交，客户端也知道了。n1 什么也没听说，仍以为自己是领导者。"
     header: [commit]
+    point: ["client Alice", "node n1"]
   - ask: {en: "The same client reads x from n1. What does it get?", zh_CN: "同一个客户端向 n1 读 x。它会得到什么？"}
     choices:
       - {en: "x = 1, because that is committed.", zh_CN: "x = 1：它已经提交了。", right: "light == ''"}
@@ -30,12 +32,14 @@ steps:
       en: "n1 reports that x doesn’t exist. Nothing is wrong with the logs, yet the client got a stale read, so a safety check turns red."
       zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一项安全检查变红了。"
     header: [checks]
+    point: ["client Alice"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play read-from-yesterday 8 --with-rule"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
     say:
       en: "Once again, x = 1 is committed and n1 knows nothing about it."
       zh_CN: "x = 1 又提交了，n1 还是一无所知。"
+    point: ["entry put x = 1", "node n1"]
   - ask: {en: "The client reads x from n1 again. What does n1 do this time?", zh_CN: "客户端再向 n1 读 x。这次 n1 会怎么做？"}
     choices:
       - {en: "It checks with the others that it is still the leader.", zh_CN: "问其他节点自己还是不是领导者。", right: true}
@@ -46,6 +50,7 @@ steps:
     say:
       en: "n1 sends heartbeats and responds only if a quorum confirms its leadership (ReadIndex). It won’t risk returning stale data."
       zh_CN: "n1 发出心跳，多数派确认之后才会应答（ReadIndex）。宁可不应答，也不给旧的应答。"
+    point: ["client Alice", "at n1 message heartbeat"]
 review:
   - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
     choices:

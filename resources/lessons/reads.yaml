@@ -15,20 +15,22 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     first: {en: "All three nodes have x = old. Now we partition {boss} from {a} and {b}.", zh_CN: "三个节点都有 x = old。现在把 {boss} 与 {a}、{b} 断开。"}
     wait: "commit(a) >= entry(boss, 'put x = old') and commit(b) >= entry(boss, 'put x = old')"
-    do: ["partition {boss} {a},{b}"]
+    do: ["hold {b} timers", "partition {boss} {a},{b}"]  # so that the same node wins in every run
     say:
       en: "{a} and {b} will elect a new leader, and {boss} has no way of finding out."
       zh_CN: "{a} 和 {b} 会选出新的领导者，却没有人能通知 {boss}。"
     header: [leader]
+    point: ["node {boss}"]
   - wait: "leader != boss and leader != '' and role(boss) == 'leader'"
   - remember: {now: "leader"}
-    do: ["at {now} put x new"]
+    do: ["hold {b} timers --off", "at {now} put x new"]
     wait: "roles('leader') == 2 and term(boss) < term(now) and entry(boss, 'put x = new') == 0"
     say:
       en: "Two leaders now exist: {boss} in the old term and {now} in the new one. {now} has already written x = new."
       zh_CN: "有两个领导者：{boss} 在旧任期，{now} 在新任期，而且 {now} 已经写入了 x = new。"
     header: [term]
     term: {en: "Two leaders", zh_CN: "两个领导者"}
+    point: ["node {boss}", "node {now}", "entry put x = new"]
   - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），只要它本地的 x。会得到什么？"}
     choices:
       - {en: "old", zh_CN: "old", right: "seen == 'old'"}
@@ -39,6 +41,7 @@ steps:
       en: "The client gets “{seen}”, a stale read. Reading from a node’s local store is fast, but the data may be out of date."
       zh_CN: "“{seen}”是陈旧读：很快，直接来自这个节点自己的存储，但可能已经过时。"
     term: {en: "stale read", zh_CN: "陈旧读"}
+    point: ["client Alice"]
   - ask: {en: "Another client reads x from {boss}, this time with the default consistency. What happens?", zh_CN: "另一个客户端用默认方式向 {boss} 读 x。这次呢？"}
     choices:
       - {en: "It gets no response.", zh_CN: "它得不到应答。", right: "role(boss) == 'leader' and leader != boss"}
@@ -49,6 +52,7 @@ steps:
       en: "The read gets no response, because {boss} first needs a quorum to confirm that it is still the leader. This check is called ReadIndex."
       zh_CN: "读取得不到应答，因为先要由多数派确认 {boss} 仍是领导者（ReadIndex）。"
     term: {en: "ReadIndex", zh_CN: "ReadIndex"}
+    point: ["client Bob"]
   - first: {en: "We heal the partition, and a client reads from {boss} again.", zh_CN: "链路重新接上。然后客户端再向 {boss} 读一次。"}
     do: ["heal"]
     wait: "calm"
@@ -58,6 +62,7 @@ steps:
       en: "{boss} is a follower now. It checked with the leader before returning “{fresh}”, which makes this read linearizable."
       zh_CN: "{boss} 现在是跟随者：它先问领导者，然后应答 {fresh}。这样的读是线性一致的。"
     term: {en: "linearizable", zh_CN: "线性一致"}
+    point: ["client Bob", "at {boss} message read-index"]
   - remember: {lead: "leader", other: "follower"}
     task:
       en: "Create another stale leader by isolating {lead} from the other nodes."
@@ -75,6 +80,8 @@ steps:
     say:
       en: "Two nodes believe they are the leader, but {leader} has the higher term. With CheckQuorum on, the other would have stepped down."
       zh_CN: "有两个节点都以为自己是领导者，{leader} 的任期更高。如果打开了 CheckQuorum，另一个会自己下台。"
+    point: ["node {leader}"]
+    show: {disc: term}
 review:
   - ask: {en: "What does linearizability guarantee?", zh_CN: "“线性一致”承诺了什么？"}
     choices:

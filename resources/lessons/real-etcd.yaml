@@ -18,9 +18,11 @@ steps:
       en: "We run the same steps on Raftarium and on unmodified etcd. In both clusters, n1 is the leader and x is 5."
       zh_CN: "我们对 Raftarium 和未经修改的 etcd 做同样的操作。两个集群里，领导者都是 n1，x 都是 5。"
     header: [leader]
+    point: ["node n1"]
   - say:
       en: "A proxy shows us every Raft message that etcd sends. It can’t see etcd’s election timers, so they aren’t drawn."
       zh_CN: "etcd 发出的每条 Raft 消息都经过一个代理，所以我们看得见。代理看不到选举计时器，所以没有画出来。"
+    point: ["at n1 message heartbeat"]
   - ask: {en: "We isolate n1 in both clusters. What does etcd’s n1 do?", zh_CN: "在两个集群里都把 n1 隔离。etcd 的 n1 会怎么做？"}
     choices:
       - {en: "It stays leader until it hears of a new term.", zh_CN: "继续当领导者，直到得知新的任期。", right: "role(n1) == 'leader'"}
@@ -34,6 +36,7 @@ steps:
       en: "In both clusters, n2 and n3 elected a new leader. n1 stepped down, and now asks for votes without raising its term."
       zh_CN: "两个集群里，n2 和 n3 都选出了新的领导者。n1 下了台，正在试探能否当选，但任期不变。"
     header: [term]
+    point: ["node n1"]
   - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "客户端向两个集群的 n2 写入 x = 8。"}
     do: ["at n2 put x 8"]
     wait: "logs_with('put x = 8') == 2 and commit(n2) >= entry(n2, 'put x = 8') and commit(n3) >= entry(n3, 'put x = 8')"
@@ -42,6 +45,7 @@ steps:
       en: "Two out of three nodes are a quorum, so both clusters committed x = 8. The isolated n1 still has x = 5."
       zh_CN: "三个里有两个就是多数派，所以两个集群都提交了 x = 8。被隔离的 n1 上，x 还是 5。"
     header: [commit]
+    point: ["node n1"]
   - ask: {en: "We heal both partitions. What happens to etcd’s n1?", zh_CN: "修复两边的网络分区。etcd 的 n1 会怎样？"}
     choices:
       - {en: "It follows the new leader and gets x = 8.", zh_CN: "跟随新的领导者，并得到 x = 8。", right: "logs_with('put x = 8') == 3"}
@@ -53,6 +57,7 @@ steps:
     say:
       en: "n1 caught up in both clusters. The timing differed, but the outcome is the same, because both follow Raft’s rules."
       zh_CN: "两个集群的 n1 都追了上来。时间有先有后，结果却相同，因为两者遵守同样的 Raft 规则。"
+    point: ["node n1"]
 review:
   - ask: {en: "Why might the two clusters elect different nodes?", zh_CN: "为什么两个集群可能选出不同的节点？"}
     choices:

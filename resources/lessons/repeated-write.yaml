@@ -18,6 +18,7 @@ steps:
     say:
       en: "x = 1 is on only one of three disks, so {boss} can’t acknowledge it. Alice gives up after a few seconds, with a timeout."
       zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。几秒后 Alice 等到超时，放弃了。"
+    point: ["client Alice", "entry put x = 1"]
   - ask: {en: "Alice’s write has timed out. Now {a} and {b} resume. What is x?", zh_CN: "Alice 的写入超时了。现在 {a} 和 {b} 醒来。x 是多少？"}
     choices:
       - {en: "0, because her write failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
@@ -29,6 +30,7 @@ steps:
       en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."
       zh_CN: "x 是 {seen}。超时既不表示成功，也不表示失败：条目还在日志里，后来就提交了。"
     header: [commit]
+    point: ["client Alice", "client Bob"]
   - ask: {en: "Bob writes x = 2. Then Alice’s client retries x = 1, just to be safe. What is x?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 是多少？"}
     choices:
       - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
@@ -39,6 +41,7 @@ steps:
     say:
       en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
       zh_CN: "x 是 {after}。对集群来说，重复的写入就是一次新的写入，于是 Bob 写的值没了。"
+    point: ["entry put x = 1", "client Bob"]
   - remember: {then: "revision"}
     ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本（revision）{then} 之后没有变过；然后重复一次。一共写了几次？"}
     choices:
@@ -50,6 +53,8 @@ steps:
       en: "Once. The first write changed x, so the retry’s condition fails. A transaction like this is idempotent, so it is safe to retry."
       zh_CN: "一次：第一次写入改变了 x，第二次的条件就不成立了。这样的事务是幂等的，可以放心重试。"
     term: {en: "transaction", zh_CN: "事务"}
+    point: ["key x = 3", "client Alice"]
+    show: {picture: store, layers: [chart, transactions], accent: transactions, select: "{boss}"}
   - remember: {mark: "revision"}
     task:
       en: "Write x again in the “Keys” tab, and look at its new revision. The next conditional write would check that revision."
@@ -68,7 +73,8 @@ steps:
       en: "x was last modified at revision {mod_revision(leader, 'x')}. A write that still expects revision {mark} now has no effect."
       zh_CN: "x 最后一次修改是在修订版本 {mod_revision(leader, 'x')}。谁还拿修订版本 {mark} 当条件，就什么也写不进去。"
     header: [revision]
-    show: {tab: "keys"}
+    show: {picture: store, tab: keys, layers: [chart], keys: [x]}
+    point: ["key x"]
 review:
   - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}
     choices:

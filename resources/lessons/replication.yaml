@@ -5,6 +5,7 @@ about:
   en: "We stop an entry partway through replication to five nodes. At what point does it count as written?"
   zh_CN: "一个条目正发往五个节点，在半路被暂扣：什么时候才算写入？"
 minutes: 9
+looks: cells
 # CheckQuorum is off because the leader would otherwise step down while the class talks. A later lesson covers it.
 cluster: {nodes: 5, check-quorum: off}
 steps:
@@ -13,6 +14,8 @@ steps:
       en: "All five logs are identical. {leader} is the leader, so every write goes through it."
       zh_CN: "五份日志都相同。{leader} 是领导者：每次写入都要经过它。"
     header: [leader]
+    point: ["log"]
+    show: {picture: logs, disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
     first: {en: "A client writes x = 1.", zh_CN: "一个客户端写入 x = 1。"}
     do: ["put x 1"]
@@ -23,6 +26,7 @@ steps:
     header: [term]
     term: {en: "entry", zh_CN: "条目"}
     show: {picture: "logs", entry: "entry(boss, 'put x = 1')"}
+    point: ["entry put x = 1"]
   # From here on, {c} hears nothing from {boss}. The timers are frozen, so it does not start an election.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
     first:
@@ -36,6 +40,7 @@ steps:
       zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，发给 {c} 的那条被暂扣：五块磁盘里，只有两块存下了它。"
     term: {en: "AppendEntries", zh_CN: "AppendEntries"}
     show: {picture: "ring", select: "{c}", entry: "entry(boss, 'put x = 5')"}
+    point: ["entry put x = 5"]
   - ask: {en: "We deliver the held message to {c}. What happens to x = 5?", zh_CN: "暂扣的消息送到 {c}。x = 5 会怎样？"}
     choices:
       - {en: "It is committed, because 3 of 5 have it.", zh_CN: "会提交：五个里有三个存下了。", right: "entry(boss, 'put x = 5') > 0 and commit(boss) >= entry(boss, 'put x = 5')"}
@@ -49,6 +54,7 @@ steps:
       zh_CN: "五个里有三个，就是多数派：条目已提交。领导者推进提交索引（commit index），并答复客户端。"
     header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
+    point: ["entry put x = 5", "client Alice"]
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]
     wait: "seen == '5'"
@@ -57,6 +63,7 @@ steps:
       en: "Once an entry is committed, it is applied to the key-value store. The client now reads x = {seen}."
       zh_CN: "先提交，再应用到存储：现在客户端读到 x = {seen}。"
     term: {en: "applied", zh_CN: "应用"}
+    point: ["client Alice"]
   - ask: {en: "We reconnect {b} and restart {d}. Does an operator need to copy the entry to them?", zh_CN: "{b} 重新连上，{d} 重新启动。需要有人把条目复制给它们吗？"}
     choices:
       - {en: "Yes, it must be copied by hand.", zh_CN: "需要，手工复制。"}
@@ -68,6 +75,7 @@ steps:
       en: "{leader} sent them everything they missed, and all five logs are identical again."
       zh_CN: "{leader} 把它们缺的都发了过去：五份日志又相同了。"
     show: {picture: "logs"}
+    point: ["entry put x = 5"]
   - remember: {a: "follower(1)", b: "follower(2)", c: "follower(3)", mark: "revision"}
     task:
       en: "Stop or isolate so many followers that nothing can be committed. Then write a key, and watch the write hang."
@@ -85,6 +93,7 @@ steps:
     say:
       en: "The write is stuck. The client gets “request timed out” after a few seconds, but the write may still be committed later."
       zh_CN: "写入卡住了。几秒后客户端会收到“request timed out”，但这次写入以后仍可能提交。"
+    point: ["log"]
 review:
   - ask: {en: "Whose disks count toward the majority?", zh_CN: "哪些磁盘计入多数派？"}
     choices:

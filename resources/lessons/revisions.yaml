@@ -17,6 +17,7 @@ steps:
       zh_CN: "x = a 是第一次变更。空的存储处于修订版本（revision）1，所以这次写入产生了修订版本 2。"
     header: [revision]
     term: {en: "revision", zh_CN: "修订版本"}
+    point: ["key x = a"]
   - remember: {then: "revision"}
     ask: {en: "A client writes x = b and then y = 1. What will the store’s revision be?", zh_CN: "客户端先写入 x = b，再写入 y = 1。存储的修订版本会是多少？"}
     choices:
@@ -28,6 +29,7 @@ steps:
     say:
       en: "It’s {revision}. The revision is a single counter for the whole store, like the page numbers in a diary."
       zh_CN: "是 {revision}。修订版本是整个存储共用的计数器，每次变更加 1，就像日记的页码。"
+    point: ["key y = 1"]
   - ask: {en: "x used to be “a” and is now “b”. Can a client still read the old value?", zh_CN: "x 以前是 a，现在是 b。客户端还能读到 a 吗？"}
     choices:
       - {en: "No, it has been overwritten.", zh_CN: "不能，a 已经被覆盖了。", right: "seen == 'b'"}
@@ -40,6 +42,7 @@ steps:
       zh_CN: "键的每个版本（version）都会保留到存储被压缩为止，图中记作 v1、v2。所以在修订版本 {then} 读到的是 {seen}。"
     term: {en: "version", zh_CN: "版本"}
     show: {layers: ["chart", "versions", "read"], accent: "read", pending: "get x --rev={then}", select: "{leader}"}
+    point: ["key x = a", "layer read"]
   - remember: {before: "revision"}
     ask: {en: "One transaction writes x and y. How much does the revision increase?", zh_CN: "一个事务同时写入 x 和 y。修订版本会增加多少？"}
     choices:
@@ -53,6 +56,7 @@ steps:
       zh_CN: "只增加 1。两项变更都属于修订版本 {revision}，靠第二个编号区分，这就是子版本（sub-revision）。"
     term: {en: "sub-revision", zh_CN: "子版本"}
     show: {layers: ["chart", "transactions"], accent: "chart"}
+    point: ["key x = c", "key y = 2"]
   - remember: {mark: "revision"}
     task:
       en: "Delete x in the “Keys” tab, and watch what happens to its history."
@@ -72,11 +76,13 @@ steps:
       zh_CN: "删除也是一次变更：它在修订版本 {deleted(leader, 'x')} 留下一个墓碑（tombstone）。x 以前的值仍然可以读到。"
     term: {en: "tombstone", zh_CN: "墓碑"}
     show: {tab: "keys", layers: ["chart"], accent: "chart", keys: ["x"]}
+    point: ["key x deleted"]
   - say:
       en: "The life of a key, from its first write to its tombstone, is called a generation."
       zh_CN: "一个键从第一次写入到留下墓碑，这段历史叫做一代（generation）。"
     term: {en: "generation", zh_CN: "generation"}
     show: {layers: ["chart", "generations"], accent: "generations", keys: []}
+    point: ["layer generations"]
 review:
   - ask: {en: "A put writes the same value that the key already has. What happens?", zh_CN: "写入的值与键现有的值相同。会发生什么？"}
     choices:

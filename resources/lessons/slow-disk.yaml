@@ -14,6 +14,7 @@ steps:
       zh_CN: "每一行是一个节点的 WAL。三个节点都调用了 fsync 让 x = 0 落盘，而每次 fsync 都需要时间。"
     term: {en: "fsync", zh_CN: "fsync"}
     show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
+    point: ["entry put x = 0"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "We are about to stall the disk of {boss}, the leader. Can a write still be committed?", zh_CN: "我们马上要卡住领导者 {boss} 的磁盘。写入还能提交吗？"}
     choices:
@@ -28,6 +29,7 @@ steps:
       zh_CN: "两个跟随者都已落盘，按 Raft 就提交了 x = 1。etcd 的领导者却要等自己的磁盘，很快就会下台。"
     header: [leader, commit]
     show: {select: "{boss}"}
+    point: ["entry put x = 1"]
   - ask: {en: "Now we stall {a}’s disk too. What happens to the next write?", zh_CN: "现在再卡住 {a} 的磁盘。下一次写入会怎样？"}
     choices:
       - {en: "It waits, because only {b} can store it.", zh_CN: "它会等待：只有 {b} 能存下它。", right: "commit(boss) < entry(boss, 'put x = 2')"}
@@ -40,6 +42,7 @@ steps:
       en: "Only {b} has x = 2 on disk, so the write can’t be committed. No node has crashed, yet latency has turned into an outage."
       zh_CN: "只有 {b} 让 x = 2 落了盘，所以它无法提交。没有节点宕机，延迟却变成了停机。"
     term: {en: "latency", zh_CN: "延迟"}
+    point: ["at {b} entry put x = 2"]
   - do: ["hold '*' timers --off"]
   - task:
       en: "Get x = 2 committed. One more healthy disk is all it takes."
@@ -56,6 +59,7 @@ steps:
       en: "A majority now has x = 2 on disk, so it is committed, even if the client has already given up waiting."
       zh_CN: "多数派已经让 x = 2 落盘，所以它提交了，哪怕客户端早已不再等待。"
     show: {layers: ["nodes"], tab: "node", select: "{a}"}
+    point: ["entry put x = 2"]
   - first: {en: "We clear all remaining disk faults.", zh_CN: "我们修好其余的磁盘。"}
     do: ["disk heal {boss}", "disk heal {a}", "disk heal {b}", "heal", "start"]
     wait: "hanging == 0 and disks_with('put x = 2') == 3"
@@ -63,6 +67,7 @@ steps:
       en: "The last disk has caught up, but the commit didn’t wait for it. A write is as fast as the fastest majority of the disks."
       zh_CN: "最后一块磁盘也跟上了，不过提交并没有等它。写入有多快，取决于最快的那个多数派。"
     show: {layers: ["nodes"]}
+    point: ["entry put x = 2"]
 review:
   - ask: {en: "In a five-node cluster, how many followers can have slow disks without clients noticing?", zh_CN: "五个节点的集群里，最多几个跟随者的磁盘变慢，客户端也察觉不到？"}
     choices:

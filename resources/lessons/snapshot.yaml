@@ -15,6 +15,7 @@ steps:
     say:
       en: "All three logs still go back to their very first entry, but they can’t keep growing forever."
       zh_CN: "三份日志都还保留着第一个条目。但它们不能无限增长。"
+    point: ["layer nodes"]
   - remember: {boss: "leader", away: "follower(1)", b: "follower(2)"}
     first: {en: "{away} crashes. Then a client writes y = 7.", zh_CN: "{away} 宕机了。然后一个客户端写入 y = 7。"}
     do: ["kill {away}", "put y 7"]
@@ -22,6 +23,7 @@ steps:
     say:
       en: "{away} has missed y = 7. Its log ends at index {last(away)}."
       zh_CN: "{away} 错过了 y = 7：它的日志停在索引 {last(away)}。"
+    point: ["log {away}", "entry put y = 7"]
   - remember: {end: "last(away)"}
     ask: {en: "Clients make 40 more writes. Will {boss} keep every entry until {away} is back?", zh_CN: "接着又写入 40 次。{boss} 会把每个条目都留到 {away} 回来吗？"}
     choices:
@@ -33,15 +35,18 @@ steps:
     say:
       en: "{boss} has compacted its log by discarding the old entries, including entry {end + 1}, which {away} needs next."
       zh_CN: "{boss} 压缩了日志，丢弃了旧条目，其中就有 {away} 接下来需要的条目 {end + 1}。"
+    point: ["log {boss}", "log {away}"]
   - say:
       en: "That is safe because {boss} first took a snapshot: it saved its store, wrote this file, and marked index {wal_snapshot(boss)} with a record in the WAL."
       zh_CN: "这样做是安全的，因为 {boss} 先做了快照：保存存储，写下这个文件，再用一条 WAL 记录标出索引 {wal_snapshot(boss)}。"
     term: {en: "snapshot", zh_CN: "快照"}
     show: {select: "{boss}", layers: ["snapshot", "tape"], accent: "snapshot"}
+    point: ["layer snapshot"]
   - say:
       en: "For this lesson, nodes take a snapshot every 10 entries. etcd’s default is every 10,000 (100,000 before version 3.6)."
       zh_CN: "本课每 10 个条目就做一次快照。etcd 默认是 10,000 个（3.6 版之前是 100,000 个）。"
     show: {layers: ["snapshot"]}
+    point: ["layer snapshot", "at {boss} flags snapshot-count"]
   - ask: {en: "{away} comes back, but the entries after index {end} are gone. How does it catch up?", zh_CN: "{away} 重新启动。索引 {end} 之后的条目已经没有了。它怎样追上？"}
     choices:
       - {en: "It can’t.", zh_CN: "追不上。", right: "last(away) < first(boss)"}
@@ -53,13 +58,15 @@ steps:
       en: "{away} received a fresh snapshot with a copy of the whole store (InstallSnapshot in the paper). Normal replication continues from there."
       zh_CN: "{away} 收到了一份新快照，附带整个存储的副本（论文里的 InstallSnapshot）。之后的日志照常复制。"
     show: {select: "{away}", layers: ["snapshot", "tape"]}
+    point: ["layer snapshot"]
   - first: {en: "A client reads x and y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 x 和 y。"}
-    do: ["at {away} get x --serializable as kept", "at {away} get y --serializable as seen"]
+    do: ["at {away} get y --serializable as seen"]
     wait: "seen == '7' and entry(away, 'put y = 7') == 0"
     say:
       en: "{away} returns y = {seen}, even though the entry for that write never reached its log."
       zh_CN: "{away} 应答 y = {seen}，尽管写入它的那个条目从未到过它的日志。"
-    show: {picture: "store", select: "{away}", layers: ["chart", "read"], accent: "read", keys: ["y"]}
+    show: {layers: [tape]}
+    point: ["client Alice", "layer tape"]
   - task:
       en: "Make {b} fall so far behind that it needs a snapshot to catch up."
       zh_CN: "让 {b} 落后到只能靠快照才能追上。"
@@ -78,6 +85,7 @@ steps:
       en: "{b}’s log ends at index {last(b)}, and {leader} has already discarded the entry that comes next."
       zh_CN: "{b} 的日志停在索引 {last(b)}，而紧接着的那个条目，{leader} 已经丢弃了。"
     show: {picture: "disk", select: "{b}", layers: ["nodes"], accent: "nodes"}
+    point: ["log {b}", "log {leader}"]
   - remember: {behind: "last(b)", top: "commit"}
     first: {en: "{b} comes back.", zh_CN: "{b} 回来了。"}
     do: ["heal", "start"]
@@ -87,6 +95,7 @@ steps:
       zh_CN: "{b} 安装了一份快照，用它代替错过的条目，追上了领导者。"
     header: [leader]
     show: {select: "{b}", layers: ["snapshot", "tape"], accent: "snapshot"}
+    point: ["layer snapshot"]
 review:
   - ask: {en: "What does a snapshot contain?", zh_CN: "快照里有什么？"}
     choices:

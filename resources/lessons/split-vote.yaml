@@ -5,12 +5,15 @@ about:
   en: "Two candidates get two votes each, so the term has no leader. See how the next term breaks the tie."
   zh_CN: "两个候选人各得两票：这个任期没有领导者。下一个任期怎样选出领导者？"
 minutes: 6
+looks: cells
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 steps:
   - wait: "calm"
     say:
       en: "In a five-node cluster, it takes three votes to win an election. {leader} won the last one."
       zh_CN: "五个节点，三票才能当选。上一次当选的是 {leader}。"
+    point: ["votes"]
+    show: {disc: term}
   # Show an ordinary election first. At this pace, one timer runs out well before the others.
   - remember: {first_one: "leader"}
     first: {en: "{first_one} crashes. Whose timer will run out first?", zh_CN: "{first_one} 宕机了。谁的计时器最先走完？"}
@@ -21,6 +24,7 @@ steps:
       zh_CN: "{leader} 的计时器最先走完。它投给自己一票，再向其他节点发送 RequestVote；有了三张选票，它就当选了。"
     term: {en: "votes", zh_CN: "选票"}
     show: {timers: on}
+    point: ["votes"]
   - first: {en: "{first_one} comes back. Then we cut some of the links between the followers.", zh_CN: "{first_one} 回来了。然后切断跟随者之间的几条链路。"}
     do: ["start --node {first_one}"]
     wait: "running == 5 and calm"
@@ -29,6 +33,7 @@ steps:
     say:
       en: "We cut three links on purpose. Among the followers, {a} can now reach only {c}, and {b} only {d}."
       zh_CN: "我们特意切断三条链路：在跟随者之间，{a} 只能联系到 {c}，{b} 只能联系到 {d}。"
+    point: ["node {a}", "node {b}"]
   - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this election?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。这次选举谁会当选？"}
     choices:
       - {en: "{a}, because it asked first.", zh_CN: "{a}，它先请求。"}
@@ -43,6 +48,7 @@ steps:
       zh_CN: "各得两票，而当选需要三票：这就是选票瓜分（split vote）。这个任期没有领导者。"
     header: [term, leader]
     term: {en: "split vote", zh_CN: "选票瓜分"}
+    point: ["votes"]
   - ask: {en: "The links are restored. What happens next?", zh_CN: "断开的链路重新接上。接下来会怎样？"}
     choices:
       - {en: "Nothing, until someone intervenes.", zh_CN: "一直这样，直到有人干预。", right: "leader == ''"}
@@ -53,6 +59,7 @@ steps:
     say:
       en: "Each timer was reset to a random timeout. This time {leader} won a majority and became leader for term {term(leader)}."
       zh_CN: "每个计时器都重新随机设定。这次 {leader} 得到了多数票，成了任期 {term(leader)} 的领导者。"
+    point: ["votes"]
   - remember: {one: "leader", two: "follower(1)", three: "follower(2)"}
     task:
       en: "With {running} nodes up, leave the cluster without a leader, and make it impossible to elect one."
@@ -69,6 +76,7 @@ steps:
     say:
       en: "No candidate can get three votes now, however many terms go by. There will be no leader until three nodes can reach each other."
       zh_CN: "现在谁也凑不齐三票，换多少个任期都一样。要等三个节点能互相联系，才会再有领导者。"
+    point: ["members", "log"]
   # Otherwise, failed elections would go on beside the review questions.
   - do: ["hold '*' timers"]
 review:

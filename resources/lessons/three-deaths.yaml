@@ -5,9 +5,11 @@ about:
   en: "To the rest of the cluster, killed, paused and isolated nodes all look the same. The difference shows when they come back."
   zh_CN: "被杀死、被暂停、断网：在其他节点看来都一样。区别在回来的时候。"
 minutes: 7
+looks: cells
 cluster: {nodes: 5}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "We kill {a} but only pause {b}. What does {boss} notice?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 会察觉到什么？"}
     choices:
@@ -20,6 +22,7 @@ steps:
       en: "Silence doesn’t tell you what went wrong. A failure detector is only ever a guess based on a timeout."
       zh_CN: "没有回音，说明不了原因。故障检测器其实是在猜：等够了时间，就当对方坏了。"
     term: {en: "failure detector", zh_CN: "故障检测器"}
+    point: ["node {a}", "node {b}"]
   - ask: {en: "Both nodes come back. Which one has to read its log from disk?", zh_CN: "两个都回来了。哪一个必须从磁盘读取日志？"}
     choices:
       - {en: "{a}, which was killed", zh_CN: "被杀死的 {a}", right: true}
@@ -30,7 +33,7 @@ steps:
     say:
       en: "{b} picked up exactly where it left off, unaware that time had passed. That makes a pause the most dangerous failure."
       zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：所以暂停是最危险的故障。"
-    show: {tab: "node", select: "{b}"}
+    point: ["node {b}"]
   - remember: {steady: "leader", c: "follower(3)"}
     first: {en: "Now the third kind of failure: we isolate {c} from the network.", zh_CN: "再看第三种故障：让 {c} 断网。"}
     do: ["partition {c}"]
@@ -40,12 +43,14 @@ steps:
       en: "{c} hears from no one. It can’t tell whether it is isolated or all the others have crashed, so it requests votes."
       zh_CN: "{c} 谁的消息也收不到。它分不清是自己断了网，还是别人都宕机了，于是请求投票。"
     show: {select: "{c}"}
+    point: ["node {c}", "at {c} message pre-vote-request"]
   - first: {en: "A client writes x = 2, and then we reconnect {c}.", zh_CN: "一个客户端写入 x = 2，然后 {c} 重新连上。"}
     do: ["at {steady} put x 2", "heal"]
     wait: "running == 5 and calm and entry(c, 'put x = 2') > 0"
     say:
       en: "The isolated node’s process never stopped, so after reconnecting it only needed the entries it had missed."
       zh_CN: "修复之后，它只需要补上错过的条目：它的进程从未停过。"
+    point: ["at {c} entry put x = 2"]
   - remember: {lead: "leader"}
     task:
       en: "These failures can happen to a leader too. Try the most dangerous one: pause the leader."
@@ -63,6 +68,7 @@ steps:
       en: "{leader} is the new leader. When the paused node resumes, it will think it is still leader until it sees the higher term."
       zh_CN: "现在 {leader} 是领导者。被暂停的那个醒来时仍以为自己是领导者，直到有消息告诉它更高的任期。"
     header: [term, leader]
+    point: ["node {leader}"]
 review:
   - ask: {en: "A process hasn’t responded for 10 s. Has it crashed?", zh_CN: "一个进程 10 秒没有回应。它宕机了吗？"}
     choices:

@@ -16,12 +16,13 @@ steps:
     say:
       en: "They both read {alice}, and each wants to sell one ticket."
       zh_CN: "两人都读到 {alice}，都想卖出一张。"
+    point: ["client Alice", "client Bob"]
   - ask: {en: "Each subtracts one and writes the result. What is the final count?", zh_CN: "两人各自把读到的数减一，再先后写回。最后存储里是几张票？"}
     choices:
       - {en: "8: both sales count", zh_CN: "8 张，因为卖出了两张", right: "left_over == '8'"}
       - {en: "9: one sale is lost", zh_CN: "9 张，因为漏记了一张", right: "left_over == '9'"}
       - {en: "9: Bob’s write is rejected", zh_CN: "9 张，因为 Bob 的写入被拒绝"}
-    do: ["at {leader} put tickets 9 --client Alice", "at {leader} put tickets 9 --client Bob", "at {leader} get tickets as left_over"]
+    do: ["at {leader} put tickets 9 --client Alice", "at {leader} put tickets 9 --client Bob", "at {leader} get tickets --client Carol as left_over"]
     wait: "calm and mod_revision(leader, 'tickets') == 4"
     say:
       en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write at revision 4 overwrote Alice’s at revision 3."
@@ -29,6 +30,7 @@ steps:
     header: [revision]
     term: {en: "lost update", zh_CN: "丢失更新"}
     show: {picture: "store", layers: ["chart"], accent: "chart", select: "{leader}"}
+    point: ["key tickets = 9", "client Alice", "client Bob"]
   - remember: {then: "revision"}
     do: ["at {leader} get tickets --client Alice as alice", "at {leader} get tickets --client Bob as bob"]
     say:
@@ -36,6 +38,7 @@ steps:
       zh_CN: "再卖票时，两人都读到 {alice}，并改用比较并交换（CAS）：仅当 tickets 的最后一次修改仍在修订版本 {then}，才写入 8。"
     term: {en: "compare-and-swap", zh_CN: "比较并交换"}
     show: {picture: "ring"}
+    point: ["client Alice", "client Bob"]
   - ask: {en: "Alice’s compare-and-swap arrives first. What happens to Bob’s?", zh_CN: "Alice 的请求先到。Bob 的写入会怎样？"}
     choices:
       - {en: "It succeeds too.", zh_CN: "也会成功。", right: "his == 1"}
@@ -48,6 +51,7 @@ steps:
       zh_CN: "Alice 的事务（transaction）成功了，Bob 的什么也没写。比较和写入是一个原子操作，中间插不进别的操作。"
     term: {en: "transaction", zh_CN: "事务"}
     show: {picture: "store", layers: ["chart", "transactions"], accent: "transactions", pending: "if mod(tickets) = {then} then put tickets = 8", select: "{leader}"}
+    point: ["client Alice", "client Bob"]
   - remember: {fresh: "revision"}
     first: {en: "Bob rereads the count and retries. Along with the sale, he writes a receipt, bob = 1.", zh_CN: "Bob 重新读取余票，再试一次。卖票的同时，他还写下一张收据 bob = 1。"}
     do: ["at {leader} get tickets --client Bob as seen", "at {leader} txn tickets=7 bob=1 if tickets@{fresh} --client Bob as again"]
@@ -56,6 +60,7 @@ steps:
       en: "Bob read {seen} at revision {fresh}, so this time his compare succeeds. One transaction writes both tickets = 7 and his receipt."
       zh_CN: "Bob 在修订版本 {fresh} 读到 {seen}，所以这次比较成功了。一个事务同时写入了 tickets = 7 和他的收据。"
     show: {select: "{leader}"}
+    point: ["key tickets = 7", "key bob", "client Bob"]
   - remember: {read_at: "revision"}
     first: {en: "Now you play Alice. You read 7 and try to sell a ticket, but Bob is faster.", zh_CN: "现在你来扮演 Alice。你读到 7，想卖出一张，但 Bob 抢先了。"}
     do:
@@ -67,6 +72,7 @@ steps:
       en: "Your compare failed, because Bob changed tickets after you read it. Your sale has not been counted."
       zh_CN: "你的比较失败了，因为在你读取之后，Bob 修改了 tickets。你卖的这张还没有记上。"
     show: {picture: "ring"}
+    point: ["client Alice", "client Bob"]
   - remember: {mark: "revision"}
     task:
       en: "Retry your sale: read tickets in the “Keys” tab, and use “Edit” to subtract one. It saves with a compare-and-swap."
@@ -84,6 +90,7 @@ steps:
       en: "This time the compare succeeded, and the count is 5. Both Bob’s sale and yours are counted."
       zh_CN: "这次比较成功了，余票是 5。Bob 和你卖出的票都记上了。"
     show: {picture: "store", tab: "keys", layers: ["chart"], accent: "chart", keys: ["tickets"]}
+    point: ["key tickets = 5"]
 review:
   - ask: {en: "The leader crashes during a transaction that writes three keys. What could end up in the store?", zh_CN: "事务写三个键时领导者宕机了。存储里可能是什么？"}
     choices:

@@ -5,15 +5,18 @@ about:
   en: "You don’t have to kill a leader to take it down for maintenance. See what a leadership transfer can and can’t do."
   zh_CN: "领导者要停机维护，不必直接杀死它：移交能做到什么，又做不到什么？"
 minutes: 5
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - do: ["put x 1"]
     wait: "calm"
     say:
       en: "The leader, {leader}, needs an upgrade. If we simply killed it, clients would have to wait for an election."
       zh_CN: "{leader} 是领导者，但需要升级。如果为此杀死它，客户端就要等一次选举。"
     header: [leader]
+    point: ["node {leader}"]
   - remember: {boss: "leader", next: "follower", old: "term"}
     ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 移交给 {next}。这需要投票吗？"}
     choices:
@@ -27,12 +30,14 @@ steps:
       zh_CN: "{boss} 让 {next} 立即竞选。任期原来是 {old}，现在是 {term}：{next} 是选出来的。"
     header: [term]
     term: {en: "campaign", zh_CN: "竞选"}
+    point: ["node {next}", "at {boss} message campaign-now to {next}"]
   - first: {en: "We pause {boss} for its upgrade, and a client writes x = 2.", zh_CN: "{boss} 停下来升级，一个客户端写入 x = 2。"}
     do: ["pause {boss}", "at {next} put x 2"]
     wait: "process(boss) == 'paused' and disks_with('put x = 2') == 2 and commit(next) >= entry(next, 'put x = 2')"
     say:
       en: "Writes continue without interruption while {boss} is offline."
       zh_CN: "{boss} 现在可以休息了：写入没有停顿。"
+    point: ["client Alice", "node {boss}"]
   - ask: {en: "{boss} is still paused. Can {next} transfer leadership back to it?", zh_CN: "{boss} 停住不动。{next} 能把领导权交还给它吗？"}
     choices:
       - {en: "Yes, it is still a member.", zh_CN: "能，它是成员。", right: "leader == boss"}
@@ -43,6 +48,7 @@ steps:
     say:
       en: "The transfer failed because the successor never responded. After one election timeout, the leader cancels it and stays in charge."
       zh_CN: "移交没有成功：继任者没有回音。等满一个选举超时，领导者就取消移交，继续领导。"
+    point: ["node {next}", "log {boss}"]
   - task:
       en: "Resume {boss} and make it the leader again without killing any node."
       zh_CN: "唤醒 {boss}，不杀死任何节点，让它重新当上领导者。"
@@ -58,6 +64,7 @@ steps:
     say:
       en: "{boss} is the leader again. This is how a rolling upgrade of etcd works, one node at a time."
       zh_CN: "{boss} 又当上了领导者。etcd 的滚动升级就是这样逐个节点进行的。"
+    point: ["node {boss}"]
 review:
   - ask: {en: "What does the leader do with writes during a transfer?", zh_CN: "移交期间，领导者怎样处理写入？"}
     choices:

@@ -10,6 +10,7 @@ steps:
     say:
       en: "We have removed one rule: these three nodes vote for any candidate that asks. Every message is held until we deliver it."
       zh_CN: "这三个节点少了一条规则：谁来请求就投给谁。每条消息都要等我们放行。"
+    point: ["at n1 flags missing-rule"]
   - first: {en: "Both n1 and n2 time out. n1’s RequestVote reaches n3 first.", zh_CN: "n1 和 n2 的计时器都走完了。n1 的 RequestVote 先到 n3。"}
     do: ["play two-leaders 4"]
     wait: "role(n1) == 'leader' and role(n2) == 'candidate'"
@@ -17,6 +18,7 @@ steps:
       en: "n1 becomes leader with its own vote and n3’s. n2 doesn’t know this yet."
       zh_CN: "n1 有自己的一票和 n3 的一票，当选了。n2 还不知道。"
     header: [leader]
+    point: ["at n1 votes", "at n3 votes"]
   - ask: {en: "Now n2’s RequestVote reaches n3. Who ends up as leader?", zh_CN: "现在 n2 的 RequestVote 到了 n3。之后谁是领导者？"}
     choices:
       - {en: "n1, because it was first.", zh_CN: "n1：它在先。", right: "role(n2) != 'leader'"}
@@ -29,12 +31,14 @@ steps:
       zh_CN: "n3 投了两次票，n1 和 n2 都有了多数票。这就是脑裂，一项安全检查变红了。"
     header: [checks]
     term: {en: "split brain", zh_CN: "脑裂"}
+    point: ["at n3 votes"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play two-leaders 4 --with-rule"]
     wait: "role(n1) == 'leader' and role(n2) == 'candidate'"
     say:
       en: "Once again, n1 is the leader and n2’s RequestVote is in flight to n3."
       zh_CN: "n1 又当选了，n2 的 RequestVote 又在去 n3 的路上。"
+    point: ["node n1", "at n2 message vote-request to n3"]
   - ask: {en: "n3 doesn’t know that n1 has won. Does it vote for n2?", zh_CN: "n3 还不知道 n1 已经当选。它会投给 n2 吗？"}
     choices:
       - {en: "Yes, because it doesn’t know of a leader.", zh_CN: "会：它不知道有领导者。", right: "vote(n3) == n2"}
@@ -45,6 +49,7 @@ steps:
     say:
       en: "n3 rejects the request. Any two majorities share a node, and that node has only one vote."
       zh_CN: "n3 拒绝了。任何两个多数派都有共同的节点，而这个节点只有一票。"
+    point: ["at n3 votes", "at n3 message vote-rejected to n2"]
 review:
   - ask: {en: "Why does a node write its vote to disk before sending it?", zh_CN: "选票为什么要先写进磁盘再发出？"}
     choices:

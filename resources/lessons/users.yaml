@@ -5,20 +5,24 @@ about:
   en: "Roles define who can read and write which keys, and users are granted roles. Nothing is enforced until you enable authentication."
   zh_CN: "谁可以读写哪些键：权限写在角色里，角色授予用户，但在打开身份验证之前都不生效。"
 minutes: 7
+looks: cells
 cluster: {nodes: 1}
 steps:
   - wait: "calm"
+    show: {disc: term}
   - do: ["put notes/1 Raft", "put exam/1 secret"]
     say:
       en: "notes/1 is meant for students and exam/1 for the teacher. For now, any client can read and write both."
       zh_CN: "notes/1 是给学生的，exam/1 是给老师的。到现在为止，每个客户端都可以读写这两个键。"
-    show: {tab: "keys"}
+    show: {picture: store, layers: [chart], select: n1}
+    point: ["key notes/1", "key exam/1", "auth"]
   - do: ["at n1 role student read notes/*", "at n1 user ada pen student"]
     say:
       en: "The student role can read keys that start with notes/. We grant it to the user ada, who has a password."
       zh_CN: "角色 student 可以读取以 notes/ 开头的键。用户 ada 有一个密码，并拥有这个角色。"
     term: {en: "role", zh_CN: "角色"}
-    show: {tab: "security"}
+    show: {picture: ring}
+    point: ["user ada"]
   - ask: {en: "A client reads exam/1 without logging in. What does it get?", zh_CN: "一个客户端不报用户名，就来读 exam/1。它会得到什么？"}
     choices:
       - {en: "Nothing. Only the teacher can read it.", zh_CN: "什么也得不到：只有老师可以读。", right: "seen == ''"}
@@ -29,43 +33,50 @@ steps:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
       zh_CN: "{seen}：用户和角色都有了，但在打开身份验证之前没有人检查它们。"
     term: {en: "authentication", zh_CN: "身份验证"}
+    point: ["client Alice", "user ada", "auth"]
   - do: ["at n1 user root chalk", "at n1 auth on"]
     say:
       en: "Authentication is now enabled. We had to create a root user with full access first, or no one could ever disable it."
       zh_CN: "身份验证打开了。先要有一个什么都能做的用户 root，否则以后谁也关不掉它。"
+    point: ["auth", "user root"]
   - ask: {en: "ada logs in with her user name and password. What can she read?", zh_CN: "ada 报上用户名和密码。她能读到什么？"}
     choices:
       - {en: "Both keys, now that she is logged in", zh_CN: "两个键都能：已经知道她是谁了。"}
       - {en: "Only notes/1", zh_CN: "只有 notes/1", right: "note == 'Raft'"}
       - {en: "Neither key", zh_CN: "两个都不能", right: "note == ''"}
-    do: ["at n1 get notes/1 --user ada:pen as note", {refused: "at n1 get exam/1 --user ada:pen as never"}]
+    do: ["at n1 get notes/1 --user ada:pen --client 'ada (1)' as note", {refused: "at n1 get exam/1 --user ada:pen --client 'ada (2)' as never"}]
     say:
       en: "She reads “{note}” from notes/1, but exam/1 is denied because none of her roles has permission to read it."
       zh_CN: "notes/1 是“{note}”，但读 exam/1 被拒绝：她的角色都没有读它的权限。"
     term: {en: "permission", zh_CN: "权限"}
+    point: ["client ada", "user ada"]
   - do: [{refused: "at n1 get notes/1 as never"}, {refused: "at n1 put notes/1 mine --user ada:pen"}]
     say:
       en: "Anonymous requests are now rejected. And ada can’t write, because her role is read-only."
       zh_CN: "不报用户名，就什么也读不到了；ada 也不能写入：她的角色只能读。"
+    point: ["client Alice", "client ada", "user ada"]
   - remember: {before: "revision"}
     task:
       en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key under notes/ as a user who has permission."
       zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，以有权限的用户身份写一个以 notes/ 开头的键。"
     hints:
+      - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份认证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
       - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
       - {en: "Add --user root:chalk to the command, followed by put notes/2 hello.", zh_CN: "给命令加上 --user root:chalk，后面再写 put notes/2 hello。"}
       - {en: "Or give ada write access: etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix", zh_CN: "或者让 ada 可以写：etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix"}
-    solution: ["at n1 role student readwrite notes/* --user root:chalk", "at n1 put notes/2 mine --user ada:pen"]
+    solution: ["at n1 auth on --user root:chalk", "at n1 role student readwrite notes/* --user root:chalk", "at n1 put notes/2 mine --user ada:pen"]
     mistakes:
+      - ["at n1 auth off --user root:chalk", "at n1 put notes/2 mine"]
       - [{refused: "at n1 put notes/2 mine --user ada:pen"}]
       - ["at n1 put exam/2 mine --user root:chalk"]
       - ["at n1 role student readwrite notes/* --user root:chalk"]
-    wait: "last_put(n1, 'notes/*') > before"
+    wait: "last_put(n1, 'notes/*') > before and entry(n1, 'auth enable') > entry(n1, 'auth disable')"
     say:
       en: "The store is at revision {revision}. Permissions live in the store too, and go through consensus like any other change."
       zh_CN: "现在是修订版本（revision）{revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
     header: [revision]
     show: {tab: "node", select: "n1"}
+    point: ["entry put", "user ada"]
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:

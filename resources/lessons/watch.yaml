@@ -19,6 +19,7 @@ steps:
     header: [revision]
     term: {en: "synced", zh_CN: "synced"}
     show: {picture: watch, select: "{node}", layers: [stream, synced], accent: synced}
+    point: ["layer synced"]
   - first: {en: "Another client writes x = 4.", zh_CN: "另一个客户端写入 x = 4。"}
     do: ["put x 4", "at {node} await w 1 as events"]
     say:
@@ -26,6 +27,7 @@ steps:
       zh_CN: "节点一应用这次写入，就把事件 x = 4 发给了正在监听的客户端。客户端不必轮询。"
     term: {en: "event", zh_CN: "事件"}
     show: {accent: stream}
+    point: ["key x = 4"]
   - ask: {en: "Another client watches x, starting from revision 2. What will it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听键 x。它会收到什么？"}
     choices:
       - {en: "Only future changes", zh_CN: "只收到今后的变更", right: "watchers(node, 'unsynced') == 0"}
@@ -38,6 +40,7 @@ steps:
       zh_CN: "新的 watcher 要先收到过去的变更，所以位于 unsynced 组。追赶通常只要几毫秒，因此我们把它暂停了。"
     term: {en: "unsynced", zh_CN: "unsynced"}
     show: {layers: [stream, synced, unsynced], accent: unsynced, pending: "watch x --rev=2"}
+    point: ["layer unsynced"]
   - first: {en: "Now we let the watcher catch up.", zh_CN: "现在让这个 watcher 追赶。"}
     do: ["unstall {node}", "at {node} await past 4 as old_events"]
     wait: "watchers(node, 'unsynced') == 0"
@@ -45,6 +48,7 @@ steps:
       en: "The node read {old_events} past events from its store and sent them in order. The watcher has caught up, so it has joined the synced group."
       zh_CN: "节点从存储中读出 {old_events} 个历史事件，按顺序发给了客户端。这个 watcher 已经追上，于是进入 synced 组。"
     show: {accent: synced}
+    point: ["layer synced"]
   - first: {en: "That client leaves, and two new clients start watching. Then another client writes job/1 = ok.", zh_CN: "这个客户端离开了，又有两个客户端开始监听。然后另一个客户端写入 job/1 = ok。"}
     do:
       - "at {node} cancel past"
@@ -60,12 +64,14 @@ steps:
       zh_CN: "单键 watcher 只监听一个键。范围 watcher 监听所有以 job/ 为前缀的键，所以只有它的客户端收到了 job/1 = ok。"
     term: {en: "range watcher", zh_CN: "范围 watcher"}
     show: {layers: [keys], accent: keys}
+    point: ["layer keys"]
   - first: {en: "Another client writes job/2 = go.", zh_CN: "另一个客户端写入 job/2 = go。"}
     do: ["put job/2 go", "at {node} await one 1 as events", "at {node} await jobs 2 as events"]
     say:
       en: "One change fans out to every watcher that covers its key. Two clients received job/2 = go, and the client watching x did not."
       zh_CN: "一次变更会分发给所有监听这个键的 watcher。两个客户端收到了 job/2 = go，监听 x 的客户端没有收到。"
     show: {layers: [stream, keys], accent: stream}
+    point: ["key job/2 = go"]
   # The large values fill the connection's buffers. These 120 writes can't fill the queue, which holds 130 batches.
   - first: {en: "The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
     do:
@@ -80,6 +86,7 @@ steps:
       en: "The slow client’s events are piling up in its queue on the node. Its watcher stays synced as long as the queue has room."
       zh_CN: "慢客户端的事件积压在节点上的队列里。只要队列还有空位，它的 watcher 就留在 synced 组。"
     show: {layers: [synced, queues], accent: queues}
+    point: ["layer queues"]
   - first: {en: "The changes keep coming, until this watcher’s keys have changed 2,000 times.", zh_CN: "变更还在继续，直到这个 watcher 监听的键一共变更了 2000 次。"}
     do:
       - "at {node} fill job/ 1877 1"
@@ -95,6 +102,7 @@ steps:
       zh_CN: "队列满了，这个 watcher 被阻塞，etcd 称它为 victim。写入照常进行，另一个 watcher 也照常收到事件。"
     term: {en: "victim", zh_CN: "victim"}
     show: {layers: [stream, synced, victim, queues], accent: victim}
+    point: ["layer victim"]
   - ask: {en: "The slow client reads again. How many of the 2,000 events are lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了多少？"}
     choices:
       - {en: "The ones that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events < 2000"}
@@ -106,6 +114,7 @@ steps:
       en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
       zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
     show: {layers: [synced, victim, queues], accent: queues}
+    point: ["layer queues"]
   - remember: {boundary: "revision(node)"}
     do: ["at {node} cancel jobs", "put x 6", "at {node} compact {boundary}"]
     wait: "compacted(node) == boundary and watchers(node, 'synced') >= 1"
@@ -113,6 +122,7 @@ steps:
       en: "The slow client has left, and we’ve compacted the store at revision {boundary}. The history before that revision is gone."
       zh_CN: "慢客户端离开了。我们把存储压缩到了修订版本 {boundary}，在它之前的历史已被删除。"
     show: {layers: [stream, compaction], accent: compaction}
+    point: ["layer compaction"]
   - ask: {en: "A client watches x from revision 2. What happens?", zh_CN: "有客户端从修订版本 2 开始监听 x，会怎样？"}
     choices:
       - {en: "It gets the remaining changes", zh_CN: "它会收到剩下的那些变更", right: "watchers(node, 'canceled') == 0"}
@@ -124,6 +134,7 @@ steps:
       en: "The node canceled the watcher with an error rather than skip changes. The client must read the current value, then watch from there."
       zh_CN: "节点不会跳过变更，而是取消这个 watcher 并返回错误。客户端要先读取当前的值，再从那里继续监听。"
     show: {pending: "watch x --rev=2"}
+    point: ["layer compaction"]
   # The ring has the most room for a client next to n2. Two transfers make n2 a follower, whichever node leads now.
   - remember: {successor: "follower(2)"}
     do:
@@ -144,6 +155,7 @@ steps:
       en: "n2 sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
       zh_CN: "条目提交并应用之后，n2 才发出事件。监听的客户端绝不会看到未提交的写入。"
     header: [commit]
+    point: ["node n2"]
   # The Watches tab connects to the first node that is up.
   - do: ["at n2 cancel nearby", "pace etcd"]
     wait: "calm and watching('*') == 0"
@@ -170,6 +182,7 @@ steps:
       en: "The change matched your watcher, so the node sent the event to your client."
       zh_CN: "这次变更与你的 watcher 匹配，所以节点把事件发给了你的客户端。"
     show: {picture: watch, tab: watches, select: n1, layers: [stream], accent: stream}
+    point: ["layer stream"]
 review:
   - ask: {en: "Which changes can a watcher miss if it disconnects and resumes?", zh_CN: "watcher 断开后再恢复，可能漏掉哪些变更？"}
     choices:

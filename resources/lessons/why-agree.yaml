@@ -17,6 +17,7 @@ steps:
       zh_CN: "节点 n1 保存着 x = 8。读写它的程序叫做客户端。"
     header: []
     term: {en: "clients", zh_CN: "客户端"}
+    point: ["node n1", "client Alice"]
   - ask: {en: "We kill n1. What does a client get when it reads x?", zh_CN: "n1 被杀死。客户端读 x 会得到什么？"}
     choices:
       - {en: "8, because the value is on disk.", zh_CN: "8：值在磁盘上。"}
@@ -28,6 +29,7 @@ steps:
       en: "There is no response. When everything depends on one node, that node is a single point of failure."
       zh_CN: "没有任何应答。如果一切都依赖一个节点，这个节点就是单点故障。"
     term: {en: "single point of failure", zh_CN: "单点故障"}
+    point: ["client Alice"]
   - first: {en: "Now we restart n1. Is x still there?", zh_CN: "重新启动 n1。x 还在吗？"}
     do: ["start --node n1"]
     wait: "process(n1) == 'running' and calm"
@@ -36,6 +38,7 @@ steps:
     say:
       en: "x is {seen}. The value was safe on disk, but no one could read it while n1 was down."
       zh_CN: "x 是 {seen}：磁盘保住了它，但 n1 宕机期间，谁也读不到它。"
+    point: ["client Alice"]
   - first: {en: "A second node joins, with its own disk.", zh_CN: "第二个节点加入，它有自己的磁盘。"}
     do: ["add"]
     wait: "members == 2 and running == 2 and calm and logs_with('put x = 8') == 2"
@@ -43,6 +46,7 @@ steps:
       en: "{newest} has copied all the data, so the value is now in two places. Each copy is called a replica."
       zh_CN: "{newest} 复制了全部内容：现在这个值存了两份，每一份叫做一个副本。"
     term: {en: "replica", zh_CN: "副本"}
+    point: ["entry put x = 8"]
   - remember: {second: "newest"}
     ask: {en: "{second} crashes. Can n1 safely keep accepting writes on its own?", zh_CN: "{second} 宕机了。n1 可以独自继续接受写入吗？"}
     choices:
@@ -55,6 +59,7 @@ steps:
     say:
       en: "n1 stops accepting writes, because {second} might just be unreachable. If both carried on alone, x could end up with two values."
       zh_CN: "n1 不再接受写入：{second} 也许还活着，只是网线断了。如果两边各写各的，x 就可能有两个值。"
+    point: ["node n1", "members"]
   - first: {en: "{second} comes back, and a third node joins.", zh_CN: "{second} 回来了，第三个节点也加入。"}
     do: ["start --node {second}"]
     wait: "running == 2 and calm"
@@ -65,6 +70,7 @@ steps:
       en: "With three nodes, any two form a majority, also called a quorum. Now the cluster can afford to lose one."
       zh_CN: "现在有三个节点，任意两个就是多数派（quorum），所以可以缺一个。"
     term: {en: "majority", zh_CN: "多数派"}
+    point: ["members"]
   - remember: {third: "newest"}
     ask: {en: "{third} crashes. Can the other two keep working?", zh_CN: "{third} 宕机了。另外两个能继续工作吗？"}
     choices:
@@ -77,6 +83,7 @@ steps:
       en: "The write x = 9 succeeds. Two of the three nodes have it, so any majority includes a node that does. This is consensus."
       zh_CN: "x = 9 写入成功：三个里有两个存下了它，而任意两个节点里，至少有一个有它。这就是共识。"
     term: {en: "consensus", zh_CN: "共识"}
+    point: ["entry put x = 9"]
   - task:
       en: "Bring {third} back: click it and choose “Start”."
       zh_CN: "让 {third} 回来：点击它，选择“启动”。"
@@ -92,6 +99,7 @@ steps:
     say:
       en: "{third} got x = 9 from the other nodes. No one had to copy it over by hand."
       zh_CN: "{third} 从其他节点那里得知了 x = 9：不需要有人手工告诉它。"
+    point: ["at {third} entry put x = 9"]
 review:
   - ask: {en: "How many nodes can a five-node cluster lose and still accept writes?", zh_CN: "五个节点里最多坏几个，写入还能继续？"}
     choices:

@@ -19,26 +19,31 @@ steps:
       zh_CN: "{boss} 把请求变成了一个日志条目，里面有这条命令、当前任期和下一个可用的索引。"
     header: [term]
     show: {select: "{boss}", layers: ["request", "entry"], accent: "entry", keys: ["x"]}
+    point: ["layer entry"]
   - say:
       en: "Before {boss} touches any key, it appends the entry to a file called the write-ahead log (WAL)."
       zh_CN: "{boss} 在修改任何键之前，先把条目追加到一个文件的末尾。这个文件就是预写日志（WAL）。"
     term: {en: "write-ahead log", zh_CN: "预写日志"}
     show: {layers: ["request", "entry", "tape"], accent: "tape"}
+    point: ["entry put x = 5"]
   - say:
       en: "In the file, the entry is one record: a length, a type, a CRC checksum that detects damage, and the data. These are its real bytes."
       zh_CN: "在文件里，这个条目是一条记录：长度、类型、用来发现损坏的 CRC 校验和，以及数据。这些就是它真实的字节。"
     term: {en: "record", zh_CN: "记录"}
     show: {layers: ["record"], accent: "record"}
+    point: ["layer record"]
   - say:
       en: "Each node calls fsync to flush the record to its disk. Once a majority has done so, the entry is committed."
       zh_CN: "每个节点都调用 fsync，让这条记录落盘。多数派都落盘以后，条目就提交了。"
     header: [commit]
     term: {en: "fsync", zh_CN: "fsync"}
     show: {layers: ["nodes", "commit"], accent: "commit"}
+    point: ["entry put x = 5"]
   - say:
       en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We’ve stalled that."
       zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
     show: {layers: ["tape", "stores"], accent: "stores"}
+    point: ["key x = 5"]
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1"]
     wait: "disks_with('put a = 1') == 3 and calm"
@@ -47,6 +52,7 @@ steps:
       zh_CN: "一致性索引（consistent index）标明后端保存到了哪个条目。它通常在 100 毫秒内就会跟上，但我们让它停在了 {saved(boss)}。"
     term: {en: "consistent index", zh_CN: "一致性索引"}
     show: {layers: ["stores"]}
+    point: ["layer stores"]
   - remember: {base: "saved(boss)"}
     ask: {en: "Both writes were acknowledged. We kill all three nodes. What survives?", zh_CN: "两次写入都已得到应答。现在杀死全部三个节点，还剩下什么？"}
     choices:
@@ -59,10 +65,12 @@ steps:
       en: "kill -9 has ended all three processes, and everything they held in memory is gone. Both writes are still in all three WALs."
       zh_CN: "kill -9 结束了三个进程，它们内存里的一切也随之消失。但两次写入都还在三份 WAL 里。"
     show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
+    point: ["entry put x = 5", "entry put a = 1"]
   - say:
       en: "{boss} has lost its store, and its backend ends at index {base}. On this node, x = 5 and a = 1 now exist only in the WAL."
       zh_CN: "{boss} 内存中的存储丢了，后端又只保存到索引 {base}。在这个节点上，x = 5 和 a = 1 现在只存在于 WAL 里。"
     show: {select: "{boss}", layers: ["tape", "stores"], accent: "stores"}
+    point: ["entry put x = 5", "entry put a = 1"]
   - first: {en: "We restart only {boss}, so it can’t get any help from the other nodes.", zh_CN: "我们只重启 {boss}，这样它得不到其他节点的任何帮助。"}
     do: ["start --node {boss}"]
     wait: "replayed(boss) > 0 and saved(boss) >= entry(boss, 'put x = 5') and applied(boss) < entry(boss, 'put a = 1')"
@@ -71,19 +79,22 @@ steps:
       zh_CN: "{boss} 跳过了原来的一致性索引 {base} 及之前的条目，然后重放了 x = 5：从 WAL 读出这个条目，再应用一次。"
     term: {en: "replayed", zh_CN: "重放"}
     show: {layers: ["restart", "stores"], accent: "restart", keys: ["x"]}
+    point: ["entry put x = 5", "key x = 5"]
   - say:
       en: "Replay stops at the commit index in the last HardState record. That index is only saved along with the next write, so a = 1 waits for a leader."
       zh_CN: "重放到最后一条硬状态（HardState）记录里的提交索引为止。提交索引要随下一次写入才保存，所以 a = 1 得等领导者来确认。"
     header: [leader]
     term: {en: "HardState", zh_CN: "硬状态"}
     show: {layers: ["restart"], keys: []}
+    point: ["entry put a = 1"]
   - first: {en: "Now we restart the other two nodes.", zh_CN: "现在重启另外两个节点。"}
-    do: ["start"]
+    do: ["hold * timers", "hold {boss} timers --off", "start", {until: "leader != ''"}, "hold * timers --off"]
     wait: "running == 3 and calm and saved(boss) >= entry(boss, 'put a = 1')"
     say:
       en: "The nodes have elected a leader, and {boss} has applied a = 1 too. No acknowledged write was lost."
       zh_CN: "节点们选出了领导者，{boss} 也应用了 a = 1。得到过应答的写入一个也没有丢。"
     show: {layers: ["tape", "stores"], accent: "stores", keys: ["a"]}
+    point: ["key a = 1"]
   - remember: {now: "leader"}
     first: {en: "Now we stall all three disks, and clients write y = 6 and z = 7.", zh_CN: "现在让三块磁盘都卡住，然后客户端写入 y = 6 和 z = 7。"}
     do:
@@ -100,6 +111,7 @@ steps:
       en: "We have stalled every fsync. {now} has written y = 6 and is waiting for its fsync, and z = 7 is queued behind it. Neither is acknowledged."
       zh_CN: "我们卡住了所有 fsync。{now} 已经写出 y = 6，正在等 fsync 完成，z = 7 排在它后面。两次写入都没有得到应答。"
     show: {picture: "disk", select: "{now}", layers: ["tape"], keys: ["y"]}
+    point: ["entry put y = 6", "entry put z = 7"]
   - ask: {en: "We kill all three nodes again, before any fsync completes. Does y = 6 survive?", zh_CN: "fsync 还没完成，我们就再次杀死全部三个节点。y = 6 还在吗？"}
     choices:
       - {en: "No, it was never fsynced.", zh_CN: "不在，因为 fsync 从未完成。", right: "written(now) < entry(now, 'put y = 6')"}
@@ -110,11 +122,13 @@ steps:
     say:
       en: "kill -9 ends the process, not the machine. The operating system still has y = 6, but z = 7 never left the process and is gone."
       zh_CN: "kill -9 结束的是进程，不是机器。y = 6 还在操作系统手里；z = 7 从未离开进程，所以丢了。"
+    point: ["entry put y = 6"]
   - say:
       en: "y = 6 is in the page cache, the operating system’s memory for file data. A power failure would erase it, so nodes acknowledge only after fsync."
       zh_CN: "y = 6 在页缓存（page cache）里，那是操作系统存放文件内容的内存。断电会把它抹掉，所以节点要等 fsync 完成才确认。"
     term: {en: "page cache", zh_CN: "页缓存"}
     show: {layers: ["cache"], accent: "cache"}
+    point: ["entry put y = 6"]
   - first: {en: "We fix the disks and restart all three nodes.", zh_CN: "我们修好磁盘，重启全部三个节点。"}
     do: ["disk heal n1", "disk heal n2", "disk heal n3", "start"]
     wait: "running == 3 and calm and disks_with('put y = 6') == 3 and logs_with('put z = 7') == 0"
@@ -122,6 +136,7 @@ steps:
       en: "y = 6 is now committed, and z = 7 is gone. A client that gets no response can’t tell which of these two things happened to its write."
       zh_CN: "y = 6 现在提交了，z = 7 则不见了。客户端没有收到应答时，无法知道自己的写入是哪一种结局。"
     show: {layers: ["commit"], accent: "commit"}
+    point: ["entry put y = 6"]
   - remember: {last_one: "revision"}
     task:
       en: "Press C to open the controls, and write k = 9. Then look for your key and value among the bytes of the new record."
@@ -139,6 +154,7 @@ steps:
       en: "0x6b is the key k, and 0x39 is the value 9. Nothing in the record says “committed”, because it was written before the entry was committed."
       zh_CN: "0x6b 是键 k，0x39 是值 9。记录里没有“已提交”的标记，因为写下它的时候，条目还没有提交。"
     show: {layers: ["record"], accent: "record", keys: ["k"]}
+    point: ["layer record"]
 review:
   - ask: {en: "When can a follower acknowledge an entry?", zh_CN: "跟随者什么时候可以确认一个条目？"}
     choices:

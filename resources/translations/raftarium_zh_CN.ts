@@ -11786,6 +11786,126 @@
         <source>before %1 went down</source>
         <translation>在 %1 宕机之前</translation>
     </message>
+    <message>
+        <source>for term %1</source>
+        <translation>针对任期 %1</translation>
+    </message>
+    <message>
+        <source>sent in term %1</source>
+        <translation>发送于任期 %1</translation>
+    </message>
+    <message>
+        <source>with a ReadIndex request</source>
+        <translation>带有 ReadIndex 请求</translation>
+    </message>
+    <message>
+        <source>Voters: %1</source>
+        <translation>投票成员：%1</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2</source>
+        <translation>多数派：%2 个中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Old voters: %1</source>
+        <translation>原投票成员：%1</translation>
+    </message>
+    <message>
+        <source>Learners: %1</source>
+        <translation>学习者：%1</translation>
+    </message>
+    <message>
+        <source>No alarm is active</source>
+        <translation>没有告警</translation>
+    </message>
+    <message>
+        <source>The %1 alarm is active</source>
+        <translation>%1 告警已触发</translation>
+    </message>
+    <message>
+        <source>Backup %1 · %2</source>
+        <translation>备份 %1 · %2</translation>
+    </message>
+    <message>
+        <source>Keys (%1): %2</source>
+        <translation>键（%1 个）：%2</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>%1 certificate</source>
+        <translation>%1 的证书</translation>
+    </message>
+    <message>
+        <source>Name: %1</source>
+        <translation>名称：%1</translation>
+    </message>
+    <message>
+        <source>Signed by: %1</source>
+        <translation>签发者：%1</translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation>用户 %1</translation>
+    </message>
+    <message>
+        <source>role %1</source>
+        <translation>角色 %1</translation>
+    </message>
+    <message>
+        <source>may only read %1</source>
+        <translation>只能读取 %1</translation>
+    </message>
+    <message>
+        <source>may only write %1</source>
+        <translation>只能写入 %1</translation>
+    </message>
+    <message>
+        <source>may read and write %1</source>
+        <translation>可以读写 %1</translation>
+    </message>
+    <message>
+        <source>has no permissions</source>
+        <translation>没有任何权限</translation>
+    </message>
+    <message>
+        <source>could not be read</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>身份认证</translation>
+    </message>
+    <message>
+        <source>enabled</source>
+        <translation>已启用</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>未启用</translation>
+    </message>
+    <message>
+        <source>Client’s private key</source>
+        <translation>客户端的私钥</translation>
+    </message>
+    <message>
+        <source>Only its owner can read it</source>
+        <translation>只有所有者可以读取</translation>
+    </message>
+    <message>
+        <source>Database of %1</source>
+        <translation>%1 的数据库</translation>
+    </message>
+    <message>
+        <source>has no key %1</source>
+        <translation>没有键 %1</translation>
+    </message>
+    <message>
+        <source>Flags of %1</source>
+        <translation>%1 的启动参数</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -14200,6 +14320,10 @@
     <message>
         <source>Hidden changes to this key: %1. Click to show more.</source>
         <translation>这个键有 %1 次变更被折叠了。点击展开。</translation>
+    </message>
+    <message>
+        <source>rebuilt from these rows at startup</source>
+        <translation>启动时由这些行重建</translation>
     </message>
 </context>
 <context>

@@ -28,6 +28,7 @@ constexpr const char* kUsage =
   --lesson NAME     play this lesson; may be repeated
   --shard K/N       play every Nth lesson, starting with number K
   --only TEXT       save only the screenshots that show a fault or whose names contain TEXT, such as en-720
+  --rest MS         stay this long at each caption before checking it, as a class would
   --language CODE   check only this language, which is much faster than switching at every stop
 )";
 
@@ -41,6 +42,7 @@ public:
 
 struct Screenshots {
     QString folder, only;
+    int restMs = 0;
 };
 
 class LessonChecker {
@@ -49,6 +51,7 @@ public:
         : m_window(window), m_driver(window), m_language(language), m_screenshots(std::move(screenshots)) {
         if (!options.language.isEmpty())
             m_variants = {{options.language, {1280, 720}}, {options.language, {1920, 1080}}};
+        m_driver.setRestMs(m_screenshots.restMs);
         window.installEventFilter(&m_blocker);
         gui::Theme::instance()->setReducedMotion(true);
         window.property("session").value<gui::Session*>()->player()->setExportSpeed(0);  // finishes all animations
@@ -141,7 +144,7 @@ int main(int argc, char** argv) {
     const QString shard = takeOption(arguments, "--shard");
     QStringList lessons = lessonsOfShard(shard);
     while (arguments.count("--lesson") > 1) lessons.append(takeOption(arguments, "--lesson"));
-    Screenshots screenshots{{}, takeOption(arguments, "--only")};
+    Screenshots screenshots{{}, takeOption(arguments, "--only"), takeOption(arguments, "--rest").toInt()};
     if (arguments.size() > 1 && !arguments[1].startsWith('-')) screenshots.folder = arguments.takeAt(1);
     auto options = gui::parseOptions(arguments);
     if (!options.ok()) return gui::complain(options.error());

@@ -4,6 +4,7 @@
 // These tests check a step's view options and the node names in a lesson file.
 #include "cluster/lesson/caption_log.h"
 #include "cluster/lesson/lesson_file.h"
+#include "cluster/lesson/library.h"
 #include "tests/lesson/model_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -66,6 +67,35 @@ private slots:
         QCOMPARE(look(3).value_or(observe::Caption{}).view, expected);
     }
 
+    void targetsAreReadAfterTheQuestionAndBeforeTheCaption() {
+        auto lesson = parse(R"(
+- {ask: Q, choices: [{en: a, right: true}, {en: b}], say: S, point: ["node  {leader}", "at {leader} stored k{term}"]}
+- say: T)");
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        Run run(std::move(*lesson));
+        run.update(modelCluster(), 1);
+        QVERIFY(!run.takeCommand());
+        run.revealAnyway();
+        run.update(modelCluster(), 2);
+        QVERIFY(run.viewChoice().targets.empty());
+        auto targets = std::get<ReadTargets>(run.takeCommand().value_or(Command(ReadTargets{})).body).targets;
+        QCOMPARE(targets, (std::vector<observe::Target>{{"node", "n1"}, {"stored", "n1", "k2"}}));
+        targets.back().facts = {"k2 = 5"};
+        run.finishCommand({{}, {}, 0, targets});
+        run.update(modelCluster(), 3);
+        QCOMPARE(run.viewChoice().targets, targets);
+        run.next();
+        QVERIFY(run.viewChoice().targets.empty());
+    }
+
+    void everyBuiltInCaptionPointsAtSomething() {
+        const auto lessons = allLessons();
+        QVERIFY2(lessons.ok(), lessons ? "" : lessons.error().text.c_str());
+        for (const Lesson& lesson : *lessons)
+            for (const Step& step : lesson.steps)
+                QVERIFY2(step.review || step.say.empty() || !step.targets.empty(), step.say.en.c_str());
+    }
+
     void mistakes_data() {
         QTest::addColumn<QString>("step");
         QTest::addColumn<QString>("error");
@@ -80,6 +110,13 @@ private slots:
         row("show: {picture: store, keys: ['{who}']}", "unknown name \"who\"");
         row("show: {picture: store, pending: get x}", "\"pending\" needs \"ask\"");
         row("show: {select: n4}", "t.yaml:5: there is no node \"n4\": the cluster has n1 to n3");
+        row("point: [node n1]", "\"point\" needs \"say\"");
+        row("{say: a, point: [Alice]}", "\"Alice\" must be one of node,");
+        row("{say: a, point: client}", "write it as \"client NAME\"");
+        row("{say: a, point: [node n4]}", "there is no node \"n4\"");
+        row("{say: a, point: [key x]}", "the ring view cannot show it");
+        row("{say: a, point: [at n1 message ping]}", "\"ping\" must be one of vote-request,");
+        row("{say: a, point: [layer tape], show: {picture: store}}", "\"tape\" must be one of chart,");
         row("do: [kill n7]", "there is no node \"n7\"");
         row("do: [at n4 put x 1]", "there is no node \"n4\"");
         row("do: ['partition n1 n2,n5']", "there is no node \"n5\"");

@@ -88,6 +88,7 @@ private slots:
         }
         m_captions[1].view = {"watch", "n2", {}, "", {}, ""};
         m_captions[2].view = {"store", "n3", {"chart", "read"}, "read", {"k1", "\xff\n"}, "get k1"};
+        m_captions[2].view.targets = {{"user", "", "ada", {"", "read </script>*"}}, {"node", "n3"}};
         m_captions[2].askedNs = m_beginNs + 6 * kSecondNs;
         m_captions[2].question = {"Which value?", "Which value?"};
         m_captions[2].choices = {{"Old", "Old"}, {"New", "New"}};
@@ -173,8 +174,11 @@ private slots:
         const auto lines = [&results](int i) { return results.at(i).toString().split('\n'); };
         QCOMPARE(lines(0).first(), "ring");
         QCOMPARE(lines(1).mid(0, 2), QStringList({"watch", "n2"}));
-        QCOMPARE(lines(2).mid(0, 6), QStringList({"store", "n3", "chart read", "", "get k1", "k1"}));
-        QCOMPARE(lines(3).mid(0, 6), QStringList({"store", "n3", "chart read", "read", "", "k1"}));
+        QCOMPARE(lines(2).mid(0, 7), QStringList({"store", "n3", "chart read", "", "get k1", "", "k1"}));
+        QCOMPARE(lines(3).mid(0, 5), QStringList({"store", "n3", "chart read", "read", ""}));
+        QCOMPARE(lines(3).value(6), "k1");
+        QVERIFY2(results.at(4).toString().contains("User ada may only read </script>*"),
+                 qPrintable(results.at(4).toString()));
         QVERIFY2(results.at(4).toString().contains("n3"), qPrintable(results.at(4).toString()));
         QCOMPARE(lines(5).first(), "disk");
         QVERIFY(results.at(6) != results.at(4));

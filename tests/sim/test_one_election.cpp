@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <set>
 
 using namespace raftarium;
 using namespace raftarium::sim;
@@ -21,7 +22,8 @@ constexpr base::Nanoseconds kLinkDelay = 300 * base::kMillisecond;
 // Uses the timing of the classroom pace.
 class SlowCluster {
 public:
-    SlowCluster(int members, bool apart) : m_world(optionsFor(members)), m_network(m_world) {
+    SlowCluster(int members, bool apart, std::uint64_t seed = Options().seed)
+        : m_world(optionsFor(members, seed)), m_network(m_world) {
         m_apart = apart;
         m_world.network = &m_network;
         m_network.setCalm(true);
@@ -46,11 +48,18 @@ public:
         setUp(old);
         return passed;
     }
+    // Returns the leader's number, or 0 if there is none within a minute.
+    int awaitLeader() {
+        if (!runUntil([this] { return allFollow(); })) return 0;
+        const auto found = std::ranges::find(m_world.members, leader(), [](const auto& one) { return one.get(); });
+        return static_cast<int>(found - m_world.members.begin()) + 1;
+    }
     std::string fault() const { return m_world.checks.fault() ? m_world.checks.fault()->text : std::string(); }
 
 private:
-    static Options optionsFor(int members) {
+    static Options optionsFor(int members, std::uint64_t seed) {
         Options options;
+        options.seed = seed;
         options.members = members;
         options.heartbeatMs = 600;
         options.electionMs = 3000;
@@ -124,6 +133,21 @@ int splits(int members, bool apart) {
 class TestOneElection : public QObject {
     Q_OBJECT
 private slots:
+    void theSameNodesWinInEveryRun() {
+        std::set<std::vector<int>> runs;
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            SlowCluster cluster(5, true, seed);
+            std::vector<int> leaders{cluster.awaitLeader()};
+            QCOMPARE(leaders.front(), 1);
+            while (leaders.size() < 5) {
+                QCOMPARE(cluster.killLeader(), 1U);
+                leaders.push_back(cluster.awaitLeader());
+            }
+            runs.insert(leaders);
+        }
+        QCOMPARE(runs.size(), 1U);
+    }
+
     void noVoteIsSplit_data() {
         QTest::addColumn<int>("members");
         QTest::newRow("three") << 3;

@@ -80,7 +80,7 @@ base::Status Loop::setLinkFaults(const std::vector<LinkFaults>& all) {
     std::erase_if(links, isOwn);
     if (auto status = m_faults.validate(links); !status) return status;
     if (const auto own = std::find_if(all.begin(), all.end(), isOwn); own != all.end()) {
-        m_ticker.staggerByName(m_start.known);
+        m_ticker.staggerByName(m_members.membership(), m_start.known);
         m_ticker.setTimer(own->hold, own->delayNs);
         m_proposals.holdTimeouts(own->hold);
     }

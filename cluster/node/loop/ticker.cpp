@@ -36,11 +36,12 @@ void Ticker::setTimer(bool held, base::Nanoseconds apartNs) {
     m_raft.core().setDrawsApart(apartNs == 0 ? 0 : static_cast<int>(apartNs / m_pace.tickNs + kTicksMore));
 }
 
-void Ticker::staggerByName(const Membership& members) {
-    m_raft.core().setStaggerKeys([&members](std::uint64_t id) {
+void Ticker::staggerByName(const Membership& applied, const Membership& atStart) {
+    m_raft.core().setStaggerKeys([&applied, &atStart](std::uint64_t id) {
+        const auto& members = applied.members.contains(id) ? applied.members : atStart.members;
         std::uint64_t key = 0;
-        if (const auto* member = members.find(id))
-            for (const char letter : member->name) key = key * 257 + static_cast<unsigned char>(letter);
+        if (const auto member = members.find(id); member != members.end())
+            for (const char letter : member->second.name) key = key * 257 + static_cast<unsigned char>(letter);
         return key;
     });
 }

@@ -34,7 +34,7 @@ public:
     // The election timer stands. Draws lie apart by more than `apartNs`; 0: they are free. See raft/raft.h.
     void setTimer(bool held, base::Nanoseconds apartNs);
     // IDs depend on ports, so only an order by name makes the same node win in every run of a lesson.
-    void staggerByName(const Membership& members);
+    void staggerByName(const Membership& applied, const Membership& atStart);
     bool held() const { return m_held; }
     // The ticks of one election timeout at once, also of a timer that is held.
     void runOut();

@@ -26,7 +26,6 @@ void forgetData(ClusterState& state) {
         node.id = id;
         node.name = was.name;
         node.processText = was.processText;
-        node.exitSignal = was.exitSignal;
         node.left = was.left;
         // What was inferred about the old cluster says nothing about the new one.
         if (!was.evidence.isAllReported()) node.evidence = Evidence::none();

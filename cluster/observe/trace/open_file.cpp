@@ -22,12 +22,16 @@ namespace pb = trace::v1;
 Said saidOf(const pb::Said& in) { return {in.en(), in.zh_cn()}; }
 
 ViewChoice viewChoiceOf(const pb::ViewChoice& in) {
+    std::vector<Target> targets;
+    for (const pb::Target& one : in.targets())
+        targets.push_back({one.kind(), one.node(), one.name(), {one.facts().begin(), one.facts().end()}});
     return {.view = in.view(),
             .node = in.node(),
             .layers = {in.layers().begin(), in.layers().end()},
             .accent = in.accent(),
             .keys = {in.keys().begin(), in.keys().end()},
-            .pendingRequest = in.pending_request()};
+            .pendingRequest = in.pending_request(),
+            .targets = std::move(targets)};
 }
 
 Caption captionOf(const pb::Caption& in) {

@@ -38,6 +38,13 @@ void encodeViewChoice(const ViewChoice& choice, pb::ViewChoice& out) {
     out.set_accent(choice.accent);
     for (const std::string& key : choice.keys) out.add_keys(key);
     out.set_pending_request(choice.pendingRequest);
+    for (const Target& target : choice.targets) {
+        pb::Target& one = *out.add_targets();
+        one.set_kind(target.kind);
+        one.set_node(target.node);
+        one.set_name(target.name);
+        for (const std::string& fact : target.facts) one.add_facts(fact);
+    }
 }
 
 // Makes the records; where they go is others' business.

@@ -3,6 +3,7 @@
 
 #include "gui/kit/canvas/node_strip.h"
 
+#include "gui/kit/canvas/landmarks.h"
 #include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_shapes.h"
@@ -144,6 +145,7 @@ QRectF drawNodeStrip(const ViewInput& input, QString (*statOf)(const observe::No
         }
         const QRectF rect(left, top, width, height);
         drawStripButton(input, button, rect, shown && button.state == shown, shapes);
+        addLandmark(input.options, output, {"node", rect, button.node->id});
         output.hitAreas.push_back(
             {.rect = rect,
              .node = button.node->id,

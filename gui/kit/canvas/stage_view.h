@@ -11,6 +11,7 @@
 
 #include "cluster/observe/history.h"
 #include "cluster/observe/subject.h"
+#include "cluster/observe/target.h"
 #include "cluster/observe/timeline_view.h"
 #include "gui/kit/theme/palette.h"
 #include "gui/kit/theme/shape_list.h"
@@ -35,14 +36,18 @@ struct ViewNode {
 
 // What a lesson step or the user has chosen to show. Layer names are listed in cluster/observe/view_names.h.
 struct ViewOptions {
-    std::vector<std::string> layers;    // empty: the view shows whatever has content and fits
-    std::string accent;                 // the layer that the caption is about, which is emphasized
-    std::vector<std::string> keys;      // always shown, and the first one is emphasized
-    std::vector<std::string> unfolded;  // HitArea::fold of each fold that the user has opened
-    std::string pendingRequest;         // such as "get x --rev=6"; it waits at the client while a question is open
-    bool values = false;                // show values instead of terms, as beginner lessons do
+    std::vector<std::string> layers;         // empty: the view shows whatever has content and fits
+    std::string accent;                      // the layer that the caption is about, which is emphasized
+    std::vector<std::string> keys;           // always shown, and the first one is emphasized
+    std::vector<std::string> unfolded;       // HitArea::fold of each fold that the user has opened
+    std::string pendingRequest;              // such as "get x --rev=6"; it waits at the client while a question is open
+    bool values = false;                     // show values instead of terms, as beginner lessons do
+    std::vector<observe::Target> targets{};  // what the caption points at
 
     bool names(std::string_view layer) const { return std::find(layers.begin(), layers.end(), layer) != layers.end(); }
+    bool pointsAt(std::string_view kind) const {
+        return std::any_of(targets.begin(), targets.end(), [kind](const auto& target) { return target.kind == kind; });
+    }
     friend bool operator==(const ViewOptions&, const ViewOptions&) = default;
 };
 
@@ -74,7 +79,8 @@ struct ViewInput {
     std::optional<ViewHost> host;  // nullopt in a document and in the HTML player
 
     QSizeF size{0, 0};
-    QSizeF corner{0, 0};  // at the top left, kept free for the view switch
+    qreal objectsHeight = 0;  // the part of the stage below `size`, which holds the cards of targets
+    QSizeF corner{0, 0};      // at the top left, kept free for the view switch
     const Palette* palette = nullptr;
     qreal unit = 1;       // the scale of lines and gaps, like Theme::u
     int textPixels = 15;  // the theme's body size
@@ -91,6 +97,15 @@ struct HitArea {
     observe::Subject subject{};
     std::string fold{};
     QString tooltip{};
+};
+
+// A Landmark is a part of the picture that a caption can point at; see landmarks.h.
+struct Landmark {
+    std::string_view kind;  // of observe::kTargetKinds
+    QRectF rect;
+    observe::NodeId node = 0;
+    std::string name{};
+    std::uint64_t order = 0;  // of the landmarks that match a target, only those with the highest order are marked
 };
 
 // ViewScroll counts columns. `position` is the first visible one, from `min` to `max`.
@@ -111,6 +126,8 @@ struct ViewOutput {
     std::vector<HitArea> hitAreas;  // later areas lie on top
     bool moving = false;            // the next frame will differ even if no event arrives
     QString description;            // a sentence or two for screen readers
+    std::vector<Landmark> landmarks;
+    std::vector<observe::Target> missingTargets;  // the caption points at them, but they are not visible
 
     // The rest is for a ViewHost.
     bool settling = false;  // a transition is running, even if the playhead is not

@@ -44,7 +44,7 @@ int minTextPixels(const ViewInput& input) {
     if (isNarrow(input)) return 14;
     // The lines pass through 18 px at 1200×440 and 22 px at 1840×720.
     const qreal byWidth = 10.5 + input.size.width() / 160;
-    const qreal byHeight = 18 + (input.size.height() - 440) / 70;
+    const qreal byHeight = 18 + (input.size.height() + input.objectsHeight - 440) / 70;
     return std::max(13, static_cast<int>(std::floor(std::min(byWidth, byHeight))));
 }
 

@@ -36,6 +36,7 @@ ViewOptions ViewControl::optionsOf(const std::string& view) const {
     options.layers = m_options.layers;
     options.accent = m_options.accent;
     options.keys = m_options.keys;
+    options.targets = m_options.targets;
     options.pendingRequest = m_options.pendingRequest;
     return options;
 }
@@ -61,9 +62,13 @@ void ViewControl::setCaptions(std::vector<observe::Caption> captions) {
     for (const observe::Caption& caption : m_captions) {
         const observe::TimeNs earliestNs = std::max(std::exchange(previousNs, caption.atNs), caption.askedNs) + 1;
         if (caption.view.view.empty()) continue;
-        if (caption.askedNs != 0) m_cues.push_back({caption.askedNs, caption.view});
-        m_cues.push_back({std::min(caption.atNs, std::max(earliestNs, caption.atNs - kCueLeadNs)), caption.view});
-        m_cues.back().choice.pendingRequest.clear();
+        observe::ViewChoice view = caption.view;
+        view.targets.clear();
+        if (caption.askedNs != 0) m_cues.push_back({caption.askedNs, view});
+        view.pendingRequest.clear();
+        m_cues.push_back({std::min(caption.atNs, std::max(earliestNs, caption.atNs - kCueLeadNs)), view});
+        view.targets = caption.view.targets;
+        if (!view.targets.empty()) m_cues.push_back({caption.atNs, view});
     }
     std::ranges::stable_sort(m_cues, {}, &Cue::fromNs);
 }

@@ -11,6 +11,7 @@ Column {
     id: root
 
     required property LessonPlayer lessons
+    required property int captionSize
     signal termClicked(string term)
 
     spacing: Theme.gap
@@ -25,7 +26,7 @@ Column {
             anchors.verticalCenter: parent.verticalCenter
             width: countHands.x - Theme.gapLarge
             text: root.lessons.question.text
-            font.pixelSize: Theme.titleSize
+            font.pixelSize: choices.asking ? root.captionSize : Theme.titleSize  // the answer needs the room later
             font.weight: Font.DemiBold
         }
         CountHandsButton {

@@ -54,6 +54,7 @@ CaptionFrame {
         active: root.hasQuestion
         // qmllint disable unqualified
         sourceComponent: InlineQuestion {
+            captionSize: root.letters
             lessons: root.lessons
             onTermClicked: term => root.termClicked(term)
         }

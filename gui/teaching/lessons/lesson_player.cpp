@@ -168,7 +168,8 @@ void LessonPlayer::beginStep() {
     const lesson::View view = m_runner->run().view();
     const bool task = m_runner->run().phase() != Phase::starting && !m_runner->run().current().task.empty();
     m_playback.solving = false;
-    if (!view.picture.empty() || !view.tab.empty())
+    // A question closes an earlier step's tab, because it needs the room.
+    if (!view.picture.empty() || !view.tab.empty() || m_runner->run().phase() == Phase::question)
         emit viewRequested(QString::fromStdString(view.picture), QString::fromStdString(view.tab), task);
     else if (task)
         emit viewRequested(QStringLiteral("ring"), {}, task);  // the ring has nodes to click

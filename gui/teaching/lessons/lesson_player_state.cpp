@@ -20,6 +20,7 @@ bool questionHidesCaption(const lesson::Run& run, const CaptionHistory::Entry* p
     if (!previous || run.current().review) return true;
     observe::ViewChoice view = previous->view;
     view.pendingRequest.clear();  // it disappeared when its own question was revealed
+    view.targets.clear();
     return view != run.viewChoice();
 }
 
@@ -131,6 +132,17 @@ void LessonPlayer::publish() {
         observe::ViewChoice options =
             now == Reviewing ? m_playback.captions.shown()->view : m_runner->run().viewChoice();
         if (now != Asking) options.pendingRequest.clear();
+        // A caption that stays above a question keeps its targets.
+        if (const auto* entry = m_playback.captions.shown();
+            now == Asking && !questionHidesCaption(m_runner->run(), entry))
+            options.targets = entry->view.targets;
+        if (m_playback.beside) {
+            observe::ViewChoice beside = options;
+            // Files and settings are read from the first cluster only.
+            std::erase_if(beside.targets,
+                          [](const auto& target) { return observe::targetKind(target.kind)->hasFacts; });
+            m_playback.beside->views()->setOptions(beside);
+        }
         m_view.showOptions(std::move(options));
     }
     const Snapshot previous = std::exchange(m_shown, snapshot());

@@ -39,12 +39,14 @@ void LessonView::select(const lesson::View& view) {
     m_selected = view;
 }
 
-// A caption about a storage view makes no sense in another view, so the view also follows Back and Next.
+// A caption with targets or about a storage view makes no sense in another view, so the view follows Back and Next.
 void LessonView::showOptions(observe::ViewChoice choice) {
     if (choice == m_options) return;
     const observe::ViewChoice previous = std::exchange(m_options, choice);
     const auto isStorageView = [](const observe::ViewChoice& one) { return !observe::layersOfView(one.view).empty(); };
-    if (!isStorageView(choice) && !isStorageView(previous) && choice.accent == previous.accent) return;
+    if (!isStorageView(choice) && !isStorageView(previous) && choice.accent == previous.accent &&
+        choice.targets.empty())
+        return m_session.views()->setOptions(choice);
     if (choice.node == previous.node) choice.node.clear();  // keep the node that the student has selected
     m_session.views()->show(choice);
 }

@@ -78,6 +78,12 @@ void drawSections(Canvas& canvas, const observe::NodeState& node, const QRectF& 
                        sections.tape.top());
     canvas.shapes.beginPart();
     if (!sections.stores.isEmpty()) drawStores(canvas, motion, sections.stores, tape);
+    canvas.addLayerLandmark("tape", sections.tape);
+    canvas.addLayerLandmark("nodes", sections.nodes);
+    canvas.addLayerLandmark("stores", sections.stores);
+    if (canvas.layers.cache) canvas.addLayerLandmark("cache", sections.tape);
+    if (canvas.layers.commit)
+        canvas.addLayerLandmark("commit", sections.tape.isEmpty() ? sections.nodes : sections.tape);
     canvas.output.description = descriptionOf(canvas, node);
 }
 

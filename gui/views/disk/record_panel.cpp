@@ -198,6 +198,7 @@ void drawRecordPanel(const Canvas& canvas, const DiskMoment& moment, const QRect
     canvas.labelPair(title, panelTitle(*record), size, titleStyle);
     title.setLeft(title.left() + canvas.widthOf(panelTitle(*record) + size, titleStyle) + unit);
     canvas.label(title, {groups.note}, {.color = palette.dim, .pixels = 0.9 * unit, .align = Qt::AlignRight});
+    canvas.addLayerLandmark("record", panel);
     canvas.output.hitAreas.push_back(
         {.rect = panel,
          .node = moment.node->id,

@@ -122,7 +122,13 @@ void drawRequest(const Canvas& canvas, const ShownWrite& write, const RequestLay
                 {.color = canvas.inkOf("request"), .pixels = 1.1 * unit});
     if (!layout.client.isEmpty()) {
         canvas.shapes.ring(layout.client.center(), layout.client.width() / 2 - unit / 10, unit / 8, palette.client);
-        canvas.label(inset(layout.client, 0.2 * unit), {QCoreApplication::translate("DiskView", "client")},
+        const QString unnamed = QCoreApplication::translate("DiskView", "client");
+        QString name = unnamed;
+        for (const observe::ClientStatus& client : canvas.input.state->clients)
+            if (write.entry && client.findings.entryIndex == write.entry->index &&
+                client.findings.entryTerm == write.entry->term)
+                name = QString::fromStdString(client.name);
+        canvas.label(inset(layout.client, 0.2 * unit), {name, unnamed},
                      {.color = palette.client, .pixels = unit, .bold = true});
         const qreal y = layout.client.center().y();
         canvas.arrow({{layout.client.right(), y}, {layout.client.right() + 1.7 * unit, y}}, palette.text, write.sent);
@@ -145,6 +151,7 @@ void drawRequest(const Canvas& canvas, const ShownWrite& write, const RequestLay
     if (!known || write.requestId == 0) return;
     const observe::RequestRef subject{write.requestId};
     if (canvas.input.isSelected(subject)) canvas.selectionFrame(layout.request);
+    canvas.addLayerLandmark("request", layout.request);
     canvas.output.hitAreas.push_back(
         {.rect = layout.request, .subject = subject, .tooltip = QString::fromStdString(write.request)});
 }
@@ -183,6 +190,7 @@ void drawEntryFields(const Canvas& canvas, const ShownWrite& write, const QRectF
     drawBox(canvas.shapes, rect,
             {.edge = edge, .edgeWidth = unit / 8, .radius = 0.4 * unit, .dashed = entry == nullptr});
     if (entry == nullptr) return;
+    canvas.addLayerLandmark("entry", rect);
     canvas.output.hitAreas.push_back(
         {.rect = rect,
          .subject = observe::EntryRef{entry->index, entry->term},

@@ -68,6 +68,7 @@ void drawSnapshotFile(const Canvas& canvas, const DiskMoment& moment, const QRec
                  .tooltip = hexText(snapshot->term, 16) + QStringLiteral("-") + hexText(snapshot->index, 16) +
                             QStringLiteral(".snap")};
     if (snapshot->size > 0) area.subject = observe::WalRecordRef{moment.node->id, snapshot->segment, snapshot->offset};
+    canvas.addLayerLandmark("snapshot", rect);
     canvas.output.hitAreas.push_back(area);
 }
 

@@ -73,6 +73,7 @@ void drawChanges(const Canvas& canvas, const StoreBox& store, const QRectF& area
         const QRectF box = inset(chip, 0.3 * unit);
         canvas.label(box, {changeLabel(canvas, change, box.width())},
                      {.color = ink, .pixels = 1.3 * unit, .bold = true, .isData = true});
+        canvas.addKeyLandmark(chip, change, change.main);
         const observe::RevisionRef subject{change.main, change.sub};
         if (canvas.input.isSelected(subject)) canvas.selectionFrame(chip);
         canvas.output.hitAreas.push_back(

@@ -181,6 +181,7 @@ void addItemHitArea(const Canvas& canvas, const DiskMoment& moment, const TapeIt
     }
     const observe::Subject entry =
         item.hasEntries() ? observe::Subject(observe::EntryRef{item.first, item.term}) : observe::Subject();
+    addEntryLandmark(canvas.input, canvas.output, item.rect, moment.node->id, logEntryOf(moment, item));
     observe::Subject subject = entry;
     if (item.record != nullptr && item.record->size > 0)
         subject = observe::WalRecordRef{moment.node->id, item.record->segment, item.record->offset};

@@ -64,6 +64,7 @@ void drawVerdict(const Canvas& canvas, const TapeItem& item, const QRectF& rect)
         longText = QCoreApplication::translate("DiskView", "kept, waits for a leader");
     canvas.label(inset(rect, 0.15 * rect.height()), {longText, verdictText(item)},
                  {.color = ink, .pixels = 0.6 * rect.height(), .bold = true});
+    canvas.addLayerLandmark("restart", rect);
     canvas.output.hitAreas.push_back({.rect = rect, .tooltip = verdictTooltip(item.verdict)});
 }
 

@@ -6,6 +6,7 @@
 #include "cluster/observe/view_names.h"
 #include "gui/views/disk/disk_view.h"
 #include "gui/views/logs/logs_view.h"
+#include "gui/views/ring/draw_targets.h"
 #include "gui/views/ring/ring_view.h"
 #include "gui/views/spacetime/spacetime_view.h"
 #include "gui/views/store/store_view.h"
@@ -19,13 +20,39 @@
 namespace raftarium::gui {
 namespace {
 
+// This adds the caption's targets to a view. The ring does that itself.
+class ViewWithTargets final : public StageView {
+public:
+    explicit ViewWithTargets(std::unique_ptr<StageView> view) : m_view(std::move(view)) {}
+
+    ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
+        if (input.options.targets.empty()) return m_view->draw(input, shapes);
+        const TargetOverlay overlay(input, false);
+        ViewInput inner = input;
+        inner.objectsHeight = overlay.height();
+        inner.size = {input.size.width(), input.size.height() - overlay.height()};
+        ViewOutput output = m_view->draw(inner, shapes);
+        const qreal footer = input.host && !output.legend.isEmpty() ? input.host->footerHeight : 0;
+        overlay.draw(input, input.size.height() - footer, output, shapes);
+        return output;
+    }
+
+private:
+    std::unique_ptr<StageView> m_view;
+};
+
+template <auto makeView>
+std::unique_ptr<StageView> withTargets() {
+    return std::make_unique<ViewWithTargets>(makeView());
+}
+
 constexpr std::array<ViewEntry, observe::kViewNames.size()> kRegisteredViews{{
     {"ring", [] { return QCoreApplication::translate("Views", "Ring"); }, makeRingView},
-    {"logs", [] { return QCoreApplication::translate("Views", "Logs"); }, makeLogsView},
+    {"logs", [] { return QCoreApplication::translate("Views", "Logs"); }, withTargets<makeLogsView>},
     {"space-time", [] { return QCoreApplication::translate("Views", "Space-time"); }, makeSpaceTimeView},
-    {"store", [] { return QCoreApplication::translate("Views", "Store"); }, makeStoreView, true},
-    {"watch", [] { return QCoreApplication::translate("Views", "Watch"); }, makeWatchView, true},
-    {"disk", [] { return QCoreApplication::translate("Views", "Disk"); }, makeDiskView, true},
+    {"store", [] { return QCoreApplication::translate("Views", "Store"); }, withTargets<makeStoreView>, true},
+    {"watch", [] { return QCoreApplication::translate("Views", "Watch"); }, withTargets<makeWatchView>, true},
+    {"disk", [] { return QCoreApplication::translate("Views", "Disk"); }, withTargets<makeDiskView>, true},
 }};
 static_assert(std::equal(kRegisteredViews.begin(), kRegisteredViews.end(), observe::kViewNames.begin(),
                          [](const ViewEntry& entry, std::string_view name) { return entry.name == name; }));

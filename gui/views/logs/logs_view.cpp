@@ -3,6 +3,7 @@
 
 #include "gui/views/logs/logs_view.h"
 
+#include "gui/kit/canvas/landmarks.h"
 #include "gui/kit/canvas/log_position.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/glyphs/log_marks.h"
@@ -42,6 +43,8 @@ MatrixMetrics logsMetrics(const ViewInput& input) {
 }
 
 IndexRange visibleIndexes(const MatrixFrame& frame, const std::optional<ViewHost>& host) {
+    if (frame.pointedIndex != 0 && !(host && host->scroll))
+        return frame.visibleFrom(std::clamp(frame.pointedIndex, frame.view.firstIndex, frame.maxFirstIndex()));
     if (host) {
         const auto wanted = static_cast<std::uint64_t>(host->scroll.value_or(frame.maxFirstIndex()));
         return frame.visibleFrom(std::clamp(wanted, frame.view.firstIndex, frame.maxFirstIndex()));
@@ -122,6 +125,22 @@ void addRowHitAreas(const MatrixFrame& frame, std::size_t place, bool tooltips, 
                                    .subject = observe::EntryRef{entry->index, entry->term},
                                    .tooltip = tooltip});
     }
+}
+
+void addRowLandmarks(const ViewInput& input, const MatrixFrame& frame, std::size_t place, ViewOutput& output) {
+    const MatrixRow& row = frame.view.rows[place];
+    const MatrixLayout& layout = frame.layout;
+    const qreal u = layout.unit;
+    addLandmark(
+        input.options, output,
+        {"node", {12 * u, frame.rowTops[place] + 4 * u, layout.names - 24 * u, layout.rowHeight - 8 * u}, row.id});
+    if (!hasFacet(row.node, observe::Facet::log) || frame.columns.empty()) return;
+    addLandmark(input.options, output,
+                {"log", frame.cell(place, frame.columns.front()) | frame.cell(place, frame.columns.back()), row.id});
+    // A narrow cell with only a term does not show what the entry is.
+    for (const MatrixColumn& column : frame.columns)
+        if (column.index != frame.view.foldedIndex && (column.index == frame.atHand || layout.metrics.labelWidth > 0))
+            addEntryLandmark(input, output, frame.cell(place, column), row.id, row.node->log.find(column.index));
 }
 
 std::uint64_t indexAt(const MatrixFrame& frame, QPointF point) {
@@ -212,6 +231,7 @@ public:
         output.description = QCoreApplication::translate("LogMatrix", "Logs, %1").arg(range);
         for (std::size_t place = 0; place < frame.view.rows.size(); ++place) {
             addRowHitAreas(frame, place, !input.host || input.host->needsTooltips, output);
+            addRowLandmarks(input, frame, place, output);
             output.description += QStringLiteral("\n") + rowDescription(frame.view, frame.view.rows[place]);
         }
         return output;

@@ -3,6 +3,7 @@
 
 #include "gui/views/logs/matrix_frame.h"
 
+#include "gui/kit/canvas/landmarks.h"
 #include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/logs/matrix_text.h"
@@ -29,9 +30,9 @@ qreal recentLabelWidth(const MatrixView& view, const MatrixMetrics& metrics) {
     constexpr std::uint64_t kEntriesMeasured = 8;
     const Lettering look{.color = {}, .pixels = static_cast<int>(metrics.small), .weight = QFont::DemiBold};
     const qreal step = 2 * metrics.small;
-    qreal width = 1.5 * step;
+    qreal width = 2 * step;
     const observe::NodeState* node = view.rows.empty() ? nullptr : view.rows.front().node;
-    for (std::uint64_t age = 1; node && age <= std::min(kEntriesMeasured, node->log.lastIndex); ++age)
+    for (std::uint64_t age = 0; node && age < std::min(kEntriesMeasured, node->log.lastIndex); ++age)
         if (const auto* entry = node->log.find(node->log.lastIndex - age); entry && changesKeys(entry->operation->kind))
             width = std::max(width, textWidth(entryLabel(view, *entry), look));
     return std::min(std::ceil(width / step + 0.45), 6.0) * step;
@@ -47,9 +48,15 @@ void MatrixFrame::read(const ViewInput& input, MatrixMetrics metrics) {
     selected = {};
     for (const observe::Subject& subject : input.selection)
         if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) selected = *entry;
+    pointedIndex = 0;
+    for (const observe::Target& target : input.options.targets)
+        if (const std::uint64_t index = targetIndex(input, target); index != 0)
+            pointedIndex = pointedIndex == 0 ? index : std::min(pointedIndex, index);
+    if (pointedIndex != 0 && selected.index != 0) pointedIndex = std::min(pointedIndex, selected.index);
     // Selecting one of the bootstrap entries unfolds them.
     const std::uint64_t bootstrap = input.options.values ? lastBootstrapIndex(view) : 0;
-    if (bootstrap > 1 && (selected.index == 0 || selected.index > bootstrap))
+    if (bootstrap > 1 && (selected.index == 0 || selected.index > bootstrap) &&
+        (pointedIndex == 0 || pointedIndex > bootstrap))
         view.firstIndex = view.foldedIndex = bootstrap;
     selectedRow = -1;
     rowTops.clear();
@@ -72,7 +79,8 @@ IndexRange MatrixFrame::visibleFrom(std::uint64_t first) const {
 
 std::uint64_t MatrixFrame::wideIndex(const IndexRange& visible, std::uint64_t hovered) const {
     if (visible.contains(hovered)) return hovered;
-    return visible.contains(selected.index) ? selected.index : visible.last;
+    if (visible.contains(selected.index)) return selected.index;
+    return visible.contains(pointedIndex) ? pointedIndex : visible.last;
 }
 
 qreal MatrixFrame::rowMiddle(std::size_t row) const {

@@ -11,18 +11,14 @@
 
 namespace raftarium::gui {
 
-struct IndexRange {
-    std::uint64_t first = 1, last = 0;
-    bool contains(std::uint64_t index) const { return index >= first && index <= last; }
-};
-
 struct MatrixFrame {
     MatrixView view;
     MatrixLayout layout;
     std::vector<MatrixColumn> columns;
-    std::vector<qreal> rowTops;  // rows that change places glide
-    std::uint64_t atHand = 0;    // the index whose column is wide
-    observe::EntryRef selected;  // index 0: none
+    std::vector<qreal> rowTops;      // rows that change places glide
+    std::uint64_t atHand = 0;        // the index whose column is wide
+    observe::EntryRef selected;      // index 0: none
+    std::uint64_t pointedIndex = 0;  // the oldest that the caption points at; 0: none
     int selectedRow = -1;
     MatrixCuts cuts;
     const Palette* palette = nullptr;
@@ -33,7 +29,7 @@ struct MatrixFrame {
     // The leftmost index when the view is scrolled to the newest entry.
     std::uint64_t maxFirstIndex() const;
     IndexRange visibleFrom(std::uint64_t first) const;
-    // The hovered index, or else the selected one, or else the newest one in `visible`.
+    // The hovered index, or else the selected one, the one that the caption points at, or the newest one in `visible`.
     std::uint64_t wideIndex(const IndexRange& visible, std::uint64_t hovered = 0) const;
 
     const MatrixColumn* column(std::uint64_t index) const;

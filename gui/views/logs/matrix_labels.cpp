@@ -7,6 +7,7 @@
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/glyphs/entry_cell.h"
 #include "gui/kit/glyphs/node_disc.h"
+#include "gui/views/logs/matrix_frame.h"
 #include "gui/views/logs/matrix_text.h"
 
 #include <QCoreApplication>

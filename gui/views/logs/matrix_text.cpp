@@ -51,8 +51,8 @@ QString rowDescription(const MatrixView& view, const MatrixRow& row) {
 
 QString entrySummary(const MatrixView& view, const observe::LogEntry& entry) {
     std::string text = summaryOf(*entry.operation);
-    for (const MatrixRow& row : view.rows) {
-        const std::string id = base::hexId(row.id), name = row.name.toStdString();
+    for (const ViewNode& node : view.names) {
+        const std::string id = base::hexId(node.id), name = node.name.toStdString();
         for (auto at = text.find(id); at != std::string::npos; at = text.find(id, at + name.size()))
             text.replace(at, id.size(), name);
     }

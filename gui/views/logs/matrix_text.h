@@ -4,7 +4,7 @@
 // These functions produce the text that the Logs view uses in more than one place: labels, tooltips and descriptions.
 #pragma once
 
-#include "gui/views/logs/matrix_frame.h"
+#include "gui/views/logs/matrix_view.h"
 
 namespace raftarium::gui {
 

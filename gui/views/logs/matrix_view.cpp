@@ -62,6 +62,9 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<View
     };
     // The other logs cannot be compared with a leader whose log is not visible.
     if (hasFacet(find(state.leader), observe::Facet::log)) view.leader = find(state.leader);
+    view.names = members;
+    for (const auto& [id, node] : state.nodes)
+        if (!find(id) && !node.name.empty()) view.names.push_back({id, QString::fromStdString(node.name)});
     view.term = state.term;
     view.polled = isPolledCluster(state);
     view.commitIndex = state.commitIndex;

@@ -13,6 +13,11 @@
 
 namespace raftarium::gui {
 
+struct IndexRange {
+    std::uint64_t first = 1, last = 0;
+    bool contains(std::uint64_t index) const { return index >= first && index <= last; }
+};
+
 struct MatrixRow {
     observe::NodeId id = 0;
     QString name;
@@ -32,6 +37,7 @@ struct MatrixView {
     MatrixView& operator=(MatrixView&&) = default;
 
     std::vector<observe::NodeState> nodes;
+    std::vector<ViewNode> names;  // including removed members, which entries may still mention
     std::vector<MatrixRow> rows;  // the leader, the other voters, the learners; each in the order of names
     const observe::NodeState* leader = nullptr;
     // Of all logs together. Where all are compacted, the last entry that is gone still has a column, to show it.

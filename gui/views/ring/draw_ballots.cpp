@@ -44,8 +44,8 @@ std::pair<QString, QString> ballotTexts(const StageFrame& frame, const Ballot& b
 }
 
 // The ballot lies in the part of `room` that is closest to the node's role and disc.
-void drawBallot(ShapeList& shapes, const StageFrame& frame, const NodePlace& place, const QRectF& room,
-                const Ballot& ballot) {
+QRectF drawBallot(ShapeList& shapes, const StageFrame& frame, const NodePlace& place, const QRectF& room,
+                  const Ballot& ballot) {
     const Palette& p = *frame.palette;
     const qreal u = frame.layout->unit;
     const bool cast = ballot.vote == Vote::cast || ballot.vote == Vote::castAgain;
@@ -68,6 +68,7 @@ void drawBallot(ShapeList& shapes, const StageFrame& frame, const NodePlace& pla
     Lettering briefLook = look;
     briefLook.isData = true;
     shapes.text(rect, fits ? full : brief, fits ? look : briefLook);
+    return rect;
 }
 
 // Two ballots are stacked if there is room, and otherwise lie side by side.
@@ -90,7 +91,8 @@ QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLo
     return looks.ballots && own.log.isNull() ? QRectF() : own.words;
 }
 
-void drawBallots(ShapeList& shapes, const StageFrame& frame) {
+std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame) {
+    std::vector<Landmark> votes;
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const NodeState* node = frame.node(place);
         const auto& voters = frame.state->configuration.voters;
@@ -103,11 +105,15 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
             const auto [earlier, later] = halvesForBallots(frame, at, room);
             drawBallot(shapes, frame, at, earlier, {Vote::cast, first->second});
-            drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor});
+            votes.push_back(
+                {"votes", drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor}), node->id});
         } else {
-            drawBallot(shapes, frame, at, room, ballotOf(*frame.state, *node));
+            const Ballot ballot = ballotOf(*frame.state, *node);
+            const QRectF rect = drawBallot(shapes, frame, at, room, ballot);
+            if (ballot.vote != Vote::none) votes.push_back({"votes", rect, node->id});
         }
     }
+    return votes;
 }
 
 }  // namespace raftarium::gui

@@ -19,20 +19,14 @@ qreal emWidth(const QString& text, int weight = QFont::Normal) {
     return textWidth(text, {.color = {}, .pixels = 100, .weight = weight}) / 100;
 }
 
-QColor inkOf(ClientTone tone, const Palette& palette) {
-    return tone == ClientTone::bad ? palette.danger : tone == ClientTone::doubtful ? palette.warning : palette.client;
-}
-
 void drawIcon(ShapeList& shapes, const ShownClient& client, QPointF center, qreal radius, const Palette& palette) {
     if (client.status.verb == observe::ClientVerb::watch) return drawEyeBadge(shapes, center, radius, false, palette);
-    const QColor ink = inkOf(client.outcome.tone, palette);
-    shapes.disc(center - QPointF(0, 0.42 * radius), 0.4 * radius, ink);  // a head and shoulders
-    shapes.arc(center + QPointF(0, 0.85 * radius), 0.38 * radius, 0.76 * radius, -90, 180, ink);
+    drawPerson(shapes, center, radius, toneColor(client.outcome.tone, palette));
 }
 
 void drawLine(ShapeList& shapes, const StageFrame& frame, const ShownClient& client, std::vector<QPointF> line) {
     const qreal u = frame.layout->unit;
-    const QColor ink = inkOf(client.outcome.tone, *frame.palette);
+    const QColor ink = toneColor(client.outcome.tone, *frame.palette);
     line.back() = FlightPath::between(line.back(), line[line.size() - 2], frame.layout->ringRadius, 0).from;
     if (client.status.phase == observe::ClientPhase::answered)
         shapes.polyline(line, 2 * u, ink);
@@ -48,7 +42,7 @@ void drawLine(ShapeList& shapes, const StageFrame& frame, const ShownClient& cli
 void drawCard(ShapeList& shapes, const StageFrame& frame, const ShownClient& client, const ClientPlace& place) {
     const Palette& palette = *frame.palette;
     const qreal em = frame.layout->text;
-    const QColor ink = inkOf(client.outcome.tone, palette);
+    const QColor ink = toneColor(client.outcome.tone, palette);
     const bool waiting = client.outcome.tone == ClientTone::waiting;
     drawBox(shapes, place.card, {palette.stage, ink, 1.6 * frame.layout->unit, 0.45 * em, waiting});
     if (place.detail == CardDetail::icon)
@@ -106,6 +100,15 @@ void drawClients(ShapeList& shapes, const StageFrame& frame) {
         }
     for (std::size_t i = 0; i < places.size(); ++i)
         if (!places[i].card.isNull()) client_cards::drawCard(shapes, frame, frame.clients[i], places[i]);
+}
+
+QColor toneColor(ClientTone tone, const Palette& palette) {
+    return tone == ClientTone::bad ? palette.danger : tone == ClientTone::doubtful ? palette.warning : palette.client;
+}
+
+void drawPerson(ShapeList& shapes, QPointF center, qreal radius, const QColor& ink) {
+    shapes.disc(center - QPointF(0, 0.42 * radius), 0.4 * radius, ink);  // a head and shoulders
+    shapes.arc(center + QPointF(0, 0.85 * radius), 0.38 * radius, 0.76 * radius, -90, 180, ink);
 }
 
 }  // namespace raftarium::gui

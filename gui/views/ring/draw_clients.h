@@ -14,4 +14,7 @@ ClientNeeds measureClient(const ShownClient& client);
 
 void drawClients(ShapeList& shapes, const StageFrame& frame);
 
+QColor toneColor(ClientTone tone, const Palette& palette);
+void drawPerson(ShapeList& shapes, QPointF center, qreal radius, const QColor& ink);
+
 }  // namespace raftarium::gui

@@ -94,18 +94,22 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
         needs.isNewest = client.isNamed() &&
                          std::none_of(input.state->clients.begin(), input.state->clients.end(),
                                       [&client](const auto& other) { return other.sentNs > client.status.sentNs; });
+        for (const observe::Target& target : input.options.targets)
+            needs.isNewest |= target.kind == "client" && target.name == client.status.name;
     }
     return all;
 }
 
 RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const RingStyle& style) {
     const StageLooks& looks = style.looks;
+    m_overlay = TargetOverlay(input, true);
+    m_overlayBottom = input.size.height() - style.bottomReserve;
     // A sheet is read from the back row, so it is larger.
-    LayoutKey key{
-        input.size,
-        input.nodes.size(),
-        {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
-         style.bottomReserve, looks.values && !isPolledCluster(*input.state), looks.scripted ? 1.3 : 2, looks.sheet}};
+    LayoutKey key{input.size,
+                  input.nodes.size(),
+                  {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
+                   style.bottomReserve + m_overlay.height(), looks.values && !isPolledCluster(*input.state),
+                   looks.scripted ? 1.3 : 2, looks.sheet}};
     if (enlargesWatchers(input)) key.metrics.right = (1 - ring_scene::kWidthBesideWatchers) * input.size.width();
     const bool isNew = m_layoutKey != key;
     if (isNew || !m_clientLayout) m_clientLayout.emplace(key.size, static_cast<int>(key.nodes), key.metrics);
@@ -124,6 +128,11 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
 }
 
 void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown) {
+    m_input = input;
+    m_targetMessages.clear();
+    for (const observe::Target& target : input.options.targets)
+        if (const auto message = target.kind == "message" ? targetMessage(input, target) : std::nullopt)
+            m_targetMessages.push_back(*message);
     m_frame.looks = style.looks;
     if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
     m_frame.focus = style.focus;
@@ -149,6 +158,10 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_frame.takeFlights(*input.history);
     updateValues(input);
     updateElection(input, style);
+    // Ballots take the place of the logs, so the caption's targets decide between them.
+    if (input.options.pointsAt("entry") || input.options.pointsAt("log") || input.options.pointsAt("client"))
+        m_frame.looks.ballots = false;
+    if (input.options.pointsAt("votes")) m_frame.looks.ballots = true;
     m_frame.heldPlaces = placeHeldMessages(m_frame);
     m_frame.watchClients = ringWatchClients(ring_scene::withNodes(input, m_nodes), shown);
     m_groups = groupsOf(*input.state, m_frame.ids);
@@ -186,7 +199,8 @@ void RingScene::drawLinksAndWalls(ShapeList& shapes) const {
     drawWalls(shapes, m_frame);
 }
 
-void RingScene::drawForeground(ShapeList& shapes) const {
+ViewOutput RingScene::drawForeground(ShapeList& shapes) const {
+    ViewOutput output;
     shapes.beginPart();
     drawClients(shapes, m_frame);
     drawRingWatchers(shapes, m_frame);
@@ -195,14 +209,16 @@ void RingScene::drawForeground(ShapeList& shapes) const {
     drawEtcdBadges(shapes, m_frame);
     shapes.beginPart();
     if (m_frame.looks.ballots)
-        drawBallots(shapes, m_frame);
+        output.landmarks = drawBallots(shapes, m_frame);
     else
         drawLogs(shapes, m_frame);
     drawQuorums(shapes, m_frame);
     shapes.beginPart();
     drawDeadlines(shapes, m_frame);
     drawAlarms(shapes, m_frame);
+    drawTargets(output, shapes);
     drawFlights(shapes, m_frame);
+    return output;
 }
 
 }  // namespace raftarium::gui

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "gui/kit/canvas/stage_view.h"
+#include "gui/views/ring/draw_targets.h"
 #include "gui/views/ring/layout_clients.h"
 #include "gui/views/ring/shown_calls.h"
 #include "gui/views/ring/stage_frame.h"
@@ -39,7 +40,8 @@ public:
     const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }  // the sides of a partition
 
     void drawLinksAndWalls(ShapeList& shapes) const;
-    void drawForeground(ShapeList& shapes) const;
+    // The result has only what concerns the caption's targets.
+    ViewOutput drawForeground(ShapeList& shapes) const;
 
 private:
     struct LayoutKey {
@@ -48,6 +50,7 @@ private:
         StageMetrics metrics;
         friend bool operator==(const LayoutKey&, const LayoutKey&) = default;
     };
+    void drawTargets(ViewOutput& output, ShapeList& shapes) const;
     void orderNodes(const ViewInput& input);
     std::vector<ClientNeeds> updateClients(const ViewInput& input, const StageLooks& looks);
     void updateElection(const ViewInput& input, const RingStyle& style);
@@ -61,6 +64,10 @@ private:
     StageLayout m_layout;
     LastCall m_lastCall;
     StageFrame m_frame;
+    ViewInput m_input;  // of the frame
+    TargetOverlay m_overlay;
+    qreal m_overlayBottom = 0;
+    std::vector<observe::Message> m_targetMessages;
     std::vector<std::vector<std::size_t>> m_groups;
 };
 

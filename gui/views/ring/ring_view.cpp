@@ -28,7 +28,7 @@ public:
         m_scene.updateFrame(input, style, m_scene.layout());
         const StageFrame& frame = m_scene.frame();
         m_scene.drawLinksAndWalls(shapes);
-        m_scene.drawForeground(shapes);
+        output = m_scene.drawForeground(shapes);
         drawRingLabels(shapes, frame);
 
         addRingCellAreas(frame, output);
@@ -38,7 +38,7 @@ public:
         addRingMessageAreas(frame, output);
         output.moving =
             input.playing && (frame.hasMovingWatchEvents() || frame.hasMovingRequests() || hasMovingMessages(frame));
-        output.description = describe(frame);
+        output.description = describe(frame) + output.description;
         return output;
     }
 

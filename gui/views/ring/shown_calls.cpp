@@ -14,10 +14,12 @@ constexpr int kCallsLookedAt = 3000;
 constexpr observe::TimeNs kServerPatienceNs =
     5'000'000'000;  // and two election timeouts, then it gives up as etcd does
 
-// The app's own panels log in and list users and alarms, and those requests pass through the log too.
+// The app's own panels log in and list users and alarms, and those requests pass through the log too. Alarms are
+// raised by the nodes themselves.
 bool isShownKind(telemetry::OperationKind kind) {
     using telemetry::OperationKind;
-    return kind != OperationKind::none && kind != OperationKind::auth && kind != OperationKind::alarmGet;
+    return kind != OperationKind::none && kind != OperationKind::auth && kind != OperationKind::alarmGet &&
+           kind != OperationKind::alarmRaise;
 }
 
 // A call whose answer was not reported, because its client or the member is gone, or under load.

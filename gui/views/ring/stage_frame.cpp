@@ -81,9 +81,13 @@ bool StageFrame::servesRead(const observe::Message& message) const {
 std::vector<ValueCell> StageFrame::cellsOf(const observe::NodeState& node) const {
     constexpr observe::TimeNs kOverwrittenShownNs = 30'000'000'000;
     std::vector<ValueCell> own = cellsOfLog(cells, node.log);
-    // A class may discuss a lesson's step for any length of time, so there only the next request clears the entry.
+    // A class may discuss a lesson's step for any length of time, so there the entry stays with its client.
+    const bool stays =
+        looks.lesson && std::any_of(state->clients.begin(), state->clients.end(), [](const auto& client) {
+            return client.findings.fate == observe::EntryFate::overwritten;
+        });
     const auto isLater = [&node](const observe::ClientStatus& client) { return client.sentNs > node.overwrittenNs; };
-    if (own.empty() || node.overwrittenNs == 0 || (!looks.lesson && now - node.overwrittenNs > kOverwrittenShownNs) ||
+    if (own.empty() || node.overwrittenNs == 0 || (!stays && now - node.overwrittenNs > kOverwrittenShownNs) ||
         std::any_of(state->clients.begin(), state->clients.end(), isLater))
         return own;
     return withOverwritten(std::move(own), node.overwritten, *layout);

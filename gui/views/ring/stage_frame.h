@@ -117,7 +117,7 @@ void drawLogs(ShapeList& shapes, const StageFrame& frame);
 void drawQuorums(ShapeList& shapes, const StageFrame& frame);
 void drawDeadlines(ShapeList& shapes, const StageFrame& frame);  // until an election
 void drawAlarms(ShapeList& shapes, const StageFrame& frame);     // of stores
-void drawBallots(ShapeList& shapes, const StageFrame& frame);
+std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame);
 void drawFlights(ShapeList& shapes, const StageFrame& frame);
 
 }  // namespace raftarium::gui

@@ -199,7 +199,7 @@ void StageItem::draw(ShapeList& shapes) {
     }
     for (const QLineF& pointer : m_notes.pointers())
         shapes.line(pointer.p1(), pointer.p2(), 1.4 * m_shown.unit, palette.danger);
-    m_scene.drawForeground(shapes);
+    m_missingTargets = m_scene.drawForeground(shapes).missingTargets;
     drawRingLabels(shapes, m_scene.frame());
     if (m_stroke.size() > 1) {
         shapes.polyline(m_stroke, 10 * m_shown.unit, withAlpha(palette.danger, 0.25F));

@@ -67,6 +67,7 @@ public:
     qreal slowMotion() const { return m_slowMotion; }
     const std::vector<QRectF>& notePlaces() const { return m_notes.places(); }
     const RingScene& scene() const { return m_scene; }
+    const std::vector<observe::Target>& missingTargets() const { return m_missingTargets; }  // in the latest frame
     const StageLayout& layout() const { return m_scene.layout(); }
 
     // Under the pointer: {kind: "node"|"message"|"cell"|"client"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
@@ -119,6 +120,7 @@ private:
 
     RowModel<SpokenArea> m_nodeAreas{this};
     RingScene m_scene;
+    std::vector<observe::Target> m_missingTargets;
     RingStyle m_style;
     StageLayout m_shown;  // the scene's layout, with gliding nodes at their current positions
     Glide m_glide;

@@ -217,6 +217,7 @@ void drawCards(const Canvas& canvas, const std::vector<Card>& cards, const QRect
             if (each.dimmed) look.weight = QFont::Normal;
             canvas.elidedText(line, each.text, look);
         }
+        canvas.addLayerLandmark(card.layer, rect);
         canvas.addHitArea({.rect = rect, .subject = card.subject, .tooltip = card.headline});
         rect.translate(pitch, 0);
     }

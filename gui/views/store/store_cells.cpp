@@ -144,6 +144,7 @@ void drawCell(const Canvas& canvas, const Scene& scene, std::string_view key, co
     canvas.text(inner.translated(0, 0.75 * em), {detail},
                 leftAligned(canvas.label(stressed && !onAccent ? canvas.palette.accent : style.dim, 1,
                                          stressed ? QFont::Bold : QFont::Normal)));
+    canvas.addKeyLandmark(rect, row, row.revision.main);
     canvas.addHitArea({.rect = rect, .subject = row.revision, .tooltip = rowTooltip(row)});
 }
 

@@ -73,6 +73,7 @@ QRectF drawChips(const Canvas& canvas, const Scene& scene, const KeyRow& row, co
         if (change.deleted && chip != chips.back())  // a new generation follows
             canvas.shapes.rect({rect.right() + 0.14 * em, rect.top() - 0.2 * em, 0.12 * em, rect.height() + 0.4 * em},
                                canvas.palette.text);
+        canvas.addKeyLandmark(rect, change, change.revision.main);
         canvas.addHitArea({.rect = rect, .subject = change.revision, .tooltip = rowTooltip(change)});
     }
     return found;
@@ -118,6 +119,7 @@ void drawBackendRow(const Canvas& canvas, const Scene& scene, const observe::Sto
     const QString tooltip = unsaved
                                 ? QCoreApplication::translate("StoreView", "%1 (in memory only)").arg(rowTooltip(row))
                                 : rowTooltip(row);
+    canvas.addKeyLandmark(rect, row, row.revision.main);
     canvas.addHitArea({.rect = rect, .subject = row.revision, .tooltip = tooltip});
 }
 

@@ -114,7 +114,7 @@ void place(const Canvas& canvas, const Scene& scene, Plan& plan, const QRectF& b
         *rect = {body.left(), top + rect->top() * em, body.width(), rect->height() * em};
     for (qreal* length : {&layout.cellHeight, &layout.rowGap, &layout.keyWidth}) *length *= em;
 
-    const qreal indexWidth = std::min(plan.indexWidth * em, 0.45 * body.width());
+    const qreal indexWidth = std::min(plan.indexWidth * em, (layout.isSideBySide() ? 0.55 : 0.45) * body.width());
     layout.index = layout.chart;
     if (layout.layers.chart || layout.layers.backend) layout.index.setWidth(std::max(0.0, indexWidth - kPanelGap * em));
     layout.keyWidth = std::min(layout.keyWidth, 0.45 * layout.index.width());

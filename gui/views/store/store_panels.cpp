@@ -2,9 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file draws the key index, the backend and the size of the database file.
+#include "cluster/observe/storage/disk_model.h"
 #include "gui/views/store/store_cells.h"
 #include "gui/views/store/store_parts.h"
 #include "gui/views/store/store_text.h"
+
+#include <array>
 
 namespace raftarium::gui::storeview {
 namespace {
@@ -54,6 +57,7 @@ void drawIndex(const Canvas& canvas, const Scene& scene, const Layout& layout, R
     const Palette& palette = canvas.palette;
     const qreal em = canvas.em;
     const QRectF inner = layout.index.adjusted(1.6 * em, 0, -0.5 * em, 0);
+    canvas.addLayerLandmark("index", layout.index);
     canvas.panel(layout.index, canvas.accents("index"));
     canvas.heading({inner.left(), inner.top() + 0.3 * em, inner.width(), 1.7 * em},
                    QCoreApplication::translate("StoreView", "Key index"), {});
@@ -98,6 +102,7 @@ void drawIndex(const Canvas& canvas, const Scene& scene, const Layout& layout, R
 void drawBackend(const Canvas& canvas, const Scene& scene, const Layout& layout, ReadStops& stops) {
     const qreal em = canvas.em;
     const QRectF& area = layout.backend;
+    canvas.addLayerLandmark("backend", area);
     canvas.panel(area, canvas.accents("backend"));
     for (const Column& column : layout.columns)
         drawBackendColumn(canvas, scene, column,
@@ -117,6 +122,22 @@ void drawBackend(const Canvas& canvas, const Scene& scene, const Layout& layout,
     else
         canvas.heading(heading, QCoreApplication::translate("StoreView", "Backend"),
                        QCoreApplication::translate("StoreView", "on disk · revision → key and value"));
+}
+
+void drawIndexRebuild(const Canvas& canvas, const Scene& scene, const Layout& layout) {
+    const auto& restart = scene.node.storage.disk->restart;
+    if (!layout.isSideBySide() || !restart || restart->superseded || restart->replay.consistentIndex == 0) return;
+    const qreal em = canvas.em, y = layout.backend.top() - 0.7 * em, progress = canvas.animate(restart->atNs, 2000);
+    for (const Column& column : layout.columns) {
+        const qreal x = column.left + column.width / 2;
+        const std::array path{QPointF(x, layout.backend.top()), QPointF(x, y), QPointF(layout.index.right(), y)};
+        if (!backendRowsOf(scene, column).empty())
+            drawArrow(canvas.shapes, path, 0.14 * em, canvas.palette.accent, progress);
+    }
+    const QRectF label(layout.backend.left(), y - 1.6 * em, layout.backend.width(), 1.4 * em);
+    if (canvas.text(label, {QCoreApplication::translate("StoreView", "rebuilt from these rows at startup")},
+                    canvas.label(canvas.palette.accent, 1, QFont::Bold)) > 0)
+        canvas.addLayerLandmark("rebuild", label);
 }
 
 void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
@@ -173,6 +194,7 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
     }
     canvas.text(legend, {QCoreApplication::translate("StoreView", "free pages: %1").arg(sizeText(free))},
                 leftAligned(canvas.label(palette.text)));
+    canvas.addLayerLandmark("size", file);
     canvas.addHitArea({.rect = track,
                        .tooltip = QCoreApplication::translate(
                            "StoreView", "Compaction frees pages inside the file. Defragmentation shrinks the file.")});

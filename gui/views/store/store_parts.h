@@ -20,6 +20,8 @@ void drawBackend(const Canvas& canvas, const Scene& scene, const Layout& layout,
 void drawRead(const Canvas& canvas, const Scene& scene, const Layout& layout, const ReadStops& stops);
 void drawReadRequest(const Canvas& canvas, const Scene& scene, const QRectF& rect);
 void drawReadResponse(const Canvas& canvas, const Scene& scene, const QRectF& rect);
+// Shows that the node has just built its key index from the backend's rows.
+void drawIndexRebuild(const Canvas& canvas, const Scene& scene, const Layout& layout);
 void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area);
 // The whole view on a phone: one key, with its revisions running down.
 void drawNarrow(const Canvas& canvas, const Scene& scene, const QRectF& body);

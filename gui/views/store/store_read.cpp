@@ -29,19 +29,32 @@ qreal responseWidth(const Canvas& canvas, const Scene& scene) {
     return (scene.read ? widthInEm(readResponseText(*scene.read), 1.5) + 2 : 4) * canvas.em;
 }
 
+// A read is attributed to a named client only if exactly one sent the same request to this node.
+QString readerName(const Canvas& canvas, const Scene& scene) {
+    constexpr qsizetype kMaxLength = 6;
+    QStringList names;
+    for (const observe::ClientStatus& client : canvas.input.state->clients)
+        if (scene.read && client.verb == observe::ClientVerb::read && client.node == scene.node.id &&
+            client.operation.key == scene.read->key.view() &&
+            client.operation.revision == scene.read->requestedRevision && scene.model.readNs >= client.sentNs &&
+            scene.model.readNs <= client.changedNs)
+            names.append(QString::fromStdString(client.name));
+    return names.size() == 1 && names.value(0).size() <= kMaxLength
+               ? names.value(0)
+               : QCoreApplication::translate("StoreView", "client");
+}
+
 // Returns the client's outline.
-QRectF drawClient(const Canvas& canvas, const QRectF& lane) {
+QRectF drawClient(const Canvas& canvas, const QString& name, const QRectF& lane) {
     const Lettering look = canvas.label(canvas.palette.accent, 0.8, QFont::Bold);
-    const QRectF rect(
-        lane.left(), lane.top(),
-        std::max(lane.height(), textWidth(QCoreApplication::translate("StoreView", "client"), look) + 0.3 * canvas.em),
-        lane.height());
+    const QRectF rect(lane.left(), lane.top(), std::max(lane.height(), textWidth(name, look) + 0.3 * canvas.em),
+                      lane.height());
     const qreal edge = 0.14 * canvas.em;
     if (rect.width() > rect.height())
         canvas.shapes.roundFrame(rect, rect.height() / 2, edge, canvas.palette.accent);
     else
         canvas.shapes.ring(rect.center(), (rect.height() - edge) / 2, edge, canvas.palette.accent);
-    canvas.shapes.text(rect, QCoreApplication::translate("StoreView", "client"), look);
+    canvas.shapes.text(rect, name, look);
     return rect;
 }
 
@@ -84,7 +97,7 @@ void drawPathToKey(const Canvas& canvas, const Scene& scene, const Layout& layou
 void drawReadCircuit(const Canvas& canvas, const Scene& scene, const Layout& layout, const ReadStops& stops) {
     const qreal em = canvas.em;
     const QRectF& lane = layout.read;
-    const QRectF client = drawClient(canvas, lane);
+    const QRectF client = drawClient(canvas, readerName(canvas, scene), lane);
     const QRectF request(lane.left(), (layout.index.bottom() + lane.top()) / 2 - (layout.isSideBySide() ? 1 : 1.2) * em,
                          std::min(requestWidth(canvas, scene), layout.index.width() - 1.4 * em), 2.4 * em);
     const qreal y = lane.center().y();
@@ -133,7 +146,7 @@ void drawReadCircuit(const Canvas& canvas, const Scene& scene, const Layout& lay
 void drawReadLine(const Canvas& canvas, const Scene& scene, const Layout& layout, const ReadStops& stops) {
     const qreal em = canvas.em;
     const QRectF& lane = layout.read;
-    const QRectF client = drawClient(canvas, lane);
+    const QRectF client = drawClient(canvas, readerName(canvas, scene), lane);
     const qreal y = lane.center().y(), room = lane.width() - client.width() - 3.6 * em;
     const qreal squeeze = std::min(1.0, room / (requestWidth(canvas, scene) + responseWidth(canvas, scene)));
     const QRectF request(client.right() + 1.2 * em, y - 1.2 * em, requestWidth(canvas, scene) * squeeze, 2.4 * em);
@@ -188,6 +201,7 @@ void drawReadResponse(const Canvas& canvas, const Scene& scene, const QRectF& re
     canvas.elidedText(rect.adjusted(0.7 * em, 0, -0.7 * em, 0), readResponseText(read), look);
     HitArea area{.rect = rect, .tooltip = readResponseText(read)};
     if (found) area.subject = observe::RevisionRef{read.main, read.sub};
+    canvas.addLayerLandmark("read", rect);
     canvas.addHitArea(std::move(area));
 }
 

@@ -52,11 +52,18 @@ void drawWide(const Canvas& smallest, const Scene& scene, const QRectF& body) {
     const Layout layout = layOut(smallest, scene, body);
     const Canvas canvas{smallest, layout.em};
     ReadStops stops;
-    if (layout.layers.chart) drawChart(canvas, scene, layout);
+    if (layout.layers.chart) {
+        drawChart(canvas, scene, layout);
+        canvas.addLayerLandmark("chart", layout.chart);
+        if (layout.layers.versions) canvas.addLayerLandmark("versions", layout.chart);
+        if (layout.layers.generations) canvas.addLayerLandmark("generations", layout.chart);
+        if (scene.compacted > 0) canvas.addLayerLandmark("compaction", layout.chart);
+    }
     canvas.shapes.beginPart();
     if (layout.layers.index) drawIndex(canvas, scene, layout, stops);
     if (layout.layers.backend) drawBackend(canvas.scaled(layout.backendScale), scene, layout, stops);
     canvas.shapes.beginPart();
+    if (canvas.input.options.names("rebuild")) drawIndexRebuild(canvas, scene, layout);
     if (layout.layers.read) drawRead(canvas.scaled(layout.readScale), scene, layout, stops);
     canvas.shapes.beginPart();
     if (layout.layers.size) drawSize(canvas.scaled(layout.sizeScale), scene, layout.size);

@@ -83,6 +83,7 @@ void Painter::cell(const QRectF& rect, const Revision& revision, qreal size) con
     lines(rect.center(), revision.lines, {size, withAlpha(ink, opacity), lit ? QFont::Bold : QFont::Medium});
     QString tooltip = QCoreApplication::translate("WatchStage", "Revision %1").arg(revision.main);
     for (const Label& line : revision.lines) tooltip += QStringLiteral("\n") + line.text;
+    for (const observe::StreamChange& change : revision.changes) addKeyLandmark(rect, change, revision.main);
     target(rect, observe::RevisionRef{revision.main, recorded ? revision.changes.front().sub : 0}, tooltip);
 }
 

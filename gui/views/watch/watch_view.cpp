@@ -41,7 +41,24 @@ QString sceneDescription(const ViewInput& input, const Scene& scene) {
            (scene.lanes.empty() ? scene.notice.text : laneTooltip(scene, scene.lanes.front()));
 }
 
+void addLayerLandmarks(const Painter& painter, const Layout& layout) {
+    for (const auto& [group, name] :
+         {std::pair(kSynced, "synced"), std::pair(kUnsynced, "unsynced"), std::pair(kVictim, "victim")})
+        if (layout.groups[group].rows > 0) painter.addLayerLandmark(name, layout.groups[group].rect);
+    const auto inLanes = [&](qreal left, qreal right) {
+        return QRectF(QPointF(left, layout.lanesTop), QPointF(right, layout.lanesBottom));
+    };
+    const auto inStream = [&](qreal right) {
+        return QRectF(QPointF(layout.streamLeft, layout.cellTop), QPointF(right, layout.cellBottom));
+    };
+    painter.addLayerLandmark("keys", inLanes(layout.keysLeft, layout.keysRight));
+    painter.addLayerLandmark("queues", inLanes(layout.queueLeft, layout.queueRight));
+    painter.addLayerLandmark("stream", inStream(layout.nextRight));
+    painter.addLayerLandmark("compaction", inStream(layout.boundaryX));
+}
+
 void drawWide(const Painter& painter, const Layout& layout, const QRectF& body) {
+    addLayerLandmarks(painter, layout);
     drawGroups(painter, layout);
     drawFooter(painter, layout, body);
     painter.shapes.beginPart();

@@ -95,7 +95,8 @@ QString LessonDriver::play(const QString& lesson, int firstStep, const std::func
         last = position();
         const auto [step, state] = last;
         if (state == LessonPlayer::Failed) return describeFailure(m_lessons.caption());
-        if (!catchUp()) break;
+        const QDeadlineTimer rest(state == LessonPlayer::Reading ? m_restMs : 0);
+        if (!runUntil([&rest] { return rest.hasExpired(); }) || !catchUp()) break;
         onStop({step, state == LessonPlayer::Asking ? m_lessons.question()->text() : m_lessons.caption()});
         if (state == LessonPlayer::Finished) return {};
         if (position() == last) proceed();

@@ -32,6 +32,7 @@ public:
     static QStringList lessonNames();
     QString name() const;
     void setLanguage(const QString& language);
+    void setRestMs(int restMs) { m_restMs = restMs; }  // the time that passes before a caption is checked
     // Returns why the lesson did not reach its end, or an empty string.
     QString play(const QString& lesson, int firstStep, const std::function<void(const Stop&)>& onStop);
 
@@ -43,6 +44,7 @@ private:
 
     gui::LessonPlayer& m_lessons;
     gui::Session& m_session;
+    int m_restMs = 0;
 };
 
 }  // namespace raftarium::test

@@ -5,6 +5,7 @@
 
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/views/host/view_item.h"
 #include "gui/views/ring/shown_flight.h"
 #include "gui/views/ring/stage_item.h"
 
@@ -65,6 +66,12 @@ bool isPooledRow(const QQuickItem& item) {
     QQuickItem* shown = nullptr;
     QMetaObject::invokeMethod(list, "itemAtIndex", Q_RETURN_ARG(QQuickItem*, shown), Q_ARG(int, index.toInt()));
     return shown != &item;
+}
+
+std::vector<observe::Target> missingTargetsOf(const gui::ShapeItem& drawing) {
+    if (const auto* ring = qobject_cast<const gui::StageItem*>(&drawing)) return ring->missingTargets();
+    if (const auto* view = qobject_cast<const gui::ViewItem*>(&drawing)) return view->output().missingTargets;
+    return {};
 }
 
 class Collector {
@@ -135,6 +142,8 @@ private:
 
     void addDrawing(const gui::ShapeItem& drawing, Bounds bounds) {
         bounds.container &= sceneRect(drawing);
+        for (const observe::Target& target : missingTargetsOf(drawing))
+            contents.missingTargets.append(QString::fromStdString(target.text()));
         std::vector<QPointF> inFlight;
         if (const auto* ring = qobject_cast<const gui::StageItem*>(&drawing))
             inFlight = addRingDiscs(*ring);

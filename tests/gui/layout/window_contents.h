@@ -6,6 +6,8 @@
 
 #include "tests/gui/layout/text_boxes.h"
 
+#include <QStringList>
+
 #include <vector>
 
 class QQuickItem;
@@ -39,6 +41,7 @@ struct WindowContents {
     std::vector<Placement> textPlacements;  // in the order of `texts`
     std::vector<Disc> discs;
     std::vector<Plate> plates;
+    QStringList missingTargets;  // the caption points at them, but the view does not show them
 };
 
 // Lays out an exposed window, as the next frame would, but without painting its items.

@@ -76,6 +76,8 @@ QStringList windowFaults(QQuickWindow& exposedWindow) {
     for (std::size_t i = 0; i < window.texts.size(); ++i) window_faults::checkText(window, i, faults);
     for (const WindowContents::Plate& plate : window.plates)
         if (plate.isButton) window_faults::checkButton(window, plate, faults);
+    for (const QString& target : window.missingTargets)
+        faults.append("the caption points at \"" + target + "\", which is not visible");
     faults.removeDuplicates();
     return faults;
 }

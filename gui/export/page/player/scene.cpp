@@ -24,6 +24,12 @@ std::string takeField(std::string_view& text, char separator) {
     return field;
 }
 
+observe::Target targetOf(std::string_view fields) {
+    observe::Target target{takeField(fields, '\t'), takeField(fields, '\t'), takeField(fields, '\t')};
+    while (!fields.empty()) target.facts.push_back(takeField(fields, '\t'));
+    return target;
+}
+
 }  // namespace
 
 std::string Scene::views() {
@@ -42,6 +48,8 @@ void Scene::choose(std::string_view lines) {
     for (std::string_view rest = layers; !rest.empty();) choice.layers.push_back(takeField(rest, ' '));
     choice.accent = takeField(lines, '\n');
     choice.pendingRequest = takeField(lines, '\n');
+    const std::string targets = takeField(lines, '\n');
+    for (std::string_view rest = targets; !rest.empty();) choice.targets.push_back(targetOf(takeField(rest, '\r')));
     while (!lines.empty())
         if (auto key = base::bytesOfText(takeField(lines, '\n'))) choice.keys.push_back(std::move(*key));
     choose(choice);
@@ -56,6 +64,7 @@ void Scene::choose(const observe::ViewChoice& choice) {
     m_options.accent = choice.accent;
     m_options.pendingRequest = choice.pendingRequest;
     m_options.keys = choice.keys;
+    m_options.targets = choice.targets;
 }
 
 gui::StageView& Scene::currentView() {

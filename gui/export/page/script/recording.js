@@ -88,8 +88,10 @@ class Recording {
   /** @returns {{name: string, title: string}[]} */
   views() { return JSON.parse(this.player.UTF8ToString(this.player._views())) }
   /** @param {ViewChoice} choice */
-  chooseView({ view, node = "", layers = [], accent = "", pendingRequest = "", keys = [] }) {
-    const lines = [view, node, layers.join(" "), accent, pendingRequest, ...keys].map(line => line.replace(/\n/g, " ")).join("\n")
+  chooseView({ view, node = "", layers = [], accent = "", pendingRequest = "", keys = [], targets = [] }) {
+    // Targets are separated by carriage returns, and their fields by tabs.
+    const pointed = targets.map(fields => fields.map(field => `${field.replace(/[\t\r]/g, " ")}\t`).join("")).join("\r")
+    const lines = [view, node, layers.join(" "), accent, pendingRequest, pointed, ...keys].map(line => line.replace(/\n/g, " ")).join("\n")
     if (lines === this.chosenView) return
     this.chosenView = lines
     this.withText(lines, address => this.player._chooseView(address))

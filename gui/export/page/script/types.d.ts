@@ -81,6 +81,8 @@ interface ViewChoice {
   layers?: string[]
   accent?: string
   keys?: string[]
+  /** Each is a kind, a node, a name and any facts. */
+  targets?: string[][]
   pendingRequest?: string
 }
 

@@ -20,14 +20,14 @@ const isSheet = caption => hasRingLook(caption.view, "sheet")
  * @param {Caption[]} captions @param {number} at @returns {ViewChoice} */
 function captionView(captions, at) {
   const caption = captions.filter(({ question, at: shownAt }) => (question?.at ?? shownAt) <= at).pop() ?? captions[0]
-  return { view: DEFAULT_VIEW, ...caption?.view, pendingRequest: "" }
+  return { view: DEFAULT_VIEW, ...caption?.view, pendingRequest: "", ...(caption && at < caption.at ? { targets: [] } : {}) }
 }
 
 /** Returns the view behind an open question. The recorded view explains the answer, so this leaves out what it
  * emphasizes or adds to the previous view.
  * @param {Caption[]} captions @param {Quiz} quiz @returns {ViewChoice} */
 function questionView(captions, quiz) {
-  const recorded = quiz.answer.view ?? { view: DEFAULT_VIEW }
+  const recorded = { view: DEFAULT_VIEW, ...quiz.answer.view, targets: [] }
   if (recorded.view === DEFAULT_VIEW) return { ...recorded, node: "" }
   const previous = captions.filter(({ at }) => at < quiz.from).pop()?.view
   const known = previous?.view === recorded.view ? previous.layers ?? [] : undefined

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/lesson/target_facts.h"
+
+#include "cluster/base/byte_text.h"
+#include "cluster/client/etcd_client.h"
+#include "cluster/client/users_client.h"
+#include "cluster/control/engine.h"
+#include "cluster/control/tls_report.h"
+#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/telemetry/operation.h"
+#include "cluster/telemetry/secret_key.h"
+
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace raftarium::lesson {
+namespace target_facts {
+namespace {
+
+using Facts = std::vector<std::string>;
+
+Facts ofFile(const control::ClusterSpec& cluster, const std::string& name) {
+    if (name.find('/') != std::string::npos) return {};
+    const std::string path = cluster.directory + "/" + name;
+    std::error_code error;
+    const std::uintmax_t bytes = std::filesystem::file_size(path, error);
+    const auto store = inspect::OfflineStore::open(path);
+    if (error || !store) return {};
+    inspect::RangeQuery query;
+    query.key = query.rangeEnd = std::string(1, '\0');
+    query.limit = 3;
+    const auto count = (*store)->count(query);
+    const auto page = (*store)->range(query);
+    if (!count || !page) return {};
+    Facts facts{std::to_string(bytes), std::to_string(*count)};
+    for (const auto& version : page->versions) facts.push_back(base::byteText(version.key));
+    return facts;
+}
+
+Facts ofStoredKey(const control::NodeSpec& node, const std::string& key) {
+    const auto store = inspect::OfflineStore::open(node.dataDir);
+    if (!store) return {};
+    inspect::RangeQuery query;
+    query.key = key;
+    const auto page = (*store)->range(query);
+    if (!page) return {};
+    if (page->versions.empty()) return {""};
+    const std::string value = telemetry::isSecretKey(key) ? "…" : telemetry::valuePreview(page->versions.front().value);
+    return {base::byteText(key + " = " + value)};
+}
+
+// Paths are relative to the cluster's directory, because recordings are passed on to other people.
+Facts ofFlags(const control::ClusterSpec& cluster, const control::NodeSpec& node, const std::string& names) {
+    const auto argumentsOf = control::engineOf(node.engine).arguments;
+    if (argumentsOf == nullptr) return {};
+    const std::vector<std::string> arguments = argumentsOf(cluster, node);
+    Facts facts;
+    for (const auto name : absl::StrSplit(names, ' ')) {
+        const std::string start = std::string(name.substr(0, 2) == "--" ? "" : "--") + std::string(name) + "=";
+        for (const std::string& argument : arguments)
+            if (argument.starts_with(start)) facts.push_back(absl::StrReplaceAll(argument, {{cluster.directory, "."}}));
+    }
+    return facts;
+}
+
+Facts ofCertificate(const control::ClusterSpec& cluster, const std::string& owner) {
+    using Of = control::CertificateUse::Of;
+    const Of wanted = owner == "CA" ? Of::authority : owner == "client" ? Of::clients : Of::member;
+    for (const control::CertificateUse& use : control::tlsReport(cluster).certificates)
+        if (use.of == wanted && (wanted != Of::member || use.node == owner) && !use.subject.empty())
+            return {use.subject, use.issuer};
+    return {};
+}
+
+Facts ofPrivateKey(const std::filesystem::path& file) {
+    std::error_code error;
+    const auto mode = static_cast<unsigned>(std::filesystem::status(file, error).permissions());
+    if (error) return {};
+    std::string letters = "rwxrwxrwx";
+    for (std::size_t i = 0; i < letters.size(); ++i)
+        if ((mode & (0400U >> i)) == 0) letters[i] = '-';
+    return {file.filename().string(), letters};
+}
+
+Facts ofAuth(const client::ClientOptions& options) {
+    const auto client = client::UsersClient::create(options);
+    if (const auto status = client->status()) return {status->enabled ? "on" : "off"};
+    const auto users = client->users();  // etcd 3.4 has no status request
+    return users ? Facts{"off"} : client::wantsUser(users.error()) ? Facts{"on"} : Facts();
+}
+
+std::string permissionText(const client::KeyPermission& permission) {
+    const std::string access = std::string(permission.mayRead() ? "read" : "") + (permission.mayWrite() ? "write" : "");
+    const std::string& end = permission.rangeEnd;
+    const std::string range = end.empty() ? "" : end == client::prefixEnd(permission.key) ? "*" : ".." + end;
+    return access + " " + base::byteText(permission.key + range);
+}
+
+Facts ofUser(client::ClientOptions options, const std::string& user, const std::string& rootPassword) {
+    if (ofAuth(options) != Facts{"off"}) {
+        options.credentials.user = "root";
+        options.credentials.password = rootPassword;
+    }
+    const auto client = client::UsersClient::create(options);
+    const auto roles = client->rolesOf(user);
+    if (!roles) return {};
+    Facts facts{absl::StrJoin(roles->names, ", ")};
+    for (const std::string& name : roles->names) {
+        if (name == "root") return {facts.front(), "readwrite *"};  // this role needs no permissions
+        const auto role = client->role(name);
+        if (!role) return {};
+        for (const client::KeyPermission& permission : role->permissions) facts.push_back(permissionText(permission));
+    }
+    return facts;
+}
+
+client::ClientOptions anonymousClient(const control::ClusterStatus& cluster) {
+    client::ClientOptions options;
+    for (const control::NodeStatus& node : cluster.nodes) options.endpoints.push_back(node.spec.clientUrl());
+    options.credentials = cluster.spec.credentials();
+    options.credentials.user = options.credentials.password = std::string();
+    return options;
+}
+
+}  // namespace
+}  // namespace target_facts
+
+std::vector<std::string> readTargetFacts(const observe::Target& target, const control::ClusterStatus& cluster,
+                                         const std::string& rootPassword) {
+    using namespace target_facts;
+    if (cluster.nodes.empty()) return {};
+    if (target.kind == "file") return ofFile(cluster.spec, target.name);
+    if (target.kind == "certificate") return ofCertificate(cluster.spec, target.name);
+    if (target.kind == "private-key") return ofPrivateKey(cluster.spec.credentials().keyFile);
+    if (target.kind == "auth") return ofAuth(anonymousClient(cluster));
+    if (target.kind == "user") return ofUser(anonymousClient(cluster), target.name, rootPassword);
+    const auto node = std::ranges::find(cluster.nodes, target.node, [](const auto& one) { return one.spec.name; });
+    if (node == cluster.nodes.end()) return {};
+    if (target.kind == "stored") return ofStoredKey(node->spec, target.name);
+    return target.kind == "flags" ? ofFlags(cluster.spec, node->spec, target.name) : Facts();
+}
+
+}  // namespace raftarium::lesson

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/kit/canvas/landmarks.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/telemetry/operation_text.h"
+
+#include <array>
+
+namespace raftarium::gui {
+namespace {
+
+// A target may give only the first words of a name: "put x" matches "put x = 5".
+bool matchesName(const observe::Target& target, const std::string& name) {
+    return target.name.empty() || name == target.name || name.starts_with(target.name + " ");
+}
+
+// This is the summary, but without a value's padding, and with a member's name in place of its ID.
+std::string entryName(const observe::ClusterState& state, const observe::Operation& operation) {
+    if (operation.kind == observe::OperationKind::put) return "put " + assignmentText(operation);
+    std::string name = summaryOf(operation);
+    const std::string id = base::hexId(operation.member);
+    if (const std::size_t at = name.find(id); operation.member != 0 && at != std::string::npos)
+        name.replace(at, id.size(), state.nameOf(operation.member));
+    return name;
+}
+
+bool matchesTarget(const ViewInput& input, const observe::Target& target, const Landmark& landmark) {
+    return landmark.kind == target.kind && (target.node.empty() || input.state->nameOf(landmark.node) == target.node) &&
+           matchesName(target, landmark.name) && QRectF(QPointF(), input.size).contains(landmark.rect.center());
+}
+
+void drawCornerMarks(const ViewInput& input, const QRectF& around, ShapeList& shapes) {
+    const qreal gap = std::clamp(0.06 * around.height(), 2 * input.unit, 4 * input.unit);
+    const QRectF rect = around.adjusted(-gap, -gap, gap, gap);
+    const qreal arm = std::min(0.3 * std::min(rect.width(), rect.height()), 22 * input.unit);
+    for (const QPointF corner : {rect.topLeft(), rect.topRight(), rect.bottomRight(), rect.bottomLeft()}) {
+        const std::array path{corner + QPointF(corner.x() < rect.center().x() ? arm : -arm, 0), corner,
+                              corner + QPointF(0, corner.y() < rect.center().y() ? arm : -arm)};
+        shapes.polyline(path, gap + 0.6 * input.unit, input.palette->text);
+    }
+}
+
+}  // namespace
+
+void addLandmark(const ViewOptions& options, ViewOutput& output, Landmark landmark) {
+    if (options.pointsAt(landmark.kind) && !landmark.rect.isEmpty()) output.landmarks.push_back(std::move(landmark));
+}
+
+void addEntryLandmark(const ViewInput& input, ViewOutput& output, const QRectF& rect, observe::NodeId node,
+                      const observe::LogEntry* entry) {
+    if (entry != nullptr && input.options.pointsAt("entry"))
+        addLandmark(input.options, output,
+                    {"entry", rect, node, entryName(*input.state, *entry->operation), entry->index});
+}
+
+std::uint64_t targetIndex(const ViewInput& input, const observe::Target& target) {
+    constexpr std::uint64_t kMaxEntriesScanned = 50;
+    std::uint64_t newest = 0;
+    for (const auto& [id, node] : input.state->nodes) {
+        if (target.kind != "entry" || (!target.node.empty() && node.name != target.node)) continue;
+        for (std::uint64_t index = node.log.lastIndex;
+             index > newest && node.log.lastIndex - index < kMaxEntriesScanned; --index)
+            if (const auto* entry = node.log.find(index);
+                entry && matchesName(target, entryName(*input.state, *entry->operation)))
+                newest = index;
+    }
+    return newest;
+}
+
+bool markTarget(const ViewInput& input, const observe::Target& target, const ViewOutput& output, ShapeList& shapes) {
+    std::vector<const Landmark*> found;
+    for (const Landmark& landmark : output.landmarks) {
+        if (!matchesTarget(input, target, landmark)) continue;
+        if (!found.empty() && landmark.order > found.front()->order) found.clear();
+        if (found.empty() || landmark.order == found.front()->order) found.push_back(&landmark);
+    }
+    // The view has already emphasized its accent.
+    if (target.kind != "layer" || target.name != input.options.accent)
+        for (const Landmark* landmark : found) drawCornerMarks(input, landmark->rect, shapes);
+    return !found.empty();
+}
+
+}  // namespace raftarium::gui

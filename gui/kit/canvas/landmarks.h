@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A view lists its landmarks while it draws, and then those that the caption points at get corner marks. The functions
+// that add landmarks do nothing unless the caption points at something of their kind.
+#pragma once
+
+#include "gui/kit/canvas/stage_view.h"
+
+namespace raftarium::gui {
+
+void addLandmark(const ViewOptions& options, ViewOutput& output, Landmark landmark);
+// `entry` may be null.
+void addEntryLandmark(const ViewInput& input, ViewOutput& output, const QRectF& rect, observe::NodeId node,
+                      const observe::LogEntry* entry);
+
+// Returns the index of the newest entry that matches the target, or 0 if there is none.
+std::uint64_t targetIndex(const ViewInput& input, const observe::Target& target);
+// Returns false if no landmark matches the target.
+bool markTarget(const ViewInput& input, const observe::Target& target, const ViewOutput& output, ShapeList& shapes);
+
+}  // namespace raftarium::gui
