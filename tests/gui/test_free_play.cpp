@@ -6,6 +6,7 @@
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/observe/availability.h"
 #include "gui/app/classroom/state_caption.h"
+#include "gui/panels/security/users_view.h"
 #include "tests/gui/mouse_user.h"
 #include "tests/runner/test_class.h"
 
@@ -178,6 +179,19 @@ private slots:
         VERIFY_LAYOUT("logs");
         user.session().selection()->selectEntry(1, 1);
         AWAIT(cells("startup") == 0);
+    }
+
+    void theSecurityTabFollowsOtherClients() {
+        MouseUser user;
+        QVERIFY(startFast(user, {"--nodes", "1"}));
+        gui::UsersView users;
+        users.setSession(&user.session());
+        AWAIT(users.loaded());
+        auto cluster = control::joinCluster("fast");
+        QVERIFY(cluster.ok());
+        const auto request = control::parseClientRequest({"n1", "user", "ada", "pen"}, false);
+        QVERIFY(control::NamedClients(std::move(*cluster)).send(*request, gui::kWithinMs).ok());
+        AWAIT(users.userLines().size() == 1);
     }
 
     void anEmptyViewOffersAWatch() {

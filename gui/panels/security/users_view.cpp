@@ -10,6 +10,7 @@
 #include "gui/session/models/text/say.h"
 
 #include <algorithm>
+#include <array>
 
 namespace raftarium::gui {
 
@@ -74,6 +75,12 @@ UsersReport readUsers(const client::ClientOptions& options) {
     return report;
 }
 
+// The numbers are fields of etcdserverpb.InternalRaftRequest. Logins and reads pass through the log too.
+bool changesAuth(const observe::Operation& operation) {
+    constexpr std::array kReads{1012, 1013, 1102, 1106, 1107, 1202};
+    return operation.kind == observe::OperationKind::auth && std::ranges::count(kReads, operation.number) == 0;
+}
+
 QString shownKey(const std::string& key) { return QString::fromStdString(base::byteText(key)); }
 
 QString keysText(const client::KeyPermission& one) {
@@ -101,6 +108,7 @@ void UsersView::opened(Session* session) {
     if (cluster == m_cluster) return;
     m_cluster = cluster;
     m_report.reset();
+    m_scannedIndex = 0;
     fill();
     m_reading = false;
     m_askedAt.invalidate();
@@ -108,14 +116,28 @@ void UsersView::opened(Session* session) {
     emit changed();
 }
 
+// Another client can change users and roles at any time.
+void UsersView::findAuthChanges() {
+    constexpr std::uint64_t kMaxEntriesScanned = 2000;
+    const observe::ClusterState& state = session()->history().live();
+    const observe::NodeState* leader = state.node(state.leader);
+    if (leader == nullptr) return;
+    const std::uint64_t last = leader->log.appliedIndex, scanned = std::exchange(m_scannedIndex, last);
+    for (std::uint64_t index = last; index > scanned && last - index < kMaxEntriesScanned; --index)
+        if (const observe::LogEntry* entry = leader->log.find(index)) m_outdated |= changesAuth(*entry->operation);
+}
+
 void UsersView::refresh() {
     const bool remote = isRemoteCluster(*session()->roster());
     if (std::exchange(m_remote, remote) != remote) emit changed();
     if (remote) return;
+    findAuthChanges();
     const bool later =
         m_report && m_report->error &&
         (m_report->error->code == base::Errc::unavailable || m_report->error->code == base::Errc::timeout);
-    if (m_reading || (m_report && !later) || (m_askedAt.isValid() && m_askedAt.elapsed() < kAskAgainMs)) return;
+    if (m_reading || (m_report && !later && !m_outdated) || (m_askedAt.isValid() && m_askedAt.elapsed() < kAskAgainMs))
+        return;
+    m_outdated = false;
     readAgain();
 }
 

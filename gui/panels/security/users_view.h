@@ -81,10 +81,12 @@ protected:
 
 private:
     void actAs(const QString& user, const QString& password);
+    void findAuthChanges();
     void fill();
 
     QString m_cluster;
-    bool m_reading = false, m_remote = false;
+    bool m_reading = false, m_remote = false, m_outdated = false;
+    std::uint64_t m_scannedIndex = 0;
     LatestTask m_read;
     QElapsedTimer m_askedAt;
     std::optional<UsersReport> m_report;
