@@ -109,7 +109,7 @@ void Run::startCommands() {
         if (m_stopsAtAnnouncements && !m_fastForward && !isSheet(m_lesson) && !step.commands.empty())
             m_readUntilNs = kUntilSkipped;
     }
-    dismissClients();
+    if (!step.commands.empty()) dismissClients();
     m_queue.assign(step.commands.begin(), step.commands.end());
     enter(hasCommands() ? Phase::executing : Phase::waiting);
 }

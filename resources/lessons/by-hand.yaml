@@ -47,9 +47,9 @@ steps:
       - ["kill n1", "start --node n2"]
     wait: "calm and running >= 2"
     say:
-      en: "A quorum is up. The members have the same member list and --initial-cluster-token, so they computed the same cluster ID."
-      zh_CN: "多数派在运行了。这些成员的名单和 --initial-cluster-token 都相同，所以算出的集群 ID 也相同。"
-    point: ["at {leader} flags initial-cluster-token", "at {follower} flags initial-cluster-token"]
+      en: "A quorum is up. Members recognize each other as one cluster if they have the same member list and --initial-cluster-token."
+      zh_CN: "多数派在运行了。只要成员名单和 --initial-cluster-token 相同，各成员就会认定彼此属于同一个集群。"
+    point: ["members", "at {leader} flags initial-cluster-token"]
   - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "现在所有成员都运行起来，一个客户端写入 x = 1。"}
     do: ["heal", "start", {until: "running == members and calm"}, "put x 1"]
     wait: "running == members and calm"

@@ -46,8 +46,8 @@ steps:
     do: ["at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000"]
     wait: "calm and saved(n1) == applied(n1)"
     say:
-      en: "The database file now holds 600 versions of these 200 keys, so two thirds of its data is old versions."
-      zh_CN: "数据库文件里现在有这 200 个键的 600 个版本，其中三分之二是旧版本。"
+      en: "After three rounds of 200 writes, the store is at revision {revision}. The file has grown to hold every version, not only the latest."
+      zh_CN: "三轮各 200 次写入之后，存储到了修订版本 {revision}。文件变大了，因为它保存每一个版本，而不只是最新的。"
     show: {layers: ["size"], accent: "size"}
     point: ["layer size", "client Alice"]
   - remember: {full: "db_size(n1)", top: "revision"}

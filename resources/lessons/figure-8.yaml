@@ -89,7 +89,7 @@ steps:
       en: "x = old is gone from every log. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "哪份日志里都没有 x = old 了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
     show: {picture: "logs", tab: "node", select: "{boss}", entry: "place"}
-    point: ["at {boss} entry noop", "at {a} entry noop"]
+    point: ["at {boss} entry noop", "client Alice"]
 review:
   - ask: {en: "What would have gone wrong if the leader had committed x = old once it was on three disks?", zh_CN: "如果三块磁盘存下 x = old 时领导者就提交了它，会出什么问题？"}
     choices:

@@ -53,8 +53,8 @@ steps:
       en: "Log matching: if two logs share an entry, they also share all the entries before it. The conflicting entries were overwritten."
       zh_CN: "日志匹配：两份日志有一个条目一致，它前面的就全都一致。后面不一样的已经被替换了。"
     term: {en: "Log matching", zh_CN: "日志匹配"}
-    show: {picture: "logs"}
-    point: ["at {old} entry put x = 8"]
+    show: {picture: logs, entry: "place"}
+    point: ["log {old}", "client Alice"]
   - remember: {now: "leader"}
     ask: {en: "x = 8 is committed, and then {now} crashes. Could the next leader be missing x = 8?", zh_CN: "x = 8 已提交。{now} 宕机了。下一个领导者会不会缺少 x = 8？"}
     choices:

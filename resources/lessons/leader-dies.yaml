@@ -34,7 +34,7 @@ steps:
       en: "{leader} wins because it has x = 5. A node only votes for a candidate whose log is at least as up to date as its own."
       zh_CN: "是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
     term: {en: "up to date", zh_CN: "一样新"}
-    show: {picture: "ring"}
+    show: {picture: ring, pause: on}
     point: ["node {leader}", "at {leader} entry put x = 5", "at {b} message vote-granted to {leader}"]
   - wait: "calm and entry(b, 'put x = 5') > 0"
     say:

@@ -54,7 +54,7 @@ steps:
       en: "The leader sends regular heartbeats to show that it’s alive. Each one resets the others’ timers."
       zh_CN: "领导者定期发出心跳，表示自己还在。每次心跳都让其他服务器重新计时。"
     term: {en: "heartbeats", zh_CN: "心跳"}
-    point: ["node n2", "node n3"]
+    point: ["at n1 message heartbeat to n2"]
   - do: ["at n1 put x 5"]
     hold: timers
     wait: "entry(n1, 'put x = 5') > 0 and calm"

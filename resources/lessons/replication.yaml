@@ -74,7 +74,7 @@ steps:
     say:
       en: "{leader} sent them everything they missed, and all five logs are identical again."
       zh_CN: "{leader} 把它们缺的都发了过去：五份日志又相同了。"
-    show: {picture: "logs"}
+    show: {picture: logs, select: "{leader}"}
     point: ["entry put x = 5"]
   - remember: {a: "follower(1)", b: "follower(2)", c: "follower(3)", mark: "revision"}
     task:

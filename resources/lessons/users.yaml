@@ -54,7 +54,8 @@ steps:
     say:
       en: "Anonymous requests are now rejected. And ada can’t write, because her role is read-only."
       zh_CN: "不报用户名，就什么也读不到了；ada 也不能写入：她的角色只能读。"
-    point: ["client Alice", "client ada", "user ada"]
+    point: ["client Alice", "client ada", "user ada", "key notes/1 = Raft"]
+    show: {picture: store, layers: [chart]}
   - remember: {before: "revision"}
     task:
       en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key under notes/ as a user who has permission."
@@ -76,7 +77,7 @@ steps:
       zh_CN: "现在是修订版本（revision）{revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
     header: [revision]
     show: {tab: "node", select: "n1"}
-    point: ["entry put", "user ada"]
+    point: ["layer chart", "user ada"]
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:

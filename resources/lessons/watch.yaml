@@ -55,7 +55,7 @@ steps:
       - {until: "watchers(node) <= 1"}
       - "at {node} watch job/2 as one"
       - {until: "watchers(node) >= 2"}
-      - "at {node} watch 'job/*' as jobs"
+      - "at {node} watch 'job/*' --client Carol as jobs"
       - {until: "watchers(node) >= 3"}
       - "put job/1 ok"
       - "at {node} await jobs 1 as events"
@@ -114,7 +114,7 @@ steps:
       en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
       zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
     show: {layers: [synced, victim, queues], accent: queues}
-    point: ["layer queues"]
+    point: ["layer queues", "client Carol"]
   - remember: {boundary: "revision(node)"}
     do: ["at {node} cancel jobs", "put x 6", "at {node} compact {boundary}"]
     wait: "compacted(node) == boundary and watchers(node, 'synced') >= 1"

@@ -43,7 +43,7 @@ steps:
       en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We’ve stalled that."
       zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
     show: {layers: ["tape", "stores"], accent: "stores"}
-    point: ["key x = 5"]
+    point: ["key x = 5", "client Alice"]
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1"]
     wait: "disks_with('put a = 1') == 3 and calm"
@@ -102,9 +102,9 @@ steps:
       - "disk slow n1 24h"
       - "disk slow n2 24h"
       - "disk slow n3 24h"
-      - {background: "at {now} put y 6"}
+      - {background: "at {now} put y 6 --client Alice"}
       - {until: "logs_with('put y = 6') == 3 and written(n1) == last(n1) and written(n2) == last(n2) and written(n3) == last(n3)"}
-      - {background: "at {now} put z 7"}
+      - {background: "at {now} put z 7 --client Bob"}
     hold: timers
     wait: "logs_with('put y = 6') == 3 and logs_with('put z = 7') == 3 and disks_with('put y = 6') == 0"
     say:
@@ -136,7 +136,7 @@ steps:
       en: "y = 6 is now committed, and z = 7 is gone. A client that gets no response can’t tell which of these two things happened to its write."
       zh_CN: "y = 6 现在提交了，z = 7 则不见了。客户端没有收到应答时，无法知道自己的写入是哪一种结局。"
     show: {layers: ["commit"], accent: "commit"}
-    point: ["entry put y = 6"]
+    point: ["entry put y = 6", "client Alice", "client Bob"]
   - remember: {last_one: "revision"}
     task:
       en: "Press C to open the controls, and write k = 9. Then look for your key and value among the bytes of the new record."

@@ -154,7 +154,7 @@ private slots:
         QCOMPARE(results.at(3).toDouble(), 4.5e9);  // the question stops playback
         QVERIFY(results.at(4)[0].toInt() < 3000);   // 7 characters
         QVERIFY(results.at(4)[1].toInt() >= 4000);  // 20 characters
-        QCOMPARE(results.at(5).toString(), "watch\n\nstream\n\nwatch x");
+        QCOMPARE(results.at(5).toString(), "watch\n\nstream\n\nwatch x\n");
         QCOMPARE(results.at(6).toInt(), 1);
         QVERIFY(results.at(7).toBool());
         QCOMPARE(results.at(8).toDouble(), 59e9);

@@ -145,7 +145,7 @@ ShownObject fromFacts(const Target& target) {
     if (target.kind == "certificate") return certificate(target);
     if (target.kind == "user") return user(target);
     if (target.kind == "auth")
-        return {Icon::lock,
+        return {target.facts.front() == "on" ? Icon::lock : Icon::settings,
                 QCoreApplication::translate("Ring", "Authentication"),
                 {target.facts.front() == "on" ? QCoreApplication::translate("Ring", "enabled")
                                               : QCoreApplication::translate("Ring", "disabled")}};

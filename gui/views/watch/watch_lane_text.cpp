@@ -67,6 +67,14 @@ Message laneMessage(const ViewInput& input, const Scene& scene, const Lane& lane
     }
     if (scene.isBusy() && lane.receivedHead)
         return textMessage(MessageKind::newEvents, QCoreApplication::translate("WatchStage", "new events"));
+    // Under load the node reports only some batches, so the last reported one may not be the last one sent.
+    const auto wasSentLater = [&](const Revision& revision) {
+        return revision.main > tracked.lastBatch.lastRevision && revision.main < lane.cursor &&
+               revision.match(*lane.watcher);
+    };
+    if (lane.group == kSynced && !tracked.countIsExact && tracked.lastBatch.events > 0 &&
+        std::ranges::any_of(scene.revisions, wasSentLater))
+        return textMessage(MessageKind::status, QCoreApplication::translate("WatchStage", "caught up"));
     if (tracked.lastBatch.events > 0) return batchMessage(input, scene, lane);
     if (lane.group == kUnsynced && tracked.countIsExact)
         return textMessage(MessageKind::status, QCoreApplication::translate("WatchStage", "nothing yet"));

@@ -36,7 +36,6 @@ private slots:
                              {"client", "", "Zoe"},
                              {"message", leader, "snapshot"},
                              {"entry", "", "pu"},
-                             {"entry", "", summaryOf(*log.find(2)->operation)},
                              {"from a later version"}};
         for (const char* view : {"ring", "logs"}) {
             const QImage plain = draw(view, {}).image();
@@ -47,6 +46,10 @@ private slots:
             QCOMPARE(draw(view, absent).output().missingTargets, absent);
             QCOMPARE(draw(view, absent).image(), plain);
         }
+        // The Logs view scrolls to an old entry, but the ring has no room for it.
+        const Targets old{{"entry", "", summaryOf(*log.find(2)->operation)}};
+        QCOMPARE(draw("ring", old).output().missingTargets, old);
+        QCOMPARE(draw("logs", old, test::kSmallStage).output().missingTargets, Targets());
     }
 
     void cardsFitEveryViewAndStage() {
