@@ -6,9 +6,11 @@
 #include "gui/app/startup/application.h"
 #include "gui/kit/theme/theme.h"
 #include "tests/gui/layout/lesson_driver.h"
+#include "tests/gui/layout/window_contents.h"
 #include "tests/gui/layout/window_faults.h"
 #include "tests/runner/claims.h"
 
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QGuiApplication>
 #include <QQuickItem>
@@ -81,6 +83,17 @@ private:
         std::fflush(stdout);
     }
 
+    // A step's condition can hold a moment before its picture is complete: a node becomes a candidate, and then sends.
+    QStringList faultsAtRest() {
+        constexpr int kMaxRestMs = 3000, kPollMs = 200;
+        const QDeadlineTimer deadline(kMaxRestMs);
+        QStringList faults = test::windowFaults(m_window);
+        while (!faults.isEmpty() && !test::contentsOf(*m_window.contentItem()).missingTargets.isEmpty() &&
+               !deadline.hasExpired() && m_driver.rest(kPollMs))
+            faults = test::windowFaults(m_window);
+        return faults;
+    }
+
     void check(const QString& name, const Variant& variant) {
         if (std::exchange(m_shownLanguage, variant.language) != variant.language) {
             m_language.use(variant.language);
@@ -88,7 +101,7 @@ private:
         }
         m_window.resize(variant.size);
         const bool resized = QTest::qWaitFor([&] { return m_window.contentItem()->size() == QSizeF(variant.size); });
-        const QStringList faults = resized ? test::windowFaults(m_window) : QStringList("the window was not resized");
+        const QStringList faults = resized ? faultsAtRest() : QStringList("the window was not resized");
         for (const QString& fault : faults) std::printf("FAIL %s: %s\n", qPrintable(name), qPrintable(fault));
         m_faults += faults.size();
         const bool showsNewFault = !faults.isEmpty() && faults != std::exchange(m_lastPictured, faults);

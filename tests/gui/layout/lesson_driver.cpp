@@ -56,6 +56,11 @@ bool LessonDriver::catchUp() {
     return runUntil([&] { return !player.following() || player.atNs() >= lastEventNs; });
 }
 
+bool LessonDriver::rest(int ms) {
+    const QDeadlineTimer deadline(ms);
+    return runUntil([&deadline] { return deadline.hasExpired(); }) && catchUp();
+}
+
 void LessonDriver::proceed() {
     if (m_lessons.state() == LessonPlayer::Asking) {
         m_lessons.question()->choose(0);
@@ -95,8 +100,7 @@ QString LessonDriver::play(const QString& lesson, int firstStep, const std::func
         last = position();
         const auto [step, state] = last;
         if (state == LessonPlayer::Failed) return describeFailure(m_lessons.caption());
-        const QDeadlineTimer rest(state == LessonPlayer::Reading ? m_restMs : 0);
-        if (!runUntil([&rest] { return rest.hasExpired(); }) || !catchUp()) break;
+        if (!rest(state == LessonPlayer::Reading ? m_restMs : 0)) break;
         onStop({step, state == LessonPlayer::Asking ? m_lessons.question()->text() : m_lessons.caption()});
         if (state == LessonPlayer::Finished) return {};
         if (position() == last) proceed();

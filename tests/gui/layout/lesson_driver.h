@@ -33,6 +33,8 @@ public:
     QString name() const;
     void setLanguage(const QString& language);
     void setRestMs(int restMs) { m_restMs = restMs; }  // the time that passes before a caption is checked
+    // Lets the cluster and the picture run without leaving the current stop.
+    bool rest(int ms);
     // Returns why the lesson did not reach its end, or an empty string.
     QString play(const QString& lesson, int firstStep, const std::function<void(const Stop&)>& onStop);
 
