@@ -109,9 +109,10 @@ void TestLessonPlayer::byKeyboardAlone() {
     press(Qt::Key_Left);
     QCOMPARE(m_lessons->state(), LessonPlayer::Reviewing);
     QVERIFY(m_session->player()->past() && !m_lessons->canGoBack());
+    QVERIFY(!pane("inspectorShown"));
     QCOMPARE(m_lessons->caption(), leader + QStringLiteral(" leads."));
     pressNext();
-    QVERIFY(m_session->player()->following());
+    QVERIFY(m_session->player()->following() && pane("inspectorShown"));
     QCOMPARE(m_lessons->caption(), QStringLiteral("x is written."));
 
     // A question: nothing can be done to the cluster, and it is revealed only when something was predicted.
@@ -151,6 +152,15 @@ void TestLessonPlayer::byKeyboardAlone() {
     pressNext();
     QVERIFY(reaches(LessonPlayer::Asking));
     QCOMPARE(m_lessons->caption(), QStringLiteral("What do you think? Choose an answer."));  // a review question
+    // Back shows an earlier question with its answer, and neither question can be answered from there.
+    press(Qt::Key_Left);
+    press(Qt::Key_Left);
+    QCOMPARE(m_lessons->question()->text(), QStringLiteral("What is x?"));
+    m_lessons->question()->choose(0);
+    QVERIFY(m_lessons->question()->revealed() && m_lessons->question()->chosen() == 1);
+    press(Qt::Key_Right);
+    press(Qt::Key_Right);
+    QVERIFY(m_lessons->state() == LessonPlayer::Asking && m_lessons->question()->chosen() == -1);
     press(Qt::Key_A);
     pressNext();
     QVERIFY(reaches(LessonPlayer::Reading));

@@ -27,6 +27,7 @@ Item {
     // The tab for which the lesson opened the inspector. It is empty if the student opened the inspector.
     property string lessonTab
     property bool inTask: false
+    property string hiddenTab  // the lesson's tab, while an earlier caption is shown
 
     // A step without a tab gives the stage the full width, but never closes what the student has opened or may need.
     function showStep(view: string, tab: string, task: bool) {
@@ -74,6 +75,14 @@ Item {
         function onViewRequested(view: string, tab: string, task: bool) { root.showStep(view, tab, task) }
         function onStateChanged() {
             const state = root.lessons.state
+            if (state === LessonPlayer.Reviewing && root.lessonTab.length > 0) {
+                root.hiddenTab = root.lessonTab
+                root.showStep("", "", false)
+            } else if (root.hiddenTab.length > 0) {
+                if (root.lessons.active)
+                    root.showStep("", root.hiddenTab, true)
+                root.hiddenTab = ""
+            }
             const taskDone = root.inTask && (state === LessonPlayer.Reading || state === LessonPlayer.Running)
             if (state !== LessonPlayer.Reviewing)
                 root.inTask = state === LessonPlayer.Task

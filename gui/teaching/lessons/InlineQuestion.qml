@@ -12,6 +12,9 @@ Column {
 
     required property LessonPlayer lessons
     required property int captionSize
+    // In a low window, the revealed answer takes the place of the choices, so that the stage can show the result.
+    readonly property bool compact: lessons.question.revealed && Window.height < 680 * Theme.u
+    readonly property string answer: lessons.question.results[lessons.question.number - 1]?.correctText ?? ""
     signal termClicked(string term)
 
     spacing: Theme.gap
@@ -25,7 +28,7 @@ Column {
             objectName: "lessonQuestion"
             anchors.verticalCenter: parent.verticalCenter
             width: countHands.x - Theme.gapLarge
-            text: root.lessons.question.text
+            text: root.lessons.question.text + (root.compact ? "  ✓ " + root.answer : "")
             font.pixelSize: choices.asking ? root.captionSize : Theme.titleSize  // the answer needs the room later
             font.weight: Font.DemiBold
         }
@@ -39,6 +42,7 @@ Column {
         id: choices
         width: root.width
         lessons: root.lessons
+        visible: !root.compact
         horizontal: true
         counting: countHands.checked
         textSize: Theme.bodySize
@@ -49,7 +53,8 @@ Column {
         height: minimumHeight
         visible: text.length > 0
         lessons: root.lessons
-        captionShown: root.lessons.state === LessonPlayer.Reading || root.lessons.announcing
+        captionShown: root.lessons.state === LessonPlayer.Reading || root.lessons.state === LessonPlayer.Reviewing
+                      || root.lessons.announcing
         font.pixelSize: minimumPixelSize
         onTermClicked: term => root.termClicked(term)
     }

@@ -54,7 +54,7 @@ CaptionFrame {
         active: root.hasQuestion
         // qmllint disable unqualified
         sourceComponent: InlineQuestion {
-            captionSize: root.letters
+            captionSize: root.width < 900 * Theme.u ? Theme.titleSize : root.letters
             lessons: root.lessons
             onTermClicked: term => root.termClicked(term)
         }

@@ -147,8 +147,10 @@ void LessonPlayer::publish() {
     }
     const Snapshot previous = std::exchange(m_shown, snapshot());
     if (previous.caption.text != caption()) m_playback.captionSinceNs = m_clock();
-    const bool questionVisible = now != Resuming && now != Reviewing && now != Finished;
-    m_question.refresh(m_runner ? &m_runner->run() : nullptr, questionVisible, m_catalog.language());
+    const bool questionVisible = m_runner && now != Resuming && now != Finished;
+    m_question.refresh(m_runner ? &m_runner->run() : nullptr,
+                       questionVisible ? std::optional(static_cast<std::size_t>(step() - 1)) : std::nullopt,
+                       m_catalog.language());
     if (previous.lesson != m_shown.lesson) emit lessonChanged();
     if (previous.step != m_shown.step) emit stepChanged();
     if (previous.upcoming != m_shown.upcoming) emit upcomingChanged();

@@ -45,7 +45,7 @@ void LessonView::showOptions(observe::ViewChoice choice) {
     const observe::ViewChoice previous = std::exchange(m_options, choice);
     const auto isStorageView = [](const observe::ViewChoice& one) { return !observe::layersOfView(one.view).empty(); };
     if (!isStorageView(choice) && !isStorageView(previous) && choice.accent == previous.accent &&
-        choice.targets.empty())
+        choice.targets.empty() && (choice.view == previous.view || previous.targets.empty()))
         return m_session.views()->setOptions(choice);
     if (choice.node == previous.node) choice.node.clear();  // keep the node that the student has selected
     m_session.views()->show(choice);

@@ -27,11 +27,17 @@ std::optional<std::size_t> mostVotedChoice(const lesson::Answer& mark) {
 
 }  // namespace
 
-void QuestionModel::refresh(lesson::Run* run, bool visible, const std::string& language) {
+void QuestionModel::refresh(lesson::Run* run, std::optional<std::size_t> step, const std::string& language) {
     m_run = run;
-    m_visible = visible;
+    m_step = step;
     m_language = language;
     publish();
+}
+
+const lesson::Answer* QuestionModel::shownMark() const {
+    if (!m_run || !m_step) return nullptr;
+    const auto found = std::ranges::find(m_run->answers(), *m_step, &lesson::Answer::step);
+    return found == m_run->answers().end() ? nullptr : &*found;
 }
 
 int QuestionModel::chosen() const {
@@ -50,13 +56,13 @@ bool QuestionModel::revealed() const {
 }
 
 void QuestionModel::choose(int choice) {
-    if (!shownMark() || choice < 0) return;
+    if (!shownMark() || shownMark()->actual || choice < 0) return;
     m_run->answer(static_cast<std::size_t>(choice));
     publish();
 }
 
 void QuestionModel::setVotes(int choice, bool afterDiscussion, int votes) {
-    if (!shownMark() || choice < 0) return;
+    if (!shownMark() || shownMark()->actual || choice < 0) return;
     m_run->setVotes(static_cast<std::size_t>(choice), afterDiscussion, votes);
     publish();
 }
@@ -89,7 +95,7 @@ QuestionModel::Question QuestionModel::readQuestion() const {
     const lesson::Answer* const mark = shownMark();
     if (!mark) return {};
     const auto isAlwaysCorrect = [](const lesson::Choice& choice) { return choice.right.text() == "1"; };
-    return {lessonText(mark->question, m_language), static_cast<int>(m_run->answers().size()),
+    return {lessonText(mark->question, m_language), static_cast<int>(mark - m_run->answers().data()) + 1,
             std::ranges::none_of(m_run->lesson().steps[mark->step].choices, isAlwaysCorrect)};
 }
 

@@ -21,7 +21,8 @@ class QuestionModel : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the lesson player")
-    // A question is shown from when it is asked until the lesson moves on. The text is empty at other times.
+    // A question is shown from when it is asked until the lesson moves on, and again on going back. Otherwise this is
+    // empty.
     Q_PROPERTY(QString text READ text NOTIFY questionChanged)
     Q_PROPERTY(int number READ number NOTIFY questionChanged)  // from 1
     // True if the cluster decides the answer, and false for a question of knowledge.
@@ -35,9 +36,9 @@ class QuestionModel : public QObject {
 public:
     using QObject::QObject;
 
-    // `run` is null if no lesson is open, and must otherwise live until the next call. The run's question is presented
-    // only if `visible` is true.
-    void refresh(lesson::Run* run, bool visible, const std::string& language);
+    // `run` is null if no lesson is open, and must otherwise live until the next call. The question of `step` is
+    // presented, if it has been asked.
+    void refresh(lesson::Run* run, std::optional<std::size_t> step, const std::string& language);
 
     QString text() const { return m_question.text; }
     int number() const { return m_question.number; }
@@ -73,14 +74,14 @@ private:
         friend bool operator==(const Question&, const Question&) = default;
     };
 
-    const lesson::Answer* shownMark() const { return m_run && m_visible ? m_run->currentAnswer() : nullptr; }
+    const lesson::Answer* shownMark() const;
     Question readQuestion() const;
     std::vector<ChoiceRow> readChoices() const;
     QList<ResultRow> readResults() const;
     void publish();
 
     lesson::Run* m_run = nullptr;
-    bool m_visible = false;
+    std::optional<std::size_t> m_step;
     std::string m_language;
     Question m_question;
     RowModel<ChoiceRow> m_choices;
