@@ -2,9 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of StepReader that reads what a step points at.
+#include "cluster/control/requests/client_reporter.h"
 #include "cluster/lesson/step_reader.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/match.h>
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
@@ -32,6 +34,13 @@ observe::Target parseTarget(std::string text) {
     } else if (target.kind == "node" || target.kind == "log") {
         target.node = takeTargetWord(text);
     }
+    // Accept "x=5" for "x = 5", and an entry as its log cell shows it, without "put".
+    if (const std::size_t at = text.find('=');
+        at != std::string::npos && (target.kind == "entry" || target.kind == "key")) {
+        if (!absl::StrContains(text, " = ")) text.replace(at, 1, " = ");
+        absl::RemoveExtraAsciiWhitespace(&text);
+        if (target.kind == "entry" && !text.starts_with("put ")) text.insert(0, "put ");
+    }
     target.name = std::move(text);
     return target;
 }
@@ -51,6 +60,12 @@ std::string targetProblem(const observe::Target& target, const std::string& view
     }
     std::string usage = "write it as \"" + std::string(kind->usage) + "\"";
     if ((kind->needsNode && target.node.empty()) || kind->needsName == target.name.empty()) return usage;
+    if (!target.node.empty() && !target.node.starts_with('{') &&
+        !(target.node[0] == 'n' && absl::ascii_isdigit(static_cast<unsigned char>(target.node.back()))))
+        return "name the node as n1, or with a placeholder such as {leader}";
+    for (const char* name : control::kClientNames)
+        if (target.kind == "client" && target.name != name && absl::EqualsIgnoreCase(target.name, name))
+            return std::string("the client's name is spelled ") + name;
     const auto layers = observe::layersOfView(view);
     const bool needsStorage = target.kind == "layer" || target.kind == "key";
     const bool needsLog = target.kind == "entry" || target.kind == "log";

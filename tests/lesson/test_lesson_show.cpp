@@ -88,6 +88,12 @@ private slots:
         QVERIFY(run.viewChoice().targets.empty());
     }
 
+    void anEntryMayBeWrittenAsItsCellShowsIt() {
+        const auto lesson = parse("- {say: a, point: [entry put x = 5, entry x = 5, entry put x=5, entry x =5]}");
+        QVERIFY(lesson.ok());
+        QCOMPARE(lesson->steps.front().targets, std::vector<observe::Target>(4, {"entry", "", "put x = 5"}));
+    }
+
     void everyBuiltInCaptionPointsAtSomething() {
         const auto lessons = allLessons();
         QVERIFY2(lessons.ok(), lessons ? "" : lessons.error().text.c_str());
@@ -117,6 +123,8 @@ private slots:
         row("{say: a, point: [key x]}", "the ring view cannot show it");
         row("{say: a, point: [at n1 message ping]}", "\"ping\" must be one of vote-request,");
         row("{say: a, point: [layer tape], show: {picture: store}}", "\"tape\" must be one of chart,");
+        row("{say: a, point: [node leader]}", "a placeholder such as {leader}");
+        row("{say: a, point: [client alice]}", "spelled Alice");
         row("do: [kill n7]", "there is no node \"n7\"");
         row("do: [at n4 put x 1]", "there is no node \"n4\"");
         row("do: ['partition n1 n2,n5']", "there is no node \"n5\"");
