@@ -21,6 +21,7 @@ observe::ViewChoice viewWithLook(const Run& run) {
     observe::ViewChoice view = run.viewChoice();
     if (view.view != observe::kViewNames.front()) return view;
     view.layers.emplace_back(nodesShowTerms(run) ? observe::kLookTerms : observe::kLookValues);
+    if (nodesShowTerms(run) && !run.lesson().looks.empty()) view.layers.emplace_back(observe::kLookCells);
     if (run.lesson().looks == "sheet") view.layers.emplace_back(observe::kLookSheet);
     if (run.view().pause) view.layers.emplace_back(observe::kLookPaused);
     return view;

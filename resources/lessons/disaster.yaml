@@ -57,8 +57,8 @@ steps:
     do: ["at {boss} get course/students --serializable as left_over"]
     wait: "left_over == '40'"
     say:
-      en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
-      zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
+      en: "The read returns {left_over} students. {boss} was the last leader, so it has every acknowledged write; another node might not."
+      zh_CN: "仍然可以读到：{left_over} 名学生。{boss} 是最后一任领导者，应答过的写入都在；换成别的节点就未必了。"
     header: [leader]
     point: ["client Alice"]
   - first:

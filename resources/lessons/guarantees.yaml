@@ -61,7 +61,7 @@ steps:
       - {en: "Yes, if it was lagging behind.", zh_CN: "会，如果它比较慢。", right: "entry(leader, 'put x = 8') == 0"}
       - {en: "No, a node without it can’t win.", zh_CN: "不会：缺少它的日志无法当选。", right: "entry(leader, 'put x = 8') > 0"}
       - {en: "Yes, but it fetches x = 8 after winning.", zh_CN: "可能，但它当选后会把 x = 8 取回来。", position: 1}
-    do: ["kill {now}"]
+    do: ["hold {follower(1)} timers", "kill {now}"]  # so that the same node wins in every run
     wait: "leader != '' and leader != now"
     say:
       en: "Leader completeness: a committed entry is in the log of every future leader. Sure enough, {leader} has x = 8."
@@ -70,7 +70,7 @@ steps:
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
     point: ["at {leader} entry put x = 8"]
   - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
-    do: ["start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable --client Alice as one", "at n2 get x --serializable --client Bob as two", "at n3 get x --serializable --client Carol as three"]
+    do: ["hold * timers --off", "start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable --client Alice as one", "at n2 get x --serializable --client Bob as two", "at n3 get x --serializable --client Carol as three"]
     show: {picture: "ring"}
     wait: "one == '8' and two == '8' and three == '8'"
     say:

@@ -99,7 +99,7 @@ review:
       - {en: "All three on some nodes, and never on others", zh_CN: "有的节点三个都变了，有的永远不变", position: 2}
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
     show: {layers: ["chart"], keys: []}
-  - ask: {en: "In a condition, what does revision 0 mean?", zh_CN: "条件中的“修订版本 0”是什么意思？"}
+  - ask: {en: "Every write has a revision above 0. What does comparing a key’s revision with 0 check?", zh_CN: "每次写入的修订版本都大于 0。那么在条件里把键的修订版本和 0 比较，是什么意思？"}
     choices:
       - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
       - {en: "Any revision matches.", zh_CN: "任何修订版本都可以。"}

@@ -28,12 +28,12 @@ steps:
       - {en: "Nothing. Only the teacher can read it.", zh_CN: "什么也得不到：只有老师可以读。", right: "seen == ''"}
       - {en: "The value “secret”, as before.", zh_CN: "secret，和以前一样", right: "seen == 'secret'"}
       - {en: "Nothing. Creating a user turns authentication on.", zh_CN: "什么也得不到，创建用户就启用了认证。", position: 1}
-    do: ["at n1 get exam/1 as seen"]
+    do: ["at n1 get exam/1 --client Anonymous as seen"]
     say:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
       zh_CN: "{seen}：用户和角色都有了，但在打开身份验证之前没有人检查它们。"
     term: {en: "authentication", zh_CN: "身份验证"}
-    point: ["client Alice", "user ada", "auth"]
+    point: ["client Anonymous", "user ada", "auth"]
   - do: ["at n1 user root chalk", "at n1 auth on"]
     say:
       en: "Authentication is now enabled. We had to create a root user with full access first, or no one could ever disable it."
@@ -50,16 +50,16 @@ steps:
       zh_CN: "notes/1 是“{note}”，但读 exam/1 被拒绝：她的角色都没有读它的权限。"
     term: {en: "permission", zh_CN: "权限"}
     point: ["client ada", "user ada"]
-  - do: [{refused: "at n1 get notes/1 as never"}, {refused: "at n1 put notes/1 mine --user ada:pen"}]
+  - do: [{refused: "at n1 get notes/1 --client Anonymous as never"}, {refused: "at n1 put notes/1 mine --user ada:pen"}]
     say:
       en: "Anonymous requests are now rejected. And ada can’t write, because her role is read-only."
       zh_CN: "不报用户名，就什么也读不到了；ada 也不能写入：她的角色只能读。"
-    point: ["client Alice", "client ada", "user ada", "key notes/1 = Raft"]
+    point: ["client Anonymous", "client ada", "user ada", "key notes/1 = Raft"]
     show: {picture: store, layers: [chart]}
   - remember: {before: "revision"}
     task:
-      en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key under notes/ as a user who has permission."
-      zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，以有权限的用户身份写一个以 notes/ 开头的键。"
+      en: "Copy the etcdctl command from the “Node” tab, and write a key under notes/. Which works: --user ada:pen or --user root:chalk?"
+      zh_CN: "复制“节点”标签页里的 etcdctl 命令，写一个以 notes/ 开头的键。--user ada:pen 和 --user root:chalk，哪个能成功？"
     hints:
       - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份认证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
       - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
@@ -73,11 +73,11 @@ steps:
       - ["at n1 role student readwrite notes/* --user root:chalk"]
     wait: "last_put(n1, 'notes/*') > before and entry(n1, 'auth enable') > entry(n1, 'auth disable')"
     say:
-      en: "The store is at revision {revision}. Permissions live in the store too, and go through consensus like any other change."
-      zh_CN: "现在是修订版本（revision）{revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
+      en: "The write created revision {revision}. Only root, or a user whose role may write under notes/, could have made it."
+      zh_CN: "这次写入产生了修订版本（revision）{revision}。只有 root，或者角色有权写 notes/ 的用户，才能做到。"
     header: [revision]
     show: {tab: "node", select: "n1"}
-    point: ["layer chart", "user ada"]
+    point: ["layer chart", "user root", "user ada"]
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:

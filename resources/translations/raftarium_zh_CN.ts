@@ -11804,7 +11804,7 @@
     </message>
     <message>
         <source>Quorum: %1 of %2</source>
-        <translation>多数派：%2 个中的 %1 个</translation>
+        <translation>多数派：%1 个（共 %2 个）</translation>
     </message>
     <message>
         <source>Old voters: %1</source>

@@ -15,7 +15,7 @@ namespace object_cards {
 namespace {
 
 constexpr qreal kIndent = 2, kMargin = 0.5;  // multiples of the text size
-constexpr qreal kMaxStageShare = 0.45;
+constexpr qreal kMinViewHeight = 13;
 
 Lettering lettering(int pixels, bool isTitle, const QColor& color = {}) {
     return {
@@ -96,7 +96,7 @@ void TargetOverlay::placeCards(QSizeF stage) {
             right = end->rect.right() + gap;
             height = std::max(height, end->rect.height());
         }
-        if (m_height + height + gap > object_cards::kMaxStageShare * stage.height()) {
+        if (stage.height() - (m_height + height + gap) < object_cards::kMinViewHeight * m_pixels) {
             m_cards.erase(first, m_cards.end());
             return;
         }

@@ -3,6 +3,7 @@
 
 #include "gui/views/ring/ring_view.h"
 
+#include "cluster/observe/trace/ring_looks.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/views/ring/flight_path.h"
 #include "gui/views/ring/node_status_text.h"
@@ -46,6 +47,7 @@ private:
     // With values, a node shows its value instead of its term and timer, except during an election.
     static RingStyle styleOf(const ViewInput& input) {
         RingStyle style;
+        style.looks.values = style.looks.lesson = input.options.names(observe::kLookCells);
         if (!input.options.values) return style;
         style.looks.values = true;
         style.looks.discValue = !isDown(input.state->node(input.state->leader)) && !isElectionShown(input);

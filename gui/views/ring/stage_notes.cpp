@@ -64,7 +64,9 @@ std::vector<StageNotes::Note> StageNotes::collect(const StageFrame& frame,
         }
         notes.push_back(
             {QCoreApplication::translate("StageNotes", "Partition: %1").arg(sides.join(QStringLiteral(" ┃ "))),
-             frame.canAct ? QCoreApplication::translate("StageNotes", "Drag the line away to heal") : QString(),
+             frame.canAct && !frame.looks.arranged
+                 ? QCoreApplication::translate("StageNotes", "Drag the line away to heal")
+                 : QString(),
              frame.walls.front().front(), true});
     }
     std::size_t links = 0;

@@ -66,6 +66,12 @@ private slots:
             }
     }
 
+    void aCardNeverDisplacesTheRing() {
+        const test::DrawnView drawn = draw("ring", {{"members"}}, {860, 210});
+        QCOMPARE(drawn.texts(), draw("ring", {}, {860, 210}).texts());
+        QCOMPARE(drawn.output().missingTargets.size(), 1U);
+    }
+
     void anUnreadableObjectSaysSo() {
         const Targets targets{{"user", "", "ada"}};
         const test::DrawnView drawn = draw("ring", targets);
