@@ -5475,10 +5475,6 @@
         <translation>记录</translation>
     </message>
     <message>
-        <source>Select a change or enter a key</source>
-        <translation>选择一个变更，或者输入键</translation>
-    </message>
-    <message>
         <source>Only the newest %1 revisions are shown.</source>
         <translation>仅显示最新的 %1 个修订版本。</translation>
     </message>
@@ -5499,6 +5495,10 @@
     <message>
         <source>Showing %1 of the latest %2 rows</source>
         <translation>最新 %2&#xa0;行中的 %1&#xa0;行</translation>
+    </message>
+    <message>
+        <source>Select a change</source>
+        <translation>选择一次变更</translation>
     </message>
 </context>
 <context>

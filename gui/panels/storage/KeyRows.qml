@@ -33,7 +33,7 @@ Column {
         TextLabel {
             width: parent.width - keyField.width - Theme.gap
             height: keyField.height
-            text: view.key.length > 0 ? view.key : qsTr("Select a change or enter a key")
+            text: view.key.length > 0 ? view.key : qsTr("Select a change")
             isData: view.key.length > 0
             fixed: isData
             quiet: !isData
