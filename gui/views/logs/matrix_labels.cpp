@@ -144,11 +144,14 @@ void MatrixLabeler::member(std::size_t place) {
 QString fittingSummary(std::string summary, const Lettering& look, qreal width) {
     const auto fits = [&](const std::string& text) { return textWidth(QString::fromStdString(text), look) <= width; };
     if (!fits(summary) && summary.starts_with("put ") && fits(summary.substr(4))) summary.erase(0, 4);
-    while (!summary.empty() && (!fits(summary) || summary.back() == '=')) {
+    if (fits(summary)) return QString::fromStdString(summary);
+    // Part of a value must not look like the whole value.
+    const auto marked = [&summary] { return summary.find(" = ") == std::string::npos ? summary : summary + "…"; };
+    while (!summary.empty() && (!fits(marked()) || summary.back() == '=')) {
         const std::size_t space = summary.rfind(' ');
         summary.erase(space == std::string::npos ? 0 : space);
     }
-    return summary.empty() ? QStringLiteral("…") : QString::fromStdString(summary);
+    return summary.empty() ? QStringLiteral("…") : QString::fromStdString(marked());
 }
 
 void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const EntryLook& look,

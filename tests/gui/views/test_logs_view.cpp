@@ -5,6 +5,7 @@
 #include "gui/session/models/text/language.h"
 #include "gui/views/logs/logs_view.h"
 #include "tests/gui/views/synthetic_scene.h"
+#include "tests/observe/disk_script.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
@@ -68,6 +69,18 @@ private slots:
         QVERIFY(shows(DrawnView(*m_view, input)));
         input.selection.clear();
         QVERIFY(DrawnView(*m_view, input).shapes().texts() == before.shapes().texts());
+    }
+
+    void aShortenedValueEndsInAnEllipsis() {
+        DiskScript script;
+        for (int i = 0; i < 2; ++i) script.put(1, "k", "one two three four five six seven");
+        observe::History history;
+        history.append(script.events());
+        gui::ViewInput input = viewInputAtEnd(history, kLaptopStage);
+        input.options.values = true;
+        const QStringList labels = DrawnView(*m_view, input).texts().filter("k = one");
+        QCOMPARE(labels.size(), 2);
+        for (const QString& label : labels) QVERIFY2(label.endsWith("…"), qPrintable(label));
     }
 
     void drawsAnEmptyHistory() {
