@@ -72,8 +72,8 @@ steps:
     do: ["at n1 fill data/ 100 10000"]
     wait: "calm and saved(n1) == applied(n1)"
     say:
-      en: "The 100 new versions went into free pages, so more of the file is in use and it didn’t have to grow."
-      zh_CN: "100 个新版本写进了空闲页，所以使用中的部分变多了，文件却不必变大。"
+      en: "The 100 new versions went into free pages, so more of the file is in use, while its size is about the same."
+      zh_CN: "100 个新版本写进了空闲页，所以使用中的部分变多了，文件大小却基本没变。"
     point: ["layer size", "client Alice"]
   - remember: {mark: "revision"}
     task:

@@ -77,7 +77,7 @@ steps:
       en: "The write succeeded. The leader is still comparing hashes, and no alarm is active."
       zh_CN: "写入成功。领导者继续比较哈希，没有告警。"
     show: {tab: "keys"}
-    point: ["entry put", "alarms"]
+    point: ["entry put", "alarms", "at {leader} flags experimental-corrupt-check-time"]
 review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:

@@ -35,8 +35,8 @@ steps:
     do: ["kill {boss}"]
     wait: "leader != '' and leader != boss and left(lease) > 0 and exists(leader, 'worker/1')"
     say:
-      en: "{leader} restarted the countdown from 3600 seconds. A leader change can extend a lease beyond its TTL, but never cuts it short."
-      zh_CN: "{leader} 从 3600 秒重新开始倒计时。更换领导者可能让租约超出 TTL，但绝不会让它提前到期。"
+      en: "{leader} restarted the countdown from 3600 seconds plus one election timeout. A leader change extends a lease, but never cuts it short."
+      zh_CN: "{leader} 从 3600 秒加一个选举超时重新开始倒计时。更换领导者可能让租约超出 TTL，但绝不会让它提前到期。"
     header: [leader]
     show: {select: "{leader}"}
     point: ["layer leases", "node {leader}"]
@@ -59,8 +59,8 @@ steps:
     wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"
     within: 60s
     say:
-      en: "No one renewed the lease, so it expired. The leader revoked it through the log, and every running node deleted worker/2."
-      zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，运行中的节点都删除了 worker/2。"
+      en: "No one renewed the lease, so it expired. The leader revoked it through the log, which deleted worker/2."
+      zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，worker/2 随之被删除。"
     term: {en: "expired", zh_CN: "到期"}
     show: {select: "{leader}"}
     point: ["key worker/2 deleted"]

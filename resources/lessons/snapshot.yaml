@@ -91,8 +91,8 @@ steps:
     do: ["heal", "start"]
     wait: "process(b) == 'running' and wal_snapshot(b) > behind and applied(b) >= top"
     say:
-      en: "{b} has installed a snapshot in place of the entries it missed, and has caught up with the leader."
-      zh_CN: "{b} 安装了一份快照，用它代替错过的条目，追上了领导者。"
+      en: "{b} has installed a snapshot in place of the entries it missed, and now follows the leader’s log from there."
+      zh_CN: "{b} 安装了一份快照，用它代替错过的条目，从那里继续跟随领导者的日志。"
     header: [leader]
     show: {select: "{b}", layers: ["snapshot", "tape"], accent: "snapshot"}
     point: ["layer snapshot"]

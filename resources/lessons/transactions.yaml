@@ -34,8 +34,8 @@ steps:
   - remember: {then: "revision"}
     do: ["at {leader} get tickets --client Alice as alice", "at {leader} get tickets --client Bob as bob"]
     say:
-      en: "For the next sale, both read {alice} and use a compare-and-swap: write 8, but only if tickets was last modified at revision {then}."
-      zh_CN: "再卖票时，两人都读到 {alice}，并改用比较并交换（CAS）：仅当 tickets 的最后一次修改仍在修订版本 {then}，才写入 8。"
+      en: "For the next sale, both read {alice}. Each will use a compare-and-swap: write 8, but only if tickets was last modified at revision {then}."
+      zh_CN: "再卖票时，两人都读到 {alice}，并准备改用比较并交换（CAS）：仅当 tickets 的最后一次修改仍在修订版本 {then}，才写入 8。"
     term: {en: "compare-and-swap", zh_CN: "比较并交换"}
     show: {picture: "ring"}
     point: ["client Alice", "client Bob"]
