@@ -46,6 +46,10 @@ public:
             step.commands.push_back(atLineOf(step, *Command::parse("hold '*' timers")));
         }
         m_held = m_held || holds || byCommand;
+        const auto last = std::find_if(step.commands.rbegin(), step.commands.rend(), isHold);
+        if (last != step.commands.rend() &&
+            control::Action(*last->action<control::HoldLink>()) == control::holdTimers(false))
+            m_held = false;
     }
 
 private:

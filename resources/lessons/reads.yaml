@@ -22,6 +22,7 @@ steps:
     header: [leader]
     point: ["node {boss}"]
   - wait: "leader != boss and leader != '' and role(boss) == 'leader'"
+    do: ["hold {b} timers"]
   - remember: {now: "leader"}
     do: ["hold {b} timers --off", "at {now} put x new"]
     wait: "roles('leader') == 2 and term(boss) < term(now) and entry(boss, 'put x = new') == 0"

@@ -94,6 +94,13 @@ private slots:
         QCOMPARE(lesson->steps.front().targets, std::vector<observe::Target>(4, {"entry", "", "put x = 5"}));
     }
 
+    void timersAreHeldAgainAfterACommandReleasedThem() {
+        const auto lesson = parse("- do: ['hold * timers', 'hold * timers --off']\n- {hold: timers, say: a}");
+        QVERIFY(lesson.ok());
+        QCOMPARE(lesson->steps.back().commands.size(), 1U);
+        QCOMPARE(lesson->steps.back().commands.front().line, "hold '*' timers");
+    }
+
     void everyBuiltInCaptionPointsAtSomething() {
         const auto lessons = allLessons();
         QVERIFY2(lessons.ok(), lessons ? "" : lessons.error().text.c_str());
