@@ -129,12 +129,11 @@ void LessonPlayer::publish() {
     const State now = currentState();
     if (now != m_playback.state) enter(now);
     if (m_runner) {
-        observe::ViewChoice options =
-            now == Reviewing ? m_playback.captions.shown()->view : m_runner->run().viewChoice();
+        const CaptionHistory::Entry* const entry = m_playback.captions.shown();
+        observe::ViewChoice options = entry && now == Reviewing ? entry->view : m_runner->run().viewChoice();
         if (now != Asking) options.pendingRequest.clear();
         // A caption that stays above a question keeps its targets.
-        if (const auto* entry = m_playback.captions.shown();
-            now == Asking && !questionHidesCaption(m_runner->run(), entry))
+        if (entry && now == Asking && !questionHidesCaption(m_runner->run(), entry))
             options.targets = entry->view.targets;
         if (m_playback.beside) {
             observe::ViewChoice beside = options;
