@@ -173,7 +173,7 @@ Column {
     Column {
         width: parent.width
         visible: view.roles.count > 0
-        TableHead { id: roleHead; width: parent.width; columns: [{title: qsTr("Role"), width: 80}, {title: qsTr("Permission"), width: 88}, {title: qsTr("Keys")}, {title: "", width: 32}] }
+        TableHead { id: roleHead; width: parent.width; columns: [{title: qsTr("Role"), width: 112}, {title: qsTr("Permission"), width: 112}, {title: qsTr("Keys")}, {title: "", width: 32}] }
         Repeater {
             model: view.roles
             Column {
