@@ -18,11 +18,13 @@ class TestDamagedRecovery : public QObject {
     QMap<QString, int> m_counts;
     std::vector<DamagedCluster::Keys> m_recovered;  // by each option of the current cluster
 
-    // A member that campaigns has read its files and applied its committed membership changes.
+    // A member that campaigns has read its files and applied its committed membership changes. If it has none, it never
+    // campaigns, and instead runs until its first proposal times out.
     void checkVerdicts(const QJsonObject& report) {
         const QTemporaryDir copies;
         RecoveryShell shell(m_programs, copies.path());
         std::vector<QJsonValue> diagnoses;
+        std::vector<const char*> signsOfLife;
         for (const QJsonValue member : report["members"].toArray()) {
             const QString verdict = member["diagnosis"]["verdict"].toString(),
                           folder = QString::number(diagnoses.size());
@@ -36,10 +38,11 @@ class TestDamagedRecovery : public QObject {
                     .arg(member["name"].toString(), folder, "http://127.0.0.1:" + QString::number(ports.peer),
                          "http://127.0.0.1:" + QString::number(ports.client)));
             diagnoses.push_back(member["diagnosis"]);
+            signsOfLife.push_back(member["commit"].toInteger() > 0 ? "is starting a new election"
+                                                                   : "etcdserver: request timed out");
         }
         for (std::size_t i = 0; i < diagnoses.size(); ++i) {
-            QVERIFY(
-                waitUntil([&] { return shell.exited(i) || shell.output(i).contains("is starting a new election"); }));
+            QVERIFY(waitUntil([&] { return shell.exited(i) || shell.output(i).contains(signsOfLife[i]); }));
             const QByteArray predicted = QJsonDocument(diagnoses[i].toObject()).toJson(QJsonDocument::Compact);
             QVERIFY2(shell.exited(i) == (diagnoses[i]["verdict"] == "will_not_start"), predicted.constData());
             if (shell.exited(i))
@@ -150,6 +153,16 @@ private slots:
         if (QTest::currentTestFailed())
             std::cerr << "--- " << cluster.description.toStdString() << '\n'
                       << QJsonDocument(report).toJson(QJsonDocument::Compact).toStdString() << '\n';
+    }
+
+    void memberStartsWithoutACommittedMembership() {
+        m_programs = QFileInfo(etcd35()).path();
+        NodeCluster cluster(Engine::etcd35, findPorts(3), {"--heartbeat-interval=50", "--election-timeout=500"});
+        cluster.startAll();
+        QVERIFY(cluster.waitHealthy());
+        for (int i = 0; i < cluster.size(); ++i) cluster.kill(i);
+        QVERIFY(QFile::resize(cluster.dataDir(1) + "/member/wal/0000000000000000-0000000000000000.wal", 300));
+        checkVerdicts(RecoveryShell::ctlJson({"postmortem", QFileInfo(cluster.dataDir(0)).path()}));
     }
 
     void membersThatStartedAgainAreNoMajority() {

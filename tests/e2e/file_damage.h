@@ -57,7 +57,8 @@ private:
             paths << file.filePath();
         return paths;
     }
-    qsizetype below(qsizetype end) { return static_cast<qsizetype>(m_random()) % std::max<qsizetype>(end, 1); }
+    // File sizes differ a little between runs. Unlike a remainder, a fraction still gives a seed nearly the same place.
+    qsizetype below(qsizetype end) { return static_cast<qsizetype>(m_random()) * std::max<qsizetype>(end, 1) >> 32; }
 
     void damageDatabase(const QString& kind, const QByteArray& older) {
         const QString path = m_member + "/snap/db";
