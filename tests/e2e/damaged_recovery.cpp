@@ -9,6 +9,8 @@
 
 #include <QStandardPaths>
 
+#include <set>
+
 namespace raftarium::e2e {
 
 class TestDamagedRecovery : public QObject {
@@ -162,7 +164,11 @@ private slots:
         QVERIFY(cluster.waitHealthy());
         for (int i = 0; i < cluster.size(); ++i) cluster.kill(i);
         QVERIFY(QFile::resize(cluster.dataDir(1) + "/member/wal/0000000000000000-0000000000000000.wal", 300));
-        checkVerdicts(RecoveryShell::ctlJson({"postmortem", QFileInfo(cluster.dataDir(0)).path()}));
+        const QJsonObject report = RecoveryShell::ctlJson({"postmortem", QFileInfo(cluster.dataDir(0)).path()});
+        QCOMPARE(report["members"].toArray().size(), 3);
+        for (const QJsonValue member : report["members"].toArray())
+            QCOMPARE(member["diagnosis"]["verdict"].toString(), "will_start");
+        checkVerdicts(report);
     }
 
     void membersThatStartedAgainAreNoMajority() {
