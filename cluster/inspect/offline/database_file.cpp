@@ -118,7 +118,17 @@ base::Error DatabaseFile::withOwnPath(base::Error error) const {
 bool DatabaseFile::hasDamagedMetaPage() const { return m_view->hasDamagedMetaPage(); }
 
 void DatabaseFile::noteRead(std::size_t bytes) {
-    if (!m_budget.spend(bytes)) return;
+    if (m_budget.spend(bytes)) releasePages();
+}
+
+DatabaseSize DatabaseFile::size() {
+    DatabaseSize size{m_view->totalBytes(), {}};
+    if (damageCount() > 0 || !m_firstKeyRow.empty()) return size;
+    if (const auto used = m_view->usedBytes()) size.freeBytes = size.bytes - std::min(size.bytes, *used);
+    return size;
+}
+
+void DatabaseFile::releasePages() {
     m_view->releasePages();
     for (const auto& owner : m_rowOwners) owner->m_view->releasePages();
 }

@@ -56,6 +56,7 @@ base::Status OfflineStore::State::openAs(DatabaseMode mode, const ProgressCallba
     info.format = database->format();
     info.consistentIndex = database->consistentIndex();
     info.databaseRevision = *revision;
+    info.size = database->size();
     if (mode == DatabaseMode::readable) return {};
     for (const base::Text& warning : databaseWarnings(*database)) addCaveat(warning);
     return {};
@@ -126,6 +127,8 @@ std::unique_ptr<OfflineStore> OfflineStore::preview(const std::string& path, std
     state->database = std::move(*database);
     state->replayed = std::make_unique<ReplayedStore>(state->database.get());
     if (!state->replayed->open() || !state->databaseStatus()) return nullptr;
+    state->info.size = state->database->size();
+    state->info.incomplete = true;
     state->info.databaseRevision = state->replayed->store().revision();
     return std::unique_ptr<OfflineStore>(new OfflineStore(std::move(state)));
 }

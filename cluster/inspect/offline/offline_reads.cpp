@@ -4,6 +4,7 @@
 // This file implements the methods of OfflineStore that read the loaded state.
 #include "cluster/base/api_error.h"
 #include "cluster/inspect/offline/offline_store_state.h"
+#include "cluster/inspect/offline/rewound_view.h"
 #include "cluster/mvcc/index/row_key.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
@@ -167,15 +168,32 @@ std::optional<EntryOutcome> OfflineStore::outcome(std::uint64_t index) const {
     return outcome;
 }
 
-base::Status OfflineStore::writeSnapshot(const std::string& path) const {
+base::Status OfflineStore::writeSnapshot(const std::string& path, std::int64_t revision) const {
     if (auto allowed = checkSnapshotTarget(path, m_state->files); !allowed) return allowed;
     const std::lock_guard lock(m_state->mutex);
     base::FileSystem& fs = storage::posixFileSystem();
-    const auto written = storage::writeSnapshotDatabase(*m_state->replayed->backend().readView(), fs, path);
+    const auto view =
+        revision == 0 ? m_state->replayed->backend().readView() : RewoundView::of(*m_state->replayed, revision);
+    if (!view) return m_state->explain(view.error(), revision);
+    const auto written = storage::writeSnapshotDatabase(**view, fs, path);
     if (!written) return m_state->explain(written.error(), 0);
     base::Status complete = m_state->databaseStatus();
     if (!complete) static_cast<void>(fs.remove(path));
     return complete;
+}
+
+const OfflineOptions& OfflineStore::options() const { return m_state->options; }
+
+base::Status OfflineStore::withStore(const std::function<void(ReplayedStore&)>& read) const {
+    const auto lock = m_state->mutex.lockAfterReaders();
+    read(*m_state->replayed);
+    return m_state->databaseStatus();
+}
+
+void OfflineStore::releasePages() const {
+    const std::lock_guard lock(m_state->mutex);
+    if (m_state->database) m_state->database->releasePages();
+    m_state->replayed->backend().releasePages();
 }
 
 }  // namespace raftarium::inspect

@@ -233,6 +233,7 @@ base::Status OfflineStore::replay(const ProgressCallback& progress) {
     const raft::Index last = std::min(state.options.lastIndex, state.chain->lastIndex);
     base::Status status;
     const auto visited = state.chain->visitEntries(first, last, [&](const raft::Entry& entry) {
+        if (state.replayed->store().revision() >= state.options.lastRevision) return false;
         const raft::Index done = entry.index - first;
         const bool canceled = progress && (done % kEntriesPerReport == 0 || entry.data.size() > kLargeEntryBytes) &&
                               !progress({LoadPhase::replaying, done, last - first + 1});

@@ -5,7 +5,7 @@
 // creates, changes or locks a file there, so read-only media work.
 //
 // Loading has two steps. open() indexes the database, after which keys can be read. replay() then applies the WAL on
-// top with the node's own code. Replayed values beyond the first 64 MiB go to an unnamed file in $TMPDIR or /var/tmp.
+// top with the node's own code. Replayed values beyond the first 32 MiB go to an unnamed file in $TMPDIR or /var/tmp.
 // All methods are thread-safe, so one thread can read while another replays.
 #pragma once
 
@@ -20,6 +20,8 @@
 #include <string_view>
 
 namespace raftarium::inspect {
+
+class ReplayedStore;
 
 class OfflineStore {
 public:
@@ -56,8 +58,14 @@ public:
     // earlier record with the same index that was overwritten.
     std::optional<EntryOutcome> outcome(std::uint64_t index) const;
 
-    // Writes the current state to a new file in etcd's snapshot format.
-    base::Status writeSnapshot(const std::string& path) const;
+    // Writes the current state to a new file in etcd's snapshot format. See RewoundView for an earlier `revision`.
+    base::Status writeSnapshot(const std::string& path, std::int64_t revision = 0) const;
+
+    const OfflineOptions& options() const;
+    // Calls `read` with the store locked, and fails if the database is damaged or has changed. The backend's rows stay
+    // valid as long as this object. Whoever reads them later should call releasePages() now and then.
+    base::Status withStore(const std::function<void(ReplayedStore&)>& read) const;
+    void releasePages() const;
 
 private:
     struct State;

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,8 +19,8 @@ namespace raftarium::inspect {
 enum class DatabaseFormat : std::uint8_t { none, lmdb, bbolt };  // Raftarium uses LMDB, and etcd uses bbolt
 
 // Where a change is stored. An entry beyond the recorded commit may still have been committed and acknowledged,
-// because a member does not fsync its commit index.
-enum class ChangeOrigin : std::uint8_t { database, walCommitted, walBeyondCommit };
+// because a member does not fsync its commit index. Only a StoreHistory has the last two.
+enum class ChangeOrigin : std::uint8_t { database, walCommitted, walBeyondCommit, walCompacted, backup };
 
 // DatabaseMode says what the WAL is replayed on.
 enum class DatabaseMode : std::uint8_t {
@@ -41,12 +42,18 @@ struct OfflineOptions {
     std::vector<std::string> peers{};  // other members' directories, which supply missing entries and rows
     bool repair = false;  // ends the replay with repairKeys(), which also uses the entries after a gap in the WAL
 
+    std::int64_t lastRevision = std::numeric_limits<std::int64_t>::max();  // replay() stops at this revision
     friend bool operator==(const OfflineOptions&, const OfflineOptions&) = default;
 };
 
 // The changes between two revisions were on damaged pages. `before` is 0 if no later change is readable.
 struct RevisionGap {
     std::int64_t after = 1, before = 0;
+};
+
+struct DatabaseSize {
+    std::uint64_t bytes = 0;  // as the quota counts it; the file may have more space reserved. 0 if unknown
+    std::optional<std::uint64_t> freeBytes{};
 };
 
 struct OfflineInfo {
@@ -63,6 +70,7 @@ struct OfflineInfo {
     std::int64_t commitRevision = 0;  // later revisions come from entries beyond the recorded commit
     std::int64_t revision = 0;
     std::int64_t compactRevision = 0;  // 0 if the store was never compacted
+    DatabaseSize size;
     std::uint64_t liveKeys = 0;
     std::uint64_t leases = 0;
     bool incomplete = false;  // rows were lost with damaged pages, or entries were skipped

@@ -67,6 +67,7 @@ base::Status ReplayedStore::open() {
     m_clusterVersion = m_backend.get(mvcc::Bucket::cluster, "clusterVersion").value_or("");
     m_startIndex = m_store.consistentIndex();
     m_startRevision = m_store.revision();
+    m_startCompactRevision = m_store.compactRevision();
     return m_users.open();
 }
 

@@ -35,6 +35,12 @@ public:
     raft::Index firstAmbiguousEntry() const { return m_firstAmbiguous; }
     bool authEnabled() const { return m_users.enabled(); }
 
+    const auth::UserStore& users() const { return m_users; }
+    // These three describe the store before the replay.
+    raft::Index startIndex() const { return m_startIndex; }
+    std::int64_t startRevision() const { return m_startRevision; }
+    std::int64_t startCompactRevision() const { return m_startCompactRevision; }
+
     const mvcc::Store& store() const { return m_store; }
     OverlayBackend& backend() { return m_backend; }
 
@@ -63,7 +69,7 @@ private:
     bool m_followsEtcd = false;
     std::string m_clusterVersion;
     raft::Index m_startIndex = 0, m_firstAmbiguous = 0;
-    std::int64_t m_startRevision = 1;
+    std::int64_t m_startRevision = 1, m_startCompactRevision = 0;
     std::deque<StoredOutcome> m_outcomes;
     std::deque<Deletion> m_deletions;  // kept apart, because most entries delete nothing
 };

@@ -12,7 +12,7 @@ namespace raftarium::inspect {
 namespace {
 
 constexpr std::size_t kArenaChunkBytes = 16 << 20;
-constexpr std::size_t kArenaChunksInMemory = 4;
+constexpr std::size_t kArenaChunksInMemory = 2;
 
 }  // namespace
 

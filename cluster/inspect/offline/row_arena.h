@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RowArena stores the rows that a replay writes, at addresses that never change. The first 64 MiB are in memory. The
+// RowArena stores the rows that a replay writes, at addresses that never change. The first 32 MiB are in memory. The
 // rest is in a mapped temporary file, so memory use does not grow with the values in the WAL.
 #pragma once
 

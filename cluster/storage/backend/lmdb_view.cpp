@@ -25,16 +25,21 @@ std::uint32_t read16(const char* bytes) {
     return static_cast<std::uint8_t>(bytes[0]) | std::uint32_t{static_cast<std::uint8_t>(bytes[1])} << 8;
 }
 
+std::uint64_t pagesOfTree(const char* tree) {
+    return base::readFixed64Le(tree + 8) + base::readFixed64Le(tree + 16) + base::readFixed64Le(tree + 24);
+}
+
 struct Meta {
-    std::uint64_t pageBytes = 0, root = 0, lastPage = 0, transaction = 0, freeListRoot = 0;
+    std::uint64_t pageBytes = 0, root = 0, lastPage = 0, transaction = 0, freeListRoot = 0, ownPages = 0;
 };
 
 std::optional<Meta> readMeta(std::string_view file, std::size_t offset) {
     constexpr std::uint64_t kMagicAndVersion = 0x1'BEEFC0DE;
     if (file.size() < offset + kMetaPageBytes) return std::nullopt;
     const char* page = file.data() + offset;
-    const Meta meta{base::readFixed32Le(page + 40), base::readFixed64Le(page + 128), base::readFixed64Le(page + 136),
-                    base::readFixed64Le(page + 144), base::readFixed64Le(page + 80)};
+    const Meta meta{base::readFixed32Le(page + 40),  base::readFixed64Le(page + 128),
+                    base::readFixed64Le(page + 136), base::readFixed64Le(page + 144),
+                    base::readFixed64Le(page + 80),  2 + pagesOfTree(page + 40) + pagesOfTree(page + 88)};
     const bool valid = base::readFixed64Le(page + kHeaderBytes) == kMagicAndVersion &&
                        std::has_single_bit(meta.pageBytes) && meta.pageBytes >= kPageBytesMin &&
                        meta.pageBytes <= kPageBytesMax && (offset == 0 || offset == meta.pageBytes);
@@ -130,6 +135,7 @@ base::Status LmdbView::start() {
     m_damagedMetaPage =
         !first || !second || (!previous && meta.transaction - (useSecond ? first : second)->transaction > 1);
     m_pageBytes = meta.pageBytes;
+    m_usedPages = meta.ownPages;
     m_pages = std::min<std::uint64_t>(meta.lastPage + 1, m_map.size() / m_pageBytes);
     if (meta.lastPage >= m_pages && m_mode != ViewMode::skipDamage &&
         !missingPagesAreFree(meta.freeListRoot, meta.lastPage))
@@ -138,6 +144,7 @@ base::Status LmdbView::start() {
                                                        std::to_string((meta.lastPage + 1) * m_pageBytes)};
     const Visitor addBucket = [&](std::string_view name, std::string_view tree) {
         if (tree.size() != lmdb::kTreeBytes) return failAt(meta.root, "a bucket header has the wrong size");
+        m_usedPages += lmdb::pagesOfTree(tree.data());
         for (std::size_t i = 0; i < m_roots.size(); ++i) {
             if (mvcc::bucketName(static_cast<mvcc::Bucket>(i)) == name)
                 m_roots[i] = base::readFixed64Le(tree.data() + 40);

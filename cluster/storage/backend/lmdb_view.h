@@ -30,6 +30,8 @@ public:
 
     void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
     bool hasBucket(mvcc::Bucket bucket) const override { return m_roots[static_cast<std::size_t>(bucket)].has_value(); }
+    std::uint64_t totalBytes() const override { return m_pages * m_pageBytes; }
+    base::Result<std::uint64_t> usedBytes() override { return std::min(m_usedPages, m_pages) * m_pageBytes; }
 
 private:
     struct Scan;
@@ -47,7 +49,7 @@ private:
     std::string_view pagesFrom(std::uint64_t number) const;  // empty unless the page exists and has this number
 
     std::string m_path;
-    std::uint64_t m_pageBytes = 0, m_pages = 0;
+    std::uint64_t m_pageBytes = 0, m_pages = 0, m_usedPages = 0;
     std::array<std::optional<std::uint64_t>, static_cast<std::size_t>(mvcc::Bucket::count_)> m_roots;
 };
 

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -53,6 +54,7 @@ public:
 
     std::uint32_t pageBytes() const { return m_pageBytes; }
     std::uint64_t bytes() const { return m_pages * m_pageBytes; }  // up to the high-water mark; the file may be longer
+    base::Result<std::uint64_t> usedBytes();  // without free pages; scans the buckets that were not scanned yet
     bool hasDamagedMetaPage() const { return m_damagedMetaPage; }
     bool skippedBranchPage() const { return m_skippedBranchPage; }  // in the last scan
 
@@ -78,7 +80,9 @@ private:
     std::uint32_t m_pageBytes = 0;
     std::uint64_t m_pages = 0, m_root = 0;
     std::vector<std::string> m_names;
-    std::vector<std::string> m_headers;  // of the buckets, some with an inline page
+    std::vector<std::string> m_headers;                  // of the buckets, some with an inline page
+    std::map<std::string, std::uint64_t> m_bucketPages;  // known after a complete scan
+    std::uint64_t m_rootPages = 0;
     bool m_damagedMetaPage = false, m_skippedBranchPage = false;
 };
 
