@@ -3,13 +3,13 @@
 
 // These tests cover what the Keys workspace says about versions: summaries, diffs, and reading them from files.
 #include "cluster/base/clock.h"
+#include "cluster/inspect/values/change_summary.h"
 #include "cluster/keys/offline_reader.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/workspaces/keys/edit/key_acts.h"
 #include "gui/workspaces/keys/history/version_list.h"
 #include "gui/workspaces/keys/tree/key_tree.h"
-#include "gui/workspaces/keys/value/change_summary.h"
 #include "gui/workspaces/keys/value/value_lines.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
@@ -98,19 +98,20 @@ class TestKeyVersions : public QObject {
 private slots:
     void summariesNameTheChange() {
         const std::string base = deployment(1, 3, 3, "1.8.2");
-        QCOMPARE(summarizeChange(base, deployment(2, 0, 5, "1.9.0")),
+        QCOMPARE(say(inspect::summarizeChange(base, deployment(2, 0, 5, "1.9.0"))),
                  QString("replicas 3 → 5, image → 1.9.0 (+2 more)"));
-        QCOMPARE(summarizeChange(base, deployment(2, 5, 3, "1.8.2")), QString("status.ready 3 → 5 (+1 more)"));
-        QCOMPARE(summarizeChange(base, base), QString("Same value"));
-        QCOMPARE(summarizeChange(json("{'a':1}"), json("{'b':1}")), QString("b added, a removed"));
-        QCOMPARE(summarizeChange("on", "off"), QString("on → off"));
-        QCOMPARE(summarizeChange("a\nb", "a\nc\nd"), QString("Lines: 2 added, 1 removed"));
-        QCOMPARE(summarizeChange("\xff\xff", "\xff\xfe"), QString("Value changed"));
+        QCOMPARE(say(inspect::summarizeChange(base, deployment(2, 5, 3, "1.8.2"))),
+                 QString("status.ready 3 → 5 (+1 more)"));
+        QCOMPARE(say(inspect::summarizeChange(base, base)), QString("Same value"));
+        QCOMPARE(say(inspect::summarizeChange(json("{'a':1}"), json("{'b':1}"))), QString("b added, a removed"));
+        QCOMPARE(say(inspect::summarizeChange("on", "off")), QString("on → off"));
+        QCOMPARE(say(inspect::summarizeChange("a\nb", "a\nc\nd")), QString("Lines: 2 added, 1 removed"));
+        QCOMPARE(say(inspect::summarizeChange("\xff\xff", "\xff\xfe")), QString("Value changed"));
     }
 
     void aSecretStaysHiddenUntilRevealed() {
         const std::string before = secret("b2xk"), after = secret("bmV3");
-        QCOMPARE(summarizeChange(before, after), QString("data.password changed"));
+        QCOMPARE(say(inspect::summarizeChange(before, after)), QString("data.password changed"));
         QCOMPARE(keys::objectLabel(after).value_or(""), std::string("Secret (v1)"));
         for (const auto form : {ValueLines::Automatic, ValueLines::Text, ValueLines::Json, ValueLines::Hex}) {
             const ValueLines::Shown shown = ValueLines::show(&before, after, form, 80);
@@ -301,4 +302,5 @@ private slots:
 };
 
 RAFTARIUM_TEST_CLASS(TestKeyVersions)
+#include "gui/session/models/text/say.h"
 #include "test_key_versions.moc"

@@ -494,7 +494,7 @@ private slots:
                 after.emplace_back(1, static_cast<char>('a' + rng.below(3)));
             std::vector<std::string> old, now;
             std::size_t same = 0;
-            for (const LineChange& line : compareLines(before, after)) {
+            for (const inspect::LineChange& line : inspect::compareLines(before, after)) {
                 if (line.sign != '+') old.push_back(line.sign == ' ' ? after[line.line] : before[line.line]);
                 if (line.sign != '-') now.push_back(after[line.line]);
                 if (line.sign == ' ') ++same;
@@ -612,4 +612,5 @@ private slots:
 };
 
 RAFTARIUM_TEST_CLASS(TestKeys)
+#include "cluster/inspect/values/compare_lines.h"
 #include "test_keys.moc"

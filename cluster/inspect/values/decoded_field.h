@@ -25,8 +25,9 @@ struct DecodedField {
     std::vector<DecodedField> children;
     // The field's bytes within the stored value, including its tag and length. The size is 0 for JSON and CBOR.
     std::size_t offset = 0, size = 0;
-    bool folded = false;  // viewers start with this field folded, as they do for managedFields
-    bool secret = false;  // viewers hide this value until the user reveals it
+    bool folded = false;       // viewers start with this field folded, as they do for managedFields
+    bool secret = false;       // viewers hide this value until the user reveals it
+    bool notInSchema = false;  // the rest of its Kubernetes object has a schema
 };
 
 struct DecodedValue {

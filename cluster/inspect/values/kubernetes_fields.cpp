@@ -89,7 +89,9 @@ public:
             if (fields[entry.second].type == FieldType::map) removeDuplicateNames(fields[entry.second].children);
         }
         if (goStruct) addNulls(fields, type, *goStruct);
-        append(fields, groupRepeatedFields(std::move(unknown)));
+        unknown = groupRepeatedFields(std::move(unknown));
+        for (DecodedField& field : unknown) field.notInSchema = true;
+        append(fields, std::move(unknown));
         removeDuplicateNames(fields);
         return fields;
     }

@@ -3,8 +3,9 @@
 
 #include "gui/workspaces/keys/history/version_list.h"
 
+#include "cluster/inspect/values/change_summary.h"
 #include "gui/kit/canvas/size_text.h"
-#include "gui/workspaces/keys/value/change_summary.h"
+#include "gui/session/models/text/say.h"
 
 #include <algorithm>
 
@@ -93,7 +94,8 @@ VersionList::Details VersionList::readDetails(const keys::KeyReader& reader, con
         } else if (row.previous > 0) {
             const keys::StoredValue& before = *valueAt(row.previous);
             const bool partial = before.bytes.size() < before.size || value->bytes.size() < value->size;
-            row.summary = partial ? tr("Only the beginning was recorded") : summarizeChange(before.bytes, value->bytes);
+            row.summary = partial ? tr("Only the beginning was recorded")
+                                  : say(inspect::summarizeChange(before.bytes, value->bytes));
         }
         if (!row.lease.isEmpty() && !ttls.contains(row.lease))
             ttls[row.lease] =

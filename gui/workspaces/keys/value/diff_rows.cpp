@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/value/diff_rows.h"
 
+#include "cluster/inspect/values/compare_lines.h"
 #include "gui/workspaces/keys/value/text_lines.h"
 
 #include <QStringList>
@@ -84,7 +85,7 @@ void pairChangedLines(std::span<DiffLine> run) {
 std::vector<DiffLine> comparedLines(const DiffText& before, const DiffText& after, bool structured) {
     std::vector<DiffLine> lines;
     int oldNumber = 0, newNumber = 0;
-    for (const LineChange& change : compareLines(before.lines, after.lines)) {
+    for (const inspect::LineChange& change : inspect::compareLines(before.lines, after.lines)) {
         DiffRow& row = lines.emplace_back(diffLineOf(change.sign == '-' ? before : after, change.line, structured)).row;
         row.sign = change.sign;
         if (change.sign != '+') row.oldNumber = ++oldNumber;

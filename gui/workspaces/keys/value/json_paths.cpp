@@ -3,6 +3,7 @@
 
 // This file compares two JSON documents by path. Numbers and strings are compared as written, so 1.10 differs from 1.1
 // and long numbers are not rounded. A name may occur twice in an object.
+#include "cluster/inspect/values/compare_lines.h"
 #include "gui/workspaces/keys/value/text_lines.h"
 
 #include <nlohmann/json.hpp>
@@ -189,7 +190,7 @@ private:
             gone.clear();
             come.clear();
         };
-        for (const LineChange& change : compareLines(marks(before), marks(after))) {
+        for (const inspect::LineChange& change : inspect::compareLines(marks(before), marks(after))) {
             if (change.sign == ' ')
                 flush();
             else

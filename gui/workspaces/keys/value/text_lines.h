@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These functions split a value into lines in one of four formats, and compare two lists of lines. Values can have many
-// megabytes, so every step is linear except the comparison, which settles for a longer diff if it must.
+// These functions split a value into lines in one of four formats. Values can have many megabytes, so every step is
+// linear.
 #pragma once
 
 #include <cstddef>
@@ -22,13 +22,6 @@ bool isJson(std::string_view bytes);       // one document, an object or a list,
 // Text is cut at newlines. JSON is indented anew; its keys keep their order, its numbers their digits. Hex has
 // `perLine` bytes a line. Escaped is byteText().
 std::vector<std::string> valueLines(std::string_view bytes, ValueForm form, std::size_t perLine = 16);
-
-struct LineChange {
-    char sign = ' ';       // '+' only in the new one, '-' only in the old one, ' ' in both
-    std::size_t line = 0;  // in the old one for '-', else in the new one
-    friend bool operator==(const LineChange&, const LineChange&) = default;
-};
-std::vector<LineChange> compareLines(const std::vector<std::string>& before, const std::vector<std::string>& after);
 
 // Where a text that begins like an object or a list of JSON stops being one. Line 0: it is one. Nullopt: another text.
 struct JsonFault {

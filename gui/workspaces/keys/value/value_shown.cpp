@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of ValueLines that decodes one or two values and prints them in the chosen format.
+#include "cluster/inspect/values/field_changes.h"
 #include "cluster/inspect/values/value_format.h"
-#include "gui/workspaces/keys/value/field_changes.h"
 #include "gui/workspaces/keys/value/value_lines.h"
 
 #include <algorithm>
@@ -60,11 +60,11 @@ DiffText printedText(const ParsedValue& value, ValueLines::Form form, int column
 
 std::vector<PathChange> decodedPaths(const ParsedValue& before, const ParsedValue& after, bool hideSecrets) {
     std::vector<PathChange> paths;
-    const auto shown = [&](const FieldChange& change, const std::string& value) {
+    const auto shown = [&](const inspect::FieldChange& change, const std::string& value) {
         return change.secret && hideSecrets && !value.empty() ? std::string("••••••••")
                                                               : QString::fromStdString(value).left(400).toStdString();
     };
-    for (const FieldChange& change : compareFields(before.decoded, after.decoded))
+    for (const inspect::FieldChange& change : compareFields(before.decoded, after.decoded))
         if (!change.folded)
             paths.push_back({change.sign, change.path, shown(change, change.before), shown(change, change.after)});
     return paths;

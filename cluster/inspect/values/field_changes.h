@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace raftarium::gui {
+namespace raftarium::inspect {
 
 struct FieldChange {
     char sign = ' ';            // '+' if the field was added, '-' if it was removed
@@ -21,6 +21,6 @@ struct FieldChange {
 };
 
 // Items of a list are matched by their "name" or "type" field if they have one, and otherwise by position.
-std::vector<FieldChange> compareFields(const inspect::DecodedValue& before, const inspect::DecodedValue& after);
+std::vector<FieldChange> compareFields(const DecodedValue& before, const DecodedValue& after);
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::inspect

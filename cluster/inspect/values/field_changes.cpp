@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/workspaces/keys/value/field_changes.h"
+#include "cluster/inspect/values/field_changes.h"
 
 #include <map>
 #include <utility>
 
-namespace raftarium::gui {
+namespace raftarium::inspect {
 
 namespace {
-
-using inspect::DecodedField;
 
 // Returns the name by which a field is matched with its counterpart.
 std::string matchingName(const DecodedField& field, std::size_t index, bool inList) {
@@ -59,10 +57,10 @@ void compareChildren(const std::vector<DecodedField>& before, const std::vector<
 
 }  // namespace
 
-std::vector<FieldChange> compareFields(const inspect::DecodedValue& before, const inspect::DecodedValue& after) {
+std::vector<FieldChange> compareFields(const DecodedValue& before, const DecodedValue& after) {
     std::vector<FieldChange> changes;
     compareChildren(before.fields, after.fields, {}, changes);
     return changes;
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::inspect

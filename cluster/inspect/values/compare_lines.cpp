@@ -4,11 +4,11 @@
 // The shortest way from some lines to others (E. Myers, "An O(ND) difference algorithm and its variations", 1986): with
 // d lines put in or taken out, how far can one get on each diagonal k (lines taken out of the old one less those put
 // in)?
-#include "gui/workspaces/keys/value/text_lines.h"
+#include "cluster/inspect/values/compare_lines.h"
 
 #include <algorithm>
 
-namespace raftarium::gui {
+namespace raftarium::inspect {
 
 namespace {
 
@@ -93,4 +93,4 @@ std::vector<LineChange> compareLines(const LineList& before, const LineList& aft
     return out;
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::inspect

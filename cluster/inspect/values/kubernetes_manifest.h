@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// KubernetesManifest turns stored objects into YAML that `kubectl apply` accepts: without the fields that the server
+// assigns, and with each object after those that it may depend on.
+#pragma once
+
+#include "cluster/base/result.h"
+
+#include <functional>
+#include <map>
+
+namespace raftarium::inspect {
+
+class KubernetesManifest {
+public:
+    // A controller recreates the objects that it owns, so they are skipped unless `includeOwned` is set.
+    explicit KubernetesManifest(bool includeOwned = false) : m_includeOwned(includeOwned) {}
+
+    bool add(std::string_view key, std::string_view value);  // returns false if the value is skipped
+    base::Status write(const std::function<base::Status(const std::string&)>& sink) const;
+    std::vector<base::Text> notes() const;  // which keys were skipped or changed, and why
+
+private:
+    struct Note {
+        base::TextTemplate reason;
+        std::size_t count = 0;
+        std::string firstKeys{};
+    };
+    void addNote(base::TextTemplate reason, std::string_view key);
+
+    bool m_includeOwned;
+    std::map<std::pair<std::size_t, std::string>, std::string> m_documents;  // by rank and key
+    std::vector<Note> m_notes;
+};
+
+}  // namespace raftarium::inspect
