@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/history/change_set.h"
+
+#include "cluster/base/lease_id.h"
+#include "cluster/inspect/values/change_summary.h"
+#include "cluster/inspect/values/decoded_value.h"
+
+#include <algorithm>
+
+namespace raftarium::inspect {
+
+namespace history {
+namespace {
+
+using enum KeyChange::Kind;
+
+std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::KeyId id, std::int64_t from,
+                                     std::int64_t to) {
+    KeyChange change{.key = history.key(id), .uncertain = true};
+    const HistoryVersion *first = nullptr, *lastPut = nullptr;
+    for (const HistoryVersion& version : history.versions(id)) {
+        if (version.revision > to) continue;
+        if (version.hasValue() && (!lastPut || lastPut->uncertain || !version.uncertain)) lastPut = &version;
+        if (version.maxRevision() <= from) continue;
+        if (!first) first = &version;
+        change.last = &version;
+        ++change.writes;
+        if (!version.uncertain && version.revision > from && version.maxRevision() <= to) change.uncertain = false;
+    }
+    if (!first || from == to) return std::nullopt;
+    const StoreHistory::KeyState a = history.stateAt(id, from), b = history.stateAt(id, to);
+    const bool gone = b.certain ? !b.put : change.last->deleted;
+    const bool created = !a.put && (a.certain || first->version == 1);
+    if (a.certain && b.certain && a.put != b.put) change.uncertain = false;
+    if (!b.certain && (change.last->uncertain || change.last->maxRevision() > to)) change.uncertain = true;
+    change.kind = gone                      ? (created ? transient : deleted)
+                  : created                 ? added
+                  : a.put || first->existed ? changed
+                                            : written;
+    change.after = gone ? nullptr : b.put;
+    change.recoveredIsAtA = a.put && a.certain;
+    change.recovered = change.recoveredIsAtA || (!gone && a.put && a.put->hasValue()) ? a.put : lastPut;
+    return change;
+}
+
+const HistoryVersion* previousPut(const StoreHistory& history, const HistoryVersion& version) {
+    const HistoryVersion* previous = nullptr;
+    for (const HistoryVersion& each : history.versions(version.keyId)) {
+        if (&each == &version) break;
+        previous = each.hasValue() ? &each : nullptr;
+    }
+    return previous;
+}
+
+base::Text summaryOf(const KeyChange& change, const ChangeDetails& details) {
+    if (change.kind == added) return {RAFTARIUM_TEXT("History", "Created"), {}};
+    if (change.kind == transient) return {RAFTARIUM_TEXT("History", "Created and deleted"), {}};
+    if (change.kind == deleted && !details.before)
+        return {RAFTARIUM_TEXT("History", "Deleted; its value is older than the known history"), {}};
+    if (change.kind == deleted)
+        return {change.recoveredIsAtA ? RAFTARIUM_TEXT("History", "Deleted")
+                                      : RAFTARIUM_TEXT("History", "Deleted; has its last known value"),
+                {}};
+    if (!details.before || !details.after)
+        return {RAFTARIUM_TEXT("History", "Written; its earlier value is unknown"), {}};
+    const base::Text summary = summarizeChange(*details.before, *details.after);
+    return change.recoveredIsAtA ? summary
+                                 : base::Text{RAFTARIUM_TEXT("History", "Since its last known value: {0}"), {summary}};
+}
+
+}  // namespace
+}  // namespace history
+
+std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_view prefix, std::int64_t from,
+                                      std::int64_t to) {
+    const HistoryInfo& info = history.info();
+    std::vector<base::Text> notes;
+    if (info.partial)
+        notes.push_back({RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
+    if (from < info.completeFrom && (to > info.backupRevision || from < info.backupFrom))
+        notes.push_back(
+            {RAFTARIUM_TEXT(
+                 "History",
+                 "Changes between revisions {0} and {1} may be missing, because no source is known to cover them."),
+             {from < info.backupFrom ? from : std::max(from, info.backupRevision), std::min(to, info.completeFrom)}});
+    const auto applies = [&](const UntracedDeletion& deletion) {
+        return deletion.maxRevision > from && deletion.minRevision <= to &&
+               (deletion.key <= prefix || deletion.key.starts_with(prefix)) &&
+               (deletion.rangeEnd.empty() || prefix < deletion.rangeEnd);
+    };
+    if (const auto first = std::ranges::find_if(info.untracedDeletions, applies); first != info.untracedDeletions.end())
+        notes.push_back(
+            {RAFTARIUM_TEXT("History",
+                            "Range deletions or lease revocations may have deleted keys that are older than the WAL, "
+                            "which only a backup can list. Such entries: {0}, starting at index {1}."),
+             {std::ranges::count_if(info.untracedDeletions, applies), first->index}});
+    return notes;
+}
+
+base::Result<ChangeSet> ChangeSet::between(const SharedHistory& history, std::string_view prefix, std::int64_t from,
+                                           std::int64_t to) {
+    for (const std::int64_t revision : {from, to})
+        if (auto known = history->checkRevision(revision); !known) return known.error();
+    if (from > to)
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("History", "revision {0} is later than revision {1}; start with the earlier one"),
+             {from, to}});
+    ChangeSet set{history, history, from, to, {}, whyIncomplete(*history, prefix, from, to)};
+    for (auto keys = history->find(prefix, true); keys.begin < keys.end; ++keys.begin)
+        if (const auto change = history::changeOfKey(*history, keys.begin, from, to)) set.changes.push_back(*change);
+    return set;
+}
+
+base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const SharedHistory& newer,
+                                            std::string_view prefix, const ProgressCallback& progress) {
+    using enum KeyChange::Kind;
+    ChangeSet set{older, newer, older->info().revision, newer->info().revision};
+    const bool partial = older->info().partial || newer->info().partial;
+    if (partial)
+        set.notes.push_back(
+            {RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
+    for (auto a = older->find(prefix, true), b = newer->find(prefix, true); a.begin < a.end || b.begin < b.end;) {
+        if (progress && !progress({LoadPhase::readingDatabase, a.begin, a.end})) return loadCanceled();
+        const int order = a.begin == a.end   ? 1
+                          : b.begin == b.end ? -1
+                                             : older->key(a.begin).compare(newer->key(b.begin));
+        KeyChange change{.key = order <= 0 ? older->key(a.begin) : newer->key(b.begin), .uncertain = partial};
+        const HistoryVersion* before = order <= 0 ? older->stateAt(a.begin++, set.from).put : nullptr;
+        if (order >= 0) change.last = &*std::prev(newer->versions(b.begin++).end());
+        if (change.last && change.last->latest) change.after = change.last;
+        if (!before && !change.after) continue;
+        // The stores may be unrelated, so equal revisions prove nothing.
+        if (before && change.after && before->valueBytes == change.after->valueBytes &&
+            older->lease(*before) == newer->lease(*change.after)) {
+            const auto old = older->value(*before), now = newer->value(*change.after);
+            if (!old || !now) return (old ? now : old).error();
+            if (*old == *now) continue;
+        }
+        change.kind = !before ? added : change.after ? changed : deleted;
+        change.recovered = before ? before : change.after;
+        change.recoveredIsAtA = before != nullptr;
+        set.changes.push_back(change);
+    }
+    return set;
+}
+
+base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
+    base::Status status;
+    const auto read = [&status](const StoreHistory& owner,
+                                const HistoryVersion* version) -> std::optional<std::string> {
+        if (!version || !version->hasValue()) return std::nullopt;
+        auto value = owner.value(*version);
+        if (value) return std::move(*value);
+        status = value.error();
+        return std::nullopt;
+    };
+    ChangeDetails details;
+    if (change.recovered != change.after && change.kind != KeyChange::Kind::added)
+        details.before = read(*older, change.recovered);
+    details.after = read(*newer, change.after);
+    details.summary = history::summaryOf(change, details);
+    if (change.uncertain) details.summary = {RAFTARIUM_TEXT("History", "Uncertain: {0}"), {details.summary}};
+    // A deletion is never attributed to the last writer.
+    if (change.last && change.last->deleted == change.isDeletion()) {
+        details.user = newer->user(*change.last);
+        details.cause = causeOf(*newer, *change.last);
+        if (!identifyValue(details.after.value_or(details.before.value_or(""))).kind.empty()) {
+            const DecodedValue previous = decodeValue(
+                read(*newer, history::previousPut(*newer, *change.last)).value_or(details.before.value_or("")));
+            details.manager = details.after ? managerOfWrite(decodeValue(*details.after), previous)
+                                            : FieldManager{{}, deletionRequestTime(previous)};
+        }
+    }
+    if (!status) return status.error();
+    return details;
+}
+
+base::Text provenanceOf(const StoreHistory& history, const HistoryVersion& version) {
+    const base::Text revision = version.revisionSpread == 0
+                                    ? base::Text{RAFTARIUM_TEXT("History", "Revision {0}"), {version.revision}}
+                                    : base::Text{RAFTARIUM_TEXT("History", "Revision unknown ({0} to {1})"),
+                                                 {version.revision, version.maxRevision()}};
+    const std::vector<base::TextValue> values{revision, history.entryIndex(version)};
+    if (version.origin == ChangeOrigin::database) return {RAFTARIUM_TEXT("History", "{0}, in the database"), values};
+    if (version.layer == HistoryVersion::Layer::inferred && version.entryId == 0)
+        return {RAFTARIUM_TEXT("History", "{0}, inferred because the database no longer has the key"), values};
+    if (version.origin == ChangeOrigin::backup) return {RAFTARIUM_TEXT("History", "{0}, from the backup"), values};
+    if (version.origin == ChangeOrigin::walBeyondCommit)
+        return {RAFTARIUM_TEXT("History", "{0}, from the WAL, which records no commit for it"), values};
+    if (version.entryId == 0) return {RAFTARIUM_TEXT("History", "{0}, from the WAL"), values};
+    return {version.uncertain ? RAFTARIUM_TEXT("History", "{0}, from WAL entry {1}, which may have had no effect")
+                              : RAFTARIUM_TEXT("History", "{0}, recovered from WAL entry {1}"),
+            values};
+}
+
+std::optional<base::Text> causeOf(const StoreHistory& history, const HistoryVersion& version) {
+    if (version.cause == DeletionCause::request) return base::Text{RAFTARIUM_TEXT("History", "delete request"), {}};
+    if (version.cause == DeletionCause::range) return base::Text{RAFTARIUM_TEXT("History", "range deletion"), {}};
+    if (version.cause == DeletionCause::unknown) return std::nullopt;
+    return base::Text{RAFTARIUM_TEXT("History", "lease {0} expired or was revoked"),
+                      {base::leaseIdText(history.lease(version))}};
+}
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/history/read_history.h"
+
+#include "cluster/base/byte_text.h"
+#include "cluster/base/coding.h"
+#include "cluster/inspect/history/wal_versions.h"
+#include "cluster/inspect/offline/backup_fit.h"
+#include "cluster/inspect/offline/replayed_store.h"
+#include "cluster/inspect/offline/row_comparison.h"
+
+#include <algorithm>
+
+namespace raftarium::inspect {
+
+namespace history {
+namespace {
+
+using SharedStore = std::shared_ptr<const OfflineStore>;
+using Layer = HistoryVersion::Layer;
+
+base::Error unusableBackup(const std::string& path, const base::Text& reason) {
+    return base::sayError(base::Errc::invalidArgument,
+                          {RAFTARIUM_TEXT("History", "cannot use the backup {0}, because {1}"), {path, reason}});
+}
+
+// Compares the rows that both stores must have.
+base::Result<RowDifferences> compareStores(const OfflineStore& older, const OfflineStore& newer) {
+    const OfflineInfo a = older.info(), b = newer.info();
+    RowDifferences differences;
+    base::Status inner;
+    const base::Status outer = older.withStore([&](ReplayedStore& first) {
+        inner = newer.withStore([&](ReplayedStore& second) {
+            differences =
+                compareRows(*first.backend().readView(), *second.backend().readView(),
+                            {std::max(a.compactRevision, b.compactRevision), std::min(a.revision, b.revision), false});
+        });
+    });
+    if (!outer || !inner) return (outer ? inner : outer).error();
+    return differences;
+}
+
+class HistoryReader {
+public:
+    HistoryReader(SharedStore store, const HistoryOptions& options, const ProgressCallback& progress)
+        : m_store(std::move(store)),
+          m_files(m_store->info()),
+          m_options(options),
+          m_progress(progress),
+          m_info(m_builder.info()) {
+        m_info.revision = m_files.revision;
+        m_info.compactRevision = m_files.compactRevision;
+        m_info.databaseRevision = m_files.databaseRevision;
+        m_info.size = m_files.size;
+        m_info.quotaBytes = options.quotaBytes;
+        m_info.partial = m_files.incomplete;
+        m_info.usesWal = options.fromWal && !m_files.walDirectory.empty();
+    }
+
+    base::Result<SharedHistory> run() {
+        if (auto read = m_info.usesWal ? readLogs() : base::Status(); !read) return read.error();
+        const auto replayed = replayFromEarlier();
+        if (!replayed) return replayed.error();
+        const SharedStore& source = *replayed ? *replayed : m_store;
+        const auto from = addRows(source, Layer::stored);
+        if (!from) return from.error();
+        m_info.oldestRevision = m_info.completeFrom = *from;
+        const std::size_t rowCount = m_builder.versions().size();
+        if (!source->options().backup.empty()) {
+            m_info.backupFrom = *from;
+            m_info.backupRevision = source->info().databaseRevision;
+        } else if (!m_options.backup.empty() && *from > 1) {
+            if (auto added = addOlderBackup(); !added) return added.error();
+        }
+        if (m_info.usesWal)
+            if (auto added = addWalVersions(m_builder, rowCount, *source, logs(), m_backupIndex, m_progress); !added)
+                return added.error();
+        addUnseenDeletions();
+        return m_builder.finish();
+    }
+
+private:
+    base::Status readLogs() {
+        auto log = MemberLog::read(m_files.walDirectory, 0, m_progress);
+        if (!log) return log.error();
+        auto fragments = log->readFragments(m_progress);
+        if (!fragments) return fragments.error();
+        m_logs = std::move(*fragments);
+        m_logs.push_back(std::move(*log));
+        return {};
+    }
+
+    std::vector<const MemberLog*> logs() const {
+        std::vector<const MemberLog*> all(m_logs.size());
+        std::transform(m_logs.rbegin(), m_logs.rend(), all.begin(), [](const MemberLog& log) { return &log; });
+        return all;
+    }
+
+    // A replay from an empty store or from the backup leaves nothing to infer. Returns null if neither leads to the
+    // store.
+    base::Result<SharedStore> replayFromEarlier() {
+        if (m_logs.empty() || m_files.consistentIndex == 0) return SharedStore();
+        OfflineOptions options{.lastIndex = m_files.replayedIndex, .peers = m_store->options().peers};
+        if (LogChain::after(0, 0, logs()).lastIndex >= m_files.replayedIndex)
+            options.database = DatabaseMode::none;
+        else if (!m_options.backup.empty())
+            options.backup = m_options.backup;
+        else
+            return SharedStore();
+        auto replayed = OfflineStore::load(m_files.walDirectory, options, m_progress);
+        if (!replayed && replayed.error().code == base::Errc::aborted) return replayed.error();
+        if (!replayed) return SharedStore();
+        const OfflineInfo info = (*replayed)->info();
+        if (info.revision != m_files.revision || info.liveKeys != m_files.liveKeys ||
+            info.compactRevision != m_files.compactRevision)
+            return SharedStore();
+        const auto differences = compareStores(**replayed, *m_store);
+        if (!differences) return differences.error();
+        if (!differences->keys.empty()) return SharedStore();
+        m_info.warnings = info.caveats;
+        return SharedStore(std::move(*replayed));
+    }
+
+    // Returns the oldest revision at which the rows describe every key.
+    base::Result<std::int64_t> addRows(const SharedStore& store, Layer layer) {
+        constexpr std::size_t kRowsPerLock = 4096;
+        m_builder.keepAlive(store);
+        const ChangeOrigin fileOrigin = store == m_store ? ChangeOrigin::database : ChangeOrigin::backup;
+        const std::int64_t fileRevision = store->options().wholeLog ? 1 : store->info().databaseRevision,
+                           committed = std::max(m_files.commitRevision, m_options.committedRevision);
+        auto& versions = m_builder.versions();
+        const std::size_t first = versions.size();
+        std::int64_t compacted = 0;
+        std::string next;
+        std::size_t rows = 0;
+        const auto visit = [&](std::string_view rowKey, std::string_view record) {
+            if (++rows % kRowsPerLock == 0) {
+                next = rowKey;
+                return false;
+            }
+            const auto row = mvcc::decodeRevision(rowKey);
+            mvcc::KeyValueView kv;
+            if (!row || !mvcc::decodeKeyValue(record, kv) || kv.key.empty()) return true;
+            const std::int64_t revision = row->revision.main;
+            const ChangeOrigin origin = revision <= fileRevision ? fileOrigin
+                                        : revision <= committed  ? ChangeOrigin::walCommitted
+                                                                 : ChangeOrigin::walBeyondCommit;
+            versions.push_back({.value = row->tombstone     ? nullptr
+                                         : kv.value.empty() ? ""
+                                                            : kv.value.data(),
+                                .revision = revision,
+                                .createRevision = kv.createRevision,
+                                .version = static_cast<std::uint32_t>(kv.version),
+                                .valueBytes = static_cast<std::uint32_t>(kv.value.size()),
+                                .valueHash = m_info.usesWal && revision <= fileRevision ? base::crc32c(0, kv.value) : 0,
+                                .keyId = m_builder.keyId(kv.key),
+                                .leaseId = m_builder.leaseId(kv.lease),
+                                .origin = origin,
+                                .layer = layer,
+                                .deleted = row->tombstone,
+                                .uncertain = origin == ChangeOrigin::walBeyondCommit});
+            return true;
+        };
+        do {
+            const auto scanned = store->withStore([&](ReplayedStore& replayed) {
+                compacted = replayed.startCompactRevision();
+                replayed.backend().scan(mvcc::Bucket::key, std::exchange(next, {}), {}, visit);
+            });
+            if (!scanned) return scanned.error();
+            const std::uint64_t expected = m_files.liveKeys + static_cast<std::uint64_t>(m_files.revision - compacted);
+            if (m_progress &&
+                !m_progress({LoadPhase::readingDatabase, std::min<std::uint64_t>(rows, expected), expected}))
+                return loadCanceled();
+        } while (!next.empty());
+        store->releasePages();
+        dropLeftovers(first, compacted);
+        return std::max<std::int64_t>(1, compacted);
+    }
+
+    // An unfinished compaction leaves some rows behind, which would look like a complete history.
+    void dropLeftovers(std::size_t first, std::int64_t compactRevision) {
+        auto& versions = m_builder.versions();
+        std::vector<bool> seen(m_builder.keyCount());
+        for (std::size_t i = versions.size(); i-- > first;) {
+            HistoryVersion& row = versions[i];
+            if (row.revision > compactRevision) continue;
+            row.compacted = seen[row.keyId] || (row.deleted && row.revision < compactRevision);
+            seen[row.keyId] = true;
+        }
+        std::erase_if(versions, [](const HistoryVersion& row) { return row.compacted; });
+    }
+
+    // Adds a backup that the WAL does not continue.
+    base::Status addOlderBackup() {
+        const std::string& path = m_options.backup;
+        const auto file = DatabaseFile::open(path, false);
+        if (!file) return file.error();
+        const auto fit = m_logs.empty() ? BackupFit() : fitBackup(**file, logs(), m_progress);
+        if (!fit) return fit.error();
+        if (const auto& mismatch = fit->mismatch; mismatch && fit->restoreIndex == 0)
+            return unusableBackup(path, *mismatch);
+        auto loaded = OfflineStore::load(path, {}, m_progress);
+        if (!loaded) return loaded.error();
+        const SharedStore backup = std::move(*loaded);
+        const OfflineInfo info = backup->info();
+        if (info.revision > m_files.revision)
+            return unusableBackup(path, {RAFTARIUM_TEXT("History", "it is newer than this store"), {}});
+        const auto differences = compareStores(*backup, *m_store);
+        if (!differences) return differences.error();
+        if (!differences->keys.empty())
+            return unusableBackup(path, {RAFTARIUM_TEXT("History", "it disagrees with this store about revision {0}"),
+                                         {differences->firstRevision}});
+        m_info.warnings = info.warnings;
+        if (differences->equalRows == 0 && !fit->confirmed)
+            m_info.warnings.push_back(
+                {RAFTARIUM_TEXT("History", "The files cannot confirm that the backup comes from this cluster."), {}});
+
+        const auto from = addRows(backup, Layer::olderBackup);
+        if (!from) return from.error();
+        std::vector<std::int64_t> storedFrom(m_builder.keyCount(), INT64_MAX);
+        for (const HistoryVersion& row : m_builder.versions())
+            if (row.layer == Layer::stored) storedFrom[row.keyId] = std::min(storedFrom[row.keyId], row.revision);
+        std::erase_if(m_builder.versions(), [&](const HistoryVersion& row) {
+            return row.layer == Layer::olderBackup && row.revision >= storedFrom[row.keyId];
+        });
+        m_info.backupFrom = *from;
+        m_info.backupRevision = info.revision;
+        m_info.oldestRevision = std::min(m_info.oldestRevision, *from);
+        if (!m_info.hasGap()) m_info.completeFrom = m_info.oldestRevision;
+        m_backupIndex = fit->mismatch ? 0 : info.consistentIndex;
+        return {};
+    }
+
+    // A key that had a value, but has no row from before the compaction, was deleted in between.
+    void addUnseenDeletions() {
+        if (m_info.partial || (!m_info.usesWal && m_info.backupRevision == 0)) return;
+        std::vector<const HistoryVersion*> last(m_builder.keyCount());
+        for (const HistoryVersion& version : m_builder.versions()) {
+            const HistoryVersion*& known = last[version.keyId];
+            if (version.revision <= m_info.compactRevision && (!known || known->layer <= version.layer) &&
+                (version.deleted || !version.uncertain))
+                known = &version;
+        }
+        for (const HistoryVersion* put : last) {
+            if (!put || put->deleted || put->layer == Layer::stored) continue;
+            const std::int64_t min = std::min(
+                m_info.compactRevision, (put->layer == Layer::olderBackup ? m_info.backupRevision : put->revision) + 1);
+            m_builder.versions().push_back({.revision = min,
+                                            .revisionSpread = static_cast<std::uint32_t>(
+                                                std::min<std::int64_t>(m_info.compactRevision - min, UINT32_MAX)),
+                                            .keyId = put->keyId,
+                                            .origin = put->origin,
+                                            .layer = Layer::inferred,
+                                            .deleted = true});
+        }
+    }
+
+    SharedStore m_store;
+    OfflineInfo m_files;
+    const HistoryOptions& m_options;
+    const ProgressCallback& m_progress;
+    HistoryBuilder m_builder;
+    HistoryInfo& m_info;
+    std::vector<MemberLog> m_logs;
+    raft::Index m_backupIndex = 0;
+};
+
+}  // namespace
+}  // namespace history
+
+base::Result<SharedHistory> readHistory(const std::shared_ptr<const OfflineStore>& store, const HistoryOptions& options,
+                                        const ProgressCallback& progress) {
+    return history::HistoryReader(store, options, progress).run();
+}
+
+base::Result<std::unique_ptr<OfflineStore>> loadStoreAt(const std::string& path, OfflineOptions options,
+                                                        std::int64_t revision, const ProgressCallback& progress) {
+    options.lastRevision = revision;
+    auto store = OfflineStore::open(path, options, progress);
+    if (!store) return store;
+    const OfflineInfo info = (*store)->info();
+    if (info.databaseRevision < revision || info.walDirectory.empty()) {
+        if (auto replayed = (*store)->replay(progress); !replayed) return replayed.error();
+        return store;
+    }
+    if (!options.backup.empty()) return OfflineStore::load(options.backup, {}, progress);
+    if (info.databaseRevision == revision) return store;
+    options.database = DatabaseMode::none;
+    auto fromEmpty = OfflineStore::load(path, options, progress);
+    return std::move(fromEmpty && (*fromEmpty)->info().revision == revision ? fromEmpty : store);
+}
+
+}  // namespace raftarium::inspect

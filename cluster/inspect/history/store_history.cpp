@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/history/store_history.h"
+
+#include "cluster/inspect/offline/database_file.h"
+#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/offline/row_arena.h"
+
+#include <algorithm>
+
+namespace raftarium::inspect {
+
+struct StoreHistory::Reads {
+    std::mutex mutex;
+    ResidentBudget budget;
+};
+
+StoreHistory::StoreHistory() : m_arena(std::make_unique<RowArena>()), m_reads(std::make_unique<Reads>()) {}
+StoreHistory::~StoreHistory() = default;
+
+base::Status StoreHistory::checkRevision(std::int64_t revision) const {
+    if (revision > m_info.revision)
+        return base::sayError(
+            base::Errc::outOfRange,
+            {RAFTARIUM_TEXT("Offline", "revision {0} is a future revision; the latest revision is {1}"),
+             {revision, m_info.revision}});
+    if (revision >= m_info.oldestRevision) return {};
+    return base::sayError(
+        base::Errc::outOfRange,
+        {RAFTARIUM_TEXT("History", "revision {0} is older than the known history, which begins at revision {1}"),
+         {revision, m_info.oldestRevision}});
+}
+
+StoreHistory::KeyRange StoreHistory::find(std::string_view key, bool asPrefix) const {
+    const auto first = std::ranges::lower_bound(m_keys, key);
+    const auto end = std::partition_point(
+        first, m_keys.end(), [&](std::string_view each) { return asPrefix ? each.starts_with(key) : each == key; });
+    return {static_cast<KeyId>(first - m_keys.begin()), static_cast<KeyId>(end - m_keys.begin())};
+}
+
+void StoreHistory::visitChildren(std::string_view prefix,
+                                 const std::function<void(std::string_view, bool, KeyRange)>& visit) const {
+    for (KeyRange rest = find(prefix, true); rest.begin < rest.end;) {
+        const std::size_t slash = key(rest.begin).find('/', prefix.size());
+        const bool branch = slash != std::string_view::npos;
+        const std::string_view name = branch ? key(rest.begin).substr(0, slash + 1) : key(rest.begin);
+        const KeyRange child = branch ? find(name, true) : KeyRange{rest.begin, rest.begin + 1};
+        visit(name, branch, child);
+        rest.begin = child.end;
+    }
+}
+
+StoreHistory::Versions StoreHistory::versions(KeyRange keys) const {
+    return {m_versions.begin() + m_firstVersion[keys.begin], m_versions.begin() + m_firstVersion[keys.end]};
+}
+
+StoreHistory::KeyState StoreHistory::stateAt(KeyId id, std::int64_t revision) const {
+    const Versions all = versions(id);
+    const bool stored = revision >= m_info.compactRevision,
+               inBackup = revision >= m_info.backupFrom && revision <= m_info.backupRevision;
+    bool certain = true;
+    for (std::size_t i = all.size(); i-- > 0;) {
+        const HistoryVersion& version = all[i];
+        if (version.revision > revision || (stored && version.compacted)) continue;
+        const bool applies = !version.uncertain && version.maxRevision() <= revision;
+        const bool mayBeStale = version.layer == HistoryVersion::Layer::olderBackup && !inBackup &&
+                                !(i + 1 < all.size() && all[i + 1].followsBackup);
+        certain = certain && applies && !mayBeStale;
+        if (!version.deleted) return {&version, certain && version.hasValue()};
+        if (applies) return {nullptr, certain};
+    }
+    const auto mayHaveDeleted = [&](const UntracedDeletion& deletion) {
+        return deletion.maxRevision > revision && deletion.minRevision <= all[0].maxRevision() &&
+               key(id) >= deletion.key && (deletion.rangeEnd.empty() || key(id) < deletion.rangeEnd);
+    };
+    if (all[0].createRevision > 0 && all[0].createRevision <= revision) return {nullptr, false};
+    if (revision == 1 || (!m_info.partial && (stored || inBackup))) return {nullptr, certain};
+    constexpr std::size_t kMaxChecked = 256;
+    const bool createdLater = m_info.untracedDeletions.size() <= kMaxChecked && all[0].version == 1 &&
+                              !all[0].uncertain && revision >= m_info.completeFrom;
+    return {nullptr, certain && createdLater && std::ranges::none_of(m_info.untracedDeletions, mayHaveDeleted)};
+}
+
+Usage StoreHistory::addUsage(Usage total, std::size_t first, std::size_t end) const {
+    for (std::size_t i = first; i < end; ++i) {
+        const HistoryVersion& version = m_versions[i];
+        if (version.compacted) continue;
+        ++(version.latest ? total.keys : total.oldVersions);
+        (version.latest ? total.latestBytes : total.oldBytes) += m_keys[version.keyId].size() + version.valueBytes;
+        if (version.revision > m_info.compactRevision) ++total.writes;
+    }
+    return total;
+}
+
+Usage StoreHistory::usage(KeyRange keys) const {
+    const std::size_t first = m_firstVersion[keys.begin], end = m_firstVersion[keys.end];
+    const auto upTo = [this](std::size_t i) {
+        return addUsage(m_runningTotals[i / kVersionsPerTotal], i - i % kVersionsPerTotal, i);
+    };
+    return end - first <= kVersionsPerTotal ? addUsage({}, first, end) : upTo(end) - upTo(first);
+}
+
+base::Result<std::string> StoreHistory::value(const HistoryVersion& version) const {
+    if (!version.hasValue()) return std::string();
+    std::string bytes(version.value, version.valueBytes);
+    const std::lock_guard lock(m_reads->mutex);
+    const bool release = m_reads->budget.spend(ResidentBudget::kPointReadBytes + bytes.size());
+    if (release) m_arena->releasePages();
+    for (const auto& store : m_stores) {
+        if (release) store->releasePages();
+        if (const auto unchanged = store->withStore([](ReplayedStore&) {}); !unchanged) return unchanged.error();
+    }
+    return bytes;
+}
+
+KeyVersion StoreHistory::describe(const HistoryVersion& version) const {
+    const std::int64_t number = version.deleted || version.version > 0 ? std::int64_t{version.version} : -1;
+    return {std::string(key(version.keyId)),
+            {},
+            version.createRevision,
+            version.revision,
+            number,
+            version.deleted ? 0 : lease(version),
+            version.origin,
+            entryIndex(version)};
+}
+
+}  // namespace raftarium::inspect

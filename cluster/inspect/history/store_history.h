@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// StoreHistory lists every known version of every key: those that the store has, and those that outlived a compaction
+// in the WAL or in a backup. It never changes, so any thread can read it. read_history.h creates one from files.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/inspect/history/history_values.h"
+
+#include <deque>
+#include <functional>
+#include <memory>
+#include <mutex>
+
+namespace raftarium::inspect {
+
+class OfflineStore;
+class RowArena;
+
+class StoreHistory {
+public:
+    using KeyId = std::uint32_t;  // the position in key order
+    struct KeyRange {
+        KeyId begin = 0, end = 0;
+    };
+    struct Versions {
+        std::size_t size() const { return static_cast<std::size_t>(last - first); }
+        const HistoryVersion& operator[](std::size_t i) const { return first[static_cast<std::ptrdiff_t>(i)]; }
+        auto begin() const { return first; }
+        auto end() const { return last; }
+        std::deque<HistoryVersion>::const_iterator first, last;
+    };
+    // If the state is not certain, `put` is the last value that the key may have had by then.
+    struct KeyState {
+        const HistoryVersion* put = nullptr;
+        bool certain = true;
+    };
+
+    StoreHistory();
+    ~StoreHistory();
+
+    const HistoryInfo& info() const { return m_info; }
+    base::Status checkRevision(std::int64_t revision) const;  // Errc::outOfRange names the known revisions
+
+    std::string_view key(KeyId id) const { return m_keys[id]; }
+    KeyRange find(std::string_view key, bool asPrefix) const;
+    // Visits the keys and branches directly below a prefix. A branch's name ends with a slash.
+    void visitChildren(std::string_view prefix,
+                       const std::function<void(std::string_view name, bool branch, KeyRange)>& visit) const;
+    Versions versions(KeyRange keys) const;  // by key, oldest first
+    Versions versions(KeyId id) const { return versions({id, id + 1}); }
+    KeyState stateAt(KeyId id, std::int64_t revision) const;
+    Usage usage(KeyRange keys) const;  // takes constant time
+
+    base::Result<std::string> value(const HistoryVersion& version) const;  // empty if it has none
+    std::int64_t lease(const HistoryVersion& version) const { return m_leases[version.leaseId]; }
+    const std::string& user(const HistoryVersion& version) const { return m_users[version.userId]; }
+    std::uint64_t entryIndex(const HistoryVersion& version) const {
+        return version.entryId == 0 ? 0 : m_indexBase + version.entryId;
+    }
+    // Leaves the value empty. A put whose version number is unknown has version -1.
+    KeyVersion describe(const HistoryVersion& version) const;
+
+private:
+    friend class HistoryBuilder;
+    static constexpr std::size_t kVersionsPerTotal = 64;
+
+    Usage addUsage(Usage total, std::size_t first, std::size_t end) const;
+
+    HistoryInfo m_info;
+    std::deque<std::string> m_keyBytes;
+    std::vector<std::string_view> m_keys;
+    std::vector<std::uint32_t> m_firstVersion;  // of each key, and the end
+    std::deque<HistoryVersion> m_versions;
+    std::vector<Usage> m_runningTotals;
+    std::vector<std::int64_t> m_leases{0};
+    std::vector<std::string> m_users{""};
+    std::uint64_t m_indexBase = 0;
+    // These two own the values.
+    std::vector<std::shared_ptr<const OfflineStore>> m_stores;
+    std::unique_ptr<RowArena> m_arena;
+    struct Reads;
+    std::unique_ptr<Reads> m_reads;
+};
+
+}  // namespace raftarium::inspect

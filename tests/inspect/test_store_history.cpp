@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check the history of a store against a replay of the whole log. test_ctl_history lets real etcd judge it.
+#include "cluster/inspect/history/usage_report.h"
+#include "cluster/inspect/values/change_summary.h"
+#include "cluster/inspect/values/kubernetes_manifest.h"
+#include "tests/inspect/history_check.h"
+#include "tests/inspect/random_log.h"
+#include "tests/runner/test_class.h"
+
+#include <QTemporaryDir>
+
+namespace raftarium::inspect {
+
+class TestStoreHistory : public QObject {
+    Q_OBJECT
+
+    // The WAL starts after `purged`. The backup is at index `backup`, if that is not 0.
+    static SharedHistory historyOf(fixture::FakeMember member, raft::Index purged, raft::Index backup = 0) {
+        const QTemporaryDir folder;
+        const std::string path = folder.path().toStdString();
+        member.commit = member.log.entries.size();
+        member.receivedSnapshot = purged;
+        if (backup > 0) member.writeDatabase(path + "/backup", backup);
+        return readHistory(OfflineStore::load(member.write(path)).value(),
+                           {.backup = backup > 0 ? path + "/backup" : ""})
+            .value();
+    }
+
+    static std::string object(const std::string& type, const std::string& rest, const std::string& metadata = {}) {
+        std::string json = "{'apiVersion':'" + type.substr(0, type.find(' ')) + "','kind':'" +
+                           type.substr(type.find(' ') + 1) + "','metadata':{'name':'x','uid':'1'" + metadata + "}" +
+                           rest + "}";
+        std::ranges::replace(json, '\'', '"');
+        return json;
+    }
+
+private slots:
+    void claimsOnlyWhatHappened_data() {
+        QTest::addColumn<bool>("onlySwaps");
+        QTest::addColumn<double>("minExactShare");
+        QTest::newRow("any request") << false << 0.1;
+        QTest::newRow("like Kubernetes") << true << 0.8;
+    }
+
+    void claimsOnlyWhatHappened() {
+        QFETCH(bool, onlySwaps);
+        QFETCH(double, minExactShare);
+        fixture::HistoryCheck check;
+        for (unsigned seed = 0; seed < (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 10'000U : 150U); ++seed) {
+            fixture::RandomLog random(seed);
+            random.hasAlarms = random.below(4) == 0;
+            for (int i = 40 + random.below(400); i > 0; --i) onlySwaps ? random.addSwap(false) : random.addAnyRequest();
+            const raft::Index purged = 4 + static_cast<raft::Index>(random.below(std::ssize(random.log.entries) / 2));
+            random.compact(random.revision() - random.below(1 + random.revision() / 4));
+            for (int i = random.below(10); i > 0; --i) random.addSwap(false);
+            check.events = random.events;
+            check.mayGiveUp = random.hasAlarms;
+            const fixture::FakeMember member{
+                .log = random.log, .applied = random.log.entries.size() - static_cast<raft::Index>(random.below(3))};
+            check.verify(historyOf(member, purged));
+            if (fixture::HistoryCheck replayed{check.events, random.hasAlarms}; seed % 5 == 0) {
+                replayed.verify(historyOf(member, 0));
+                replayed.verify(historyOf(member, purged, purged));
+                QCOMPARE(replayed.inexact, std::size_t{0});
+                replayed.verify(historyOf(member, purged, 2 + purged / 2));
+            }
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
+        }
+        qInfo("%zu exact, %zu inexact", check.exact, check.inexact);
+        QVERIFY(static_cast<double>(check.exact) > minExactShare * static_cast<double>(check.exact + check.inexact));
+    }
+
+    void valuesBeforeAGapAreOfferedAsUncertain() {
+        fixture::RandomLog random(0);
+        for (int i = 0; i < 9; ++i) random.log.put("k", std::to_string(i));
+        random.compact(10);
+        const auto history = historyOf({.log = random.log, .applied = 12, .beforeSnapshot = 4}, 8);
+        std::string listed;
+        for (const HistoryVersion& version : history->versions(0))
+            listed += history->value(version).value() + (version.exact() ? " " : "? ");
+        QCOMPARE(listed, std::string("0? 1? 6 7 8 "));
+        QCOMPARE(ChangeSet::between(history, "", 1, 10)->notes.size(), std::size_t{1});
+    }
+
+    void aLogOfAnotherStoreProvesNothing() {
+        fixture::RandomLog ours(0), theirs(0);
+        for (int i = 0; i < 9; ++i) {
+            ours.log.put("k", "ours");
+            theirs.log.put("k", "theirs");
+        }
+        ours.compact(10);
+        theirs.compact(10);
+        const QTemporaryDir folder;
+        const std::string path =
+            fixture::FakeMember{.log = ours.log, .commit = 12, .applied = 12}.write(folder.path().toStdString());
+        fixture::FakeMember{.log = theirs.log, .commit = 12}.writeWal(path + "/member/wal/");
+        const std::shared_ptr<const OfflineStore> store = OfflineStore::load(path).value();
+        const auto history = readHistory(store, {}).value();
+        QCOMPARE(history->info().warnings.size(), std::size_t{1});
+        QCOMPARE(std::ranges::count_if(history->versions(0), &HistoryVersion::exact), 1);
+        QCOMPARE(readHistory(store, {}, [](const LoadProgress&) { return false; }).error().code, base::Errc::aborted);
+    }
+
+    void usageFindsAKeyWithManyVersions() {
+        fixture::FakeLog log(1);
+        for (int i = 0; i < 200; ++i) log.put("/app/big/one", std::string(9988, 'x'));
+        log.put("/app/small", "");
+        for (const bool lmdb : {false, true}) {
+            const UsageReport report =
+                reportUsage(*historyOf({.log = log, .applied = log.entries.size(), .lmdb = lmdb}, 0), "", 1);
+            QCOMPARE(report.latestBytes, std::uint64_t{10'010});
+            QCOMPARE(report.oldBytes, std::uint64_t{1'990'000});
+            QVERIFY(report.freeBytes && report.freeBytes < report.sizeBytes / 50);
+            QVERIFY(report.level == "/app/" && report.otherChildren == 1 && report.otherUsage.bytes() == 10);
+            QCOMPARE(report.findings.at(0).target, std::string("/app/big/one"));
+            QCOMPARE(report.findings.at(1).kind, UsageFinding::Kind::reclaimable);
+        }
+        for (const char* size : {"8GiB", " 8 gb", "8Gi", "8589934592"})
+            QVERIFY(parseBinarySize(size) == std::int64_t{8} << 30);
+        for (const char* size : {"", "-1", "8 cats", "nan", "1e99"}) QVERIFY(!parseBinarySize(size));
+    }
+
+    void manifestHasOnlyWhatCanBeApplied() {
+        KubernetesManifest manifest;
+        QVERIFY(
+            manifest.add("a", object("v1 Service", ",'spec':{'clusterIP':'10.0.0.9','type':'ClusterIP'},'status':{}")));
+        QVERIFY(manifest.add("b", object("v1 Service", ",'spec':{'clusterIP':'None'}")));
+        QVERIFY(manifest.add("c", object("v1 Namespace", "", ",'deletionTimestamp':'2026-01-01T00:00:00Z'")));
+        QVERIFY(!manifest.add("d", object("v1 Pod", "", ",'ownerReferences':[{'controller':true}]")));
+        QVERIFY(!manifest.add("e", object("apiextensions.k8s.io/v1beta1 CustomResourceDefinition", "")));
+        QVERIFY(!manifest.add("f", "k8s:enc:aescbc:v1:key:abc") && !manifest.add("g", "text"));
+        QCOMPARE(manifest.notes().size(), std::size_t{4});
+        std::string yaml;
+        QVERIFY(manifest
+                    .write([&](const std::string& text) {
+                        yaml += text;
+                        return base::Status();
+                    })
+                    .ok());
+        const std::string service = "---\napiVersion: v1\nkind: Service\nmetadata:\n  name: x\nspec:\n";
+        QCOMPARE(yaml, "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: x\n" + service + "  type: ClusterIP\n" +
+                           service + "  clusterIP: None\n");
+    }
+
+    void diffHidesSecrets() {
+        const std::string before = object("v1 Secret", ",'data':{'a':'b2xk'}"),
+                          after = object("v1 Secret", ",'data':{'a':'bmV3'}");
+        QCOMPARE(diffLines(&before, &after), std::vector<std::string>({"  data:", "-   a: ***", "+   a: ***"}));
+    }
+};
+
+RAFTARIUM_TEST_CLASS(TestStoreHistory)
+
+}  // namespace raftarium::inspect
+
+#include "test_store_history.moc"
