@@ -231,9 +231,9 @@ private:
                 const WalOverwrites::Place place{mark.segment, mark.offset};
                 // The log may have grown meanwhile.
                 if (place >= WalOverwrites::Place{m_end.sequence, m_end.offset}) return WalNext::stop;
-                if (mark.kind != WalRecordKind::entry || !mark.crcOk || mark.index == 0 || !isInRange(mark.index) ||
+                if (mark.kind != WalRecordKind::entry || !mark.crcOk || mark.index == 0 ||
                     m_log.overwrites.isOverwritten(place, mark.index) ||
-                    !m_filter.matches(mark, seen.frame.data, m_log.names))
+                    !m_filter.matches(mark, seen.frame.data, m_log.names) || !isInRange(mark.index))
                     return WalNext::goOn;
                 const EntryLine line = entryLine(seen.frame.data);
                 if (!line.isOneOf(m_options.entryTypes)) return WalNext::goOn;
@@ -246,7 +246,7 @@ private:
 
     base::FileSystem& m_fs;
     const WalDumpOptions& m_options;
-    const WalFilter m_filter;
+    WalFilter m_filter;
     const Source m_source;
     WalAnnotations m_log;
     DumpOutput m_out;
@@ -266,6 +266,9 @@ base::Result<std::size_t> dumpWal(const std::string& path, const WalDumpOptions&
     base::FileSystem& fs = storage::posixFileSystem();
     auto source = sourceOf(fs, path, options.walDir);
     if (!source) return source.error();
+    if (auto prepared = filter->prepare(fs.list(source->name) ? source->name : parentOf(source->name), UINT64_MAX);
+        !prepared)
+        return prepared.error();
     return WalDump(fs, options, std::move(*filter), std::move(*source), take).run();
 }
 

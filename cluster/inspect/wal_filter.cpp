@@ -116,23 +116,24 @@ base::Status WalFilter::Condition::addItem(std::string_view name, std::string_vi
 }
 
 base::Status WalFilter::Condition::read(std::string_view name, std::string_view value) {
-    static constexpr std::string_view kNames[] = {"term", "index", "type", "key", ""};
+    static constexpr std::string_view kNames[] = {"term", "index", "rev", "type", "user", "key", ""};
     const auto* const found = std::find(std::begin(kNames), std::end(kNames), name);
     if (found == std::end(kNames))
         return filter_text::invalid(
-            {RAFTARIUM_TEXT("Wal",
-                            "unknown filter \"{0}:\"; use key:, type:, term: or index:, or put the text in quotes"),
+            {RAFTARIUM_TEXT(
+                 "Wal",
+                 "unknown filter \"{0}:\"; use key:, type:, user:, rev:, term: or index:, or put the text in quotes"),
              {name}});
     field = static_cast<Field>(found - std::begin(kNames));
     if (value.empty())
         return filter_text::invalid({RAFTARIUM_TEXT("Wal", "\"{0}\" must be followed by a value"),
                                      {name.empty() ? std::string(excludes ? "-" : "\"") : std::string(name) + ':'}});
-    if (field == Field::key || field == Field::text) {
+    if (field >= Field::user) {
         const auto bytes = base::bytesOfText(value);
         if (!bytes)
             return filter_text::invalid(
                 {RAFTARIUM_TEXT("Wal", "\"{0}\" has an invalid escape; write a backslash twice"), {value}});
-        text = field == Field::key ? *bytes : filter_text::lower(*bytes);
+        text = field != Field::text ? *bytes : filter_text::lower(*bytes);
         return {};
     }
     for (std::size_t at = 0; at <= value.size();) {
@@ -143,8 +144,19 @@ base::Status WalFilter::Condition::read(std::string_view name, std::string_view 
     return {};
 }
 
-bool WalFilter::Condition::holds(const WalMark& mark, std::string_view data, const MemberNames& names) const {
+bool WalFilter::Condition::holds(const WalMark& mark, std::string_view data, const MemberNames& names,
+                                 const EntryRevisions& revisions) const {
     const bool entry = mark.kind == WalRecordKind::entry;
+    if (revokesKey) return true;
+    if (field == Field::revision) {
+        const auto created = entry ? revisions.of(mark) : std::nullopt;
+        return created && std::ranges::any_of(ranges, [&](const auto& range) {
+                   return range.first <= created->second && created->first <= range.second;
+               });
+    }
+    constexpr std::uint32_t kHeaderField = 100, kUserField = 2;
+    if (field == Field::user)
+        return entry && protoBytes(protoBytes(entryPayload(data).data, kHeaderField), kUserField) == text;
     if (field == Field::term || field == Field::index) {
         // The index of a HardState is its commit index, which is not its position in the log.
         const bool applies = entry || mark.kind == WalRecordKind::snapshot ||
@@ -193,9 +205,21 @@ bool WalFilter::requests(WalType type) const {
     });
 }
 
-bool WalFilter::matches(const WalMark& mark, std::string_view data, const MemberNames& names) const {
-    return std::all_of(m_conditions.begin(), m_conditions.end(),
-                       [&](const Condition& each) { return each.holds(mark, data, names) != each.excludes; });
+base::Status WalFilter::prepare(const std::string& walDirectory, std::uint64_t lastIndex,
+                                const std::shared_ptr<const OfflineStore>& store) {
+    for (Condition& each : m_conditions)
+        if (each.field == Condition::Field::key && !each.leased)
+            each.leased.emplace(each.text).addFromDatabase(walDirectory);
+    const bool usesRevisions = std::ranges::count(m_conditions, Condition::Field::revision, &Condition::field) > 0;
+    return usesRevisions ? m_revisions.update(walDirectory, lastIndex, store) : base::Status();
+}
+
+bool WalFilter::matches(const WalMark& mark, std::string_view data, const MemberNames& names) {
+    for (Condition& each : m_conditions)
+        each.revokesKey = each.leased && mark.kind == WalRecordKind::entry && each.leased->follow(entryPayload(data));
+    return std::all_of(m_conditions.begin(), m_conditions.end(), [&](const Condition& each) {
+        return each.holds(mark, data, names, m_revisions) != each.excludes;
+    });
 }
 
 }  // namespace raftarium::inspect

@@ -24,6 +24,7 @@ WalButton {
         id: menu
         x: root.width - width
         y: root.height + Theme.gapSmall
+        onAboutToShow: yaml.enabled = root.tree.text(RecordTree.ValueYaml).length > 0
 
         MenuEntry {
             text: qsTr("Field value")
@@ -34,6 +35,11 @@ WalButton {
             text: qsTr("Field bytes in hex")
             enabled: root.tree.selected >= 0
             onChosen: Clip.copy(root.tree.text(RecordTree.FieldHex))
+        }
+        MenuEntry {
+            id: yaml
+            text: qsTr("Decoded value as YAML")
+            onChosen: Clip.copy(root.tree.text(RecordTree.ValueYaml))
         }
         MenuLine {}
         MenuEntry {

@@ -48,7 +48,7 @@ Item {
         leftPadding: 10 * Theme.u
         rightPadding: extras.width + Theme.gap
         font.pixelSize: Theme.smallSize
-        placeholderText: qsTr("Filter: text, key:, type:, term:, index:, -exclude")
+        placeholderText: qsTr("Filter: text, key:, type:, user:, rev:, term:, index:, -exclude")
         onAppliedChanged: if (applied !== text) text = applied
         onTextEdited: typing.restart()
         onAccepted: {

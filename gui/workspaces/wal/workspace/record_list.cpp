@@ -89,6 +89,7 @@ void RecordList::resume() {
 void RecordList::restart() {
     m_search.cancel();
     m_shown = {};
+    m_running = std::make_shared<inspect::WalFilter>(m_filter);
     m_canceled = false;
     m_revealPending = true;
     m_window.setCount(0);
@@ -112,26 +113,36 @@ void RecordList::extend() {
 void RecordList::searchBatch() {
     const WalLog& log = m_log->log();
     m_busy = true;
+    const OfflineSource* files = m_log->session() && m_log->folder().isEmpty() ? m_log->session()->offline() : nullptr;
+    const auto store = files && files->state() == OfflineSource::Loaded ? files->store() : nullptr;
+    std::uint64_t lastIndex = 0;
+    for (std::size_t record = log.marks().size(); lastIndex == 0 && record-- > 0;)
+        if (log.marks()[record].kind == inspect::WalRecordKind::entry) lastIndex = log.marks()[record].index;
     onPool(
         this,
-        [directory = log.directory(), from = log.marks().positionAt(m_shown.size()), filter = m_filter,
-         names = log.names(), count = std::min(kFilterBatchRecords, log.marks().size() - m_shown.size())] {
+        [directory = log.directory(), from = log.marks().positionAt(m_shown.size()), filter = m_running, store,
+         lastIndex, names = log.names(),
+         count =
+             std::min(kFilterBatchRecords, log.marks().size() - m_shown.size())]() -> base::Result<std::vector<bool>> {
+            if (auto prepared = filter->prepare(directory, lastIndex, store); !prepared) return prepared.error();
             std::vector<bool> matches;
             std::size_t bytes = 0;
             const auto visit = [&](const inspect::WalSeen& seen) -> base::Result<inspect::WalNext> {
-                matches.push_back(filter.matches(inspect::markOf(seen), seen.frame.data, names));
+                matches.push_back(filter->matches(inspect::markOf(seen), seen.frame.data, names));
                 bytes += seen.frame.data.size();
                 return bytes < kFilterBatchBytes ? inspect::WalNext::goOn : inspect::WalNext::stop;
             };
             if (!inspect::walkWal(inspect::localFiles(), directory, from, count, visit)) matches.clear();
             return matches;
         },
-        [this, ticket = m_search.ticket()](const std::vector<bool>& matches) {
+        [this, ticket = m_search.ticket()](const base::Result<std::vector<bool>>& found) {
+            const std::vector<bool> matches = found ? *found : std::vector<bool>();
             m_busy = false;
             if (m_log && !ticket.expired()) {
                 for (const bool match : matches) m_shown.append(match && !isHidden(m_shown.size()));
                 // The files could not be read, so the list says that the filter stopped early.
                 if (matches.empty()) m_canceled = true;
+                if (!found) m_error = say(found.error());
             }
             extend();
         });

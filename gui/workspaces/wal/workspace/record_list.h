@@ -105,6 +105,7 @@ private:
     RowModel<WalRecordRow> m_rows{this};
     inspect::RecordSet m_shown;
     inspect::WalFilter m_filter;
+    std::shared_ptr<inspect::WalFilter> m_running;  // a copy that has seen the records so far
     QString m_filterText, m_error;
     LatestTask m_search;
     bool m_hideHardStates = true, m_busy = false, m_canceled = false;

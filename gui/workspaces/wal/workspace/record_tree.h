@@ -55,7 +55,7 @@ class RecordTree : public QObject {
     Q_PROPERTY(int cursor READ cursor NOTIFY selectionChanged)      // a byte, or -1
 
 public:
-    enum CopyFormat { Summary, FieldValue, FieldHex, RecordHex, RecordFields };
+    enum CopyFormat { Summary, FieldValue, FieldHex, RecordHex, RecordFields, ValueYaml };
     Q_ENUM(CopyFormat)
 
     explicit RecordTree(QObject* parent = nullptr);
@@ -97,6 +97,7 @@ private:
     void refreshRows();
     WalFieldRow rowOf(int index) const;
     QString valueText(int index) const;
+    QString valueYaml() const;
     QString fieldsText(int first, int end) const;
     QString hexText(inspect::ByteSpan span) const;
 

@@ -4,6 +4,7 @@
 // This file turns the nodes of a RecordTree into rows, and into text for the clipboard.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/inspect/values/value_format.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/say.h"
 #include "gui/workspaces/wal/workspace/record_tree.h"
@@ -88,11 +89,30 @@ QString RecordTree::fieldsText(int first, int end) const {
     return text;
 }
 
+// Returns the value that contains the selection, or else all values of the record. Hidden secrets stay hidden.
+QString RecordTree::valueYaml() const {
+    QStringList documents;
+    for (int index = 0; index < std::ssize(m_decoded->tree.nodes); ++index) {
+        if (node(index).schemaName != "PutRequest.value") continue;
+        const inspect::ByteSpan span = node(index).payload();
+        std::string yaml;
+        for (const inspect::YamlLine& line :
+             yamlLines(inspect::decodeValue(std::string_view(m_decoded->record.raw).substr(span.offset, span.length))))
+            yaml +=
+                (line.secret && !m_decoded->revealed ? line.text.substr(0, line.valueColumn) + "\"***\"" : line.text) +
+                '\n';
+        if (m_selected >= index && m_selected < node(index).end) return QString::fromStdString(yaml);
+        if (!yaml.empty()) documents << QString::fromStdString(yaml);
+    }
+    return documents.join(QStringLiteral("---\n"));
+}
+
 QString RecordTree::text(CopyFormat format) const {
     if (number() < 0 || !log()) return {};
     const inspect::WalRecordInfo& record = m_decoded->record;
     if (format == Summary)
         return say(inspect::summarizeRecord(record.kind, record.dataBytes(), log()->log().names()).line());
+    if (format == ValueYaml) return valueYaml();
     if (format == RecordHex) return hexText({0, static_cast<std::uint32_t>(size())});
     if (format == RecordFields) return fieldsText(0, static_cast<int>(m_decoded->tree.nodes.size()));
     if (m_selected < 0) return {};
