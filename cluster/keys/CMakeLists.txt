@@ -1,2 +1,2 @@
-raftarium_layer(keys PRECOMPILED base DEPS raftarium_client raftarium_inspect)
+raftarium_layer(keys PRECOMPILED base DEPS raftarium_control raftarium_inspect)
 raftarium_unoptimized(raftarium_keys)

@@ -4,6 +4,7 @@
 // Our node, real etcd 3.4 and real etcd 3.5, in turn, under the same load; one table of ratios.
 // Usage: ./dev bench [--only put] ...
 #include "cluster/load/load.h"
+#include "tests/bench/history_cost.h"
 #include "tests/bench/limits.h"
 #include "tests/bench/long_work.h"
 #include "tests/bench/loop_stalls.h"
@@ -330,5 +331,13 @@ int main(int argc, char** argv) {
     std::filesystem::remove_all(directory + "-tls");
     if (isSelected("open 1M keys", filter))
         for (const int keysPerTxn : {100, 1}) failures += compareOpening(node, etcd, directory, alone, keysPerTxn);
+    for (const std::uint64_t keys : {100'000U, 1'000'000U}) {
+        if (peers.size() == 1 || !earlier.empty() || !isSelected("history", filter)) break;
+        const std::string error = bench::measureHistory(std::filesystem::path(node).replace_filename("raftariumctl"),
+                                                        peers.back().program, directory, keys);
+        if (error.empty()) continue;
+        std::printf("history failed: %s\n", error.c_str());
+        ++failures;
+    }
     return failures == 0 ? 0 : 1;
 }

@@ -161,10 +161,14 @@ std::string ServerGroup::waitForAnswers() {
     return {};
 }
 
-std::string ServerGroup::restart(double& seconds) {
+void ServerGroup::stop() {
     for (const pid_t pid : m_pids) kill(pid, SIGTERM);
     for (const pid_t pid : m_pids) waitpid(pid, nullptr, 0);
     m_pids.clear();
+}
+
+std::string ServerGroup::restart(double& seconds) {
+    stop();
     const auto start = std::chrono::steady_clock::now();
     for (const Member& member : m_members) m_pids.push_back(launch(member.arguments, member.logFile));
     std::string error = waitForAnswers();

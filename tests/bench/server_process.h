@@ -50,6 +50,7 @@ public:
     Usage usage() const;  // of all members together
     // SIGTERM to all, and all anew on the same data. Empty = they answer; `seconds` from their start until then.
     std::string restart(double& seconds);
+    void stop();  // keeps the data
 
 private:
     std::string waitForAnswers();

@@ -20,6 +20,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   ctl_backups.cpp
   ctl_beside_etcdctl.cpp
   ctl_decode.cpp
+  ctl_history.cpp
   ctl_postmortem.cpp
   damaged_recovery.cpp
   declared_gaps.cpp
@@ -64,7 +65,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   observed_cluster.cpp
   peers.cpp
   random_requests.cpp
-  DEPS raftarium_control raftarium_inspect raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
+  DEPS raftarium_control raftarium_inspect raftarium_keys raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
@@ -87,6 +88,7 @@ endif()
 raftarium_test_on_new_etcd(test_cluster_connect test_e2e ClusterConnect)
 raftarium_test_on_new_etcd(test_cluster_join test_e2e ClusterJoin)
 raftarium_test_on_new_etcd(test_ctl_beside_etcdctl test_e2e TestCtlBesideEtcdctl theCourse)
+raftarium_test_on_new_etcd(test_ctl_history test_e2e TestCtlHistory)
 raftarium_test_on_new_etcd(test_ctl_postmortem test_e2e TestCtlPostMortem)
 raftarium_test_on_new_etcd(test_damaged_recovery test_e2e TestDamagedRecovery)
 raftarium_test_on_new_etcd(test_history_behind_relay test_e2e TestHistoryBehindRelay)

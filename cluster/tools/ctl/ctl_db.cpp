@@ -4,14 +4,8 @@
 // This file implements "raftariumctl db get", "db history" and "db export", which read a store without starting a node.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
-#include "cluster/inspect/offline/offline_store.h"
-#include "cluster/inspect/values/value_format.h"
-#include "cluster/tools/ctl/ctl_command.h"
-#include "cluster/tools/ctl/ctl_format_parts.h"
-#include "cluster/tools/ctl/ctl_text.h"
-#include "cluster/tools/ctl/progress_line.h"
-
-#include <cstdio>
+#include "cluster/inspect/values/decoded_value.h"
+#include "cluster/tools/ctl/db_command.h"
 
 namespace raftarium::tools {
 namespace db {
@@ -20,98 +14,46 @@ namespace {
 using inspect::ChangeOrigin;
 using inspect::KeyVersion;
 
-struct Arguments {
-    std::string path, key, output;
-    inspect::OfflineOptions source;
-    std::int64_t revision = 0;
-    bool prefix = false, keysOnly = false, valuesOnly = false, decode = false;
-    bool json = false, hex = false;  // from the global flags
-};
-
-std::string printedBytes(const std::string& bytes, const Arguments& arguments) {
-    return arguments.json ? base64(bytes) : arguments.hex ? hexBytes(bytes) : bytes;
-}
-
-// Notes go to standard error, so that the output stays the same as that of `get`.
-void printNote(const std::string& text) { std::fprintf(stderr, "%s\n", text.c_str()); }
-
-// Returns a value for text output. With --decode, a value that has fields is printed as YAML.
-std::string printedValue(const KeyVersion& version, const Arguments& arguments) {
-    if (!arguments.decode) return printedBytes(version.value, arguments);
-    const inspect::DecodedValue decoded = inspect::decodeValue(version.value);
-    if (decoded.note)
-        printNote("Note: " + base::byteText(version.key) + " at revision " + std::to_string(version.modRevision) +
-                  ": " + base::byteText(decoded.note->english()));
-    if (decoded.fields.empty()) return printedBytes(version.value, arguments);
-    std::string yaml = inspect::valueAsYaml(decoded);
-    yaml.pop_back();  // the caller ends the last line
-    return yaml;
-}
-
-// Returns the members that --decode adds to a version's JSON object, each with a leading comma. They are joined as
-// text, because parsing the decoded value again would round long numbers.
-std::string decodedJsonMembers(const std::string& value) {
-    constexpr const char* kFormats[] = {"text", "json", "kubernetes", "protobuf", "encrypted", "binary", "cbor"};
-    const inspect::DecodedValue decoded = inspect::decodeValue(value);
-    std::string out = ",\"format\":" + parts::Json(kFormats[static_cast<std::size_t>(decoded.format)]).dump();
-    if (decoded.note) out += ",\"note\":" + parts::Json(decoded.note->english()).dump();
-    if (decoded.fields.empty()) return out;
-    out += ",\"decoded\":";
-    bool inIndentation = false;
-    for (const char character : inspect::valueAsJson(decoded)) {
-        inIndentation = character == '\n' || (inIndentation && character == ' ');
-        if (!inIndentation) out += character;
-    }
-    return out;
-}
-
-// The fields are those of `get -w json`, plus the source of the version.
-std::string versionJson(const KeyVersion& version, const Arguments& arguments) {
-    constexpr const char* kSources[] = {"database", "wal", "wal_beyond_commit"};
-    parts::Json object{{"key", printedBytes(version.key, arguments)}};
-    parts::addUnlessZero(object, "create_revision", version.createRevision);
-    object["mod_revision"] = version.modRevision;
-    parts::addUnlessZero(object, "version", version.version);
-    if (!version.value.empty()) object["value"] = printedBytes(version.value, arguments);
-    parts::addUnlessZero(object, "lease", version.lease);
-    parts::addUnlessZero(object, "deleted", version.version == 0);
-    object["source"] = kSources[static_cast<std::size_t>(version.origin)];
-    parts::addUnlessZero(object, "index", version.entryIndex);
-    std::string out = object.dump(-1, ' ', false, parts::Json::error_handler_t::replace);
-    if (arguments.decode && !version.value.empty()) out.insert(out.size() - 1, decodedJsonMembers(version.value));
-    return out;
-}
-
 std::string pairText(const KeyVersion& version, const Arguments& arguments) {
     return (arguments.valuesOnly ? "" : printedBytes(version.key, arguments) + "\n") +
            printedValue(version, arguments) + "\n";
 }
 
-std::string historyText(const KeyVersion& version, const Arguments& arguments) {
-    std::string out = "revision " + std::to_string(version.modRevision);
-    out += version.version == 0 ? ", deleted" : ", version " + std::to_string(version.version);
+std::string historyHeading(const KeyVersion& version) {
+    std::string out = version.version == 0  ? ", deleted"
+                      : version.version > 0 ? ", version " + std::to_string(version.version)
+                                            : "";
     if (version.lease != 0) out += ", lease " + base::hexId(static_cast<std::uint64_t>(version.lease));
+    return out;
+}
+
+std::string historyText(const KeyVersion& version, const Arguments& arguments) {
+    std::string out = "revision " + std::to_string(version.modRevision) + historyHeading(version);
     if (version.origin != ChangeOrigin::database)
         out += " (only in the WAL at index " + std::to_string(version.entryIndex) +
                (version.origin == ChangeOrigin::walCommitted ? ", committed)" : ", no commit recorded)");
     return out + "\n" + (version.version == 0 ? "" : printedValue(version, arguments) + "\n");
 }
 
-base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const Arguments& arguments) {
-    auto store = inspect::OfflineStore::load(arguments.path, arguments.source, ProgressLine().callback());
-    if (!store) return store;
-    for (const base::Text& warning : (*store)->info().warnings) printNote("Warning: " + warning.english());
-    if ((*store)->info().incomplete && arguments.source == inspect::OfflineOptions())
-        printNote("Note: `raftariumctl postmortem` may find --database, --with and --repair flags that recover more");
-    return store;
+std::string recoveredText(const KeyVersion& version, const inspect::StoreHistory& history,
+                          const inspect::HistoryVersion& known, const Arguments& arguments) {
+    std::string out = inspect::provenanceOf(history, known).english() + historyHeading(version);
+    out.front() = 'r';
+    if (const auto cause = inspect::causeOf(history, known)) out += " (" + cause->english() + ")";
+    if (!history.user(known).empty()) out += ", user " + base::byteText(history.user(known));
+    if (!known.exact()) out += " [uncertain]";
+    return out +
+           (known.hasValue() ? "\n" + printedValue(version, arguments)
+            : known.deleted  ? ""
+                             : ", value unknown") +
+           "\n";
 }
 
-// Prints versions page by page, so that memory use does not grow with the output.
+// Prints versions as they come, so that memory use does not grow with the output.
 class VersionPrinter {
 public:
-    using TextFormat = std::string (*)(const KeyVersion&, const Arguments&);
-    VersionPrinter(const Arguments& arguments, const inspect::OfflineInfo& info, TextFormat textFormat)
-        : m_arguments(arguments), m_textFormat(textFormat) {
+    VersionPrinter(const Arguments& arguments, const inspect::OfflineInfo& info, bool asHistory)
+        : m_arguments(arguments), m_asHistory(asHistory) {
         parts::Json header = parts::headerFields({info.clusterId, info.memberId, 0, info.revision});
         header["database_revision"] = info.databaseRevision;
         header["commit_revision"] = info.commitRevision;
@@ -121,30 +63,123 @@ public:
     }
 
     base::Status add(const inspect::KeyPage& page) {
-        for (const KeyVersion& version : page.versions) {
-            m_pending += m_arguments.json ? (count > 0 ? "," : "") + versionJson(version, m_arguments)
-                                          : m_textFormat(version, m_arguments);
-            ++count;
-            if (!m_arguments.decode && !m_arguments.json && !m_suggestedDecode &&
-                version.value.starts_with(std::string_view("k8s\0", 4))) {
-                printNote("Note: add --decode to print Kubernetes objects as YAML");
-                m_suggestedDecode = true;
-            }
-            if (version.origin != ChangeOrigin::database) ++walOnly;
-            if (version.origin == ChangeOrigin::walBeyondCommit) ++beyondCommit;
+        for (const KeyVersion& version : page.versions)
+            append(version, m_arguments.json ? jsonText(versionFields(version, m_arguments))
+                            : m_asHistory    ? historyText(version, m_arguments)
+                                             : pairText(version, m_arguments));
+        return page.more ? print(std::exchange(m_pending, {})) : finish();
+    }
+
+    // `current` is false if another version may have replaced this one by the revision that was asked for.
+    base::Status add(const inspect::StoreHistory& history, const inspect::HistoryVersion& known, bool current = true) {
+        KeyVersion version = history.describe(known);
+        auto value = m_arguments.keysOnly ? std::string() : history.value(known);
+        if (!value) return value.error();
+        version.value = std::move(*value);
+        if (m_arguments.json) {
+            parts::Json object = versionFields(version, m_arguments);
+            addHistoryFields(object, history, known);
+            if (!current) object["certain"] = false;
+            append(version, jsonText(object));
+        } else {
+            append(version,
+                   m_asHistory ? recoveredText(version, history, known, m_arguments) : pairText(version, m_arguments));
         }
-        if (m_arguments.json && !page.more) m_pending += "],\"count\":" + std::to_string(count) + "}\n";
         return print(std::exchange(m_pending, {}));
+    }
+
+    base::Status finish() {
+        return print(m_pending + (m_arguments.json ? "],\"count\":" + std::to_string(count) + "}\n" : ""));
     }
 
     std::uint64_t count = 0, walOnly = 0, beyondCommit = 0;
 
 private:
+    void append(const KeyVersion& version, std::string text) {
+        if (m_arguments.json) {
+            if (m_arguments.decode && !version.value.empty())
+                text.insert(text.size() - 1, decodedJsonMembers(version.value));
+            if (count > 0) m_pending += ',';
+        } else if (m_arguments.decode) {
+            // Without a separator, kubectl would merge the objects.
+            const inspect::ValueFormat format = inspect::identifyValue(version.value).format;
+            const bool isYaml = format != inspect::ValueFormat::text && format != inspect::ValueFormat::binary;
+            if ((std::exchange(m_afterYaml, isYaml) || isYaml) && count > 0 && !m_asHistory) m_pending += "---\n";
+        } else if (version.value.starts_with(std::string_view("k8s\0", 4)) && !std::exchange(m_suggestedDecode, true)) {
+            printNote("Note: add --decode to print Kubernetes objects as YAML");
+        }
+        m_pending += text;
+        ++count;
+        if (version.origin != ChangeOrigin::database && version.origin != ChangeOrigin::backup) ++walOnly;
+        if (version.origin == ChangeOrigin::walBeyondCommit) ++beyondCommit;
+    }
+
     const Arguments& m_arguments;
-    TextFormat m_textFormat;
+    bool m_asHistory, m_suggestedDecode = false, m_afterYaml = false;
     std::string m_pending;
-    bool m_suggestedDecode = false;
 };
+
+void suggestWal(const inspect::OfflineInfo& info) {
+    if (info.compactRevision > 0 && !info.walDirectory.empty())
+        printNote("Note: the WAL may still have compacted versions; add --from-wal to include them");
+}
+
+base::Status getFromWal(const Arguments& arguments) {
+    const auto loaded = loadHistory(arguments);
+    if (!loaded) return loaded.error();
+    const inspect::StoreHistory& history = *loaded->history;
+    const std::int64_t revision = arguments.revision > 0 ? arguments.revision : history.info().revision;
+    if (auto known = history.checkRevision(revision); !known) return known;
+    const inspect::HistoryInfo& coverage = history.info();
+    const bool stored = revision >= coverage.compactRevision ||
+                        (revision >= coverage.backupFrom && revision <= coverage.backupRevision);
+    const auto gaps = stored ? std::vector<base::Text>()
+                             : inspect::whyIncomplete(history, arguments.key, revision, coverage.compactRevision);
+    const auto keys = history.find(arguments.key, arguments.prefix);
+    std::size_t unknown = 0;
+    for (auto id = keys.begin; id < keys.end; ++id) {
+        constexpr std::size_t kNamedKeys = 20;
+        const auto state = history.stateAt(id, revision);
+        if (!state.certain && ++unknown <= kNamedKeys)
+            printNote("Warning: the value of " + base::byteText(history.key(id)) + " at revision " +
+                      std::to_string(revision) +
+                      (state.put && state.put->hasValue()
+                           ? " is uncertain. Printed instead: " + inspect::provenanceOf(history, *state.put).english()
+                           : " is unknown"));
+    }
+    if (unknown > 1) printNote("Warning: keys with an uncertain or unknown value: " + std::to_string(unknown));
+    const bool mayLackKeys = !gaps.empty() && (arguments.prefix || keys.begin == keys.end);
+    for (std::size_t i = 0; mayLackKeys && i < gaps.size(); ++i) printNote("Warning: " + gaps[i].english());
+
+    inspect::OfflineInfo info = loaded->store->info();
+    info.incomplete = info.incomplete || unknown > 0 || mayLackKeys;
+    VersionPrinter printer(arguments, info, false);
+    for (auto id = keys.begin; id < keys.end; ++id)
+        if (const auto state = history.stateAt(id, revision); state.put && state.put->hasValue())
+            if (auto printed = printer.add(history, *state.put, state.certain); !printed) return printed;
+    if (printer.walOnly > 0 && !arguments.json)
+        printNote("Note: values found only in the WAL: " + std::to_string(printer.walOnly));
+    if (printer.count == 0 && keys.begin < keys.end)
+        printNote("Note: there are versions at other revisions; `db history --from-wal` and `db changes` list them");
+    return printer.finish();
+}
+
+base::Status historyFromWal(const Arguments& arguments) {
+    const auto loaded = loadHistory(arguments);
+    if (!loaded) return loaded.error();
+    const inspect::StoreHistory& history = *loaded->history;
+    VersionPrinter printer(arguments, loaded->store->info(), true);
+    const auto versions = history.versions(history.find(arguments.key, false));
+    for (std::size_t i = versions.size(); i-- > 0;)
+        if (auto printed = printer.add(history, versions[i]); !printed) return printed;
+    if (versions.size() == 0) printNote("Note: no versions of " + base::byteText(arguments.key) + " were found");
+    if (!history.info().usesWal)
+        printNote("Note: " + arguments.path + " has no WAL; name the data directory to use one");
+    if (history.info().completeFrom > 1)
+        printNote("Note: versions before revision " + std::to_string(history.info().completeFrom) + " may be missing" +
+                  (arguments.source.backup.empty() ? "; add an older backup with --base" : ""));
+    return printer.finish();
+}
 
 // Tells an operator who reads a deleted key where its last value is.
 void noteDeletion(const inspect::OfflineStore& store, const Arguments& arguments) {
@@ -158,11 +193,13 @@ void noteDeletion(const inspect::OfflineStore& store, const Arguments& arguments
 
 base::Status runGet(const Arguments& arguments) {
     if (arguments.key.empty() && !arguments.prefix) return usage("the key is empty; add --prefix to read all keys");
+    if (arguments.fromWal) return getFromWal(arguments);
     const auto store = loadStore(arguments);
     if (!store) return store.error();
     inspect::RangeQuery query{.key = arguments.key, .revision = arguments.revision, .keysOnly = arguments.keysOnly};
     if (arguments.prefix) query.rangeEnd = client::prefixEnd(arguments.key);
-    VersionPrinter printer(arguments, (*store)->info(), pairText);
+    VersionPrinter printer(arguments, (*store)->info(), false);
+    if (arguments.revision > 0 && arguments.revision < (*store)->info().compactRevision) suggestWal((*store)->info());
     for (bool more = true; more;) {
         const auto page = (*store)->range(query);
         if (!page) return page.error();
@@ -180,10 +217,11 @@ base::Status runGet(const Arguments& arguments) {
 
 base::Status runHistory(const Arguments& arguments) {
     if (arguments.key.empty()) return usage("the key is empty");
+    if (arguments.fromWal) return historyFromWal(arguments);
     const auto store = loadStore(arguments);
     if (!store) return store.error();
     const inspect::OfflineInfo info = (*store)->info();
-    VersionPrinter printer(arguments, info, historyText);
+    VersionPrinter printer(arguments, info, true);
     std::int64_t before = 0;
     for (bool more = true; more;) {
         const auto page = (*store)->history(arguments.key, before);
@@ -192,6 +230,7 @@ base::Status runHistory(const Arguments& arguments) {
         more = page->more;
         if (more) before = page->versions.back().modRevision;
     }
+    suggestWal(info);
     if (arguments.json) return {};
     if (printer.count == 0 && !info.incomplete)
         printNote("Note: the store has no versions of " + base::byteText(arguments.key) +
@@ -202,50 +241,28 @@ base::Status runHistory(const Arguments& arguments) {
 }
 
 base::Status runExport(const Arguments& arguments) {
-    const auto store = loadStore(arguments);
+    if (arguments.revision > 0 && arguments.source.repair)
+        return usage("--repair renumbers revisions, so it cannot be used with --rev");
+    const auto store = loadStore(arguments, arguments.revision);
     if (!store) return store.error();
     const inspect::OfflineInfo info = (*store)->info();
     if (info.incomplete && !arguments.source.repair && arguments.source.database != inspect::DatabaseMode::readable)
         return base::Error{base::Errc::corruption,
                            "the snapshot would be incomplete; run `raftariumctl postmortem` on all members to find a "
                            "better source, or add --database readable to accept the loss"};
-    if (auto written = (*store)->writeSnapshot(arguments.output); !written) return written;
+    const std::int64_t revision = arguments.revision > 0 ? arguments.revision : info.revision;
+    if (revision < info.compactRevision)
+        printNote(
+            "Note: a snapshot needs every key, so name a backup from before that revision with --base; `db changes "
+            "--export` recovers single keys without one");
+    if (auto written = (*store)->writeSnapshot(arguments.output, revision == info.revision ? 0 : revision); !written)
+        return written;
+    if (revision < info.revision)
+        printNote("Note: users and roles are as of revision " + std::to_string(info.revision) +
+                  ", and leases that were revoked in between get a TTL of one hour");
     if (arguments.json)
-        return print(
-            parts::line({{"path", arguments.output}, {"revision", info.revision}, {"index", info.replayedIndex}}));
-    return print("Snapshot saved at " + arguments.output + " (revision " + std::to_string(info.revision) + ")\n");
-}
-
-CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& name, const char* description,
-                     const std::shared_ptr<Arguments>& arguments, base::Status (*run)(const Arguments&)) {
-    CLI::App* command = database.add_subcommand(name, description);
-    command->add_option("path", arguments->path, "Data directory, database file or snapshot file")->required();
-    const std::vector<std::string> modes(inspect::kDatabaseModeNames.begin(), inspect::kDatabaseModeNames.end());
-    const auto setMode = [arguments, modes](const std::string& mode) {
-        arguments->source.database = static_cast<inspect::DatabaseMode>(std::ranges::find(modes, mode) - modes.begin());
-    };
-    command
-        ->add_option_function<std::string>("--database", setMode,
-                                           "Part of the database to use: its current or previous commit, none (only "
-                                           "the WAL), or its readable pages (default: the first that works)")
-        ->check(CLI::IsMember(modes));
-    command->add_option("--base", arguments->source.backup,
-                        "Older backup to replay the WAL on, instead of the database");
-    command
-        ->add_option(
-            "--with", arguments->source.peers,
-            "Another member's data directory, or a backup, that supplies missing entries and rows (repeatable)")
-        ->allow_extra_args(false);
-    command->add_flag("--repair", arguments->source.repair,
-                      "Set each key to its last write in the WAL, even if the WAL cannot be replayed that far");
-    commands.onRun(command, [&commands, name, arguments, run]() -> base::Status {
-        const auto json = commands.wantsJson("db " + name);
-        if (!json) return json.error();
-        arguments->json = *json;
-        arguments->hex = commands.global().hex;
-        return run(*arguments);
-    });
-    return command;
+        return print(parts::line({{"path", arguments.output}, {"revision", revision}, {"index", info.replayedIndex}}));
+    return print("Snapshot saved at " + arguments.output + " (revision " + std::to_string(revision) + ")\n");
 }
 
 }  // namespace
@@ -253,14 +270,15 @@ CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& 
 
 void addOfflineStoreCommands(Commands& commands, CLI::App& database) {
     constexpr const char* kDecodeHelp = "Decode Kubernetes objects, JSON and protobuf values, and print them as YAML";
+    constexpr const char* kFromWalHelp = "Include compacted versions that the WAL or the --base backup still has";
     const auto arguments = std::make_shared<db::Arguments>();
     auto* get = db::addCommand(commands, database, "get",
                                "Prints keys from a store's files, including writes that only the WAL has", arguments,
                                db::runGet);
     commands.needs(get, "db get needs a data directory or snapshot file, and a key");
     get->add_option("key", arguments->key, "Key to read")->required();
-    get->add_option("--rev", arguments->revision, "Revision to read (default: the latest)")
-        ->check(CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()));
+    db::addRevisionOption(*get, "--rev", arguments->revision, "Revision to read (default: the latest)");
+    get->add_flag("--from-wal", arguments->fromWal, kFromWalHelp);
     get->add_flag("--prefix", arguments->prefix, "Read all keys that start with the given key");
     auto* keysOnly = get->add_flag("--keys-only", arguments->keysOnly, "Print only the keys");
     get->add_flag("--print-value-only", arguments->valuesOnly, "Print only the values")->excludes(keysOnly);
@@ -271,6 +289,7 @@ void addOfflineStoreCommands(Commands& commands, CLI::App& database) {
                                    db::runHistory);
     commands.needs(history, "db history needs a data directory or snapshot file, and a key");
     history->add_option("key", arguments->key, "Key whose versions are printed")->required();
+    history->add_flag("--from-wal", arguments->fromWal, kFromWalHelp);
     history->add_flag("--decode", arguments->decode, kDecodeHelp);
 
     auto* exporter = db::addCommand(commands, database, "export",
@@ -279,6 +298,10 @@ void addOfflineStoreCommands(Commands& commands, CLI::App& database) {
     commands.needs(exporter,
                    "db export needs a data directory or database file, and the name of the new snapshot file");
     exporter->add_option("file", arguments->output, "Snapshot file to create")->required();
+    db::addRevisionOption(*exporter, "--rev", arguments->revision, "Revision to save (default: the latest)");
+
+    db::addUsageCommand(commands, database);
+    db::addChangesCommand(commands, database);
 }
 
 }  // namespace raftarium::tools

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// KeyExporter writes keys as JSON lines that `raftariumctl import` reads, or as YAML for `kubectl apply`.
+#pragma once
+
+#include "cluster/inspect/history/change_set.h"
+#include "cluster/inspect/values/kubernetes_manifest.h"
+
+namespace raftarium::keys {
+
+class KeyExporter {
+public:
+    enum class Format : std::uint8_t { json, yaml, yamlWithOwned };
+    using Sink = std::function<base::Status(const std::string&)>;
+
+    KeyExporter(Format format, Sink sink)
+        : m_format(format), m_sink(std::move(sink)), m_manifest(format == Format::yamlWithOwned) {}
+
+    base::Status add(std::string_view key, std::string_view value, std::int64_t lease);
+    base::Status add(const inspect::ChangeSet& set, const inspect::KeyChange& change);  // its recovered value
+    base::Status finish() const { return m_manifest.write(m_sink); }
+
+    std::size_t count() const { return m_count; }  // without the skipped keys
+    std::vector<base::Text> notes() const;
+
+private:
+    Format m_format;
+    Sink m_sink;
+    inspect::KubernetesManifest m_manifest;
+    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0;
+};
+
+}  // namespace raftarium::keys

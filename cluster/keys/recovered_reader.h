@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RecoveredReader adds the versions that outlived a compaction to another reader's histories and deletions. Ranges stay
+// as etcd would answer them.
+#pragma once
+
+#include "cluster/inspect/history/store_history.h"
+#include "cluster/keys/key_reader.h"
+
+namespace raftarium::keys {
+
+class RecoveredReader : public KeyReader {
+public:
+    RecoveredReader(const KeyReader& store, const inspect::StoreHistory& history)
+        : m_store(store), m_history(history) {}
+
+    // Goes back to the first version whose outcome, revision or value is unknown.
+    base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast* known,
+                                        std::int64_t scanFrom) const override;
+    base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
+                                    std::int64_t compactRevision) const override;
+    // A deletion has revision 0 if its revision is unknown.
+    base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;
+
+    base::Result<client::RangeResult> range(const std::string& key,
+                                            const client::RangeOptions& options) const override {
+        return m_store.range(key, options);
+    }
+    std::int64_t compactRevision() const override { return m_store.compactRevision(); }
+    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override {
+        return m_store.leaseTtlSeconds(lease);
+    }
+    std::string keyPrefix() const override { return m_store.keyPrefix(); }
+    base::Result<KeyPage> page(const KeyPageQuery& query) const override { return m_store.page(query); }
+    std::vector<LaterChange> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const override {
+        return m_store.changedSince(items, revision);
+    }
+    std::string keyChangedAt(std::int64_t revision) const override { return m_store.keyChangedAt(revision); }
+
+    // Returns for each version of a key whether history() adds it.
+    static std::vector<bool> listed(const inspect::StoreHistory::Versions& versions);
+
+private:
+    const KeyReader& m_store;
+    const inspect::StoreHistory& m_history;
+};
+
+}  // namespace raftarium::keys

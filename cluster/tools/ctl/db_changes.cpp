@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file implements "raftariumctl db changes".
+#include "cluster/base/byte_text.h"
+#include "cluster/inspect/offline/backup_file.h"
+#include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/values/change_summary.h"
+#include "cluster/keys/key_exporter.h"
+#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/tools/ctl/db_command.h"
+#include "cluster/tools/ctl/progress_line.h"
+
+#include <algorithm>
+
+namespace raftarium::tools::db {
+
+namespace {
+
+using inspect::ChangeSet;
+using inspect::KeyChange;
+
+struct ChangesArguments : Arguments {
+    std::string filePrefix, namespaceName;
+    std::int64_t from = -1, to = 0;
+    bool deletedOnly = false, diff = false, includeOwned = false, includeUncertain = false;
+};
+
+constexpr std::array kChangeKinds{"added", "changed", "deleted", "created_and_deleted", "written"};
+
+base::Result<ChangeSet> compareFiles(const ChangesArguments& arguments) {
+    if (arguments.key.empty() || arguments.to != 0)
+        return usage("db changes needs --from REV (0 for the oldest known revision), or two snapshot files");
+    if (!inspect::findMemberFiles(arguments.key))
+        return usage(arguments.key +
+                     " is not a snapshot file or data directory; if it is a prefix, add --from REV (0 for the oldest "
+                     "known revision)");
+    Arguments second;
+    second.path = arguments.key;
+    const auto older = loadHistory(arguments);
+    if (!older) return older.error();
+    const auto newer = loadHistory(second);
+    if (!newer) return newer.error();
+    if (older->history->info().revision > newer->history->info().revision)
+        printNote("Warning: the first file has the higher revision; the older file should come first");
+    return ChangeSet::ofStores(older->history, newer->history, arguments.filePrefix, ProgressLine().callback());
+}
+
+base::Result<ChangeSet> compareRevisions(ChangesArguments arguments) {
+    if (!arguments.filePrefix.empty() || inspect::BackupFile::isRecognized(arguments.key))
+        return usage("--from compares revisions of one store; to compare two files, leave it out");
+    arguments.fromWal = true;
+    const auto loaded = loadHistory(arguments);
+    if (!loaded) return loaded.error();
+    const inspect::HistoryInfo& info = loaded->history->info();
+    if (arguments.from > 0 && arguments.from < info.oldestRevision)
+        printNote("Note: use --from " + std::to_string(info.oldestRevision) + ", or add an older backup with --base");
+    return ChangeSet::between(loaded->history, arguments.key, arguments.from > 0 ? arguments.from : info.oldestRevision,
+                              arguments.to > 0 ? arguments.to : info.revision);
+}
+
+std::vector<std::string> diffOf(const inspect::ChangeDetails& details) {
+    return inspect::diffLines(details.before ? &*details.before : nullptr, details.after ? &*details.after : nullptr);
+}
+
+std::string changeJson(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
+                       const ChangesArguments& arguments) {
+    const auto side = [&](const inspect::StoreHistory& history, const inspect::HistoryVersion& known,
+                          const std::string& value) {
+        inspect::KeyVersion version = history.describe(known);
+        version.value = value;
+        parts::Json fields = versionFields(version, arguments);
+        fields.erase("key");
+        addHistoryFields(fields, history, known);
+        return fields;
+    };
+    parts::Json object{{"key", printedBytes(std::string(change.key), arguments)},
+                       {"key_text", base::byteText(change.key)},
+                       {"change", kChangeKinds[static_cast<std::size_t>(change.kind)]},
+                       {"certain", !change.uncertain},
+                       {"summary", details.summary.english()}};
+    parts::addUnlessZero(object, "writes", change.writes);
+    parts::addUnlessZero(object, "namespace", inspect::KubernetesKey::parse(change.key).namespaceName);
+    parts::addUnlessZero(object, "field_manager", details.manager.name);
+    parts::addUnlessZero(object, "time", details.manager.time);
+    if (details.before)
+        object[change.recoveredIsAtA ? "before" : "last_known"] = side(*set.older, *change.recovered, *details.before);
+    if (const auto* after = change.after ? change.after : change.last; after && after->deleted == change.isDeletion())
+        object["after"] = side(*set.newer, *after, details.after.value_or(""));
+    if (arguments.diff) object["diff"] = diffOf(details);
+    return jsonText(object);
+}
+
+std::string changeText(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
+                       const ChangesArguments& arguments) {
+    std::string text = std::string{"+~--~"[static_cast<std::size_t>(change.kind)], ' '} + base::byteText(change.key) +
+                       "\n    " + base::byteText(details.summary.english());
+    if (details.cause) text += " (" + details.cause->english() + ")";
+    if (change.last) text += "\n    " + inspect::provenanceOf(*set.newer, *change.last).english();
+    if (!details.user.empty()) text += "; etcd user " + base::byteText(details.user);
+    if (!details.manager.name.empty()) text += "; field manager " + base::byteText(details.manager.name);
+    if (!details.manager.time.empty())
+        text += (change.isDeletion() ? "; requested at " : " at ") + base::byteText(details.manager.time);
+    if (arguments.diff)
+        for (const std::string& line : diffOf(details)) text += "\n      " + line;
+    return text + "\n";
+}
+
+base::Status printChanges(const ChangeSet& set, const ChangesArguments& arguments) {
+    constexpr std::size_t kFlushBytes = 64 << 10;
+    parts::Json head{{"from", set.from},
+                     {"to", set.to},
+                     {"oldest_revision", set.older->info().oldestRevision},
+                     {"compact_revision", set.newer->info().compactRevision},
+                     {"incomplete", !set.notes.empty()}};
+    std::string counts;
+    for (std::size_t kind = 0; kind < kChangeKinds.size(); ++kind) {
+        const auto count = std::ranges::count(set.changes, static_cast<KeyChange::Kind>(kind), &KeyChange::kind);
+        head["counts"][kChangeKinds[kind]] = count;
+        if (count > 0) counts += (counts.empty() ? "" : ", ") + std::to_string(count) + " " + kChangeKinds[kind];
+    }
+    std::ranges::replace(counts, '_', ' ');
+    if (const auto uncertain = std::ranges::count_if(set.changes, &KeyChange::uncertain))
+        counts += " (" + std::to_string(uncertain) + " uncertain)";
+    std::string out = arguments.json ? head.dump()
+                                     : "From revision " + std::to_string(set.from) + " to " + std::to_string(set.to) +
+                                           ": " + (counts.empty() ? "no matching changes found" : counts) + "\n";
+    if (arguments.json) out.replace(out.size() - 1, 1, ",\"changes\":[");
+    for (const KeyChange& change : set.changes) {
+        const auto details = set.details(change);
+        if (!details) return details.error();
+        if (arguments.json && &change != &set.changes.front()) out += ',';
+        out += (arguments.json ? changeJson : changeText)(set, change, *details, arguments);
+        if (auto printed = out.size() < kFlushBytes ? base::Status() : print(std::exchange(out, {})); !printed)
+            return printed;
+    }
+    return print(out + (arguments.json ? "]}\n" : ""));
+}
+
+base::Status exportChanges(const ChangeSet& set, const ChangesArguments& arguments, keys::KeyExporter::Format format) {
+    base::FileSystem& fs = storage::posixFileSystem();
+    const auto file = fs.open(arguments.output, base::OpenMode::createNew);
+    if (!file) return file.error();
+    std::uint64_t offset = 0, uncertain = 0;
+    keys::KeyExporter exporter(format, [&](const std::string& text) {
+        return (*file)->writeAt(std::exchange(offset, offset + text.size()), text);
+    });
+    base::Status status;
+    for (const KeyChange& change : set.changes) {
+        if (change.recovered && !change.isProven() && !arguments.includeUncertain)
+            ++uncertain;
+        else if (status)
+            status = exporter.add(set, change);
+    }
+    if (status) status = exporter.finish();
+    if (status) status = (*file)->sync();
+    for (const base::Text& note : exporter.notes()) printNote("Note: " + note.english());
+    if (uncertain > 0)
+        printNote("Note: keys skipped because their outcome is uncertain: " + std::to_string(uncertain) +
+                  "; add --include-uncertain to export them");
+    if (status && exporter.count() == 0)
+        status = base::Error{base::Errc::notFound,
+                             "there is nothing to export, so " + arguments.output + " was not written"};
+    if (!status) {
+        (void)fs.remove(arguments.output);
+        return status;
+    }
+    return print(arguments.json ? parts::line({{"path", arguments.output},
+                                               {"keys", exporter.count()},
+                                               {"skipped", set.changes.size() - exporter.count()}})
+                                : "Exported " + std::to_string(exporter.count()) + " of " +
+                                      std::to_string(set.changes.size()) + " keys to " + arguments.output + "\n");
+}
+
+base::Status runChanges(const ChangesArguments& arguments) {
+    using enum keys::KeyExporter::Format;
+    const std::string type = CLI::detail::to_lower(arguments.output.substr(arguments.output.rfind('.') + 1));
+    const bool asYaml = type == "yaml" || type == "yml";
+    if (!arguments.output.empty() && !asYaml && type != "json" && type != "jsonl")
+        return usage("--export needs a file name that ends in .yaml or .json");
+    if (storage::posixFileSystem().exists(arguments.output))
+        return base::Error{base::Errc::exists, arguments.output + " already exists; specify the name of a new file"};
+    auto set = arguments.from < 0 ? compareFiles(arguments) : compareRevisions(arguments);
+    if (!set) return set.error();
+    for (const base::Text& note : set->notes) printNote("Warning: " + note.english());
+    std::erase_if(set->changes, [&](const KeyChange& change) {
+        return (arguments.deletedOnly && !change.isDeletion()) ||
+               (!arguments.namespaceName.empty() &&
+                inspect::KubernetesKey::parse(change.key).namespaceName != arguments.namespaceName);
+    });
+    if (arguments.output.empty()) return printChanges(*set, arguments);
+    return exportChanges(*set, arguments, !asYaml ? json : arguments.includeOwned ? yamlWithOwned : yaml);
+}
+
+}  // namespace
+
+void addChangesCommand(Commands& commands, CLI::App& database) {
+    const auto arguments = std::make_shared<ChangesArguments>();
+    auto* command = addCommand(commands, database, "changes",
+                               "Lists or exports the keys that changed between two revisions or two snapshot files",
+                               arguments, [arguments](const Arguments&) { return runChanges(*arguments); });
+    commands.needs(command, "db changes needs a data directory or snapshot file and --from REV, or two snapshot files");
+    command->add_option("prefix-or-file", arguments->key, "With --from, a key prefix; otherwise the newer file");
+    command->add_option("prefix", arguments->filePrefix, "Key prefix, if two files are compared");
+    addRevisionOption(*command, "--from", arguments->from,
+                      "List the changes after this revision; 0 for the oldest known revision");
+    addRevisionOption(*command, "--to", arguments->to, "Last revision to include (default: the latest)");
+    command->add_option("-n,--namespace", arguments->namespaceName,
+                        "List only this Kubernetes namespace and its objects");
+    command->add_flag("--deleted", arguments->deletedOnly, "List only deleted keys");
+    command->add_flag("--diff", arguments->diff, "Print how each value changed");
+    auto* output = command->add_option(
+        "--export", arguments->output,
+        "Save the keys' earlier values in a .yaml file for kubectl apply, or a .json file for import");
+    command
+        ->add_flag("--include-owned", arguments->includeOwned, "Also export objects that a controller would recreate")
+        ->needs(output);
+    command
+        ->add_flag("--include-uncertain", arguments->includeUncertain,
+                   "Also export values whose write may have had no effect")
+        ->needs(output);
+}
+
+}  // namespace raftarium::tools::db
