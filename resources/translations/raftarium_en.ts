@@ -22,6 +22,26 @@
     </message>
 </context>
 <context>
+    <name>ChangeActions</name>
+    <message numerus="yes">
+        <source>Export %Ln keys</source>
+        <translation>
+            <numerusform>Export %Ln key</numerusform>
+            <numerusform>Export %Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ChangesPane</name>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>%Ln selected</numerusform>
+            <numerusform>%Ln selected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ChaosGroup</name>
     <message numerus="yes">
         <source>%n nodes affected</source>
@@ -647,6 +667,23 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::ChangeRecovery</name>
+    <message numerus="yes">
+        <source>Exported %1 of %Ln keys</source>
+        <translation>
+            <numerusform>Exported %1 of %Ln key</numerusform>
+            <numerusform>Exported %1 of %Ln keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln keys</source>
+        <translation>
+            <numerusform>Restored %Ln key</numerusform>
+            <numerusform>Restored %Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::ClusterOpener</name>
     <message numerus="yes">
         <source>%n node(s)</source>
@@ -799,6 +836,30 @@
         <translation>
             <numerusform>%n effect</numerusform>
             <numerusform>%n effects</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::StoreOverview</name>
+    <message numerus="yes">
+        <source>%Ln keys</source>
+        <translation>
+            <numerusform>%Ln key</numerusform>
+            <numerusform>%Ln keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes since the compaction at revision %1</source>
+        <translation>
+            <numerusform>%Ln write since the compaction at revision %1</numerusform>
+            <numerusform>%Ln writes since the compaction at revision %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes</source>
+        <translation>
+            <numerusform>%Ln write</numerusform>
+            <numerusform>%Ln writes</numerusform>
         </translation>
     </message>
 </context>

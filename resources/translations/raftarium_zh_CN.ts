@@ -670,38 +670,116 @@
     </message>
 </context>
 <context>
-    <name>ChangeSummary</name>
+    <name>ChangeActions</name>
     <message>
-        <source>%1 added</source>
-        <translation>新增 %1</translation>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
     <message>
-        <source>%1 removed</source>
-        <translation>移除 %1</translation>
+        <source>Select the keys first.</source>
+        <translation>请先选择键。</translation>
     </message>
     <message>
-        <source>%1 changed</source>
-        <translation>%1 已更改</translation>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Export %Ln keys</source>
+        <translation>
+            <numerusform>导出 %Ln&#xa0;个键</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Same fields, different bytes</source>
-        <translation>字段相同，字节不同</translation>
+        <source>Exports each key’s value at revision %1, or else its last known value.</source>
+        <translation>导出每个键在修订版本 %1 时的值；如果没有，则导出最后已知的值。</translation>
     </message>
     <message>
-        <source>%1 (+%2 more)</source>
-        <translation>%1（另有 %2 处）</translation>
+        <source>Restore these keys to revision %1?</source>
+        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的状态？</translation>
     </message>
     <message>
-        <source>Lines: %1 added, %2 removed</source>
-        <translation>新增 %1 行，删除 %2 行</translation>
+        <source>A deleted key that has no value at that revision gets its last known value.</source>
+        <translation>如果已删除的键在该修订版本没有值，则使用最后已知的值。</translation>
     </message>
     <message>
-        <source>Same value</source>
-        <translation>值相同</translation>
+        <source>Each transaction writes up to 100 keys.</source>
+        <translation>每个事务最多写入 100 个键。</translation>
     </message>
     <message>
-        <source>Value changed</source>
-        <translation>值已更改</translation>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>This bypasses the Kubernetes API server. It is safer to export YAML and apply it.</source>
+        <translation>这会绕过 Kubernetes API 服务器。更安全的做法是导出 YAML 再应用。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>ChangeRange</name>
+    <message>
+        <source>Close backup</source>
+        <translation>关闭备份</translation>
+    </message>
+    <message>
+        <source>Add older backup…</source>
+        <translation>添加更早的备份…</translation>
+    </message>
+    <message>
+        <source>Compare with a backup…</source>
+        <translation>与备份比较…</translation>
+    </message>
+    <message>
+        <source>Choose an older snapshot</source>
+        <translation>选择更早的快照</translation>
+    </message>
+</context>
+<context>
+    <name>ChangesPane</name>
+    <message>
+        <source>Show all known changes</source>
+        <translation>显示所有已知变更</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>全选</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>已选 %Ln&#xa0;个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show all prefixes</source>
+        <translation>显示所有前缀</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>变更</translation>
+    </message>
+    <message>
+        <source>No matching changes were found</source>
+        <translation>未找到匹配的变更</translation>
+    </message>
+    <message>
+        <source>No keys changed between A and B</source>
+        <translation>A 和 B 之间没有键发生变化</translation>
+    </message>
+    <message>
+        <source>Hidden leases and events: %L1</source>
+        <translation>已隐藏的租约和事件：%L1</translation>
     </message>
 </context>
 <context>
@@ -1036,14 +1114,6 @@
             <numerusform>导出 %Ln&#xa0;个键</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>文件</translation>
-    </message>
     <message numerus="yes">
         <source>Copy %Ln keys to another cluster</source>
         <translation>
@@ -1071,14 +1141,6 @@
         <translation>恢复</translation>
     </message>
     <message>
-        <source>Exports the keys as of revision %1, as JSON with one key per line.</source>
-        <translation>按修订版本&#xa0;%1&#xa0;时的状态导出。每行一个键，格式为 JSON。</translation>
-    </message>
-    <message>
-        <source>Exports the keys as JSON, one key per line.</source>
-        <translation>每行一个键，格式为 JSON。</translation>
-    </message>
-    <message>
         <source>The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.</source>
         <translation>这些键会被原子地删除，前提是它们在修订版本 %1 之后都没有变更。存储压缩之前，仍可查看它们的历史。</translation>
     </message>
@@ -1089,6 +1151,10 @@
     <message>
         <source>No other cluster is running. Start another cluster and try again.</source>
         <translation>没有其他正在运行的集群。请再启动一个集群后重试。</translation>
+    </message>
+    <message>
+        <source>Exports the keys as of revision %1.</source>
+        <translation>导出修订版本 %1 时的键。</translation>
     </message>
 </context>
 <context>
@@ -2307,6 +2373,10 @@
     <message>
         <source>Record bytes in hex</source>
         <translation>记录的字节（十六进制）</translation>
+    </message>
+    <message>
+        <source>Decoded value as YAML</source>
+        <translation>解码后的值（YAML）</translation>
     </message>
 </context>
 <context>
@@ -3699,6 +3769,18 @@
         <source>The file contains key names and value sizes, but not the values themselves.</source>
         <translation>文件包含键名和值的大小，但不含值本身。</translation>
     </message>
+    <message>
+        <source>JSON for import</source>
+        <translation>JSON（用于导入）</translation>
+    </message>
+    <message>
+        <source>YAML for kubectl apply</source>
+        <translation>YAML（用于 kubectl apply）</translation>
+    </message>
+    <message>
+        <source>Include objects that a controller owns</source>
+        <translation>包含归控制器所有的对象</translation>
+    </message>
 </context>
 <context>
     <name>ExportProgress</name>
@@ -4364,10 +4446,6 @@
 </context>
 <context>
     <name>FilterBar</name>
-    <message>
-        <source>Filter: text, key:, type:, term:, index:, -exclude</source>
-        <translation>筛选：文本、key:、type:、term:、index:、-排除</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln matches</source>
         <translation>
@@ -4405,6 +4483,10 @@
     <message>
         <source>Entry index</source>
         <translation>条目索引</translation>
+    </message>
+    <message>
+        <source>Filter: text, key:, type:, user:, rev:, term:, index:, -exclude</source>
+        <translation>筛选：文本、key:、type:、user:、rev:、term:、index:、-排除</translation>
     </message>
 </context>
 <context>
@@ -4834,6 +4916,319 @@
     </message>
 </context>
 <context>
+    <name>History</name>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Created and deleted</source>
+        <translation>创建后又被删除</translation>
+    </message>
+    <message>
+        <source>Deleted; its value is older than the known history</source>
+        <translation>已删除；其值早于已知的历史</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Deleted; has its last known value</source>
+        <translation>已删除；有最后已知的值</translation>
+    </message>
+    <message>
+        <source>Written; its earlier value is unknown</source>
+        <translation>已写入；之前的值未知</translation>
+    </message>
+    <message>
+        <source>Since its last known value: {0}</source>
+        <translation>相对于最后已知的值：{0}</translation>
+    </message>
+    <message>
+        <source>Not all versions have been read, so changes may be missing.</source>
+        <translation>尚未读取全部版本，因此可能缺少一些变更。</translation>
+    </message>
+    <message>
+        <source>Changes between revisions {0} and {1} may be missing, because no source is known to cover them.</source>
+        <translation>修订版本 {0} 到 {1} 之间的变更可能缺失，因为没有确知覆盖它们的来源。</translation>
+    </message>
+    <message>
+        <source>Range deletions or lease revocations may have deleted keys that are older than the WAL, which only a backup can list. Such entries: {0}, starting at index {1}.</source>
+        <translation>范围删除或租约撤销可能删除了早于 WAL 的键，只有备份才能列出它们。这样的条目有 {0} 个，始于索引 {1}。</translation>
+    </message>
+    <message>
+        <source>revision {0} is later than revision {1}; start with the earlier one</source>
+        <translation>修订版本 {0} 晚于 {1}；请把较早的放在前面</translation>
+    </message>
+    <message>
+        <source>Uncertain: {0}</source>
+        <translation>不确定：{0}</translation>
+    </message>
+    <message>
+        <source>Revision {0}</source>
+        <translation>修订版本 {0}</translation>
+    </message>
+    <message>
+        <source>Revision unknown ({0} to {1})</source>
+        <translation>修订版本未知（{0} 到 {1}）</translation>
+    </message>
+    <message>
+        <source>{0}, in the database</source>
+        <translation>{0}，在数据库中</translation>
+    </message>
+    <message>
+        <source>{0}, inferred because the database no longer has the key</source>
+        <translation>{0}，根据数据库中已没有该键推断</translation>
+    </message>
+    <message>
+        <source>{0}, from the backup</source>
+        <translation>{0}，来自备份</translation>
+    </message>
+    <message>
+        <source>{0}, from the WAL, which records no commit for it</source>
+        <translation>{0}，来自 WAL，但 WAL 未记录其提交</translation>
+    </message>
+    <message>
+        <source>{0}, from the WAL</source>
+        <translation>{0}，来自 WAL</translation>
+    </message>
+    <message>
+        <source>{0}, from WAL entry {1}, which may have had no effect</source>
+        <translation>{0}，来自 WAL 条目 {1}，该条目可能未生效</translation>
+    </message>
+    <message>
+        <source>{0}, recovered from WAL entry {1}</source>
+        <translation>{0}，从 WAL 条目 {1} 恢复</translation>
+    </message>
+    <message>
+        <source>delete request</source>
+        <translation>删除请求</translation>
+    </message>
+    <message>
+        <source>range deletion</source>
+        <translation>范围删除</translation>
+    </message>
+    <message>
+        <source>lease {0} expired or was revoked</source>
+        <translation>租约 {0} 过期或被撤销</translation>
+    </message>
+    <message>
+        <source>cannot use the backup {0}, because {1}</source>
+        <translation>无法使用备份 {0}，因为{1}</translation>
+    </message>
+    <message>
+        <source>it is newer than this store</source>
+        <translation>它比此存储更新</translation>
+    </message>
+    <message>
+        <source>it disagrees with this store about revision {0}</source>
+        <translation>它与此存储在修订版本 {0} 上不一致</translation>
+    </message>
+    <message>
+        <source>The files cannot confirm that the backup comes from this cluster.</source>
+        <translation>这些文件无法确认该备份来自此集群。</translation>
+    </message>
+    <message>
+        <source>revision {0} is older than the known history, which begins at revision {1}</source>
+        <translation>修订版本 {0} 早于已知的历史，已知历史始于修订版本 {1}</translation>
+    </message>
+    <message>
+        <source>One key takes up {0}% of the database.</source>
+        <translation>一个键占了数据库的 {0}%。</translation>
+    </message>
+    <message>
+        <source>Stored versions of {0}: {1}, with an average size of {2}.</source>
+        <translation>{0} 存有 {1} 个版本，平均大小为 {2}。</translation>
+    </message>
+    <message>
+        <source>Compacting and then defragmenting would shrink the database to about {0}.</source>
+        <translation>先压缩再整理碎片，可将数据库缩小到约 {0}。</translation>
+    </message>
+    <message>
+        <source>Defragmenting would shrink the database to about {0}.</source>
+        <translation>整理碎片可将数据库缩小到约 {0}。</translation>
+    </message>
+    <message>
+        <source>Old versions take up {0}, and free pages {1}.</source>
+        <translation>旧版本占 {0}，空闲页占 {1}。</translation>
+    </message>
+    <message>
+        <source>{0} has {1}% of the keys, and takes up {2}% of the database.</source>
+        <translation>{0} 含 {1}% 的键，占数据库的 {2}%。</translation>
+    </message>
+    <message>
+        <source>Its {0} keys and their old versions take up {1}.</source>
+        <translation>其中 {0} 个键及其旧版本共占 {1}。</translation>
+    </message>
+    <message>
+        <source>Not all versions have been read, so the counts and sizes of keys are lower bounds.</source>
+        <translation>尚未读取全部版本，因此键的数量和大小只是下限。</translation>
+    </message>
+    <message>
+        <source>The size includes writes that are not in the database file yet.</source>
+        <translation>此大小包含尚未写入数据库文件的写入。</translation>
+    </message>
+    <message>
+        <source>The WAL does not account for the rows in the database, so the outcome of its older writes is unknown.</source>
+        <translation>WAL 与数据库中的记录对不上，因此较早写入的结果未知。</translation>
+    </message>
+    <message>
+        <source>The WAL has a gap before index {0}, so the outcome of earlier writes is unknown.</source>
+        <translation>WAL 在索引 {0} 之前有缺口，因此更早写入的结果未知。</translation>
+    </message>
+    <message>
+        <source>the WAL has more than {0} operations on keys</source>
+        <translation>WAL 中对键的操作超过 {0} 个</translation>
+    </message>
+    <message>
+        <source>{0} added</source>
+        <translation>新增 {0}</translation>
+    </message>
+    <message>
+        <source>{0} removed</source>
+        <translation>移除 {0}</translation>
+    </message>
+    <message>
+        <source>{0} changed</source>
+        <translation>{0} 已更改</translation>
+    </message>
+    <message>
+        <source>Same fields, different bytes</source>
+        <translation>字段相同，字节不同</translation>
+    </message>
+    <message>
+        <source>{0} (+{1} more)</source>
+        <translation>{0}（另有 {1} 处）</translation>
+    </message>
+    <message>
+        <source>Lines: {0} added, {1} removed</source>
+        <translation>新增 {0} 行，删除 {1} 行</translation>
+    </message>
+    <message>
+        <source>Same value</source>
+        <translation>值相同</translation>
+    </message>
+    <message>
+        <source>Value changed</source>
+        <translation>值已更改</translation>
+    </message>
+    <message>
+        <source>Skipped, because the value is encrypted; export it as JSON instead</source>
+        <translation>已跳过，因为值已加密；请改为导出 JSON</translation>
+    </message>
+    <message>
+        <source>Skipped, because Kubernetes maintains events, leases and address allocations itself</source>
+        <translation>已跳过，因为事件、租约和地址分配由 Kubernetes 自行维护</translation>
+    </message>
+    <message>
+        <source>Skipped, because the value is not a Kubernetes object; export it as JSON instead</source>
+        <translation>已跳过，因为值不是 Kubernetes 对象；请改为导出 JSON</translation>
+    </message>
+    <message>
+        <source>Skipped, because the object is stored as v1beta1, which the API server no longer accepts; reinstall it from its source first</source>
+        <translation>已跳过，因为对象以 v1beta1 存储，API 服务器已不再接受；请先从原始来源重新安装</translation>
+    </message>
+    <message>
+        <source>Skipped, because this build cannot decode the object; export it as JSON instead</source>
+        <translation>已跳过，因为此版本无法解码该对象；请改为导出 JSON</translation>
+    </message>
+    <message>
+        <source>Skipped, because a controller owns the object and recreates it</source>
+        <translation>已跳过，因为对象归控制器所有，会被重新创建</translation>
+    </message>
+    <message>
+        <source>Exported without the fields that are newer than this build’s schema</source>
+        <translation>已导出，但缺少比此版本的 schema 更新的字段</translation>
+    </message>
+    <message>
+        <source>{0} ({1}): {2}</source>
+        <translation>{0}（{1} 个）：{2}</translation>
+    </message>
+    <message>
+        <source>rev: needs the whole WAL or the member’s database: {0}</source>
+        <translation>rev: 需要完整的 WAL 或该成员的数据库：{0}</translation>
+    </message>
+    <message>
+        <source>Keys skipped because their value is older than the known history: {0}. An older backup may have them.</source>
+        <translation>因值早于已知历史而跳过的键：{0} 个。更早的备份中可能还有。</translation>
+    </message>
+    <message>
+        <source>Keys exported with their last known value, because they have no known value at the first revision: {0}.</source>
+        <translation>因起始修订版本处没有已知的值，而以最后已知的值导出的键：{0} 个。</translation>
+    </message>
+    <message>
+        <source>the store was compacted during the scan</source>
+        <translation>扫描期间存储被压缩了</translation>
+    </message>
+    <message>
+        <source>the server did not confirm that it sent all changes</source>
+        <translation>服务器未确认已发送全部变更</translation>
+    </message>
+    <message>
+        <source>The node’s files could not be read, so compacted versions are missing: {0}</source>
+        <translation>无法读取节点的文件，因此缺少已压缩的版本：{0}</translation>
+    </message>
+    <message>
+        <source>The scan stopped early: {0}</source>
+        <translation>扫描提前停止：{0}</translation>
+    </message>
+    <message>
+        <source>Only the keys that start with {0} are read.</source>
+        <translation>只读取以 {0} 开头的键。</translation>
+    </message>
+    <message>
+        <source>cannot preview more than {0} keys; select fewer, or export and import them</source>
+        <translation>最多只能预览 {0} 个键；请少选一些，或先导出再导入</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryAxis</name>
+    <message>
+        <source>Compacted at %1</source>
+        <translation>已压缩至 %1</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryStatus</name>
+    <message>
+        <source>Reading the WAL…</source>
+        <translation>正在读取 WAL…</translation>
+    </message>
+    <message>
+        <source>Reading all versions…</source>
+        <translation>正在读取所有版本…</translation>
+    </message>
+    <message>
+        <source>Reading was canceled, so versions may be missing.</source>
+        <translation>读取已取消，因此可能缺少一些版本。</translation>
+    </message>
+    <message>
+        <source>This shows the store as of revision %1.</source>
+        <translation>这里显示的是修订版本 %1 时的存储。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Scan again</source>
+        <translation>重新扫描</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+</context>
+<context>
     <name>Inspector</name>
     <message>
         <source>Node</source>
@@ -5098,18 +5493,6 @@
         <translation>导出键</translation>
     </message>
     <message>
-        <source>Exports the keys as of revision %1, as JSON with one key per line.</source>
-        <translation>按修订版本&#xa0;%1&#xa0;时的状态导出。每行一个键，格式为 JSON。</translation>
-    </message>
-    <message>
-        <source>Exports the keys as JSON, one key per line.</source>
-        <translation>每行一个键，格式为 JSON。</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
         <source>This key</source>
         <translation>此键</translation>
     </message>
@@ -5122,8 +5505,8 @@
         <translation>所有键</translation>
     </message>
     <message>
-        <source>file</source>
-        <translation>文件</translation>
+        <source>Exports the keys as of revision %1.</source>
+        <translation>导出修订版本 %1 时的键。</translation>
     </message>
 </context>
 <context>
@@ -5288,6 +5671,10 @@
         <source>Revision %1 has been compacted</source>
         <translation>修订版本&#xa0;%1 已被压缩</translation>
     </message>
+    <message>
+        <source>Back to the whole store (Backspace)</source>
+        <translation>返回整个存储（Backspace）</translation>
+    </message>
 </context>
 <context>
     <name>KeyList</name>
@@ -5398,6 +5785,14 @@
     <message>
         <source>The search is incomplete.</source>
         <translation>搜索尚不完整。</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
     </message>
 </context>
 <context>
@@ -5719,6 +6114,10 @@
         <source>Write, read or watch a key</source>
         <translation>写入、读取或监听一个键</translation>
     </message>
+    <message>
+        <source>Close the key, or go up one level</source>
+        <translation>关闭该键，或返回上一级</translation>
+    </message>
 </context>
 <context>
     <name>KeysPanel</name>
@@ -5796,6 +6195,18 @@
     <message>
         <source>Open folder…</source>
         <translation>打开文件夹…</translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation>空格</translation>
+    </message>
+    <message>
+        <source>Select</source>
+        <translation>选择</translation>
+    </message>
+    <message>
+        <source>Show history</source>
+        <translation>查看历史</translation>
     </message>
 </context>
 <context>
@@ -8214,16 +8625,16 @@
         <translation>录像中没有这个键的变更。</translation>
     </message>
     <message>
-        <source>Any versions before the compaction at revision %1 are gone.</source>
-        <translation>存储已压缩到修订版本 %1，此前的版本（如果有）已被清除。</translation>
-    </message>
-    <message>
         <source>No version of this key is stored.</source>
         <translation>存储中没有这个键的任何版本。</translation>
     </message>
     <message>
         <source>The key may have been on a damaged page.</source>
         <translation>该键可能位于损坏的页上。</translation>
+    </message>
+    <message>
+        <source>The store has no versions from before the compaction at revision %1.</source>
+        <translation>存储中没有修订版本 %1 压缩之前的版本。</translation>
     </message>
 </context>
 <context>
@@ -9654,6 +10065,57 @@
     </message>
 </context>
 <context>
+    <name>OverviewPane</name>
+    <message>
+        <source>The commands were copied. Compacting discards old versions.</source>
+        <translation>命令已复制。压缩会丢弃旧版本。</translation>
+    </message>
+    <message>
+        <source>Show history</source>
+        <translation>查看历史</translation>
+    </message>
+    <message>
+        <source>Copy commands</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Show prefix</source>
+        <translation>查看前缀</translation>
+    </message>
+    <message>
+        <source>Up one level</source>
+        <translation>上一级</translation>
+    </message>
+    <message>
+        <source>This prefix has no keys</source>
+        <translation>此前缀下没有键</translation>
+    </message>
+    <message>
+        <source>This store has no keys</source>
+        <translation>此存储中没有键</translation>
+    </message>
+    <message>
+        <source>Largest in %1</source>
+        <translation>%1 中占用最多的</translation>
+    </message>
+    <message>
+        <source>Largest prefixes</source>
+        <translation>最大的前缀</translation>
+    </message>
+    <message>
+        <source>Largest keys</source>
+        <translation>最大的键</translation>
+    </message>
+    <message>
+        <source>Most written keys</source>
+        <translation>写入最多的键</translation>
+    </message>
+    <message>
+        <source>Sizes count keys and values, including old versions. Other includes the overhead of rows and pages. Writes are counted since the last compaction.</source>
+        <translation>大小按键和值计算，包含旧版本。“其他”包含记录和页的开销。写入次数从上次压缩算起。</translation>
+    </message>
+</context>
+<context>
     <name>OverwritePrompt</name>
     <message>
         <source>Overwrite revision %1</source>
@@ -10966,6 +11428,96 @@
     <message>
         <source>You are viewing the past, which cannot be changed. This action will apply to the live cluster.</source>
         <translation>你正在查看过去的状态，它无法更改。此操作将作用于实时集群。</translation>
+    </message>
+</context>
+<context>
+    <name>QuotaSummary</name>
+    <message>
+        <source>The size of the database is unknown.</source>
+        <translation>数据库大小未知。</translation>
+    </message>
+    <message>
+        <source>The database is %1, and has no quota.</source>
+        <translation>数据库大小为 %1，没有配额。</translation>
+    </message>
+    <message>
+        <source>The database is %1, %2% of the quota.</source>
+        <translation>数据库大小为 %1，占配额的 %2%。</translation>
+    </message>
+    <message>
+        <source>Latest versions</source>
+        <translation>最新版本</translation>
+    </message>
+    <message>
+        <source>Old versions</source>
+        <translation>旧版本</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>其他</translation>
+    </message>
+    <message>
+        <source>Free pages</source>
+        <translation>空闲页</translation>
+    </message>
+    <message>
+        <source>The quota is %1, of which %2 remain.</source>
+        <translation>配额为 %1，剩余 %2。</translation>
+    </message>
+    <message>
+        <source>The quota is assumed to be %1, of which %2 remain.</source>
+        <translation>假定配额为 %1，剩余 %2。</translation>
+    </message>
+    <message>
+        <source>The bar shows only the database.</source>
+        <translation>条形图只显示数据库本身。</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>更改…</translation>
+    </message>
+    <message>
+        <source>Assumed quota</source>
+        <translation>假定的配额</translation>
+    </message>
+    <message>
+        <source>Enter the cluster’s --quota-backend-bytes, such as 8 GiB. This changes only the overview.</source>
+        <translation>请输入集群的 --quota-backend-bytes，例如 8 GiB。这只影响概览。</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+</context>
+<context>
+    <name>RankedList</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>变更数</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
     </message>
 </context>
 <context>
@@ -12525,6 +13077,21 @@
     </message>
 </context>
 <context>
+    <name>ScanPrompt</name>
+    <message>
+        <source>The keys have not been scanned</source>
+        <translation>尚未扫描键</translation>
+    </message>
+    <message>
+        <source>A scan reads every stored version at up to 20 MiB per second, and etcd delays writes while it reads its history. On a busy cluster, open a snapshot instead.</source>
+        <translation>扫描会以最高每秒 20 MiB 的速度读取所有已存储的版本，etcd 读取历史时会延迟写入。如果集群繁忙，请改为打开快照。</translation>
+    </message>
+    <message>
+        <source>Scan</source>
+        <translation>扫描</translation>
+    </message>
+</context>
+<context>
     <name>Schedule</name>
     <message>
         <source>{0} votes for itself in term {1}</source>
@@ -12829,6 +13396,10 @@
     <message>
         <source>etcd delays writes while it scans its history.</source>
         <translation>etcd 扫描历史期间，写入会变慢。</translation>
+    </message>
+    <message>
+        <source>Includes keys from before the last compaction</source>
+        <translation>包含上次压缩之前的键</translation>
     </message>
 </context>
 <context>
@@ -13864,6 +14435,14 @@
         <source>%1 cannot be reached from here, so its storage usage is unknown.</source>
         <translation>从本机连不上 %1，因此它的存储用量未知。</translation>
     </message>
+    <message>
+        <source>Counting old versions… %1%</source>
+        <translation>正在统计旧版本… %1%</translation>
+    </message>
+    <message>
+        <source>Usage by prefix and key ↗</source>
+        <translation>按前缀和键查看用量 ↗</translation>
+    </message>
 </context>
 <context>
     <name>StoreBar</name>
@@ -13920,43 +14499,31 @@
         <translation>%1 没有响应。只有在它运行时才能读取存储用量。</translation>
     </message>
     <message>
-        <source>These sizes come from Status, which has no usage by prefix.</source>
-        <translation>这些大小来自 Status，其中没有各前缀的用量。</translation>
+        <source>These sizes come from Status.</source>
+        <translation>这些大小来自 Status。</translation>
     </message>
     <message>
-        <source>These sizes come from Status, which has no usage by prefix, and no quota before etcd 3.6.</source>
-        <translation>这些大小来自 Status，其中没有各前缀的用量；etcd 3.6 之前也没有配额。</translation>
+        <source>These sizes come from Status, which has no quota before etcd 3.6.</source>
+        <translation>这些大小来自 Status；etcd 3.6 之前它不提供配额。</translation>
     </message>
 </context>
 <context>
-    <name>StoreParts</name>
+    <name>StorePane</name>
     <message>
-        <source>keys</source>
-        <translation>键</translation>
+        <source>Overview</source>
+        <translation>概览</translation>
     </message>
     <message>
-        <source>old</source>
-        <translation>旧</translation>
+        <source>Changes</source>
+        <translation>变更</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>Copy report</source>
+        <translation>复制报告</translation>
     </message>
     <message>
-        <source>other keys</source>
-        <translation>其他键</translation>
-    </message>
-    <message>
-        <source>Usage by prefix</source>
-        <translation>按前缀统计用量</translation>
-    </message>
-    <message>
-        <source>latest</source>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>Counting keys by prefix… %1%</source>
-        <translation>正在按前缀统计键… %1%</translation>
+        <source>The report was copied.</source>
+        <translation>报告已复制。</translation>
     </message>
 </context>
 <context>
@@ -14806,6 +15373,44 @@
             <numerusform>找到 %Ln&#xa0;个</numerusform>
         </translation>
     </message>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Hide leases (%L1)</source>
+        <translation>隐藏租约（%L1）</translation>
+    </message>
+    <message>
+        <source>Hide events (%L1)</source>
+        <translation>隐藏事件（%L1）</translation>
+    </message>
+</context>
+<context>
+    <name>UnplacedList</name>
+    <message>
+        <source>Older writes, not all of them certain</source>
+        <translation>更早的写入（并非都能确定）</translation>
+    </message>
+</context>
+<context>
+    <name>UsageTable</name>
+    <message>
+        <source>Latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Old</source>
+        <translation>旧版本</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
 </context>
 <context>
     <name>UserDialog</name>
@@ -15207,6 +15812,21 @@
     </message>
 </context>
 <context>
+    <name>ValuePairPane</name>
+    <message>
+        <source>Show history</source>
+        <translation>查看历史</translation>
+    </message>
+    <message>
+        <source>Copy the value</source>
+        <translation>复制值</translation>
+    </message>
+    <message>
+        <source>No value to show</source>
+        <translation>没有可显示的值</translation>
+    </message>
+</context>
+<context>
     <name>ValueSlider</name>
     <message>
         <source>%1: %2</source>
@@ -15414,6 +16034,26 @@
     <message>
         <source>WAL, beyond commit</source>
         <translation>WAL，超出提交位置</translation>
+    </message>
+    <message>
+        <source>Oldest known version</source>
+        <translation>已知最早的版本</translation>
+    </message>
+    <message>
+        <source>This version was compacted, but the backup has it.</source>
+        <translation>此版本已被压缩，但备份中还有。</translation>
+    </message>
+    <message>
+        <source>This version was compacted, but WAL entry %1 has it.</source>
+        <translation>此版本已被压缩，但 WAL 条目 %1 中还有。</translation>
+    </message>
+    <message>
+        <source>From the WAL</source>
+        <translation>来自 WAL</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>备份</translation>
     </message>
 </context>
 <context>
@@ -15849,10 +16489,6 @@
         <translation>未知类型“{0}”；请使用以下之一：{1}</translation>
     </message>
     <message>
-        <source>unknown filter &quot;{0}:&quot;; use key:, type:, term: or index:, or put the text in quotes</source>
-        <translation>未知的筛选条件“{0}:”；请使用 key:、type:、term: 或 index:，或给文本加上引号</translation>
-    </message>
-    <message>
         <source>&quot;{0}&quot; must be followed by a value</source>
         <translation>“{0}”后面必须跟一个值</translation>
     </message>
@@ -15899,6 +16535,10 @@
     <message>
         <source>{0} keys, {1}</source>
         <translation>{0} 个键，{1}</translation>
+    </message>
+    <message>
+        <source>unknown filter &quot;{0}:&quot;; use key:, type:, user:, rev:, term: or index:, or put the text in quotes</source>
+        <translation>未知的筛选条件“{0}:”；请使用 key:、type:、user:、rev:、term: 或 index:，或给文本加上引号</translation>
     </message>
 </context>
 <context>
@@ -17053,6 +17693,155 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::ChangeList</name>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>From the backup</source>
+        <translation>来自备份</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Recovered from the WAL</source>
+        <translation>从 WAL 恢复</translation>
+    </message>
+    <message>
+        <source>In the store</source>
+        <translation>在存储中</translation>
+    </message>
+    <message>
+        <source>Value at A</source>
+        <translation>A 处的值</translation>
+    </message>
+    <message>
+        <source>Last known value</source>
+        <translation>最后已知的值</translation>
+    </message>
+    <message>
+        <source>Deletion</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Last write</source>
+        <translation>最后写入</translation>
+    </message>
+    <message>
+        <source>Only the API server’s audit log names the Kubernetes user.</source>
+        <translation>只有 API 服务器的审计日志记录了 Kubernetes 用户。</translation>
+    </message>
+    <message>
+        <source>Deleted by</source>
+        <translation>删除来源</translation>
+    </message>
+    <message>
+        <source>Written by</source>
+        <translation>写入者</translation>
+    </message>
+    <message>
+        <source>Not recorded</source>
+        <translation>未记录</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::ChangeRecovery</name>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %1 of %Ln keys</source>
+        <translation>
+            <numerusform>已导出 %Ln 个键中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file was written.</source>
+        <translation>未写入任何文件。</translation>
+    </message>
+    <message>
+        <source>Recreate</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>覆盖</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Skip: has this value</source>
+        <translation>跳过：已是此值</translation>
+    </message>
+    <message>
+        <source>Skip: changed since B</source>
+        <translation>跳过：B 之后有变更</translation>
+    </message>
+    <message>
+        <source>Skip: earlier value unknown</source>
+        <translation>跳过：之前的值未知</translation>
+    </message>
+    <message>
+        <source>Recreate without its lease</source>
+        <translation>重新创建（不带租约）</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln keys</source>
+        <translation>
+            <numerusform>已恢复 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The restore did not complete</source>
+        <translation>恢复未完成</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::ChangeRows</name>
+    <message>
+        <source>%L1 added</source>
+        <translation>新增 %L1 个</translation>
+    </message>
+    <message>
+        <source>%L1 changed</source>
+        <translation>修改 %L1 个</translation>
+    </message>
+    <message>
+        <source>%L1 deleted</source>
+        <translation>删除 %L1 个</translation>
+    </message>
+    <message>
+        <source>requested at %1</source>
+        <translation>请求于 %1</translation>
+    </message>
+    <message>
+        <source>etcd user %1</source>
+        <translation>etcd 用户 %1</translation>
+    </message>
+    <message>
+        <source>No namespace</source>
+        <translation>无命名空间</translation>
+    </message>
+    <message>
+        <source>Namespace %1</source>
+        <translation>命名空间 %1</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>备份</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::ClusterActs</name>
     <message>
         <source>Kill %1 (SIGKILL)</source>
@@ -17767,6 +18556,10 @@
         <source>Nothing was exported, because none of these keys exist at revision %1. To export a deleted key, go to a revision before its deletion.</source>
         <translation>未导出任何内容，因为这些键在修订版本 %1 均不存在。要导出已删除的键，请先转到删除之前的修订版本。</translation>
     </message>
+    <message>
+        <source>No file was written.</source>
+        <translation>未写入任何文件。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::KeyDraft</name>
@@ -18346,6 +19139,13 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::RankedTree</name>
+    <message>
+        <source>%1 more</source>
+        <translation>另外 %1 个</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::RecordBytes</name>
     <message>
         <source>length</source>
@@ -18692,14 +19492,6 @@
         <translation>这个节点的数据与其他节点不同，因此已停止处理请求。</translation>
     </message>
     <message>
-        <source>Estimated by sampling %1 of %2 keys at regular intervals.</source>
-        <translation>根据 %2&#xa0;个键中均匀选取的 %1&#xa0;个估算。</translation>
-    </message>
-    <message>
-        <source>Measured at revision %1. These sizes exclude page overhead.</source>
-        <translation>统计于修订版本 %1。这些大小不含页开销。</translation>
-    </message>
-    <message>
         <source>%1’s revision is unknown</source>
         <translation>%1 的修订版本未知</translation>
     </message>
@@ -18718,6 +19510,43 @@
     <message>
         <source>%1 is at revision %2, compacted up to %3</source>
         <translation>%1 在修订版本&#xa0;%2，已压缩到 %3</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::StoreOverview</name>
+    <message>
+        <source>%1 more</source>
+        <translation>另外 %1 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln keys</source>
+        <translation>
+            <numerusform>%Ln&#xa0;个键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes since the compaction at revision %1</source>
+        <translation>
+            <numerusform>自修订版本 %1 压缩以来 %Ln 次写入</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes</source>
+        <translation>
+            <numerusform>%Ln 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>至多 %1</translation>
     </message>
 </context>
 <context>
@@ -18976,6 +19805,25 @@
     <message>
         <source>%1’s acknowledgment completed the majority (send: %2, fsync: %3, response: %4)</source>
         <translation>%1 的确认凑齐了多数派：发送 %2，fsync 用时 %3，响应 %4</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::UnplacedVersions</name>
+    <message>
+        <source>Deletion</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Put</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>To list older writes, run raftariumctl db history --from-wal.</source>
+        <translation>要列出更早的写入，请运行 raftariumctl db history --from-wal。</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
     </message>
 </context>
 <context>

@@ -66,6 +66,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_spacetime.cpp
   test_stage_scene.cpp
   test_state_caption.cpp
+  test_store_changes.cpp
   test_store_models.cpp
   test_user_watch.cpp
   test_users_view.cpp

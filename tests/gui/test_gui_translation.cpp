@@ -432,7 +432,7 @@ void TestTranslation::everyPanelOfARealNode() {
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Renew"))), kWithinMs);
     verifyTranslated("a lease");
     openTab("storage");
-    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Usage by prefix"))), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("in use"))), kWithinMs);
     verifyTranslated("Storage");
     m_session->selection()->selectEntry(2, 2);  // the leader's first one, to which the table goes
     openTab("wal");

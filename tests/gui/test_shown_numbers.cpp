@@ -115,16 +115,15 @@ private slots:
         StorageView view;
         view.take(surveyPoll(25, 7, 0));
         QCOMPARE(view.progress(), 0.25);
-        QVERIFY(!view.counted() && view.parts()->count() == 0);
+        QVERIFY(!view.counted() && view.bar().newest == 0);
         view.take(surveyPoll(100, 7, 0));
         QVERIFY(view.counted() && view.progress() < 0);
-        QCOMPARE(view.parts()->rows().at(0).bar.newest, 9000.0);
-        QCOMPARE(view.parts()->rows().at(1).prefix, QString());  // "/app/" has 100 keys, not 3
+        const StoreUsage counted = view.bar();
+        QCOMPARE(std::round(counted.newest / counted.old), 9300.0 / 50);
         view.take(surveyPoll(50, 9, 0));
-        QCOMPARE(view.parts()->count(), 2);
-        QVERIFY2(view.partsNote().contains("revision 7"), qPrintable(view.partsNote()));
+        QVERIFY(view.counted() && view.bar() == counted);
         view.take(surveyPoll(10, 9, 9));
-        QVERIFY(!view.counted() && view.parts()->count() == 0);
+        QVERIFY(!view.counted() && view.bar().newest == 0);
     }
 
     void searchResultsFollowTheStore() {

@@ -119,7 +119,7 @@ Item {
     Page { tab: 3; asksCluster: true; panel: WatchesPanel { session: root.session } }
     Page { tab: 4; asksCluster: true; panel: LeasesPanel { session: root.session } }
     Page { tab: 5; asksCluster: true; panel: WalPanel { session: root.session } }
-    Page { tab: 6; asksCluster: true; panel: StoragePanel { session: root.session } }
+    Page { tab: 6; asksCluster: true; panel: StoragePanel { session: root.session; offersOverview: !root.guided } }
     Page { tab: 7; panel: MembersPanel { session: root.session } }
     Page { tab: 8; panel: SecurityPanel { session: root.session } }
     Page { tab: 9; panel: ConsolePanel { session: root.session } }

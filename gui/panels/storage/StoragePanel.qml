@@ -17,6 +17,7 @@ Item {
 
     required property Session session
     readonly property bool replays: true  // see Inspector.qml
+    property bool offersOverview: true
 
     component Line: Rectangle { width: parent ? parent.width : 0; height: 1; color: Theme.color.line }
 
@@ -70,7 +71,16 @@ Item {
                 visible: view.live && !view.known && !view.unreachable && view.error.length === 0
             }
             StoreBar { width: parent.width; visible: view.known; view: view }
-            StoreParts { width: parent.width; view: view }
+            Footnote {
+                visible: view.progress >= 0 && !view.counted
+                text: qsTr("Counting old versions… %1%").arg(Math.floor(100 * view.progress))
+            }
+            PushButton {
+                visible: view.live && root.offersOverview
+                small: true
+                text: qsTr("Usage by prefix and key ↗")
+                onClicked: view.openOverview()
+            }
             Line { visible: steps.visible }
             BackToWork {
                 id: steps

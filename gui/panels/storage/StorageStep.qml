@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root

@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Column {
     id: root
@@ -66,7 +67,7 @@ Column {
                     height: 12 * Theme.u
                     framed: sign.index === 3
                     bytes: 1
-                    bar: root.view.sample(sign.index)
+                    bar: sample(sign.index)
                 }
                 TextLabel {
                     text: [qsTr("latest: %1"), qsTr("old: %1"), qsTr("other: %1"), qsTr("free: %1")][sign.index].arg(String(sign.bytes))
@@ -89,8 +90,8 @@ Column {
         width: parent.width
         visible: !root.view.whole
         text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only for running nodes.").arg(root.view.member)
-            : root.view.quota > 0 ? qsTr("These sizes come from Status, which has no usage by prefix.")
-            : qsTr("These sizes come from Status, which has no usage by prefix, and no quota before etcd 3.6.")
+            : root.view.quota > 0 ? qsTr("These sizes come from Status.")
+            : qsTr("These sizes come from Status, which has no quota before etcd 3.6.")
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

@@ -5,28 +5,11 @@
 #pragma once
 
 #include "gui/session/models/row_model.h"
+#include "gui/session/widgets/store_usage.h"
 
 #include <QString>
 
 namespace raftarium::gui {
-
-// StoreUsage breaks down the size of a store's file, in bytes (see storage_figures.h).
-struct StoreUsage {
-    Q_GADGET
-    QML_VALUE_TYPE(storeUsage)
-    Q_PROPERTY(double newest MEMBER newest CONSTANT)
-    Q_PROPERTY(double old MEMBER old CONSTANT)
-    Q_PROPERTY(double other MEMBER other CONSTANT)
-    Q_PROPERTY(double free MEMBER free CONSTANT)
-    Q_PROPERTY(double used READ used CONSTANT)
-    Q_PROPERTY(double size READ size CONSTANT)
-
-public:
-    double newest = 0, old = 0, other = 0, free = 0;
-    double used() const { return newest + old + other; }
-    double size() const { return used() + free; }
-    friend bool operator==(const StoreUsage&, const StoreUsage&) = default;
-};
 
 struct AlarmRow {
     Q_GADGET
@@ -38,21 +21,6 @@ struct AlarmRow {
 public:
     QString name, text, detail;
     friend bool operator==(const AlarmRow&, const AlarmRow&) = default;
-};
-
-// StorePartRow covers the keys that share a prefix.
-struct StorePartRow {
-    Q_GADGET
-    QML_VALUE_TYPE(storePartRow)
-    Q_PROPERTY(QString prefix MEMBER prefix CONSTANT)  // empty: all others
-    Q_PROPERTY(double keys MEMBER keys CONSTANT)
-    Q_PROPERTY(raftarium::gui::StoreUsage bar MEMBER bar CONSTANT)
-
-public:
-    QString prefix;
-    double keys = 0;
-    StoreUsage bar;
-    friend bool operator==(const StorePartRow&, const StorePartRow&) = default;
 };
 
 // StoreSizeRow shows the size of one node's store.

@@ -5,8 +5,8 @@
 
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/node_knowledge.h"
-#include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/time_text.h"
+#include "gui/workspaces/keys/source/key_selection.h"
 
 #include <algorithm>
 
@@ -176,10 +176,6 @@ StoreUsage StorageView::bar() const { return partsOf(m_bar); }
 StoreUsage StorageView::afterCompaction() const { return !m_counted ? StoreUsage() : partsOf(compacted(m_bar)); }
 StoreUsage StorageView::afterDefragmentation() const { return partsOf(defragmented(compacted(m_bar))); }
 
-StoreUsage StorageView::sample(int part) {
-    return {part == 0 ? 1.0 : 0.0, part == 1 ? 1.0 : 0.0, part == 2 ? 1.0 : 0.0, part == 3 ? 1.0 : 0.0};
-}
-
 // After a step that made room the scale stays, so that the room is seen.
 bool StorageView::toQuota() const {
     const auto largest = static_cast<double>(std::max(m_bar.size(), m_usedBefore));
@@ -195,18 +191,6 @@ bool StorageView::nearlyFull() const {
 }
 
 void StorageView::listStores() {
-    const std::vector<client::StoragePart>& found = m_poll.figures.parts;
-    std::vector<StorePartRow> parts;
-    for (const client::StoragePart& part : found) {
-        // The remaining keys come under the prefix that all keys share, but they are not all keys with that prefix.
-        const bool remainder = std::any_of(found.begin(), found.end(), [&](const client::StoragePart& other) {
-            return &other != &part && other.prefix.starts_with(part.prefix);
-        });
-        parts.push_back({remainder ? QString() : textOfBytes(part.prefix),
-                         static_cast<double>(part.keys),
-                         {static_cast<double>(part.newestBytes), static_cast<double>(part.oldBytes)}});
-    }
-    m_parts.show(std::move(parts));
     std::vector<StoreSizeRow> members;
     for (const StoreSize& size : m_poll.sizes)
         members.push_back({size.member, static_cast<double>(size.bytes), static_cast<double>(size.bytes - size.inUse),
@@ -214,26 +198,9 @@ void StorageView::listStores() {
     m_members.show(std::move(members));
 }
 
-double StorageView::largestPart() const {
-    double most = 1;
-    for (const StorePartRow& part : m_parts.rows()) most = std::max(most, part.bar.used());
-    return most;
-}
-
 bool StorageView::anyFull() const {
     const auto& rows = m_members.rows();
     return std::any_of(rows.begin(), rows.end(), [](const StoreSizeRow& row) { return row.full; });
-}
-
-QString StorageView::partsNote() const {
-    const client::StorageFigures& figures = m_poll.figures;
-    if (figures.parts.empty()) return {};
-    // A node of an earlier release samples large stores.
-    if (figures.examinedKeys < figures.keys)
-        return tr("Estimated by sampling %1 of %2 keys at regular intervals.")
-            .arg(figures.examinedKeys)
-            .arg(figures.keys);
-    return tr("Measured at revision %1. These sizes exclude page overhead.").arg(figures.revision);
 }
 
 int StorageView::next() const {
@@ -259,5 +226,10 @@ void StorageView::defragment(const QString& member) {
     session()->actions()->act(control::Defragment{member.toStdString()});
 }
 void StorageView::disarm() { session()->actions()->act(control::DisarmAlarms{}); }
+
+void StorageView::openOverview() {
+    session()->selection()->openWorkspace(QStringLiteral("keys"));
+    emit KeySelection::of(session())->overviewRequested();
+}
 
 }  // namespace raftarium::gui

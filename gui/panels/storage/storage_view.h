@@ -37,14 +37,11 @@ class StorageView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(double scale READ scale NOTIFY changed)
     Q_PROPERTY(bool toQuota READ toQuota NOTIFY changed)  // the scale is the quota; false: the file is too small for it
     Q_PROPERTY(double quota READ quota NOTIFY changed)    // bytes; 0: none
-    Q_PROPERTY(bool nearlyFull READ nearlyFull NOTIFY changed)      // from 80 % of the quota on
-    Q_PROPERTY(raftarium::gui::Rows* parts READ parts CONSTANT)     // of storePartRow, the largest first
-    Q_PROPERTY(double largestPart READ largestPart NOTIFY changed)  // bytes
-    Q_PROPERTY(QString partsNote READ partsNote NOTIFY changed)     // the revision at which `parts` were counted
-    Q_PROPERTY(double progress READ progress NOTIFY changed)        // of a running count, 0 to 1; -1: none is running
-    Q_PROPERTY(bool counted READ counted NOTIFY changed)            // `parts` and the bar are from a finished count
-    Q_PROPERTY(int next READ next NOTIFY changed)                   // the step to do next, 1 to 3; 0: none is needed
-    Q_PROPERTY(bool crowded READ crowded NOTIFY changed)            // by newest versions: only deletions make room
+    Q_PROPERTY(bool nearlyFull READ nearlyFull NOTIFY changed)  // from 80 % of the quota on
+    Q_PROPERTY(double progress READ progress NOTIFY changed)    // of a running count, 0 to 1; -1: none is running
+    Q_PROPERTY(bool counted READ counted NOTIFY changed)        // the bar is from a finished count
+    Q_PROPERTY(int next READ next NOTIFY changed)               // the step to do next, 1 to 3; 0: none is needed
+    Q_PROPERTY(bool crowded READ crowded NOTIFY changed)        // by newest versions: only deletions make room
     Q_PROPERTY(double revision READ revision NOTIFY changed)
     Q_PROPERTY(double newest READ newest NOTIFY changed)          // revision now, to which a compaction goes
     Q_PROPERTY(bool compactable READ compactable NOTIFY changed)  // something was written since the last one
@@ -76,9 +73,6 @@ public:
     double scale() const;
     double quota() const { return static_cast<double>(m_poll.figures.quota); }
     bool nearlyFull() const;
-    RowModel<StorePartRow>* parts() { return &m_parts; }
-    double largestPart() const;
-    QString partsNote() const;
     double progress() const { return m_progress; }
     bool counted() const { return m_counted; }
     int next() const;
@@ -96,9 +90,8 @@ public:
     Q_INVOKABLE void compact(double revision);
     Q_INVOKABLE void defragment(const QString& member);
     Q_INVOKABLE void disarm();
+    Q_INVOKABLE void openOverview();
     Q_INVOKABLE static QString size(double bytes) { return preciseSizeText(static_cast<std::uint64_t>(bytes)); }
-    // A bar that has one part alone: newest, old, other or free.
-    Q_INVOKABLE static raftarium::gui::StoreUsage sample(int part);
     void take(StorePoll poll);
 
 signals:
@@ -124,7 +117,6 @@ private:
     QString m_member, m_headline, m_compactionBrought, m_defragmentationBrought;
     std::uint64_t m_usedBefore = 0;  // the last compaction that was seen
     RowModel<AlarmRow> m_alarms;
-    RowModel<StorePartRow> m_parts;
     RowModel<StoreSizeRow> m_members;
     std::int64_t m_revision = 0, m_compactRevision = 0;
     QTimer m_again;  // also while the playhead stands in the past, since the sizes are those of now

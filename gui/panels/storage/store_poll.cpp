@@ -20,7 +20,6 @@
 namespace raftarium::gui {
 
 namespace {
-constexpr std::uint32_t kPartsShown = 8;
 
 std::uint64_t storeFileBytes(const Roster::Endpoint& member) {  // 0: there is none
     if (!member.can().localProcess) return 0;
@@ -64,7 +63,7 @@ struct StorePoller::Clients {
             out.sizes.push_back({member.name, status ? status->dbSize : 0, status ? status->dbSizeInUse : 0});
             if (member.name != chosen) continue;
             if (member.can().storeInternals) {
-                auto figures = readerOf(member).storage("/", kPartsShown);
+                auto figures = readerOf(member).storage("", 1);
                 out.whole = figures.ok();
                 if (figures) {
                     out.figures = std::move(*figures);

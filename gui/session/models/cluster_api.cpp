@@ -136,4 +136,6 @@ void ClusterApi::post(std::function<void()> call) {
     QMetaObject::invokeMethod(QCoreApplication::instance(), std::move(call), Qt::QueuedConnection);
 }
 
+client::ClientOptions ClusterApi::clientOptions() const { return backgroundClientOptions(m_endpoints, m_credentials); }
+
 }  // namespace raftarium::gui

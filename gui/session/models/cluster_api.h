@@ -35,6 +35,7 @@ public:
     void setEndpoints(const QStringList& endpoints, const client::Credentials& credentials = {});
     const QStringList& endpoints() const { return m_endpoints; }
     const client::Credentials& credentials() const { return m_credentials; }
+    client::ClientOptions clientOptions() const;  // for long work that needs a client of its own
     bool reachable() const { return m_shared != nullptr; }
     bool readOnly() const { return m_credentials.readOnly; }  // the connection rejects every write
     bool writable() const { return reachable() && !readOnly(); }

@@ -42,11 +42,14 @@ Item {
         })
     }
 
+    signal sortRequested(column: int)  // for a column with `sortable`
+
     implicitHeight: 1.9 * Theme.smallSize
 
     Repeater {
         model: root.columns.length  // so that a title that changes does not make all of them anew
         TableCell {
+            id: cell
             required property int index
             at: root.places[index] ?? {x: 0, width: 0, right: false}
             height: root.height
@@ -55,6 +58,17 @@ Item {
             font.pixelSize: Theme.smallSize
             Accessible.role: Accessible.ColumnHeader
             Accessible.name: text
+            activeFocusOnTab: sortArea.visible || activeFocus
+            font.underline: activeFocus || sortArea.containsMouse
+            Keys.onSpacePressed: root.sortRequested(index)
+            MouseArea {
+                id: sortArea
+                anchors.fill: parent
+                visible: root.columns[cell.index]?.sortable ?? false
+                hoverEnabled: true
+                cursorShape: Qt.PointingHandCursor
+                onClicked: root.sortRequested(cell.index)
+            }
         }
     }
     Rectangle {

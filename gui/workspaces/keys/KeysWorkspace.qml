@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The Keys workspace shows the key tree, the versions of the selected key, and the diff between two of them.
+// The Keys workspace shows the key tree, the versions of the selected key, and the diff between two of them. While no
+// key is selected, it shows the overview or the changes of the whole store.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -17,11 +18,17 @@ FocusScope {
     id: root
 
     required property Session session
-    readonly property var hints: !hasKey ? [] : [
+    readonly property var hints: showsChanges ? [
+        {keys: qsTr("Space"), text: qsTr("Select")},
+        {keys: "Enter", text: qsTr("Show history")}
+    ] : !hasKey ? [] : [
         {keys: qsTr("Click"), text: qsTr("Compare with previous")},
         {keys: qsTr("Shift+click"), text: qsTr("Choose A")}
     ]
-    readonly property bool busy: visible && (browser.tree.loading || browser.history.loading || diff.lines.loading)
+    readonly property bool busy: visible && (browser.tree.loading || browser.history.loading || diff.lines.loading
+        || wholeStore.task.running || showsStore && (showsChanges ? changes.pending : overview.pending))
+    readonly property bool showsStore: !hasKey && !browser.source.recorded
+    readonly property bool showsChanges: showsStore && storePane.showsChanges
     readonly property bool hasKey: browser.history.keyText.length > 0
     readonly property bool hasStore: session.phase !== Session.Empty && session.phase !== Session.Failed
         && !(browser.source.offline && !browser.source.ready && session.offline.state !== OfflineSource.Loading)
@@ -30,7 +37,9 @@ FocusScope {
     signal openRequested()
 
     function focusNextPane() {
-        if (tree.activeFocus && browser.history.written)
+        if (tree.activeFocus && showsStore)
+            storePane.takeFocus()
+        else if (tree.activeFocus && browser.history.written)
             versions.takeFocus()
         else if (versions.activeFocus)
             diff.takeFocus()
@@ -38,17 +47,61 @@ FocusScope {
             tree.takeFocus()
     }
 
+    onShowsChangesChanged: {
+        const local = !browser.source.offline && !browser.source.remote
+        if (showsChanges && local && wholeStore.revision < browser.newest && changes.rows.selectedCount === 0)
+            wholeStore.refresh()
+    }
+
     KeyBrowser {
         id: browser
         session: root.session
         active: root.visible
         detailed: true
-        searchText: tree.searchText
-        searchScope: tree.searchScope
+        searchText: root.showsChanges ? "" : tree.searchText
+        searchScope: root.showsChanges ? KeyTree.Anywhere : tree.searchScope
+    }
+    HistorySource {
+        id: wholeStore
+        source: browser.source
+        active: root.visible
+        newestRevision: browser.newest
+        follows: root.showsStore && !root.showsChanges
+        needsWal: root.showsChanges
+            || (browser.oldest > 1 || !browser.source.offline)
+                && (root.hasKey || tree.searchScope === KeyTree.Deleted)
+    }
+    StoreOverview {
+        id: overview
+        store: wholeStore
+        active: root.visible && root.showsStore && !root.showsChanges
+        language: Qt.uiLanguage
+    }
+    ChangeList {
+        id: changes
+        store: wholeStore
+        active: root.visible && root.showsChanges
+        language: Qt.uiLanguage
+        text: tree.searchText
+    }
+    UnplacedVersions {
+        id: unplaced
+        store: wholeStore
+        language: Qt.uiLanguage
+        key: browser.history.key
     }
     Connections {
         target: browser.source
-        function onReplaced() { editor.close() }
+        function onReplaced() {
+            editor.close()
+            overview.prefix = changes.prefix = ""
+            overview.assumeQuota(0)
+            changes.from = changes.to = 0
+        }
+        function onOverviewRequested() {
+            browser.history.clear()
+            storePane.showsChanges = false
+        }
     }
     PutRow {
         id: editor
@@ -70,7 +123,12 @@ FocusScope {
     Shortcut {
         enabled: root.visible
         sequence: "Ctrl+G"
-        onActivated: tree.focusRevision()
+        onActivated: root.showsChanges ? storePane.focusRevision() : tree.focusRevision()
+    }
+    Shortcut {
+        enabled: root.visible
+        sequence: "Backspace"
+        onActivated: root.hasKey ? browser.history.clear() : root.showsChanges ? changes.prefix = "" : overview.goUp()
     }
     Shortcut {
         enabled: root.visible
@@ -93,10 +151,14 @@ FocusScope {
 
         TreePane {
             id: tree
-            C.SplitView.preferredWidth: Math.min(288 * Theme.u, root.width * 0.27)
+            C.SplitView.preferredWidth: root.showsStore && root.width > 70 * Theme.bodySize
+                ? Math.min(28 * Theme.bodySize, root.width * 0.3) : Math.min(288 * Theme.u, root.width * 0.27)
             C.SplitView.minimumWidth: 220 * Theme.u
             focus: true
             browser: browser
+            changes: changes
+            showsChanges: root.showsChanges
+            onPrefixPicked: prefix => root.showsChanges ? changes.prefix = prefix : overview.prefix = prefix
             onPutRequested: editor.create()
         }
         Card {
@@ -105,13 +167,30 @@ FocusScope {
 
             EmptyState {
                 anchors.centerIn: parent
-                visible: !root.hasKey
+                visible: !root.hasKey && !root.showsStore
                 title: qsTr("No key is selected")
                 text: qsTr("Select a key to see its versions and what changed between them.")
             }
+            HistoryStatus {
+                id: status
+                readonly property real room: visible ? height + 2 * Theme.gap : 1
+                anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gap }
+                anchors.leftMargin: Theme.gapLarge
+                store: wholeStore
+                outdated: root.showsStore && !store.needsScan && store.revision > 0 && !browser.source.offline
+                    && (store.revision < browser.newest && (root.showsChanges || browser.source.remote)
+                        || !store.complete)
+            }
+            StorePane {
+                id: storePane
+                anchors { fill: parent; margins: 1; bottomMargin: status.room }
+                visible: root.showsStore
+                browser: browser
+                overview: overview
+                changes: changes
+            }
             ColumnLayout {
-                anchors.fill: parent
-                anchors.margins: 1
+                anchors { fill: parent; margins: 1; bottomMargin: status.room }
                 visible: root.hasKey
                 spacing: 0
 
@@ -119,6 +198,13 @@ FocusScope {
                     Layout.fillWidth: true
                     browser: browser
                     lines: diff.lines
+                    onRecoveryRequested: revision => {
+                        changes.prefix = browser.history.key
+                        changes.from = revision
+                        changes.to = 0
+                        storePane.showsChanges = true
+                        browser.history.clear()
+                    }
                     onEditRequested: editor.edit(browser.history.key, diff.lines.value, browser.history.newest,
                                                  browser.history.lease)
                 }
@@ -142,13 +228,21 @@ FocusScope {
                         C.SplitView.preferredWidth: Math.min(374 * Theme.u, columns.width * 0.42)
                         C.SplitView.minimumWidth: 230 * Theme.u
                         browser: browser
+                        unplaced: unplaced
                         showsAxis: !root.low
+                    }
+                    ValuePairPane {
+                        C.SplitView.fillWidth: true
+                        visible: unplaced.current >= 0
+                        source: browser.source
+                        pair: unplaced.pair
                     }
                     DiffPane {
                         id: diff
                         C.SplitView.fillWidth: true
                         C.SplitView.minimumWidth: 240 * Theme.u
                         browser: browser
+                        visible: unplaced.current < 0
                         tight: root.low
                     }
                 }

@@ -119,5 +119,35 @@ Item {
             mouseClick(Find.button(Find.top(root), "Restore"))
             shown("replicas 3 → 2")
         }
+
+        function test_restoreFromChanges() {
+            const put = (key, value) => {
+                const before = bench.session.summary.newestRevision
+                bench.session.actions.put(key, value)
+                tryVerify(() => bench.session.summary.newestRevision > before, patience)
+            }
+            const pane = Find.first(workspace, item => item.searchScope !== undefined)
+            put("conf/busy", "1")
+            const a = bench.session.summary.newestRevision
+            for (const key of ["conf/busy", "conf/added", "shop/config"])
+                put(key, "wrong")
+            pane.takeFocus()
+            keyClick(Qt.Key_Backspace)
+            shown("Largest prefixes")
+            pane.changes.from = a
+            mouseClick(shown("Changes"))
+            tryVerify(() => !pane.changes.store.walPending && !workspace.busy && pane.changes.b === a + 3, patience)
+            shown("1 added · 2 changed")
+            pane.changes.rows.toggle(-1)
+            put("conf/busy", "newer")
+
+            mouseClick(Find.button(workspace, "Restore…"))
+            for (const action of ["Delete", "Overwrite", "Skip: changed since B"])
+                tryVerify(() => Find.label(Find.top(root), action) !== null, patience, action)
+            Find.finishLayout(Find.top(root))
+            mouseClick(Find.button(Find.top(root), "Restore"))
+            for (const summary of ["Same value", "Created and deleted", "1 → newer"])
+                shown(summary)
+        }
     }
 }

@@ -24,7 +24,8 @@ Dialog {
     property bool exists: false
 
     function ask() {
-        a = root.canRestoreA ? root.history.a : 0
+        a = root.canRestoreA && root.history.nextChangeAfter(root.history.a) > root.history.compactRevision
+            ? root.history.a : 0
         b = root.canRestoreB ? root.history.b : 0
         key = root.history.key
         lastChange = root.history.lastChange

@@ -29,6 +29,7 @@ class KeyActs : public QObject {
     Q_PROPERTY(QStringList clusters READ clusters NOTIFY clustersChanged)  // others that run here
     Q_PROPERTY(bool exporting READ exporting NOTIFY progressed)
     Q_PROPERTY(double exported READ exported NOTIFY progressed)  // keys so far
+    Q_PROPERTY(int format MEMBER m_format NOTIFY formatChanged)  // of exported files, a KeyExporter::Format
 
 public:
     enum ExportScope { OneKey, Siblings, AllKeys };  // siblings share the key's prefix up to its last slash
@@ -66,6 +67,7 @@ signals:
     void sourceChanged();
     void clustersChanged();
     void progressed();
+    void formatChanged();
 
 private:
     struct Export;
@@ -80,6 +82,7 @@ private:
 
     QPointer<KeySource> m_source;
     QStringList m_clusters;
+    int m_format = 0;
     std::optional<control::Action> m_prepared;
     std::shared_ptr<Export> m_export;  // used by one pool thread at a time
 };

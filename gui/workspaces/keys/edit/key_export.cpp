@@ -5,8 +5,8 @@
 // copies them to another cluster.
 #include "cluster/control/controller.h"
 #include "cluster/control/store/import_keys.h"
-#include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_spans.h"
+#include "cluster/keys/key_exporter.h"
 #include "gui/session/files/private_file.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"
@@ -40,9 +40,14 @@ private:
 };
 
 struct KeyActs::Export {
-    explicit Export(const QString& path) : file(path) {}
+    Export(const QString& path, keys::KeyExporter::Format format)
+        : file(path), exporter(format, [this](const std::string& text) -> base::Status {
+              if (file.write(text.data(), std::ssize(text)) >= 0) return {};
+              return base::Error{base::Errc::ioError, file.errorString().toStdString()};
+          }) {}
 
     QSaveFile file;
+    raftarium::keys::KeyExporter exporter;
     QString cluster;  // where the file goes afterwards; empty: it stays
     std::shared_ptr<PassingFile> passing;
     bool overwrite = false;  // the keys that exist in `cluster`
@@ -69,10 +74,8 @@ base::Status KeyActs::Export::writeOn(const keys::RangeCall& range) {
     if (revision == 0) revision = page->header.revision;  // all pages are of one revision
     std::size_t bytes = 0;
     for (const client::KeyValue& kv : page->kvs) {
-        const std::string line = control::keyFileLine(kv.key, kv.value, kv.lease);
-        if (file.write(line.data(), static_cast<qint64>(line.size())) < 0)
-            return base::Error{base::Errc::ioError, file.errorString().toStdString()};
-        bytes += line.size();
+        if (auto added = exporter.add(kv.key, kv.value, kv.lease); !added) return added;
+        bytes += kv.key.size() + kv.value.size();
         ++keys;
     }
     limit = bytes > kBytesAPage ? std::max<std::int64_t>(1, limit / 8) : std::min(kKeysExportedMost, limit * 2);
@@ -82,7 +85,7 @@ base::Status KeyActs::Export::writeOn(const keys::RangeCall& range) {
         from.clear();
         ++span;
     }
-    return {};
+    return span < spans.size() ? base::Status() : exporter.finish();
 }
 
 double KeyActs::exported() const { return m_export ? static_cast<double>(m_export->keys) : 0; }
@@ -122,7 +125,8 @@ void KeyActs::copyChosen(KeyTree* tree, double revision, const QString& cluster,
 void KeyActs::beginExport(const std::vector<control::KeySet>& sets, double revision, const QString& file,
                           const QString& cluster) {
     if (m_export || sets.empty()) return;
-    auto made = std::make_shared<Export>(file);
+    auto made =
+        std::make_shared<Export>(file, static_cast<keys::KeyExporter::Format>(cluster.isEmpty() ? m_format : 0));
     if (!openPrivateFile(made->file)) {
         say(tr("Cannot write %1: %2").arg(file, made->file.errorString()), {}, true);
         return;
@@ -159,6 +163,8 @@ void KeyActs::finishExport(const base::Status& status) {
     const std::shared_ptr<Export> job = std::exchange(m_export, nullptr);
     emit progressed();
     const QString path = job->file.fileName();
+    QString notes;
+    for (const base::Text& note : job->exporter.notes()) notes += u'\n' + gui::say(note);
     if (!status) {
         say(gui::say(status.error()), {}, true);
     } else if (job->keys == 0) {
@@ -166,12 +172,14 @@ void KeyActs::finishExport(const base::Status& status) {
                "a revision before its deletion.")
                 .arg(job->revision),
             {}, true);
+    } else if (job->exporter.count() == 0) {
+        say(tr("No file was written.") + notes, {}, true);
     } else if (!job->file.commit()) {
         say(tr("Cannot write %1: %2").arg(path, job->file.errorString()), {}, true);
     } else if (!job->cluster.isEmpty()) {
         importInto(job->cluster, job->passing, job->overwrite);
     } else {
-        say(tr("%n keys were saved.", nullptr, static_cast<int>(job->keys)), path, false);
+        say(tr("%n keys were saved.", nullptr, static_cast<int>(job->exporter.count())) + notes, path, false);
     }
 }
 

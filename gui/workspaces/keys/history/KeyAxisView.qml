@@ -122,7 +122,7 @@ Item {
                 anchors.horizontalCenter: parent.horizontalCenter
                 y: root.middle - mark.y - height / 2
                 visible: mark.kind !== "delete"
-                text: mark.row.version
+                text: mark.row.version < 0 ? "?" : mark.row.version
                 isData: true
                 fixed: true
                 color: mark.side === "B" ? Theme.color.onAccent : mark.kind === "gone" ? Theme.color.dim

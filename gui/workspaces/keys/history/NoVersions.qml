@@ -27,7 +27,7 @@ Column {
             : root.history.source.incomplete ? qsTr("The key may have been on a damaged page.")
             : root.history.source.recorded ? qsTr("The recording has no change of this key.")
             : root.history.compactRevision > 0
-            ? qsTr("Any versions before the compaction at revision %1 are gone.")
+            ? qsTr("The store has no versions from before the compaction at revision %1.")
                 .arg(String(root.history.compactRevision))
             : qsTr("No version of this key is stored.")
     }

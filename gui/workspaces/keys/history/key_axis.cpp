@@ -26,7 +26,8 @@ std::vector<Mark> keyMarksOf(const client::KeyPast& past, std::size_t shift, std
         mark.revision = kv.modRevision;
         mark.version = kv.version;
         mark.change = static_cast<int>(i);
-        mark.kept = kv.modRevision <= past.compactRevision;
+        mark.kept = kv.modRevision <= past.compactRevision &&
+                    (i == 0 || past.changes[i - 1].modRevision > past.compactRevision);
         out.push_back(mark);
     }
     // A version above 1 had one before it: that of its creation, whose revision it names.

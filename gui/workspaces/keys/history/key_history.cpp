@@ -47,6 +47,10 @@ void KeyHistory::setSource(KeySource* source) {
             refresh();
             followSelection();
         });
+        connect(source, &KeySource::recoveredChanged, this, [this] {
+            m_reload = true;
+            refresh();
+        });
         connect(source, &KeySource::compacted, this, &KeyHistory::refreshSoon);
         connect(source, &KeySource::selected, this, &KeyHistory::followSelection);
         connect(source, &KeySource::sessionChanged, this, &KeyHistory::restoreSelection);

@@ -122,6 +122,7 @@ public:
     // The revisions that stay if so many versions are kept and the key is put once more; the newest first.
     Q_INVOKABLE QList<qreal> keptWith(int versions) const;
     Q_INVOKABLE int versionsStored() const;
+    Q_INVOKABLE double nextChangeAfter(double revision) const;  // 0 if there is none
     // The key that was changed at a revision becomes the chosen one, and its change B.
     Q_INVOKABLE void findRevision(double revision);
 

@@ -12,7 +12,7 @@ namespace raftarium::gui {
 double KeyHistory::a() const {
     if (m_a != 0 || !m_comparesWithPrevious) return static_cast<double>(m_a);
     const client::KeyValue* current = putAt(m_b);
-    return current && current->version > 1 ? static_cast<double>(neighborOf(m_b, -1)) : 0;
+    return current && current->version != 1 ? static_cast<double>(neighborOf(m_b, -1)) : 0;
 }
 
 void KeyHistory::setComparesWithPrevious(bool compares) {
@@ -150,6 +150,13 @@ void KeyHistory::findRevision(double revision) {
             m_reload = true;  // the key may be the one that is already shown
             refresh();
         });
+}
+
+double KeyHistory::nextChangeAfter(double revision) const {
+    const auto next = std::find_if(m_past.changes.rbegin(), m_past.changes.rend(), [&](const client::KeyValue& kv) {
+        return static_cast<double>(kv.modRevision) > revision;
+    });
+    return next == m_past.changes.rend() ? 0 : static_cast<double>(next->modRevision);
 }
 
 }  // namespace raftarium::gui

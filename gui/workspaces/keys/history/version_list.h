@@ -25,7 +25,7 @@ class VersionList : public QObject {
     Q_PROPERTY(int generations READ generations NOTIFY changed)
 
 public:
-    enum Origin { Database, WalCommitted, WalBeyondCommit };  // as inspect::ChangeOrigin
+    enum Origin { Database, WalCommitted, WalBeyondCommit, WalCompacted, Backup };  // as inspect::ChangeOrigin
     Q_ENUM(Origin)
 
     using QObject::QObject;

@@ -31,7 +31,8 @@ VersionRow changeRow(const client::KeyValue& change, const client::KeyValue* old
     VersionRow row =
         versionRowAt(change.version == 0 ? version_kind::Tombstone : version_kind::Put, change.modRevision);
     row.version = static_cast<double>(change.version);
-    if (older && change.version > 1) row.previous = static_cast<double>(older->modRevision);
+    if (older && older->version != 0 && change.version != 0 && change.version != 1)
+        row.previous = static_cast<double>(older->modRevision);
     if (change.lease != 0) row.lease = QString::fromStdString(base::leaseIdText(change.lease));
     return row;
 }

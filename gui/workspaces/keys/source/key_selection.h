@@ -35,6 +35,7 @@ public:
 
 signals:
     void pinnedRevisionChanged();
+    void overviewRequested();
 };
 
 }  // namespace raftarium::gui

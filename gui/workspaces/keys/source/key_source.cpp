@@ -83,6 +83,7 @@ void KeySource::followSession() {
         connect(session()->selection(), &Selection::changed, this, &KeySource::selected);
         connect(session()->links(), &CrossLinks::changed, this,
                 &KeySource::selected);  // its revision may be found later
+        connect(m_selection, &KeySelection::overviewRequested, this, &KeySource::overviewRequested);
         connect(m_selection, &KeySelection::pinnedRevisionChanged, this, &KeySource::pinnedRevisionChanged);
     }
     openStore();
@@ -134,6 +135,17 @@ void KeySource::indexRecording() {
     }
     m_reader = std::make_shared<keys::RecordedReader>(std::exchange(m_recording, nullptr));
     emit changed();
+}
+
+void KeySource::setRecovered(std::shared_ptr<const inspect::StoreHistory> history) {
+    const auto extent = [this] {
+        return m_recovered ? std::pair(m_recovered->info().oldestRevision, m_recovered->info().compactRevision)
+                           : std::pair<std::int64_t, std::int64_t>();
+    };
+    const auto before = extent();
+    m_recovered =
+        history && history->info().oldestRevision < history->info().compactRevision ? std::move(history) : nullptr;
+    if (extent() != before) emit recoveredChanged();
 }
 
 }  // namespace raftarium::gui

@@ -7,6 +7,7 @@
 
 #include "cluster/keys/live_reader.h"
 #include "cluster/keys/recorded_store.h"
+#include "cluster/keys/recovered_reader.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/session_model.h"
 #include "gui/workspaces/keys/source/key_selection.h"
@@ -27,6 +28,7 @@ class KeySource : public raftarium::gui::SessionModel {
     Q_PROPERTY(bool recorded READ recorded NOTIFY changed)
     Q_PROPERTY(bool offline READ offline NOTIFY changed)
     Q_PROPERTY(bool incomplete READ incomplete NOTIFY changed)  // the files have lost rows with damaged pages
+    Q_PROPERTY(bool hasRecovered READ hasRecovered NOTIFY recoveredChanged)
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
     Q_PROPERTY(bool ready READ ready NOTIFY changed)    // keys can be read
     Q_PROPERTY(bool remote READ remote NOTIFY changed)  // the cluster runs elsewhere, so requests must be sparing
@@ -60,11 +62,19 @@ public:
     void setPinnedRevision(double revision);
     KeySelection::State* selection() const { return m_selection ? &m_selection->state : nullptr; }
 
+    // From now on, reads include this history's compacted versions.
+    void setRecovered(std::shared_ptr<const inspect::StoreHistory> history);
+    bool hasRecovered() const { return m_recovered != nullptr; }
+
     // Runs `work` on a pool thread and then `done` on the GUI thread, unless `receiver` is gone by then. Returns false
     // and calls neither if the source is not ready.
     template <typename Result>
     bool run(QObject* receiver, std::function<Result(const keys::KeyReader&)> work, std::function<void(Result)> done) {
         if (!ready()) return false;
+        if (m_recovered)
+            work = [plain = std::move(work), history = m_recovered](const keys::KeyReader& reader) {
+                return plain(keys::RecoveredReader(reader, *history));
+            };
         if (live())
             session()->api()->run<Result>(
                 receiver,
@@ -80,6 +90,8 @@ public:
 
 signals:
     void compacted();
+    void recoveredChanged();
+    void overviewRequested();
     void pinnedRevisionChanged();
     void selected();  // the window's selection changed
     void replaced();  // another store was opened, so everything read so far is invalid
@@ -98,6 +110,7 @@ private:
     QString m_store;                                   // see KeySelection::State::store
     std::shared_ptr<const keys::KeyReader> m_reader;   // of a recording or of files
     std::shared_ptr<keys::RecordedStore> m_recording;  // while the recording is being indexed
+    std::shared_ptr<const inspect::StoreHistory> m_recovered;
     std::string m_keyPrefix;
     std::size_t m_indexedEvents = 0;
     std::int64_t m_compacted = 0;

@@ -5,7 +5,6 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import Raftarium.Files
 import Raftarium.Keys
 import Raftarium.Models
 import Raftarium.Theme
@@ -61,7 +60,7 @@ Rectangle {
             onClicked: backDialog.ask()
         }
         Act { text: qsTr("Copy to…"); onClicked: copyDialog.ask() }
-        Act { text: qsTr("Export…"); onClicked: exportDialog.ask() }
+        Act { text: qsTr("Export…"); onClicked: exportDialog.ask(root.acts.suggestFile()) }
     }
     IconButton {
         id: none
@@ -105,29 +104,14 @@ Rectangle {
             open()
         }
     }
-    Dialog {
+    ExportDialog {
         id: exportDialog
         title: qsTr("Export %Ln keys", "", root.count)
-        body: root.asOf > 0
-            ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.asOf))
-            : qsTr("Exports the keys as JSON, one key per line.")
-        yes: qsTr("Save")
-        ready: path.text.length > 0
+        body: root.asOf > 0 ? qsTr("Exports the keys as of revision %1.").arg(String(root.asOf)) : ""
         onAccepted: {
-            root.acts.exportChosen(root.tree, root.asOf, path.text)
+            root.acts.format = format
+            root.acts.exportChosen(root.tree, root.asOf, file)
             progress.open()
-        }
-        function ask() {
-            path.text = root.acts.suggestFile()
-            open()
-            path.forceActiveFocus()
-        }
-        PathField {
-            id: path
-            width: parent.width
-            saves: true
-            placeholderText: qsTr("file")
-            onAccepted: exportDialog.accept()
         }
     }
     Dialog {

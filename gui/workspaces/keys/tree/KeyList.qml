@@ -22,11 +22,15 @@ FocusScope {
     readonly property real rowHeight: Math.round(overview ? Theme.smallSize * 1.4 + 8 * Theme.u : Theme.bodySize * 1.8)
     property bool overview: false      // only names and counts are shown, and nothing can be ticked
     property real databaseRevision: 0  // of files on disk; later changes are marked as existing only in the WAL
+    property HistorySource usage  // adds the Size and Writes columns
+    readonly property bool showsUsage: (usage?.complete ?? false) && !tree.searches && tree.revision === 0
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool remote: tree.source?.remote ?? false
     readonly property bool opening: session.phase === Session.Opening || offline && !ready
     readonly property real prefixBarHeight: head.y
     signal picked(var key)
+    signal branchPicked(var prefix)
+    signal sortRequested(order: int)  // a RankedTree.Order
     signal goTo(real revision)
 
     function show(row: int) {
@@ -42,6 +46,8 @@ FocusScope {
         const item = list.itemAtIndex(row) as KeyRow
         if (!item)
             return
+        if (item.branch)
+            branchPicked(tree.keyAt(row))
         if (item.branch)
             tree.toggle(row)
         else if (item.kind === KeyTree.Key)
@@ -75,6 +81,7 @@ FocusScope {
         visible: !root.tree.denied
         width: parent.width
         inset: Theme.gapSmall
+        onSortRequested: column => root.sortRequested(column - 5)
         columns: root.overview ? [
             {title: qsTr("Key")},
             {title: "", from: Infinity},  // the overview has no values and no versions
@@ -82,7 +89,9 @@ FocusScope {
             {title: "", width: 10},
             root.tree.where === KeyTree.Deleted
                 ? {title: qsTr("Deleted at"), width: 72, right: true}
-                : {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 11.5), right: true}
+                : {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 11.5), right: true},
+            {title: qsTr("Size"), width: 66, right: true, sortable: true, from: root.showsUsage ? 300 : Infinity},
+            {title: qsTr("Writes"), width: 56, right: true, sortable: true, from: root.showsUsage ? 300 : Infinity}
         ] : [
             {title: qsTr("Key")},
             {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},
@@ -147,6 +156,9 @@ FocusScope {
             session: root.session
             table: head
             searched: root.tree.searches
+            // Reading the name and the revision makes this binding follow them.
+            usage: root.showsUsage && fullName.length > 0 && root.usage.revision > 0
+                ? root.usage.usageOf(root.tree.keyAt(index), branch) : ["", ""]
             overview: root.overview
             walOnly: root.databaseRevision > 0 && modified > root.databaseRevision
             canChoose: !root.overview && root.session.phase !== Session.Replay

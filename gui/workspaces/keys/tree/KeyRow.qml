@@ -39,6 +39,7 @@ Rectangle {
     property bool canChoose: true
     property bool overview: false  // see KeyList
     property bool walOnly: false
+    property var usage: ["", ""]  // the size and the writes
     readonly property bool branch: kind === KeyTree.Branch
     readonly property string countText: keys < 0 ? "" : qsTr("%Ln keys", "", keys)
     readonly property bool isData: true
@@ -164,12 +165,21 @@ Rectangle {
         fixed: true
         quiet: true
     }
+    Repeater {
+        model: row.overview ? 2 : 0
+        NumberCell {
+            required property int index
+            at: row.table.places[5 + index]
+            text: row.usage[index]
+            quiet: index === 1
+        }
+    }
     TableCell {
         id: number
         at: row.table.places[row.overview ? 4 : 3]
         text: !row.overview ? (row.kind === KeyTree.Key ? `${row.modified}` : "")
             : row.branch ? (row.keys < 0 ? "…" : row.keys.toLocaleString(Qt.locale("en_US"), "f", 0))
-            : row.kind === KeyTree.Key && row.version === 0 ? `${row.modified}` : row.walOnly ? "WAL" : ""
+            : row.kind === KeyTree.Key && row.version === 0 ? `${row.modified || "?"}` : row.walOnly ? "WAL" : ""
         isData: true
         fixed: true
         color: !row.overview ? Theme.color.text : row.walOnly ? Theme.color.warning : Theme.color.dim

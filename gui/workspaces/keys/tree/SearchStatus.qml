@@ -18,6 +18,7 @@ RowLayout {
         : stopped ? qsTr("Searched back to revision %1").arg(String(tree.searchedFrom))
         : tree.foundKeys > tree.listedRows
         ? qsTr("Showing the first %1 of %2 deleted keys").arg(tree.listedRows).arg(String(tree.foundKeys))
+        : tree.source.hasRecovered ? qsTr("Includes keys from before the last compaction")
         : qsTr("Keys deleted since the last compaction")
     property string completeText: qsTr("Search complete. Results update live.")
 

@@ -39,9 +39,10 @@ void KeyTree::setSource(KeySource* source) {
     if (source) {
         connect(source, &KeySource::replaced, this, &KeyTree::clear);
         connect(source, &KeySource::changed, this, &KeyTree::reload);
-        connect(source, &KeySource::compacted, this, [this] {
-            if (m_where == Deleted) reload();
-        });
+        for (const auto signal : {&KeySource::compacted, &KeySource::recoveredChanged})
+            connect(source, signal, this, [this] {
+                if (m_where == Deleted) reload();
+            });
     }
     emit sourceChanged();
     reload();

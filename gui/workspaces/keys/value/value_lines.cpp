@@ -24,6 +24,13 @@ QString inOneLine(QString text) {
     }
     return text;
 }
+void markAsRemoved(std::vector<DiffRow>& rows) {
+    for (DiffRow& row : rows) {
+        if (row.folded == 0) row.sign = '-';
+        markAsRemoved(row.hidden);
+    }
+}
+
 }  // namespace
 
 ValueLines::ValueLines(QObject* parent) : QAbstractListModel(parent) {}
@@ -111,6 +118,15 @@ void ValueLines::setB(double revision) {
     if (std::exchange(m_b, static_cast<std::int64_t>(revision)) != static_cast<std::int64_t>(revision)) ask();
 }
 
+void ValueLines::showPair(const ValuePair& pair) {
+    setKey(pair.key);
+    m_a = pair.before && pair.after ? 1 : 0;
+    m_b = pair.before || pair.after ? 2 : 0;
+    const std::string before = pair.before.value_or(""), after = pair.after.value_or(before);
+    m_values = std::make_shared<Values>(Values{m_key, m_a, m_b, before, after, after.size(), !pair.after});
+    ask();
+}
+
 void ValueLines::setOldest(double revision) {
     const std::int64_t before = std::exchange(m_oldest, static_cast<std::int64_t>(revision));
     if (before < m_oldest && ((m_a != 0 && m_a < m_oldest) || m_b < m_oldest)) ask();
@@ -176,6 +192,7 @@ void ValueLines::read() {
             }
             answer.shown =
                 show(a == 0 ? nullptr : &answer.values->before, answer.values->after, form, columns, revealed);
+            if (answer.values->deleted) markAsRemoved(answer.shown.lines);
             return answer;
         },
         [this, ticket = m_read.ticket()](Answer answer) { finish(std::move(answer), ticket); });

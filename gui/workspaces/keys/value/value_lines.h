@@ -11,6 +11,7 @@
 #include "gui/workspaces/keys/value/diff_rows.h"
 #include "gui/workspaces/keys/value/path_list.h"
 #include "gui/workspaces/keys/value/text_lines.h"
+#include "gui/workspaces/keys/value/value_pair.h"
 
 #include <QAbstractListModel>
 #include <QByteArray>
@@ -127,6 +128,8 @@ public:
     bool revealed() const { return m_revealed; }
     void setRevealed(bool revealed);
     bool concealed() const { return m_shown.concealed; }
+    // Shows these values, instead of reading those of `key` at `a` and `b`.
+    Q_INVOKABLE void showPair(const raftarium::gui::ValuePair& pair);
     Q_INVOKABLE void expand(int row);  // replaces a fold with its lines
     Q_INVOKABLE void expandAll();
     // Returns the first row of the next change after `row`, or before it. It wraps around, and is -1 without changes.
@@ -148,6 +151,7 @@ private:
         std::int64_t a = 0, b = 0;
         std::string before, after;
         std::size_t size = 0;  // of B's whole value
+        bool deleted = false;  // `after` is the value that was deleted
     };
     struct Answer {
         std::shared_ptr<const Values> values;

@@ -3,7 +3,6 @@
 
 // KeyActions holds the Export, Edit, Restore and Delete buttons of the selected key, with their dialogs.
 import QtQuick
-import Raftarium.Files
 import Raftarium.Keys
 import Raftarium.Theme
 
@@ -15,6 +14,14 @@ Row {
     readonly property KeyHistory history: browser.history
     readonly property KeyActs acts: browser.acts
     signal editRequested()
+    signal recoveryRequested(revision: real)
+
+    // Returns the version to restore if only the WAL or a backup has it, and otherwise 0.
+    function compactedVersion(): real {
+        const revision = restoreDialog.canRestoreB ? history.b : history.a
+        const next = history.nextChangeAfter(revision)
+        return next > 0 && next <= history.compactRevision ? revision : 0
+    }
 
     spacing: Theme.gap
 
@@ -23,7 +30,8 @@ Row {
         letters: Theme.smallSize
         text: qsTr("Export…")
         enabled: root.browser.source.ready
-        onClicked: exportDialog.ask()
+        onClicked: root.history.b > 0 && root.compactedVersion() === root.history.b
+            ? root.recoveryRequested(root.history.b) : exportDialog.ask(root.acts.suggestFile())
     }
     LockableButton {
         source: root.browser.source
@@ -37,7 +45,7 @@ Row {
         source: root.browser.source
         text: restoreDialog.buttonText
         available: restoreDialog.available
-        onClicked: restoreDialog.ask()
+        onClicked: root.compactedVersion() > 0 ? root.recoveryRequested(root.compactedVersion()) : restoreDialog.ask()
     }
     LockableButton {
         source: root.browser.source
@@ -57,38 +65,15 @@ Row {
         history: root.history
         acts: root.acts
     }
-    Dialog {
+    ExportDialog {
         id: exportDialog
-
-        function ask() {
-            path.text = root.acts.suggestFile()
-            open()
-            path.forceActiveFocus()
-        }
-
         title: qsTr("Export keys")
-        body: root.browser.asOf > 0
-            ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.browser.asOf))
-            : qsTr("Exports the keys as JSON, one key per line.")
-        yes: qsTr("Save")
-        ready: path.text.length > 0
+        body: root.browser.asOf > 0 ? qsTr("Exports the keys as of revision %1.").arg(String(root.browser.asOf)) : ""
+        scopes: [qsTr("This key"), qsTr("Same prefix"), qsTr("All keys")]  // as KeyActs.ExportScope
         onAccepted: {
-            root.acts.exportKey(root.history.key, scope.current, root.browser.asOf, path.text)
+            root.acts.format = format
+            root.acts.exportKey(root.history.key, scope, root.browser.asOf, file)
             progress.open()
-        }
-
-        Segments {
-            id: scope
-            width: parent.width
-            choices: [qsTr("This key"), qsTr("Same prefix"), qsTr("All keys")]  // as KeyActs.ExportScope
-            onChosen: index => current = index
-        }
-        PathField {
-            id: path
-            width: parent.width
-            saves: true
-            placeholderText: qsTr("file")
-            onAccepted: exportDialog.accept()
         }
     }
     ExportProgress {

@@ -24,6 +24,7 @@ Item {
         ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
         : lines.note
     signal editRequested()
+    signal recoveryRequested(revision: real)
 
     implicitHeight: grid.implicitHeight + 2 * Theme.gap
 
@@ -71,12 +72,19 @@ Item {
 
         Item {
             id: title
-            readonly property real room: width - copy.width
+            readonly property real room: width - copy.width - back.width
             Layout.fillWidth: true
             Layout.columnSpan: root.narrow ? 2 : 1
             implicitHeight: copy.height
 
             Row {
+                IconButton {
+                    id: back
+                    size: copy.size
+                    text: "←"
+                    hint: qsTr("Back to the whole store (Backspace)")
+                    onClicked: root.history.clear()
+                }
                 TextLabel {
                     width: Math.min(implicitWidth, title.room - name.width)
                     height: title.height
@@ -112,6 +120,7 @@ Item {
             browser: root.browser
             lines: root.lines
             onEditRequested: root.editRequested()
+            onRecoveryRequested: revision => root.recoveryRequested(revision)
         }
         Item {
             id: facts

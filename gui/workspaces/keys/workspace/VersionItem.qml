@@ -21,10 +21,14 @@ Rectangle {
     readonly property string summary: tombstone ? qsTr("Deleted (tombstone)")
         : row.version === 1 ? qsTr("Created")
         : row.previous > 0 || history.truncated ? row.summary
+        : row.origin >= VersionList.WalCompacted ? qsTr("Oldest known version")
         : row.revision > history.compactRevision ? qsTr("Earlier versions are not stored")
         : row.version === 2 ? qsTr("Oldest version kept; 1 was compacted")
         : qsTr("Oldest version kept; 1–%1 were compacted").arg(String(row.version - 1))
-    readonly property string originText: row.origin === VersionList.WalCommitted
+    readonly property string originText: row.origin === VersionList.Backup
+        ? qsTr("This version was compacted, but the backup has it.")
+        : row.origin === VersionList.WalCompacted ? qsTr("This version was compacted, but WAL entry %1 has it.")
+        : row.origin === VersionList.WalCommitted
         ? qsTr("Only the WAL has this version. Entry %1 is committed, but the database does not contain it yet.")
         : qsTr("Only the WAL has this version. Entry %1 is beyond the recorded commit, "
                + "but a client may have seen it succeed.")
@@ -81,7 +85,7 @@ Rectangle {
     }
     Cell {
         at: root.table.places[2]
-        text: root.tombstone ? "" : String(root.row.version)
+        text: root.tombstone ? "" : root.row.version < 0 ? "?" : String(root.row.version)
     }
     Cell {
         at: root.table.places[3]
@@ -130,8 +134,8 @@ Rectangle {
         y: summaryLabel.y
         height: root.lineHeight
         visible: root.row.origin !== VersionList.Database
-        text: root.row.origin === VersionList.WalCommitted ? qsTr("WAL only") : qsTr("WAL, beyond commit")
-        color: Theme.color.warning
+        text: ["", qsTr("WAL only"), qsTr("WAL, beyond commit"), qsTr("From the WAL"), qsTr("Backup")][root.row.origin]
+        color: root.row.origin >= VersionList.WalCompacted ? Theme.color.vote : Theme.color.warning
         font.pixelSize: Theme.smallSize - 1
         font.weight: Font.DemiBold
 
@@ -139,7 +143,7 @@ Rectangle {
             id: originHover
         }
         Hint {
-            text: root.originText.arg(String(root.row.entryIndex))
+            text: root.originText.replace("%1", String(root.row.entryIndex))
             shown: originHover.hovered
         }
     }

@@ -15,6 +15,7 @@ FocusScope {
     id: root
 
     required property KeyBrowser browser
+    required property UnplacedVersions unplaced
     property bool showsAxis: true
     readonly property KeyHistory history: browser.history
     readonly property real inset: 1.5 * Theme.gap
@@ -23,6 +24,7 @@ FocusScope {
     readonly property real b: history.b
 
     function takeFocus() {
+        unplaced.current = -1
         list.forceActiveFocus()
     }
     function step(direction: int, modifiers: int) {
@@ -171,6 +173,12 @@ FocusScope {
                 width: list.width
                 history: root.history
             }
+        }
+        UnplacedList {
+            Layout.fillWidth: true
+            Layout.margins: root.inset
+            versions: root.unplaced
+            maxHeight: 0.35 * root.height
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/panels/storage/fill_bar.h"
+#include "gui/session/widgets/fill_bar.h"
 
 #include "gui/kit/theme/theme.h"
 
@@ -49,6 +49,10 @@ void FillBar::draw(ShapeList& shapes) {
     if (m_limit > 0)
         shapes.line({width() * m_limit, -3 * unit}, {width() * m_limit, height() + 3 * unit}, 1.5 * unit,
                     palette.warning);
+}
+
+StoreUsage FillBar::sample(int part) {
+    return {part == 0 ? 1.0 : 0.0, part == 1 ? 1.0 : 0.0, part == 2 ? 1.0 : 0.0, part == 3 ? 1.0 : 0.0};
 }
 
 }  // namespace raftarium::gui

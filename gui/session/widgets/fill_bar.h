@@ -5,7 +5,7 @@
 #pragma once
 
 #include "gui/kit/theme/shape_item.h"
-#include "gui/panels/storage/storage_rows.h"
+#include "gui/session/widgets/store_usage.h"
 
 namespace raftarium::gui {
 
@@ -20,6 +20,9 @@ class FillBar : public raftarium::gui::ShapeItem {
 
 public:
     explicit FillBar(QQuickItem* parent = nullptr);
+
+    // Returns a bar that has only one part, for a legend: latest, old, other or free.
+    Q_INVOKABLE static raftarium::gui::StoreUsage sample(int part);
 
 signals:
     void changed();
