@@ -190,4 +190,9 @@ base::Result<bool> Store::historyBefore(std::string_view key, std::int64_t befor
     return false;
 }
 
+std::string_view Store::indexedKey(std::string_view key) const {
+    const KeyHistory* history = m_impl->core.index.find(key);
+    return history != nullptr ? std::string_view(history->key()) : std::string_view();
+}
+
 }  // namespace raftarium::mvcc

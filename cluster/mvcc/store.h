@@ -124,6 +124,8 @@ public:
     bool survey(StoreSurvey& survey) const;
     // One key as index and backend hold it, with its newest rows (key_rows.h).
     KeyRows keyRows(std::string_view key, std::size_t rowsMax) const;
+    // Returns the index's own copy of a key, which is valid until a compaction removes it, or an empty view.
+    std::string_view indexedKey(std::string_view key) const;
     // These two are described in stored_changes.h.
     StoredChanges newestChanges(std::size_t maxRows) const;
     std::optional<StoredChange> firstRow(const KeyRange& range, std::int64_t revision) const;

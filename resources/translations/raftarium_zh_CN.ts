@@ -5066,10 +5066,6 @@
         <translation>尚未读取全部版本，因此键的数量和大小只是下限。</translation>
     </message>
     <message>
-        <source>The size includes writes that are not in the database file yet.</source>
-        <translation>此大小包含尚未写入数据库文件的写入。</translation>
-    </message>
-    <message>
         <source>The WAL does not account for the rows in the database, so the outcome of its older writes is unknown.</source>
         <translation>WAL 与数据库中的记录对不上，因此较早写入的结果未知。</translation>
     </message>
@@ -5180,6 +5176,10 @@
     <message>
         <source>cannot preview more than {0} keys; select fewer, or export and import them</source>
         <translation>最多只能预览 {0} 个键；请少选一些，或先导出再导入</translation>
+    </message>
+    <message>
+        <source>The sizes of keys include writes that are not in the database file yet.</source>
+        <translation>键的大小包含尚未写入数据库文件的写入。</translation>
     </message>
 </context>
 <context>

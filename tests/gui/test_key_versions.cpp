@@ -7,6 +7,7 @@
 #include "cluster/keys/offline_reader.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/app/content/cluster_link.h"
+#include "gui/session/models/text/say.h"
 #include "gui/workspaces/keys/edit/key_acts.h"
 #include "gui/workspaces/keys/history/version_list.h"
 #include "gui/workspaces/keys/tree/key_tree.h"
@@ -302,5 +303,4 @@ private slots:
 };
 
 RAFTARIUM_TEST_CLASS(TestKeyVersions)
-#include "gui/session/models/text/say.h"
 #include "test_key_versions.moc"

@@ -5,6 +5,7 @@
 // values as lines. The store is one that a recording would know.
 #include "cluster/base/rng.h"
 #include "cluster/client/etcd_client.h"
+#include "cluster/inspect/values/compare_lines.h"
 #include "cluster/keys/recorded_store.h"
 #include "gui/workspaces/keys/history/key_axis.h"
 #include "gui/workspaces/keys/history/key_history.h"
@@ -612,5 +613,4 @@ private slots:
 };
 
 RAFTARIUM_TEST_CLASS(TestKeys)
-#include "cluster/inspect/values/compare_lines.h"
 #include "test_keys.moc"

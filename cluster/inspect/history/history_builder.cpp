@@ -27,8 +27,10 @@ struct HistoryBuilder::Tables {
     mvcc::StringTable<std::uint16_t> users;
 };
 
-HistoryBuilder::HistoryBuilder()
-    : m_history(std::make_shared<StoreHistory>()), m_tables(std::make_unique<Tables>(m_history->m_keys)) {}
+HistoryBuilder::HistoryBuilder(std::size_t expectedKeys)
+    : m_history(std::make_shared<StoreHistory>()), m_tables(std::make_unique<Tables>(m_history->m_keys)) {
+    m_tables->keys.reserve(expectedKeys);
+}
 HistoryBuilder::~HistoryBuilder() = default;
 
 base::Result<std::string_view> HistoryBuilder::copyValue(std::string_view value) {
@@ -49,11 +51,12 @@ base::Status HistoryBuilder::add(const KeyVersion& stored) {
     return {};
 }
 
-std::uint32_t HistoryBuilder::keyId(std::string_view key) {
+std::uint32_t HistoryBuilder::keyId(std::string_view key, bool outlivesHistory) {
     constexpr std::size_t kChunkBytes = 256 << 10;
     auto& keys = m_history->m_keys;
     keys.push_back(key);
     const auto [id, added] = m_tables->keys.insert(static_cast<std::uint32_t>(keys.size() - 1));
+    if (added && outlivesHistory) return *id;
     keys.pop_back();
     if (!added) return *id;
     auto& chunks = m_history->m_keyBytes;
@@ -62,6 +65,11 @@ std::uint32_t HistoryBuilder::keyId(std::string_view key) {
     chunks.back() += key;
     keys.push_back(std::string_view(chunks.back()).substr(chunks.back().size() - key.size()));
     return *id;
+}
+
+void HistoryBuilder::freeKeyTable() {
+    m_tables->keys.clear();
+    m_tables->keys.rehash(0);
 }
 
 const std::vector<std::uint32_t>& HistoryBuilder::keysInOrder() {

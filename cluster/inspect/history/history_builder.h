@@ -10,7 +10,7 @@ namespace raftarium::inspect {
 
 class HistoryBuilder {
 public:
-    HistoryBuilder();
+    explicit HistoryBuilder(std::size_t expectedKeys = 0);
     ~HistoryBuilder();
 
     HistoryInfo& info() { return m_history->m_info; }
@@ -20,7 +20,9 @@ public:
     base::Result<std::string_view> copyValue(std::string_view value);
     void keepAlive(std::shared_ptr<const OfflineStore> store) { m_history->m_stores.push_back(std::move(store)); }
 
-    std::uint32_t keyId(std::string_view key);  // valid until finish(), which renumbers the keys
+    // The ID is valid until finish() renumbers the keys. A key that outlives the history is not copied.
+    std::uint32_t keyId(std::string_view key, bool outlivesHistory = false);
+    void freeKeyTable();  // once keyId() is no longer needed
     std::string_view key(std::uint32_t id) const { return m_history->m_keys[id]; }
     std::size_t keyCount() const { return m_history->m_keys.size(); }
     const std::vector<std::uint32_t>& keysInOrder();

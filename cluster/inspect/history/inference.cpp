@@ -25,18 +25,22 @@ Inference::Inference(WriteLog& log, HistoryBuilder& builder, std::int64_t revisi
             if (wanted(all[i])) grouped.items[grouped.starts[all[i].keyId + 1]++] = i;
         return grouped;
     };
+    m_isLastUse.resize(m_ops.size());
+    std::vector<bool> seen(builder.keyCount());
+    for (std::size_t i = m_ops.size(); i-- > 0; seen[m_ops[i].keyId] = true) m_isLastUse[i] = !seen[m_ops[i].keyId];
     m_writes = group(m_ops, [](const KeyOp& op) { return op.kind != KeyOp::Kind::compare; });
     m_rows = group(m_versions, [&](const HistoryVersion& row) {
         return row.layer == HistoryVersion::Layer::stored && row.revision <= revision;
     });
 }
 
-base::Result<bool> Inference::run(const ProgressCallback& progress) {
+base::Result<bool> Inference::run(bool startsEmpty, const ProgressCallback& progress) {
     std::int64_t min = m_revision;
     for (auto entry = m_entries.rbegin(); entry != m_entries.rend(); ++entry) {
         entry->minRevision = std::max<std::int64_t>(1, min--);
         entry->maxRevision = m_revision;
     }
+    if (startsEmpty) narrow(0, 1, 1);
     if (!converge(progress) || (!m_contradiction && !assumeGuardRuns(progress))) return loadCanceled();
     return !m_contradiction;
 }

@@ -26,7 +26,7 @@ public:
     Inference(WriteLog& log, HistoryBuilder& builder, std::int64_t revision, std::int64_t compactRevision);
 
     // Returns false if the log cannot have led to the database. The findings are then meaningless.
-    base::Result<bool> run(const ProgressCallback& progress);
+    base::Result<bool> run(bool startsEmpty, const ProgressCallback& progress);
 
     std::int64_t guardOf(std::uint32_t op) const;        // the mod revision that a write requires of its key, or 0
     std::int64_t storedFrom(std::uint32_t keyId) const;  // the database has the key's versions from this revision on
@@ -92,7 +92,8 @@ private:
     const std::deque<HistoryVersion>& m_versions;
     std::int64_t m_revision, m_compactRevision;
     ByKey m_writes, m_rows;
-    std::vector<PossibleKey> m_keys;                // during forward()
+    PossibleKeys m_keys;                            // during forward(), of the keys that are used again
+    std::vector<bool> m_isLastUse;                  // by operation
     std::vector<std::uint32_t> m_certainRevisions;  // up to each entry, during backward()
     std::uint32_t m_previousOldRevocation = 0, m_lastOldRevocation = UINT32_MAX;
     bool m_learned = false, m_contradiction = false;

@@ -9,7 +9,7 @@
 namespace raftarium::inspect::history {
 
 void Inference::forward() {
-    m_keys.assign(m_builder.keyCount(), {});
+    m_keys = PossibleKeys(m_builder.keyCount());
     m_previousOldRevocation = 0;
     for (std::uint32_t position = 1; position < m_entries.size() && !m_contradiction; ++position) {
         WriteEntry& entry = m_entries[position];
@@ -28,12 +28,13 @@ void Inference::forward() {
                 if ((entry.outcomes & outcome) != 0) after.include(applyToKey(op = first, outcome, unused));
             after.entry = position;
             m_keys[m_ops[first].keyId] = after;
+            if (m_isLastUse[op - 1]) m_keys.release(m_ops[first].keyId);
         }
         if (entry.revokesOldLease && entry.untraced != 0 && entry.changed != Known::no)
             m_previousOldRevocation = position;
     }
     m_lastOldRevocation = m_previousOldRevocation;
-    m_keys = std::vector<PossibleKey>();
+    m_keys = PossibleKeys();
 }
 
 // Brings a key's state up to the start of an entry. The database knows it exactly, if the entry is recent enough.

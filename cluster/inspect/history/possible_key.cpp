@@ -125,4 +125,16 @@ void PossibleKey::put(const KeyOp& op, std::int64_t minRevision, std::int64_t ma
     mayExist = true;
 }
 
+PossibleKey& PossibleKeys::operator[](std::uint32_t keyId) {
+    std::uint32_t& slot = m_slotOfKey[keyId];
+    if (slot != PossibleKey::kUnknown) return m_slots[slot];
+    if (m_freeSlots.empty()) {
+        slot = static_cast<std::uint32_t>(m_slots.size());
+        return m_slots.emplace_back();
+    }
+    slot = m_freeSlots.back();
+    m_freeSlots.pop_back();
+    return m_slots[slot] = {};
+}
+
 }  // namespace raftarium::inspect::history

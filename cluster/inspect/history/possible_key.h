@@ -30,4 +30,16 @@ struct PossibleKey {
         true;  // from before the log, so no operation would record that its revocation deleted the key
 };
 
+// PossibleKeys holds the states of many keys, and reuses the memory of those that are released.
+class PossibleKeys {
+public:
+    explicit PossibleKeys(std::size_t keyCount = 0) : m_slotOfKey(keyCount, PossibleKey::kUnknown) {}
+    PossibleKey& operator[](std::uint32_t keyId);
+    void release(std::uint32_t keyId) { m_freeSlots.push_back(m_slotOfKey[keyId]); }  // for good
+
+private:
+    std::vector<std::uint32_t> m_slotOfKey, m_freeSlots;
+    std::deque<PossibleKey> m_slots;
+};
+
 }  // namespace raftarium::inspect::history

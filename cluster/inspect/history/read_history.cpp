@@ -9,6 +9,7 @@
 #include "cluster/inspect/offline/backup_fit.h"
 #include "cluster/inspect/offline/replayed_store.h"
 #include "cluster/inspect/offline/row_comparison.h"
+#include "cluster/inspect/outcomes/outcome_replay.h"
 
 #include <algorithm>
 
@@ -48,6 +49,7 @@ public:
           m_files(m_store->info()),
           m_options(options),
           m_progress(progress),
+          m_builder(m_files.liveKeys),
           m_info(m_builder.info()) {
         m_info.revision = m_files.revision;
         m_info.compactRevision = m_files.compactRevision;
@@ -58,9 +60,9 @@ public:
         m_info.usesWal = options.fromWal && !m_files.walDirectory.empty();
     }
 
-    base::Result<SharedHistory> run() {
+    base::Result<SharedHistory> run(bool mayReplay) {
         if (auto read = m_info.usesWal ? readLogs() : base::Status(); !read) return read.error();
-        const auto replayed = replayFromEarlier();
+        const auto replayed = mayReplay ? replayFromEarlier() : SharedStore();
         if (!replayed) return replayed.error();
         const SharedStore& source = *replayed ? *replayed : m_store;
         const auto from = addRows(source, Layer::stored);
@@ -134,6 +136,7 @@ private:
         std::int64_t compacted = 0;
         std::string next;
         std::size_t rows = 0;
+        const mvcc::Store* index = nullptr;
         const auto visit = [&](std::string_view rowKey, std::string_view record) {
             if (++rows % kRowsPerLock == 0) {
                 next = rowKey;
@@ -146,6 +149,7 @@ private:
             const ChangeOrigin origin = revision <= fileRevision ? fileOrigin
                                         : revision <= committed  ? ChangeOrigin::walCommitted
                                                                  : ChangeOrigin::walBeyondCommit;
+            const std::string_view indexed = index->indexedKey(kv.key);
             versions.push_back({.value = row->tombstone     ? nullptr
                                          : kv.value.empty() ? ""
                                                             : kv.value.data(),
@@ -154,7 +158,7 @@ private:
                                 .version = static_cast<std::uint32_t>(kv.version),
                                 .valueBytes = static_cast<std::uint32_t>(kv.value.size()),
                                 .valueHash = m_info.usesWal && revision <= fileRevision ? base::crc32c(0, kv.value) : 0,
-                                .keyId = m_builder.keyId(kv.key),
+                                .keyId = indexed.empty() ? m_builder.keyId(kv.key) : m_builder.keyId(indexed, true),
                                 .leaseId = m_builder.leaseId(kv.lease),
                                 .origin = origin,
                                 .layer = layer,
@@ -164,6 +168,7 @@ private:
         };
         do {
             const auto scanned = store->withStore([&](ReplayedStore& replayed) {
+                index = &replayed.store();
                 compacted = replayed.startCompactRevision();
                 replayed.backend().scan(mvcc::Bucket::key, std::exchange(next, {}), {}, visit);
             });
@@ -271,7 +276,17 @@ private:
 
 base::Result<SharedHistory> readHistory(const std::shared_ptr<const OfflineStore>& store, const HistoryOptions& options,
                                         const ProgressCallback& progress) {
-    return history::HistoryReader(store, options, progress).run();
+    // A replay needs a second key index, so for a large store it is used only if the inference leaves something open.
+    constexpr std::uint64_t kLargeStoreKeys = 200'000;
+    if (options.fromWal && options.backup.empty() && store->info().liveKeys > kLargeStoreKeys) {
+        auto inferred = history::HistoryReader(store, options, progress).run(false);
+        const auto isOpen = [](const HistoryVersion& version) { return version.compacted && !version.exact(); };
+        if (!inferred || (*inferred)->info().oldestRevision > 1 ||
+            !OutcomeReplay::hasFirstSegment(store->info().walDirectory) ||
+            std::ranges::none_of((*inferred)->versions((*inferred)->find({}, true)), isOpen))
+            return inferred;
+    }
+    return history::HistoryReader(store, options, progress).run(true);
 }
 
 base::Result<std::unique_ptr<OfflineStore>> loadStoreAt(const std::string& path, OfflineOptions options,

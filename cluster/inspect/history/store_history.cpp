@@ -8,15 +8,17 @@
 #include "cluster/inspect/offline/row_arena.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::inspect {
 
 struct StoreHistory::Reads {
     std::mutex mutex;
     ResidentBudget budget;
+    std::set<std::uintptr_t> regions;  // that were read since the last release
 };
 
-StoreHistory::StoreHistory() : m_arena(std::make_unique<RowArena>()), m_reads(std::make_unique<Reads>()) {}
+StoreHistory::StoreHistory() : m_arena(std::make_unique<RowArena>(1)), m_reads(std::make_unique<Reads>()) {}
 StoreHistory::~StoreHistory() = default;
 
 base::Status StoreHistory::checkRevision(std::int64_t revision) const {
@@ -105,8 +107,14 @@ base::Result<std::string> StoreHistory::value(const HistoryVersion& version) con
     if (!version.hasValue()) return std::string();
     std::string bytes(version.value, version.valueBytes);
     const std::lock_guard lock(m_reads->mutex);
-    const bool release = m_reads->budget.spend(ResidentBudget::kPointReadBytes + bytes.size());
-    if (release) m_arena->releasePages();
+    const bool isNew =
+        m_reads->regions.insert(reinterpret_cast<std::uintptr_t>(version.value) / ResidentBudget::kPointReadBytes)
+            .second;
+    const bool release = m_reads->budget.spend((isNew ? ResidentBudget::kPointReadBytes : 0) + bytes.size());
+    if (release) {
+        m_arena->releasePages();
+        m_reads->regions.clear();
+    }
     for (const auto& store : m_stores) {
         if (release) store->releasePages();
         if (const auto unchanged = store->withStore([](ReplayedStore&) {}); !unchanged) return unchanged.error();

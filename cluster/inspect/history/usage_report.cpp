@@ -138,7 +138,7 @@ UsageReport reportUsage(const StoreHistory& history, const std::string& prefix, 
              {}});
     if (info.size.bytes > 0 && report.sizeBytes > info.size.bytes)
         report.notes.push_back(
-            {RAFTARIUM_TEXT("History", "The size includes writes that are not in the database file yet."), {}});
+            {RAFTARIUM_TEXT("History", "The sizes of keys include writes that are not in the database file yet."), {}});
 
     report.prefix = report.level = prefix;
     const usage::KeyRange keys = history.find(prefix, true);
@@ -154,17 +154,19 @@ UsageReport reportUsage(const StoreHistory& history, const std::string& prefix, 
     return report;
 }
 
-std::string usageText(const UsageReport& report, const HistoryInfo& info, std::int64_t quotaBytes) {
+std::string usageHeadline(std::uint64_t sizeBytes, std::int64_t quotaBytes) {
+    if (sizeBytes == 0) return "The size of the database is unknown.\n";
     const auto quota = static_cast<std::uint64_t>(quotaBytes > 0 ? quotaBytes : kDefaultQuotaBytes);
-    const std::string atLeast = info.partial ? "at least " : "";
-    std::string text = info.size.bytes == 0 ? "The size of the database is unknown"
-                                            : "The database is " + binarySize(report.sizeBytes);
-    if (quotaBytes >= 0 && info.size.bytes > 0)
-        text += ", " +
-                (100 * report.sizeBytes < quota ? "under 1" : std::to_string(usage::percent(report.sizeBytes, quota))) +
-                (quotaBytes == 0 ? "% of the assumed default quota of " : "% of the quota of ") + binarySize(quota);
-    text +=
-        ".\n  Latest versions  " + atLeast + binarySize(report.latestBytes) + "\n  Old versions     " + atLeast +
+    const std::string share = (100 * sizeBytes < quota ? "under 1" : std::to_string(usage::percent(sizeBytes, quota))) +
+                              (quotaBytes == 0 ? "% of the assumed default quota of " : "% of the quota of ") +
+                              binarySize(quota);
+    return "The database is " + binarySize(sizeBytes) + (quotaBytes < 0 ? "" : ", " + share) + ".\n";
+}
+
+std::string usageText(const UsageReport& report, const HistoryInfo& info) {
+    const std::string atLeast = info.partial || info.hasOtherKeys ? "at least " : "";
+    std::string text =
+        "  Latest versions  " + atLeast + binarySize(report.latestBytes) + "\n  Old versions     " + atLeast +
         binarySize(report.oldBytes) + "\n  Other            " +
         (info.size.bytes > 0 ? binarySize(report.otherBytes) : "unknown") + "\n  Free pages       " +
         (report.freeBytes ? binarySize(*report.freeBytes) : "unknown") + "\n\nKeys" +

@@ -71,8 +71,10 @@ public:
         auto log = read(chain, first, last);
         if (!log) return log.error();
 
+        m_builder.freeKeyTable();
+        const bool startsEmpty = first <= 2 && LogChain::after(0, 0, logs).lastIndex >= last;
         Inference inference(*log, m_builder, m_revision, m_compactRevision);
-        const auto consistent = m_info.partial || m_dropsVersions ? false : inference.run(m_progress);
+        const auto consistent = m_info.partial || m_dropsVersions ? false : inference.run(startsEmpty, m_progress);
         if (!consistent) return consistent.error();
         if (*consistent) {
             m_info.completeFrom = std::min(m_info.completeFrom, log->entries.front().maxRevision);

@@ -121,10 +121,10 @@ void DatabaseFile::noteRead(std::size_t bytes) {
     if (m_budget.spend(bytes)) releasePages();
 }
 
-DatabaseSize DatabaseFile::size() {
+DatabaseSize DatabaseFile::size() const {
     DatabaseSize size{m_view->totalBytes(), {}};
     if (damageCount() > 0 || !m_firstKeyRow.empty()) return size;
-    if (const auto used = m_view->usedBytes()) size.freeBytes = size.bytes - std::min(size.bytes, *used);
+    size.freeBytes = size.bytes - std::min(size.bytes, m_view->usedBytes());
     return size;
 }
 

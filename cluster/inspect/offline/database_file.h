@@ -68,7 +68,7 @@ public:
     std::vector<std::string> checkSmallBuckets();
     std::int64_t lastRowRevision() const { return m_scannedRevision; }  // of the scans so far
     std::uint64_t fileBytes() const { return m_fileBytes; }
-    DatabaseSize size();  // cheap after a scan of all rows
+    DatabaseSize size() const;  // scan all buckets first
     void releasePages();
 
     // These serve DatabaseMode::readable (see page_salvage.h). Rows are those of the key bucket.

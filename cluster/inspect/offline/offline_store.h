@@ -5,7 +5,7 @@
 // creates, changes or locks a file there, so read-only media work.
 //
 // Loading has two steps. open() indexes the database, after which keys can be read. replay() then applies the WAL on
-// top with the node's own code. Replayed values beyond the first 32 MiB go to an unnamed file in $TMPDIR or /var/tmp.
+// top with the node's own code. Replayed values beyond the first 64 MiB go to an unnamed file in $TMPDIR or /var/tmp.
 // All methods are thread-safe, so one thread can read while another replays.
 #pragma once
 

@@ -12,7 +12,6 @@ namespace raftarium::inspect {
 namespace {
 
 constexpr std::size_t kArenaChunkBytes = 16 << 20;
-constexpr std::size_t kArenaChunksInMemory = 2;
 
 }  // namespace
 
@@ -22,7 +21,7 @@ RowArena::~RowArena() {
 
 base::Status RowArena::addChunk(std::size_t bytes) {
     void* memory = nullptr;
-    if (m_chunks.size() < kArenaChunksInMemory) {
+    if (m_chunks.size() < m_chunksInMemory) {
         memory = ::mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     } else {
         if (!m_file) {
@@ -56,7 +55,7 @@ base::Result<std::string_view> RowArena::add(std::string_view bytes) {
 }
 
 void RowArena::releasePages() {
-    for (std::size_t i = kArenaChunksInMemory; i < m_chunks.size(); ++i)
+    for (std::size_t i = m_chunksInMemory; i < m_chunks.size(); ++i)
         ::madvise(m_chunks[i].data(), m_chunks[i].size(), MADV_DONTNEED);
 }
 

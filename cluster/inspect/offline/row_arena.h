@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RowArena stores the rows that a replay writes, at addresses that never change. The first 32 MiB are in memory. The
-// rest is in a mapped temporary file, so memory use does not grow with the values in the WAL.
+// RowArena stores the rows that a replay writes, at addresses that never change. The first chunks of 16 MiB are in
+// memory. The rest is in a mapped temporary file, so memory use does not grow with the values in the WAL.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -18,7 +18,7 @@ namespace raftarium::inspect {
 
 class RowArena {
 public:
-    RowArena() = default;
+    explicit RowArena(std::size_t chunksInMemory = 4) : m_chunksInMemory(chunksInMemory) {}
     RowArena(const RowArena&) = delete;
     RowArena& operator=(const RowArena&) = delete;
     ~RowArena();
@@ -30,6 +30,7 @@ public:
 private:
     base::Status addChunk(std::size_t bytes);
 
+    std::size_t m_chunksInMemory;
     std::vector<std::span<char>> m_chunks;
     std::size_t m_usedBytes = 0;  // of the last chunk
     std::size_t m_fileBytes = 0;

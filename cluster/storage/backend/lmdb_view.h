@@ -31,7 +31,7 @@ public:
     void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
     bool hasBucket(mvcc::Bucket bucket) const override { return m_roots[static_cast<std::size_t>(bucket)].has_value(); }
     std::uint64_t totalBytes() const override { return m_pages * m_pageBytes; }
-    base::Result<std::uint64_t> usedBytes() override { return std::min(m_usedPages, m_pages) * m_pageBytes; }
+    std::uint64_t usedBytes() const override { return std::min(m_usedPages, m_pages) * m_pageBytes; }
 
 private:
     struct Scan;

@@ -43,7 +43,6 @@ struct BboltReader::Walk {
     bool onlyLeaves = false;  // silently skips any page that is not a sound leaf
     base::Status status{};
     int leafDepth = bbolt::kDepthMax, minDamageDepth = bbolt::kDepthMax;
-    std::uint64_t pages = 0;
 };
 
 // Sibling subtrees have disjoint key ranges, so no page can be accepted twice, even if the pages form a cycle.
@@ -125,7 +124,6 @@ base::Status BboltReader::readBuckets() {
     };
     Walk walk{.visit = addBucket, .leafFlags = bbolt::kBucketFlag};
     walkTree({m_root}, walk);
-    m_rootPages = walk.pages;
     return walk.status;
 }
 
@@ -171,7 +169,11 @@ bool BboltReader::walkTree(const Subtree& at, Walk& walk) const {
     if (walk.onlyLeaves &&
         (!bbolt::Page(head).isLeaf() || base::readFixed32Le(head.data() + bbolt::kPageHeaderBytes) != walk.leafFlags))
         return true;
-    walk.pages += overflow + 1;
+    if (m_reached.empty()) m_reached.resize(m_pages);
+    if (!walk.onlyLeaves && !m_reached[id]) {
+        m_reached[id] = true;
+        m_reachedPages += overflow + 1;
+    }
     const std::string_view whole = read(overflow + 1);
     return walk.status && walkPage(whole, at, walk);
 }
@@ -222,7 +224,7 @@ base::Status BboltReader::scanRange(std::string_view bucket, std::string_view fr
     const std::string_view header = m_headers[static_cast<std::size_t>(name - m_names.begin())];
     Walk walk{visit, from, to};
     if (header.size() >= bbolt::kBucketHeaderBytes && base::readFixed64Le(header.data()) != 0) {
-        if (walkTree({base::readFixed64Le(header.data())}, walk) && from.empty()) m_bucketPages[*name] = walk.pages;
+        walkTree({base::readFixed64Le(header.data())}, walk);
     } else if (header.size() >= bbolt::kBucketHeaderBytes + bbolt::kPageHeaderBytes) {
         walkPage(header.substr(bbolt::kBucketHeaderBytes), {m_root}, walk);
     } else {
@@ -246,17 +248,6 @@ void BboltReader::scanAllLeaves(const RangeVisitor& visit) {
         Walk walk{.visit = visit, .onlyLeaves = true};
         if (!walkTree({id}, walk) && walk.status) return;
     }
-}
-
-base::Result<std::uint64_t> BboltReader::usedBytes() {
-    std::uint64_t pages = 2 + m_rootPages;
-    for (const std::string& name : m_names) {
-        if (!m_bucketPages.contains(name))
-            if (auto scanned = scanRange(name, {}, {}, [](auto, auto) { return true; }); !scanned)
-                return scanned.error();
-        pages += m_bucketPages[name];
-    }
-    return pages * m_pageBytes;
 }
 
 }  // namespace raftarium::storage

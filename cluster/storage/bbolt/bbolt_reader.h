@@ -10,7 +10,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -54,7 +53,8 @@ public:
 
     std::uint32_t pageBytes() const { return m_pageBytes; }
     std::uint64_t bytes() const { return m_pages * m_pageBytes; }  // up to the high-water mark; the file may be longer
-    base::Result<std::uint64_t> usedBytes();  // without free pages; scans the buckets that were not scanned yet
+    // Counts the pages that scans have reached. Once every bucket was scanned, all others are free.
+    std::uint64_t reachedBytes() const { return (2 + m_reachedPages) * m_pageBytes; }
     bool hasDamagedMetaPage() const { return m_damagedMetaPage; }
     bool skippedBranchPage() const { return m_skippedBranchPage; }  // in the last scan
 
@@ -80,9 +80,9 @@ private:
     std::uint32_t m_pageBytes = 0;
     std::uint64_t m_pages = 0, m_root = 0;
     std::vector<std::string> m_names;
-    std::vector<std::string> m_headers;                  // of the buckets, some with an inline page
-    std::map<std::string, std::uint64_t> m_bucketPages;  // known after a complete scan
-    std::uint64_t m_rootPages = 0;
+    std::vector<std::string> m_headers;  // of the buckets, some with an inline page
+    mutable std::vector<bool> m_reached;
+    mutable std::uint64_t m_reachedPages = 0;
     bool m_damagedMetaPage = false, m_skippedBranchPage = false;
 };
 

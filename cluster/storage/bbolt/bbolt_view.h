@@ -21,7 +21,7 @@ public:
     void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
     bool hasBucket(mvcc::Bucket bucket) const override;
     std::uint64_t totalBytes() const override { return m_reader->bytes(); }
-    base::Result<std::uint64_t> usedBytes() override { return m_reader->usedBytes(); }
+    std::uint64_t usedBytes() const override { return m_reader->reachedBytes(); }
     void scanAllLeaves(const Visitor& visit) override { m_reader->scanAllLeaves(visit); }
     bool skippedBranchPage() const override { return m_reader->skippedBranchPage(); }
 

@@ -29,8 +29,8 @@ public:
     }
 
     virtual bool hasBucket(mvcc::Bucket bucket) const = 0;
-    virtual std::uint64_t totalBytes() const = 0;         // up to the last page, as Status reports it
-    virtual base::Result<std::uint64_t> usedBytes() = 0;  // without free pages
+    virtual std::uint64_t totalBytes() const = 0;  // up to the last page, as Status reports it
+    virtual std::uint64_t usedBytes() const = 0;   // without free pages; scan all buckets first
     // Both formats alternate between two meta pages. With one of them damaged, the view may lack the last commit.
     bool hasDamagedMetaPage() const { return m_damagedMetaPage; }
     // Returns the first damage found. A change of the file takes precedence, because it can look like damage.

@@ -64,12 +64,20 @@ parts::Json usageJson(const inspect::UsageReport& report, const inspect::History
 base::Status runUsage(const UsageArguments& arguments) {
     const auto quota = arguments.quota.empty() ? 0 : inspect::parseBinarySize(arguments.quota);
     if (!quota) return usage("--quota needs a size such as 8GiB, not " + arguments.quota);
+    // The size is known long before a large store has been read.
+    const auto early = arguments.json || arguments.source != inspect::OfflineOptions()
+                           ? nullptr
+                           : inspect::OfflineStore::preview(arguments.path, 1);
+    if (auto printed = early ? print(inspect::usageHeadline(early->info().size.bytes, *quota)) : base::Status();
+        !printed)
+        return printed;
     const auto loaded = loadHistory(arguments);
     if (!loaded) return loaded.error();
     const inspect::UsageReport report = inspect::reportUsage(*loaded->history, arguments.key, arguments.limit);
     const inspect::HistoryInfo& info = loaded->history->info();
     return print(arguments.json ? jsonText(usageJson(report, info, *quota, arguments)) + "\n"
-                                : inspect::usageText(report, info, *quota));
+                                : (early ? "" : inspect::usageHeadline(info.size.bytes, *quota)) +
+                                      inspect::usageText(report, info));
 }
 
 }  // namespace

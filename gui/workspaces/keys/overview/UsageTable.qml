@@ -55,6 +55,7 @@ Column {
                 TableCell {
                     required property int index
                     at: head.places[index]
+                    height: line.height
                     text: line.cells[index]
                     isData: true
                     fixed: true

@@ -53,7 +53,10 @@ public:
 
     Q_INVOKABLE void goUp();
     Q_INVOKABLE void assumeQuota(double bytes);
-    Q_INVOKABLE QString reportText() const { return QString::fromStdString(usageText(m_report, m_info, quotaBytes())); }
+    Q_INVOKABLE QString reportText() const {
+        return QString::fromStdString(inspect::usageHeadline(m_info.size.bytes, quotaBytes()) +
+                                      usageText(m_report, m_info));
+    }
     Q_INVOKABLE static QString size(double bytes);
     Q_INVOKABLE static double parseSize(const QString& text);  // 0 if it is invalid
 

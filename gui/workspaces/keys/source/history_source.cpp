@@ -64,6 +64,8 @@ void HistorySource::update() {
     if (!m_active)
         m_outdated =
             m_outdated || (m_source && m_source->live() && !m_source->remote());  // a defragmentation has no revision
+    // After a canceled read of the WAL, the overview can still be completed.
+    if (m_active && m_task.canceled() && !m_needsWal && m_readsWal && !complete()) return load(false);
     if (!m_active || !m_source || m_task.running() || m_task.canceled() || !m_task.error().isEmpty()) return;
     const bool compacted = m_loadedAt.second != m_source->compactRevision(),
                written = m_loadedAt.first != m_newestRevision;
@@ -100,7 +102,9 @@ void HistorySource::load(bool requested) {
     m_outdated = false;
     const Loaded wanted{.withWal = hasWal() && !previews && (m_needsWal || m_loaded.withWal),
                         .scanned = requested || !m_source->remote()};
+    m_readsWal = wanted.withWal;
     const std::string backup = m_backup.toStdString();
+    shrinkToPreview();
     QElapsedTimer since;
     since.start();
     m_task.start(
@@ -111,6 +115,7 @@ void HistorySource::load(bool requested) {
             if (!history) return history.error();
             Loaded loaded = wanted;
             loaded.history = *history;
+            releaseFreeMemory();
             if (other.empty()) return loaded;
             auto store = inspect::OfflineStore::load(other, {}, progress);
             const auto compared = store ? inspect::readHistory(std::move(*store), {false}, progress) : store.error();
@@ -126,7 +131,30 @@ void HistorySource::load(bool requested) {
         });
 }
 
+// Two large histories would not fit the memory budget, so only the latest changes are shown until the next one is
+// ready.
+void HistorySource::shrinkToPreview() {
+    constexpr std::size_t kLargeVersions = 400'000;
+    constexpr std::int64_t kPreviewRevisions = 2000;
+    if (!m_source->offline() || !history() || history()->versions(history()->find({}, true)).size() < kLargeVersions)
+        return;
+    publish({});
+    m_previewRead.run(
+        this,
+        [path = m_source->session()->offline()->path().toStdString()]() -> inspect::SharedHistory {
+            auto preview = inspect::OfflineStore::preview(path, kPreviewRevisions);
+            if (!preview) return nullptr;
+            const auto read = inspect::readHistory(std::move(preview), {false});
+            return read ? *read : nullptr;
+        },
+        [this](inspect::SharedHistory preview) {
+            publish({std::move(preview)});
+            backgroundPool()->start(releaseFreeMemory);
+        });
+}
+
 void HistorySource::publish(Loaded loaded) {
+    m_previewRead.cancel();
     std::swap(m_loaded, loaded);
     if (m_source) m_source->setRecovered(m_loaded.withWal ? history() : nullptr);
     emit changed();

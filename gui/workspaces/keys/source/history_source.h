@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/history/read_history.h"
+#include "gui/session/models/latest_task.h"
 #include "gui/session/models/progress_task.h"
 #include "gui/workspaces/keys/source/key_source.h"
 
@@ -67,16 +68,18 @@ private:
     Reader readerFor(const inspect::HistoryOptions& options, bool scans) const;
     std::shared_ptr<const inspect::OfflineStore> readableStore() const;
     void publish(Loaded loaded);
+    void shrinkToPreview();
 
     QPointer<KeySource> m_source;
     ProgressTask m_task{this};
     Loaded m_loaded;
+    LatestTask m_previewRead;
     std::weak_ptr<const inspect::OfflineStore> m_store;  // of the last load
     double m_newestRevision = 0;
     std::pair<double, double> m_loadedAt;  // the newest revision and the compaction
     QString m_backup;
     QTimer m_pause;
-    bool m_active = false, m_needsWal = false, m_follows = false, m_outdated = true;
+    bool m_active = false, m_needsWal = false, m_follows = false, m_outdated = true, m_readsWal = false;
 };
 
 }  // namespace raftarium::gui
