@@ -76,7 +76,12 @@ base::Status KeyWriter::send() {
         for (const KeyWrite& write : m_waiting) addWrite(txn, write);
         const auto answer = callEtcd<etcdserverpb::KV>(m_connection->endpoints, m_connection->options, Retry::writes,
                                                        &etcdserverpb::KV::Stub::Txn, txn);
-        if (!answer.ok()) return answer.error();
+        if (!answer.ok()) {
+            const base::Errc code = answer.error().code;
+            if (code == base::Errc::timeout || code == base::Errc::unavailable || code == base::Errc::internal)
+                m_unconfirmed = m_waiting.size();
+            return answer.error();
+        }
         m_revision = answer->header().revision();
         if (answer->succeeded()) break;
         // Retry without the keys that exist. Each round removes at least one key.

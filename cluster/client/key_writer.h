@@ -43,6 +43,7 @@ public:
     base::Status finish();  // sends the rest
 
     std::size_t written() const { return m_written; }
+    std::size_t unconfirmed() const { return m_unconfirmed; }  // writes that may have happened despite an error
     const std::set<std::string>& skipped() const { return m_skipped; }  // see KeyWrite::skipIfExists
     std::int64_t revision() const { return m_revision; }                // of the store after the last transaction
 
@@ -53,7 +54,7 @@ private:
     const std::unique_ptr<Connection> m_connection;
     std::vector<KeyWrite> m_waiting;
     std::size_t m_waitingBytes = 0;
-    std::size_t m_written = 0;
+    std::size_t m_written = 0, m_unconfirmed = 0;
     std::set<std::string> m_skipped;
     std::int64_t m_revision = 0;
 };

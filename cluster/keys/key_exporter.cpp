@@ -22,6 +22,7 @@ base::Status KeyExporter::add(const inspect::ChangeSet& set, const inspect::KeyC
     if (!value) return value.error();
     const std::size_t before = m_count;
     base::Status added = add(change.key, *value, history.lease(*change.recovered));
+    if (m_format == Format::json && inspect::isTerminating(*value)) ++m_terminating;
     if (!change.recoveredIsAtA) m_lastKnown += m_count - before;
     return added;
 }
@@ -30,14 +31,19 @@ std::vector<base::Text> KeyExporter::notes() const {
     std::vector<base::Text> notes = m_manifest.notes();
     if (m_withoutValue > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
-                                        "Keys skipped because their value is older than the known history: {0}. An "
-                                        "older backup may have them."),
+                                        "Skipped {0} of the keys, because their values are older than the known "
+                                        "history. An older backup may have them."),
                          {m_withoutValue}});
     if (m_lastKnown > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
-                                        "Keys exported with their last known value, because they have no known value "
-                                        "at the first revision: {0}."),
+                                        "Exported the last known value for {0} of the keys, because no value is known "
+                                        "at the starting revision."),
                          {m_lastKnown}});
+    if (m_terminating > 0)
+        notes.push_back({RAFTARIUM_TEXT("History",
+                                        "Kubernetes had already marked {0} of the objects for deletion, and would "
+                                        "delete them again. Start at an earlier revision, or export YAML."),
+                         {m_terminating}});
     return notes;
 }
 

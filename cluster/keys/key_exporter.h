@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KeyExporter writes keys as JSON lines that `raftariumctl import` reads, or as YAML for `kubectl apply`.
+// KeyExporter writes keys as JSON lines that `cluster import-keys` reads, or as YAML for `kubectl apply`.
 #pragma once
 
 #include "cluster/inspect/history/change_set.h"
@@ -28,7 +28,7 @@ private:
     Format m_format;
     Sink m_sink;
     inspect::KubernetesManifest m_manifest;
-    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0;
+    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0, m_terminating = 0;
 };
 
 }  // namespace raftarium::keys

@@ -136,6 +136,8 @@ base::Result<inspect::SharedHistory> readLiveHistory(client::EtcdClient& client,
         info.size = {static_cast<std::uint64_t>(status->dbSize),
                      std::max<std::int64_t>(0, status->dbSize - status->dbSizeInUse)};
         info.quotaBytes = status->dbSizeQuota;
+        info.noSpaceAlarm = std::ranges::any_of(
+            status->errors, [](const std::string& error) { return error.find("NOSPACE") != std::string::npos; });
     }
     if (!query.adminSocket.empty())
         if (const auto stored = client::StoreReader::create("unix:" + query.adminSocket)->storage("", 1))

@@ -54,7 +54,10 @@ base::Result<KeyChanges> RecoveredReader::changesUpTo(std::int64_t revision) con
     std::vector<client::KeyValue> deletions;
     for (auto keys = m_history.find(keyPrefix(), true); keys.begin < keys.end; ++keys.begin) {
         const inspect::HistoryVersion& last = *std::prev(m_history.versions(keys.begin).end());
-        if (last.compacted && last.revision <= window->to)
+        // A delete request alone does not show that the key ever existed.
+        const bool onlyRequested = std::ranges::all_of(
+            m_history.versions(keys.begin), [](const auto& version) { return version.deleted && version.uncertain; });
+        if (last.compacted && last.revision <= window->to && !onlyRequested)
             deletions.push_back(
                 {std::string(m_history.key(keys.begin)), {}, 0, last.deleted && last.exact() ? last.revision : 0});
     }

@@ -29,10 +29,8 @@ base::Result<RestorePlan> RestorePlan::prepare(client::EtcdClient& client, const
         if (!now) return now.error();
         const bool exists = !now->kvs.empty();
         step.write.modRevision = exists ? now->kvs.front().modRevision : 0;
-        if (exists ? now->kvs.front().modRevision > set.to : !change.isDeletion()) {
-            step.kind = Kind::conflict;
-        } else if (change.kind == inspect::KeyChange::Kind::added) {
-            step.kind = Kind::remove;
+        if (change.kind == inspect::KeyChange::Kind::added) {
+            step.kind = exists ? Kind::remove : Kind::unchanged;
         } else if (!change.recovered || change.recovered == change.after) {
             step.kind = Kind::unknownValue;
         } else {
@@ -40,22 +38,29 @@ base::Result<RestorePlan> RestorePlan::prepare(client::EtcdClient& client, const
             if (!value) return value.error();
             step.kind = !exists ? Kind::create : now->kvs.front().value == *value ? Kind::unchanged : Kind::overwrite;
             step.losesLease = !exists && set.older->lease(*change.recovered) != 0;
+            step.terminating = inspect::isTerminating(*value);
             step.write.value = std::move(*value);
             step.write.keepsLease = exists;
         }
+        if (step.writes() && (exists ? now->kvs.front().modRevision > set.to : !change.isDeletion()))
+            step.kind = Kind::conflict;
     }
     return plan;
 }
 
-base::Result<std::size_t> RestorePlan::apply(const client::ClientOptions& servers) const {
+base::Result<std::size_t> RestorePlan::apply(const client::ClientOptions& servers,
+                                             const inspect::ProgressCallback& progress) const {
     client::KeyWriter writer(servers);
     base::Status status;
-    for (const Step& step : steps)
-        if (status && step.writes()) status = writer.add(step.write);
+    const auto total = static_cast<std::size_t>(std::ranges::count_if(steps, &Step::writes));
+    for (const Step& step : steps) {
+        if (!status || !step.writes()) continue;
+        if (progress && !progress({inspect::LoadPhase::readingDatabase, writer.written(), total}))
+            return control::stoppedByHand(writer, total);
+        status = writer.add(step.write);
+    }
     if (status) status = writer.finish();
-    if (!status)
-        return control::stoppedAt(writer, static_cast<std::size_t>(std::ranges::count_if(steps, &Step::writes)),
-                                  status.error());
+    if (!status) return control::stoppedAt(writer, total, status.error());
     return writer.written();
 }
 

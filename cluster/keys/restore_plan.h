@@ -19,6 +19,7 @@ struct RestorePlan {
         Kind kind = Kind::create;
         client::KeyWrite write;
         bool losesLease = false;
+        bool terminating = false;  // Kubernetes would delete the restored object again
         bool writes() const { return kind <= Kind::remove; }
     };
 
@@ -27,7 +28,8 @@ struct RestorePlan {
                                              const std::vector<std::uint32_t>& selected,
                                              const inspect::ProgressCallback& progress = {});
     // Returns the number of writes. A transaction fails if one of its keys has changed since prepare().
-    base::Result<std::size_t> apply(const client::ClientOptions& servers) const;
+    base::Result<std::size_t> apply(const client::ClientOptions& servers,
+                                    const inspect::ProgressCallback& progress = {}) const;
 
     std::vector<Step> steps;
 };

@@ -675,13 +675,6 @@
             <numerusform>Exported %1 of %Ln keys</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Restored %Ln keys</source>
-        <translation>
-            <numerusform>Restored %Ln key</numerusform>
-            <numerusform>Restored %Ln keys</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterOpener</name>

@@ -694,14 +694,6 @@
         <translation>导出每个键在修订版本 %1 时的值；如果没有，则导出最后已知的值。</translation>
     </message>
     <message>
-        <source>Restore these keys to revision %1?</source>
-        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的状态？</translation>
-    </message>
-    <message>
-        <source>A deleted key that has no value at that revision gets its last known value.</source>
-        <translation>如果已删除的键在该修订版本没有值，则使用最后已知的值。</translation>
-    </message>
-    <message>
         <source>Each transaction writes up to 100 keys.</source>
         <translation>每个事务最多写入 100 个键。</translation>
     </message>
@@ -721,6 +713,18 @@
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Undo the selected changes?</source>
+        <translation>撤销所选的变更？</translation>
+    </message>
+    <message>
+        <source>Keys get back their value at revision %1, or else their last known value. Keys that were added after that revision are deleted.</source>
+        <translation>各个键会恢复为修订版本 %1 时的值，否则恢复为最后已知的值。在该修订版本之后新增的键会被删除。</translation>
+    </message>
+    <message>
+        <source>Restoring…</source>
+        <translation>正在恢复…</translation>
+    </message>
 </context>
 <context>
     <name>ChangeRange</name>
@@ -739,6 +743,10 @@
     <message>
         <source>Choose an older snapshot</source>
         <translation>选择更早的快照</translation>
+    </message>
+    <message>
+        <source>%1 (not loaded)</source>
+        <translation>%1（未加载）</translation>
     </message>
 </context>
 <context>
@@ -4934,10 +4942,6 @@
         <translation>已删除</translation>
     </message>
     <message>
-        <source>Deleted; has its last known value</source>
-        <translation>已删除；有最后已知的值</translation>
-    </message>
-    <message>
         <source>Written; its earlier value is unknown</source>
         <translation>已写入；之前的值未知</translation>
     </message>
@@ -4948,14 +4952,6 @@
     <message>
         <source>Not all versions have been read, so changes may be missing.</source>
         <translation>尚未读取全部版本，因此可能缺少一些变更。</translation>
-    </message>
-    <message>
-        <source>Changes between revisions {0} and {1} may be missing, because no source is known to cover them.</source>
-        <translation>修订版本 {0} 到 {1} 之间的变更可能缺失，因为没有确知覆盖它们的来源。</translation>
-    </message>
-    <message>
-        <source>Range deletions or lease revocations may have deleted keys that are older than the WAL, which only a backup can list. Such entries: {0}, starting at index {1}.</source>
-        <translation>范围删除或租约撤销可能删除了早于 WAL 的键，只有备份才能列出它们。这样的条目有 {0} 个，始于索引 {1}。</translation>
     </message>
     <message>
         <source>revision {0} is later than revision {1}; start with the earlier one</source>
@@ -5036,10 +5032,6 @@
     <message>
         <source>One key takes up {0}% of the database.</source>
         <translation>一个键占了数据库的 {0}%。</translation>
-    </message>
-    <message>
-        <source>Stored versions of {0}: {1}, with an average size of {2}.</source>
-        <translation>{0} 存有 {1} 个版本，平均大小为 {2}。</translation>
     </message>
     <message>
         <source>Compacting and then defragmenting would shrink the database to about {0}.</source>
@@ -5146,14 +5138,6 @@
         <translation>rev: 需要完整的 WAL 或该成员的数据库：{0}</translation>
     </message>
     <message>
-        <source>Keys skipped because their value is older than the known history: {0}. An older backup may have them.</source>
-        <translation>因值早于已知历史而跳过的键：{0} 个。更早的备份中可能还有。</translation>
-    </message>
-    <message>
-        <source>Keys exported with their last known value, because they have no known value at the first revision: {0}.</source>
-        <translation>因起始修订版本处没有已知的值，而以最后已知的值导出的键：{0} 个。</translation>
-    </message>
-    <message>
         <source>the store was compacted during the scan</source>
         <translation>扫描期间存储被压缩了</translation>
     </message>
@@ -5180,6 +5164,78 @@
     <message>
         <source>The sizes of keys include writes that are not in the database file yet.</source>
         <translation>键的大小包含尚未写入数据库文件的写入。</translation>
+    </message>
+    <message>
+        <source>{0} of {1} keys were written, and the outcome for {2} more is unknown: {3}</source>
+        <translation>{1} 个键中已写入 {0} 个，另有 {2} 个的结果未知：{3}</translation>
+    </message>
+    <message>
+        <source>These stores have different histories, so they probably come from different clusters.</source>
+        <translation>这两个存储的历史不一致，很可能来自不同的集群。</translation>
+    </message>
+    <message>
+        <source>No key confirms that these stores come from the same cluster.</source>
+        <translation>没有任何键能证实这两个存储来自同一个集群。</translation>
+    </message>
+    <message>
+        <source>The first store has the higher revision, so the changes are shown in reverse.</source>
+        <translation>第一个存储的修订版本更高，因此变更是反向显示的。</translation>
+    </message>
+    <message>
+        <source>Created, deleted and recreated</source>
+        <translation>已创建、删除后又重新创建</translation>
+    </message>
+    <message>
+        <source>Created and changed</source>
+        <translation>已创建并修改</translation>
+    </message>
+    <message>
+        <source>Deletion requested, but the key may not have existed</source>
+        <translation>曾请求删除，但这个键可能并不存在</translation>
+    </message>
+    <message>
+        <source>Deleted; only its last known value is available</source>
+        <translation>已删除；只能提供最后已知的值</translation>
+    </message>
+    <message>
+        <source>Changes between revisions {0} and {1} may be missing, because neither the WAL nor a backup fully covers them.</source>
+        <translation>修订版本 {0} 到 {1} 之间的变更可能不全，因为 WAL 和备份都没有完整覆盖这一段。</translation>
+    </message>
+    <message>
+        <source>Range deletions or lease revocations, starting with WAL entry {0}, may have deleted keys that are older than the WAL. Only a backup can list those keys.</source>
+        <translation>从 WAL 条目 {0} 起的范围删除或租约撤销可能删除了比 WAL 更早的键。只有备份才能列出这些键。</translation>
+    </message>
+    <message>
+        <source>Deleted and recreated: {0}</source>
+        <translation>删除后重新创建：{0}</translation>
+    </message>
+    <message>
+        <source>The backup adds nothing, because it was saved after the last compaction. Use an older one.</source>
+        <translation>这个备份是在最近一次压缩之后保存的，因此没有补充任何内容。请使用更早的备份。</translation>
+    </message>
+    <message>
+        <source>Old versions take up {0}, and free pages {1}. Compacting discards the history, so save a snapshot first.</source>
+        <translation>旧版本占用 {0}，空闲页占用 {1}。压缩会丢弃历史，请先保存快照。</translation>
+    </message>
+    <message>
+        <source>The latest version of {0} takes up {1}, and its old versions {2}.</source>
+        <translation>{0} 的最新版本占用 {1}，旧版本占用 {2}。</translation>
+    </message>
+    <message>
+        <source>The NOSPACE alarm is active: a member exceeded its quota, so the cluster rejects puts. Free up space or raise the quota, and then run etcdctl alarm disarm.</source>
+        <translation>NOSPACE 告警已触发：有成员超出了配额，集群因此拒绝写入。请先释放空间或提高配额，再运行 etcdctl alarm disarm。</translation>
+    </message>
+    <message>
+        <source>Skipped {0} of the keys, because their values are older than the known history. An older backup may have them.</source>
+        <translation>跳过了 {0} 个键，因为它们的值早于已知的历史。更早的备份中可能有这些值。</translation>
+    </message>
+    <message>
+        <source>Exported the last known value for {0} of the keys, because no value is known at the starting revision.</source>
+        <translation>有 {0} 个键导出的是最后已知的值，因为它们在起始修订版本没有已知的值。</translation>
+    </message>
+    <message>
+        <source>Kubernetes had already marked {0} of the objects for deletion, and would delete them again. Start at an earlier revision, or export YAML.</source>
+        <translation>有 {0} 个对象已被 Kubernetes 标记为删除，恢复后会再次被删除。请从更早的修订版本开始，或导出 YAML。</translation>
     </message>
 </context>
 <context>
@@ -5793,6 +5849,10 @@
     <message>
         <source>Writes</source>
         <translation>写入</translation>
+    </message>
+    <message>
+        <source>Changes may still find them in the WAL.</source>
+        <translation>“变更”页也许还能从 WAL 中找到它们。</translation>
     </message>
 </context>
 <context>
@@ -11492,6 +11552,18 @@
         <source>Size</source>
         <translation>大小</translation>
     </message>
+    <message>
+        <source>The database is %1, and writes are blocked.</source>
+        <translation>数据库大小为 %1，写入已被阻止。</translation>
+    </message>
+    <message>
+        <source>The database is %1, %2% of the assumed quota.</source>
+        <translation>数据库大小为 %1，占假定配额的 %2%。</translation>
+    </message>
+    <message>
+        <source>The quota may be lower than the assumed %1.</source>
+        <translation>实际配额可能低于假定的 %1。</translation>
+    </message>
 </context>
 <context>
     <name>RankedList</name>
@@ -13400,6 +13472,10 @@
     <message>
         <source>Includes keys from before the last compaction</source>
         <translation>包含上次压缩之前的键</translation>
+    </message>
+    <message>
+        <source>Deleted keys that are older than the WAL may be missing</source>
+        <translation>比 WAL 更早的已删除键可能未列出</translation>
     </message>
 </context>
 <context>
@@ -16055,6 +16131,10 @@
         <source>Backup</source>
         <translation>备份</translation>
     </message>
+    <message>
+        <source>After a gap: %1</source>
+        <translation>中间有缺失：%1</translation>
+    </message>
 </context>
 <context>
     <name>VersionPane</name>
@@ -17746,6 +17826,14 @@
         <source>Not recorded</source>
         <translation>未记录</translation>
     </message>
+    <message>
+        <source>Terminating</source>
+        <translation>终止中</translation>
+    </message>
+    <message>
+        <source>Marked for deletion after revision %1</source>
+        <translation>在修订版本 %1 之后被标记为删除</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::ChangeRecovery</name>
@@ -17776,10 +17864,6 @@
         <translation>删除</translation>
     </message>
     <message>
-        <source>Skip: has this value</source>
-        <translation>跳过：已是此值</translation>
-    </message>
-    <message>
         <source>Skip: changed since B</source>
         <translation>跳过：B 之后有变更</translation>
     </message>
@@ -17791,15 +17875,25 @@
         <source>Recreate without its lease</source>
         <translation>重新创建（不带租约）</translation>
     </message>
-    <message numerus="yes">
-        <source>Restored %Ln keys</source>
-        <translation>
-            <numerusform>已恢复 %Ln 个键</numerusform>
-        </translation>
+    <message>
+        <source>Skip: already restored</source>
+        <translation>跳过：已恢复</translation>
     </message>
     <message>
-        <source>The restore did not complete</source>
-        <translation>恢复未完成</translation>
+        <source>Restore, but marked for deletion</source>
+        <translation>恢复，但已标记为删除</translation>
+    </message>
+    <message>
+        <source>Restore complete</source>
+        <translation>恢复完成</translation>
+    </message>
+    <message>
+        <source>The restore was interrupted</source>
+        <translation>恢复被中断</translation>
+    </message>
+    <message>
+        <source>Click Restore… again to see which keys are left.</source>
+        <translation>再次点击“恢复…”可查看还剩哪些键。</translation>
     </message>
 </context>
 <context>
@@ -17839,6 +17933,10 @@
     <message>
         <source>Backup</source>
         <translation>备份</translation>
+    </message>
+    <message>
+        <source>%L1 of them uncertain</source>
+        <translation>其中 %L1 个不确定</translation>
     </message>
 </context>
 <context>

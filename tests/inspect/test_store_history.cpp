@@ -122,6 +122,51 @@ private slots:
         for (const char* size : {"", "-1", "8 cats", "nan", "1e99"}) QVERIFY(!parseBinarySize(size));
     }
 
+    void usageReportsAnActiveAlarm() {
+        fixture::FakeLog log(1);
+        for (int i = 0; i < 200; ++i) log.put("k", std::string(9999, 'x'));
+        etcdserverpb::AlarmRequest alarm;
+        alarm.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
+        alarm.set_alarm(etcdserverpb::NOSPACE);
+        log.request(wire::RequestField::alarm, alarm);
+        const UsageReport report = reportUsage(*historyOf({.log = log, .applied = log.entries.size()}, 0), "", 1);
+        QVERIFY(report.notes.at(0).english().starts_with("The NOSPACE alarm is active"));
+        QVERIFY(report.findings.at(1).target.ends_with("alarm disarm"));
+    }
+
+    void comparingUnrelatedStoresWarns() {
+        const auto storeOf = [](std::initializer_list<const char*> keys) {
+            fixture::FakeLog log(1);
+            for (const char* key : keys) log.put(key, "1");
+            return historyOf({.log = log, .applied = log.entries.size()}, 0);
+        };
+        const auto warning = [](const SharedHistory& a, const SharedHistory& b) {
+            const auto texts = ChangeSet::ofStores(a, b, "")->warnings;
+            return QString::fromStdString(texts.empty() ? "" : texts.front().english());
+        };
+        QCOMPARE(warning(storeOf({"a"}), storeOf({"a", "b"})), "");
+        QVERIFY(warning(storeOf({"a", "b"}), storeOf({"a"})).contains("in reverse"));
+        QVERIFY(warning(storeOf({"a"}), storeOf({"b", "c"})).contains("different clusters"));
+        QVERIFY(warning(storeOf({"a"}), storeOf({"b", "b"})).contains("No key confirms"));
+    }
+
+    void aRecreatedNamespaceStillCountsAsDeleted() {
+        const std::string key = "/registry/namespaces/x", active = object("v1 Namespace", ""),
+                          terminating = object("v1 Namespace", "", ",'deletionTimestamp':'2026-01-01T00:00:00Z'");
+        fixture::FakeLog log(1);
+        for (const std::string& value : {active, terminating, terminating}) log.put(key, value);
+        etcdserverpb::DeleteRangeRequest deletion;
+        deletion.set_key(key);
+        log.request(wire::RequestField::deleteRange, deletion);
+        log.put(key, active);
+        const ChangeSet set =
+            ChangeSet::between(historyOf({.log = log, .applied = log.entries.size()}, 0), "", 1, 6).value();
+        QVERIFY(set.changes.at(0).wasDeleted());
+        QCOMPARE(set.changes[0].recovered->revision, 4);
+        QCOMPARE(set.details(set.changes[0])->terminatingFrom, 3);
+        QVERIFY(isTerminating(terminating) && !isTerminating(active));
+    }
+
     void manifestHasOnlyWhatCanBeApplied() {
         KubernetesManifest manifest;
         QVERIFY(

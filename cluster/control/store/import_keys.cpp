@@ -120,6 +120,11 @@ std::vector<base::Text> importNotes(const ActionOutcome& outcome) {
 }
 
 base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const base::Error& error) {
+    if (writer.unconfirmed() > 0)
+        return base::sayError(
+            error.code,
+            {RAFTARIUM_TEXT("History", "{0} of {1} keys were written, and the outcome for {2} more is unknown: {3}"),
+             {writer.written(), all, writer.unconfirmed(), textOf(error)}});
     if (writer.written() == 0) return error;
     return base::sayError(error.code, {RAFTARIUM_TEXT("Control", "{0} of {1} keys were written before this error: {2}"),
                                        {writer.written(), all, textOf(error)}});

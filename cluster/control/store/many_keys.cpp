@@ -2,6 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Actions on many keys. They read at the leader without a quorum, and each transaction checks what was read.
+#include "cluster/control/store/many_keys.h"
+
 #include "cluster/control/progress.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/key_spans.h"
@@ -53,17 +55,10 @@ base::Error changedSince(const std::string& key, std::int64_t changed, std::int6
 
 }  // namespace
 
-StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
-    if (action.revision <= 0)
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "specify which revision to restore, as in {0}"), {"--revision 33"}});
-    const auto servers = storeServers(m_status, m_access);
-    if (!servers) return servers.error();
-    const auto client = m_access.etcd(*servers);
-    const auto then = readKeys(*client, action.keys, action.revision);
+base::Result<std::vector<client::KeyWrite>> planPutBack(client::EtcdClient& client, const PutBackKeys& action) {
+    const auto then = readKeys(client, action.keys, action.revision);
     if (!then) return then.error();
-    const auto now = readKeys(*client, action.keys, 0);
+    const auto now = readKeys(client, action.keys, 0);
     if (!now) return now.error();
 
     std::vector<client::KeyWrite> changes;  // values are read when they are written
@@ -79,10 +74,23 @@ StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
     for (const client::KeyWrite& change : changes)
         if (action.unchangedSince != 0 && *change.modRevision > action.unchangedSince)
             return changedSince(change.key, *change.modRevision, action.unchangedSince);
+    return changes;
+}
+
+StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
+    if (action.revision <= 0)
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Control", "specify which revision to restore, as in {0}"), {"--revision 33"}});
+    const auto servers = storeServers(m_status, m_access);
+    if (!servers) return servers.error();
+    const auto client = m_access.etcd(*servers);
+    auto changes = planPutBack(*client, action);
+    if (!changes) return changes.error();
 
     client::KeyWriter writer(*servers);
-    const std::size_t all = changes.size();
-    for (client::KeyWrite& change : changes) {
+    const std::size_t all = changes->size();
+    for (client::KeyWrite& change : *changes) {
         if (!tellProgress(static_cast<std::int64_t>(writer.written()), static_cast<std::int64_t>(all)))
             return stoppedByHand(writer, all);
         if (change.value) {

@@ -9,6 +9,7 @@ namespace raftarium::inspect {
 
 void ChangeListing::Counts::add(const KeyChange& change) {
     ++(change.isDeletion() ? deleted : change.kind == KeyChange::Kind::added ? added : changed);
+    if (change.uncertain) ++uncertain;
 }
 
 ChangeListing ChangeListing::of(std::shared_ptr<const ChangeSet> set, const ChangeFilter& filter) {
@@ -16,7 +17,7 @@ ChangeListing ChangeListing::of(std::shared_ptr<const ChangeSet> set, const Chan
     std::map<std::string_view, std::vector<std::pair<std::int64_t, std::uint32_t>>> byNamespace;
     for (std::uint32_t i = 0; i < set->changes.size(); ++i) {
         const KeyChange& change = set->changes[i];
-        if (change.key.find(filter.text) == std::string_view::npos || (filter.onlyDeleted && !change.isDeletion()))
+        if (change.key.find(filter.text) == std::string_view::npos || (filter.onlyDeleted && !change.wasDeleted()))
             continue;
         const auto parts = KubernetesKey::parse(change.key);
         listing.kubernetes = listing.kubernetes || !parts.root.empty();

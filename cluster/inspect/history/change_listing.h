@@ -18,7 +18,7 @@ struct ChangeListing {
     static constexpr std::uint32_t kHeading = UINT32_MAX;
     struct Counts {
         void add(const KeyChange& change);
-        int added = 0, changed = 0, deleted = 0;
+        int added = 0, changed = 0, deleted = 0, uncertain = 0;
     };
     struct Group {
         std::string_view namespaceName;

@@ -19,7 +19,7 @@ using enum KeyChange::Kind;
 std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::KeyId id, std::int64_t from,
                                      std::int64_t to) {
     KeyChange change{.key = history.key(id), .uncertain = true};
-    const HistoryVersion *first = nullptr, *lastPut = nullptr;
+    const HistoryVersion *first = nullptr, *lastPut = nullptr, *deletedPut = nullptr;
     for (const HistoryVersion& version : history.versions(id)) {
         if (version.revision > to) continue;
         if (version.hasValue() && (!lastPut || lastPut->uncertain || !version.uncertain)) lastPut = &version;
@@ -27,6 +27,10 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
         if (!first) first = &version;
         change.last = &version;
         ++change.writes;
+        if (version.deleted && !version.uncertain && version.revision > from && version.maxRevision() <= to) {
+            change.recreated = true;
+            deletedPut = lastPut;
+        }
         if (!version.uncertain && version.revision > from && version.maxRevision() <= to) change.uncertain = false;
     }
     if (!first || from == to) return std::nullopt;
@@ -40,6 +44,8 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
                   : a.put || first->existed ? changed
                                             : written;
     change.after = gone ? nullptr : b.put;
+    change.recreated = change.recreated && !gone;
+    if (change.recreated && deletedPut) lastPut = deletedPut;
     change.recoveredIsAtA = a.put && a.certain;
     change.recovered = change.recoveredIsAtA || (!gone && a.put && a.put->hasValue()) ? a.put : lastPut;
     return change;
@@ -54,14 +60,67 @@ const HistoryVersion* previousPut(const StoreHistory& history, const HistoryVers
     return previous;
 }
 
+std::int64_t terminatingFrom(const StoreHistory& history, const HistoryVersion& last) {
+    const StoreHistory::Versions versions = history.versions(last.keyId);
+    std::size_t i = versions.size() - 1;
+    while (&versions[i] != &last) --i;
+    while (i > 0 && !versions[i].deleted) --i;
+    std::int64_t revision = 0;
+    while (i-- > 0) {
+        const auto value = history.value(versions[i]);
+        if (!value || deletionRequestTime(decodeValue(*value)).empty()) break;
+        revision = versions[i].revision;
+    }
+    return revision;
+}
+
+// Tells whether the store with the higher revision can have grown out of the other one.
+class Ancestry {
+public:
+    Ancestry(std::int64_t from, std::int64_t to) : m_from(from), m_to(to) {}
+
+    void add(const HistoryVersion* before, const HistoryVersion* after, bool equal) {
+        const HistoryVersion* later = m_from <= m_to ? after : before;
+        m_contradicted = m_contradicted || (!equal && later && later->revision <= std::min(m_from, m_to));
+        m_confirmed = m_confirmed || (before && after && before->createRevision == after->createRevision);
+    }
+
+    std::vector<base::Text> warnings(bool sawAllKeys) const {
+        if (m_contradicted)
+            return {{RAFTARIUM_TEXT(
+                         "History",
+                         "These stores have different histories, so they probably come from different clusters."),
+                     {}}};
+        std::vector<base::Text> texts;
+        if (!m_confirmed && sawAllKeys)
+            texts.push_back(
+                {RAFTARIUM_TEXT("History", "No key confirms that these stores come from the same cluster."), {}});
+        if (m_from > m_to)
+            texts.push_back(
+                {RAFTARIUM_TEXT("History",
+                                "The first store has the higher revision, so the changes are shown in reverse."),
+                 {}});
+        return texts;
+    }
+
+private:
+    std::int64_t m_from, m_to;
+    bool m_contradicted = false, m_confirmed = false;
+};
+
 base::Text summaryOf(const KeyChange& change, const ChangeDetails& details) {
+    if (change.kind == added && change.recreated)
+        return {RAFTARIUM_TEXT("History", "Created, deleted and recreated"), {}};
+    if (change.kind == added && change.writes > 1) return {RAFTARIUM_TEXT("History", "Created and changed"), {}};
+    if (change.kind == deleted && change.uncertain && !change.recovered)
+        return {RAFTARIUM_TEXT("History", "Deletion requested, but the key may not have existed"), {}};
     if (change.kind == added) return {RAFTARIUM_TEXT("History", "Created"), {}};
     if (change.kind == transient) return {RAFTARIUM_TEXT("History", "Created and deleted"), {}};
     if (change.kind == deleted && !details.before)
         return {RAFTARIUM_TEXT("History", "Deleted; its value is older than the known history"), {}};
     if (change.kind == deleted)
         return {change.recoveredIsAtA ? RAFTARIUM_TEXT("History", "Deleted")
-                                      : RAFTARIUM_TEXT("History", "Deleted; has its last known value"),
+                                      : RAFTARIUM_TEXT("History", "Deleted; only its last known value is available"),
                 {}};
     if (!details.before || !details.after)
         return {RAFTARIUM_TEXT("History", "Written; its earlier value is unknown"), {}};
@@ -81,9 +140,9 @@ std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_v
         notes.push_back({RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
     if (from < info.completeFrom && (to > info.backupRevision || from < info.backupFrom))
         notes.push_back(
-            {RAFTARIUM_TEXT(
-                 "History",
-                 "Changes between revisions {0} and {1} may be missing, because no source is known to cover them."),
+            {RAFTARIUM_TEXT("History",
+                            "Changes between revisions {0} and {1} may be missing, because neither the WAL nor a "
+                            "backup fully covers them."),
              {from < info.backupFrom ? from : std::max(from, info.backupRevision), std::min(to, info.completeFrom)}});
     const auto applies = [&](const UntracedDeletion& deletion) {
         return deletion.maxRevision > from && deletion.minRevision <= to &&
@@ -91,11 +150,10 @@ std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_v
                (deletion.rangeEnd.empty() || prefix < deletion.rangeEnd);
     };
     if (const auto first = std::ranges::find_if(info.untracedDeletions, applies); first != info.untracedDeletions.end())
-        notes.push_back(
-            {RAFTARIUM_TEXT("History",
-                            "Range deletions or lease revocations may have deleted keys that are older than the WAL, "
-                            "which only a backup can list. Such entries: {0}, starting at index {1}."),
-             {std::ranges::count_if(info.untracedDeletions, applies), first->index}});
+        notes.push_back({RAFTARIUM_TEXT("History",
+                                        "Range deletions or lease revocations, starting with WAL entry {0}, may have "
+                                        "deleted keys that are older than the WAL. Only a backup can list those keys."),
+                         {first->index}});
     return notes;
 }
 
@@ -122,6 +180,7 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
     if (partial)
         set.notes.push_back(
             {RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
+    history::Ancestry ancestry(set.from, set.to);
     for (auto a = older->find(prefix, true), b = newer->find(prefix, true); a.begin < a.end || b.begin < b.end;) {
         if (progress && !progress({LoadPhase::readingDatabase, a.begin, a.end})) return loadCanceled();
         const int order = a.begin == a.end   ? 1
@@ -133,17 +192,22 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
         if (change.last && change.last->latest) change.after = change.last;
         if (!before && !change.after) continue;
         // The stores may be unrelated, so equal revisions prove nothing.
+        bool equal = false;
         if (before && change.after && before->valueBytes == change.after->valueBytes &&
             older->lease(*before) == newer->lease(*change.after)) {
             const auto old = older->value(*before), now = newer->value(*change.after);
             if (!old || !now) return (old ? now : old).error();
-            if (*old == *now) continue;
+            equal = *old == *now;
         }
+        if (!partial) ancestry.add(before, change.after, equal);
+        if (equal) continue;
+        change.recreated = before && change.after && change.after->createRevision > set.from;
         change.kind = !before ? added : change.after ? changed : deleted;
         change.recovered = before ? before : change.after;
         change.recoveredIsAtA = before != nullptr;
         set.changes.push_back(change);
     }
+    set.warnings = ancestry.warnings(prefix.empty() && !partial);
     return set;
 }
 
@@ -158,10 +222,12 @@ base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
         return std::nullopt;
     };
     ChangeDetails details;
-    if (change.recovered != change.after && change.kind != KeyChange::Kind::added)
+    if (change.recovered != change.after && (change.kind != KeyChange::Kind::added || change.recreated))
         details.before = read(*older, change.recovered);
     details.after = read(*newer, change.after);
     details.summary = history::summaryOf(change, details);
+    if (change.recreated && change.kind != KeyChange::Kind::added)
+        details.summary = {RAFTARIUM_TEXT("History", "Deleted and recreated: {0}"), {details.summary}};
     if (change.uncertain) details.summary = {RAFTARIUM_TEXT("History", "Uncertain: {0}"), {details.summary}};
     // A deletion is never attributed to the last writer.
     if (change.last && change.last->deleted == change.isDeletion()) {
@@ -172,6 +238,7 @@ base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
                 read(*newer, history::previousPut(*newer, *change.last)).value_or(details.before.value_or("")));
             details.manager = details.after ? managerOfWrite(decodeValue(*details.after), previous)
                                             : FieldManager{{}, deletionRequestTime(previous)};
+            if (change.wasDeleted()) details.terminatingFrom = history::terminatingFrom(*newer, *change.last);
         }
     }
     if (!status) return status.error();

@@ -14,7 +14,9 @@ struct KeyChange {
     enum class Kind : std::uint8_t { added, changed, deleted, transient, written };
 
     bool isDeletion() const { return kind == Kind::deleted || kind == Kind::transient; }
-    bool isProven() const { return !uncertain && recovered && !recovered->uncertain; }  // so it is selected by default
+    bool wasDeleted() const { return isDeletion() || recreated; }
+    // A proven value is selected by default.
+    bool isProven() const { return recoveredIsAtA || (!uncertain && recovered && !recovered->uncertain); }
 
     std::string_view key;
     const HistoryVersion* recovered = nullptr;  // the value at A, or else the last known value
@@ -23,6 +25,7 @@ struct KeyChange {
     std::uint32_t writes = 0;                   // 0 if it is unknown
     Kind kind = Kind::changed;
     bool recoveredIsAtA = false;
+    bool recreated = false;  // it exists at B, but was deleted after A
     bool uncertain = false;  // the key may not have changed in this way
 };
 
@@ -34,6 +37,7 @@ struct ChangeDetails {
     std::string user;
     FieldManager manager;
     std::optional<base::Text> cause;
+    std::int64_t terminatingFrom = 0;  // Kubernetes marked the object for deletion no earlier than this revision
 };
 
 struct ChangeSet {
@@ -49,8 +53,9 @@ struct ChangeSet {
 
     SharedHistory older, newer;  // the same one, unless two stores are compared
     std::int64_t from = 0, to = 0;
-    std::deque<KeyChange> changes{};  // in key order
-    std::vector<base::Text> notes{};  // why the list may be incomplete
+    std::deque<KeyChange> changes{};     // in key order
+    std::vector<base::Text> notes{};     // why the list may be incomplete
+    std::vector<base::Text> warnings{};  // why the two stores may be the wrong pair
 };
 
 std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_view prefix, std::int64_t from,

@@ -74,6 +74,7 @@ struct HistoryInfo {
     bool partial = false;         // keys or versions are missing, so totals are lower bounds
     bool hasOtherKeys = false;    // only one prefix was read
     bool usesWal = false;
+    bool noSpaceAlarm = false;
     std::vector<base::Text> warnings;
     std::vector<UntracedDeletion> untracedDeletions;
     std::map<std::uint64_t, std::uint64_t> termStarts;  // of the log, by index

@@ -57,6 +57,10 @@ public:
         m_info.size = m_files.size;
         m_info.quotaBytes = options.quotaBytes;
         m_info.partial = m_files.incomplete;
+        (void)m_store->withStore([this](ReplayedStore& replayed) {
+            m_info.noSpaceAlarm =
+                std::ranges::count(replayed.store().alarms(), mvcc::AlarmType::noSpace, &mvcc::Alarm::type) > 0;
+        });
         m_info.usesWal = options.fromWal && !m_files.walDirectory.empty();
     }
 
@@ -79,6 +83,14 @@ public:
             if (auto added = addWalVersions(m_builder, rowCount, *source, logs(), m_backupIndex, m_progress); !added)
                 return added.error();
         addUnseenDeletions();
+        if (!m_options.backup.empty() && m_info.compactRevision > 1 && m_info.backupFrom >= m_info.compactRevision) {
+            m_info.warnings.push_back(
+                {RAFTARIUM_TEXT(
+                     "History",
+                     "The backup adds nothing, because it was saved after the last compaction. Use an older one."),
+                 {}});
+            m_info.backupFrom = m_info.backupRevision = 0;
+        }
         return m_builder.finish();
     }
 

@@ -51,42 +51,52 @@ void listChildren(const StoreHistory& history, std::size_t limit, UsageReport& r
     for (const UsageItem& child : report.largestChildren) report.otherUsage = report.otherUsage - child.usage;
 }
 
+void addReclaimable(const HistoryInfo& info, const Usage& all, UsageReport& report) {
+    constexpr std::uint64_t kRowBytes = 50, kEmptyBytes = 20 << 10, kKeptPercent = 70, kCompactedPercent = 90;
+    if (!report.freeBytes) return;
+    // The overhead is assumed to shrink with the rows.
+    const double share = static_cast<double>(all.latestBytes + kRowBytes * all.keys) /
+                         static_cast<double>(all.bytes() + kRowBytes * (all.keys + all.oldVersions) + 1);
+    const std::uint64_t defragmented = report.sizeBytes - *report.freeBytes,
+                        compacted = kEmptyBytes + all.latestBytes +
+                                    static_cast<std::uint64_t>(share * static_cast<double>(report.otherBytes));
+    const bool compacts =
+        all.oldVersions > 0 && percent(compacted + *report.freeBytes, report.sizeBytes) < kCompactedPercent;
+    const std::uint64_t kept = compacts ? compacted : defragmented;
+    if (percent(kept, report.sizeBytes) >= (info.noSpaceAlarm ? kCompactedPercent : kKeptPercent)) return;
+
+    const std::string etcdctl = R"(etcdctl --endpoints "${ENDPOINTS:?}" )";
+    report.findings.push_back(
+        {UsageFinding::Kind::reclaimable,
+         {compacts
+              ? RAFTARIUM_TEXT("History", "Compacting and then defragmenting would shrink the database to about {0}.")
+              : RAFTARIUM_TEXT("History", "Defragmenting would shrink the database to about {0}."),
+          {binarySize(kept)}},
+         {compacts ? RAFTARIUM_TEXT("History",
+                                    "Old versions take up {0}, and free pages {1}. Compacting discards the history, so "
+                                    "save a snapshot first.")
+                   : RAFTARIUM_TEXT("History", "Old versions take up {0}, and free pages {1}."),
+          {binarySize(all.oldBytes), binarySize(*report.freeBytes)}},
+         (compacts ? etcdctl + "compact --physical " + std::to_string(info.revision) + " && " : "") + etcdctl +
+             "defrag" + (info.noSpaceAlarm ? " && " + etcdctl + "alarm disarm" : "")});
+}
+
 void addFindings(const StoreHistory& history, const Usage& all, UsageReport& report) {
     using enum UsageFinding::Kind;
-    constexpr std::uint64_t kLargeKeyPercent = 20, kKeptPercent = 70, kManyKeys = 1000, kKeyBytes = 100;
-    const HistoryInfo& info = history.info();
+    constexpr std::uint64_t kLargeKeyPercent = 20, kManyKeys = 1000, kKeyBytes = 100;
     if (!report.largestKeys.empty() &&
         percent(report.largestKeys.front().usage.bytes(), report.sizeBytes) >= kLargeKeyPercent) {
         const UsageItem& key = report.largestKeys.front();
-        const std::uint64_t versions = key.usage.keys + key.usage.oldVersions;
         report.findings.push_back(
             {largeKey,
              {RAFTARIUM_TEXT("History", "One key takes up {0}% of the database."),
               {percent(key.usage.bytes(), report.sizeBytes)}},
-             {RAFTARIUM_TEXT("History", "Stored versions of {0}: {1}, with an average size of {2}."),
-              {base::byteTextEnds(key.name, kKeyBytes), versions, binarySize(key.usage.bytes() / versions)}},
+             {RAFTARIUM_TEXT("History", "The latest version of {0} takes up {1}, and its old versions {2}."),
+              {base::byteTextEnds(key.name, kKeyBytes), binarySize(key.usage.latestBytes),
+               binarySize(key.usage.oldBytes)}},
              key.name});
     }
-    // The overhead is assumed to shrink with the rows.
-    constexpr std::uint64_t kRowBytes = 50, kEmptyBytes = 20 << 10;
-    const double share = static_cast<double>(all.latestBytes + kRowBytes * all.keys) /
-                         static_cast<double>(all.bytes() + kRowBytes * (all.keys + all.oldVersions) + 1);
-    const std::uint64_t kept =
-        kEmptyBytes + all.latestBytes + static_cast<std::uint64_t>(share * static_cast<double>(report.otherBytes));
-    if (report.freeBytes && percent(kept, report.sizeBytes) < kKeptPercent) {
-        const std::string etcdctl = R"(etcdctl --endpoints "${ENDPOINTS:?}" )";
-        report.findings.push_back(
-            {reclaimable,
-             {all.oldVersions > 0
-                  ? RAFTARIUM_TEXT("History",
-                                   "Compacting and then defragmenting would shrink the database to about {0}.")
-                  : RAFTARIUM_TEXT("History", "Defragmenting would shrink the database to about {0}."),
-              {binarySize(kept)}},
-             {RAFTARIUM_TEXT("History", "Old versions take up {0}, and free pages {1}."),
-              {binarySize(all.oldBytes), binarySize(*report.freeBytes)}},
-             (all.oldVersions > 0 ? etcdctl + "compact --physical " + std::to_string(info.revision) + " && " : "") +
-                 etcdctl + "defrag"});
-    }
+    addReclaimable(history.info(), all, report);
     history.visitChildren(report.level, [&](std::string_view name, bool branch, KeyRange keys) {
         const Usage usage = branch ? history.usage(keys) : Usage();
         if (usage.keys < kManyKeys || 2 * usage.keys <= all.keys) return;
@@ -131,7 +141,13 @@ UsageReport reportUsage(const StoreHistory& history, const std::string& prefix, 
     report.sizeBytes = std::max(info.size.bytes, all.bytes());
     if (info.size.freeBytes) report.freeBytes = std::min(*info.size.freeBytes, report.sizeBytes - all.bytes());
     report.otherBytes = report.sizeBytes - all.bytes() - report.freeBytes.value_or(0);
-    if (info.partial)
+    if (info.noSpaceAlarm)
+        report.notes.push_back(
+            {RAFTARIUM_TEXT("History",
+                            "The NOSPACE alarm is active: a member exceeded its quota, so the cluster rejects puts. "
+                            "Free up space or raise the quota, and then run etcdctl alarm disarm."),
+             {}});
+    if (info.partial && all.bytes() > 0)
         report.notes.push_back(
             {RAFTARIUM_TEXT("History",
                             "Not all versions have been read, so the counts and sizes of keys are lower bounds."),

@@ -82,7 +82,8 @@ base::Status OfflineStore::State::checkBackup(const ProgressCallback& progress) 
         return {};
     }
     if (fit->restoreIndex == 0 || !options.repair)
-        return backupNotContinued(options, *mismatch, fit->restoreIndex != 0);
+        return backupNotContinued(options, *mismatch,
+                                  fit->restoreIndex != 0 && options.lastRevision == OfflineOptions().lastRevision);
 
     addCaveat({RAFTARIUM_TEXT("Offline",
                               "This assumes that the cluster was restored from this backup. The files show a restore, "

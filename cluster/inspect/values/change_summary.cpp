@@ -44,6 +44,10 @@ int rankOf(const FieldChange& change) {
 std::string transition(const std::string& before, const std::string& after) {
     if (lengthOf(before) + lengthOf(after) <= kPairLength)
         return shortened(before, kValueLength) + " → " + shortened(after, kValueLength);
+    const bool isTime =
+        after.ends_with('Z') && after.find('T') == std::string_view("2026-01-01").size() && after[4] == '-';
+    if (isTime && lengthOf(after) > kValueLength)
+        return "→ " + shortened(after.substr(0, after.find('.')) + "Z", kValueLength);
     const bool whole = lengthOf(after) <= kValueLength && after.find('/') == std::string::npos;
     auto start = whole ? 0 : static_cast<std::size_t>(std::ranges::mismatch(before, after).in1 - before.begin());
     while (start > 0 && std::string_view(":/ \n").find(after[start - 1]) == std::string_view::npos) --start;

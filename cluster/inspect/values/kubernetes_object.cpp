@@ -4,6 +4,7 @@
 #include "cluster/inspect/values/kubernetes_object.h"
 
 #include "cluster/base/numbers.h"
+#include "cluster/inspect/values/decoded_value.h"
 
 #include <absl/time/time.h>
 
@@ -76,6 +77,10 @@ std::string deletionRequestTime(const DecodedValue& object) {
     const int grace =
         base::parseNumber<int>(fieldValue(object.fields, {"metadata", "deletionGracePeriodSeconds"})).value_or(0);
     return absl::FormatTime("%Y-%m-%dT%H:%M:%SZ", deadline - absl::Seconds(grace), absl::UTCTimeZone());
+}
+
+bool isTerminating(std::string_view value) {
+    return !identifyValue(value).kind.empty() && !deletionRequestTime(decodeValue(value)).empty();
 }
 
 }  // namespace raftarium::inspect

@@ -34,4 +34,6 @@ struct FieldManager {
 FieldManager managerOfWrite(const DecodedValue& object, const DecodedValue& previous);
 std::string deletionRequestTime(const DecodedValue& object);  // only a graceful deletion records it
 
+bool isTerminating(std::string_view value);  // it is an object that is marked for deletion
+
 }  // namespace raftarium::inspect

@@ -161,7 +161,10 @@ base::Status getFromWal(const Arguments& arguments) {
         printNote("Note: values found only in the WAL: " + std::to_string(printer.walOnly));
     if (printer.count == 0 && keys.begin < keys.end)
         printNote("Note: there are versions at other revisions; `db history --from-wal` and `db changes` list them");
-    return printer.finish();
+    if (auto finished = printer.finish(); !finished || printer.count > 0 || (unknown == 0 && !mayLackKeys))
+        return finished;
+    return base::Error{base::Errc::notFound, "the value at revision " + std::to_string(revision) +
+                                                 " is unknown; an older backup (--base) may have it"};
 }
 
 base::Status historyFromWal(const Arguments& arguments) {

@@ -41,8 +41,6 @@ base::Result<ChangeSet> compareFiles(const ChangesArguments& arguments) {
     if (!older) return older.error();
     const auto newer = loadHistory(second);
     if (!newer) return newer.error();
-    if (older->history->info().revision > newer->history->info().revision)
-        printNote("Warning: the first file has the higher revision; the older file should come first");
     return ChangeSet::ofStores(older->history, newer->history, arguments.filePrefix, ProgressLine().callback());
 }
 
@@ -80,6 +78,7 @@ std::string changeJson(const ChangeSet& set, const KeyChange& change, const insp
                        {"certain", !change.uncertain},
                        {"summary", details.summary.english()}};
     parts::addUnlessZero(object, "writes", change.writes);
+    parts::addUnlessZero(object, "recreated", change.recreated);
     parts::addUnlessZero(object, "namespace", inspect::KubernetesKey::parse(change.key).namespaceName);
     parts::addUnlessZero(object, "field_manager", details.manager.name);
     parts::addUnlessZero(object, "time", details.manager.time);
@@ -91,18 +90,26 @@ std::string changeJson(const ChangeSet& set, const KeyChange& change, const insp
     return jsonText(object);
 }
 
+std::string shortLine(const std::string& line) {
+    constexpr std::size_t kMaxBytes = 2000;
+    return line.size() <= kMaxBytes ? line
+                                    : base::byteTextEnds(line, kMaxBytes) + " (shortened; -w json has the whole line)";
+}
+
 std::string changeText(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
                        const ChangesArguments& arguments) {
     std::string text = std::string{"+~--~"[static_cast<std::size_t>(change.kind)], ' '} + base::byteText(change.key) +
                        "\n    " + base::byteText(details.summary.english());
     if (details.cause) text += " (" + details.cause->english() + ")";
-    if (change.last) text += "\n    " + inspect::provenanceOf(*set.newer, *change.last).english();
+    if (change.last)
+        text += (change.writes > 1 && !change.isDeletion() ? "\n    Last write: " : "\n    ") +
+                inspect::provenanceOf(*set.newer, *change.last).english();
     if (!details.user.empty()) text += "; etcd user " + base::byteText(details.user);
     if (!details.manager.name.empty()) text += "; field manager " + base::byteText(details.manager.name);
     if (!details.manager.time.empty())
         text += (change.isDeletion() ? "; requested at " : " at ") + base::byteText(details.manager.time);
     if (arguments.diff)
-        for (const std::string& line : diffOf(details)) text += "\n      " + line;
+        for (const std::string& line : diffOf(details)) text += "\n      " + shortLine(line);
     return text + "\n";
 }
 
@@ -156,7 +163,7 @@ base::Status exportChanges(const ChangeSet& set, const ChangesArguments& argumen
     if (status) status = (*file)->sync();
     for (const base::Text& note : exporter.notes()) printNote("Note: " + note.english());
     if (uncertain > 0)
-        printNote("Note: keys skipped because their outcome is uncertain: " + std::to_string(uncertain) +
+        printNote("Note: number of keys skipped because their outcome is uncertain: " + std::to_string(uncertain) +
                   "; add --include-uncertain to export them");
     if (status && exporter.count() == 0)
         status = base::Error{base::Errc::notFound,
@@ -172,6 +179,19 @@ base::Status exportChanges(const ChangeSet& set, const ChangesArguments& argumen
                                       std::to_string(set.changes.size()) + " keys to " + arguments.output + "\n");
 }
 
+// Kubernetes changes and deletes the objects in a namespace before it deletes the namespace's own key.
+void noteDeletedNamespaces(const ChangeSet& set) {
+    for (const KeyChange& change : set.changes) {
+        const auto parts = inspect::KubernetesKey::parse(change.key);
+        if (parts.resource != "namespaces" || !change.wasDeleted() || set.older != set.newer) continue;
+        if (const auto details = set.details(change);
+            details && details->terminatingFrom > 1 && details->terminatingFrom != set.from + 1)
+            printNote("Note: to get namespace " + base::byteText(parts.namespaceName) +
+                      " as it was just before its deletion began, use --from " +
+                      std::to_string(details->terminatingFrom - 1));
+    }
+}
+
 base::Status runChanges(const ChangesArguments& arguments) {
     using enum keys::KeyExporter::Format;
     const std::string type = CLI::detail::to_lower(arguments.output.substr(arguments.output.rfind('.') + 1));
@@ -182,12 +202,14 @@ base::Status runChanges(const ChangesArguments& arguments) {
         return base::Error{base::Errc::exists, arguments.output + " already exists; specify the name of a new file"};
     auto set = arguments.from < 0 ? compareFiles(arguments) : compareRevisions(arguments);
     if (!set) return set.error();
+    for (const base::Text& warning : set->warnings) printNote("Warning: " + warning.english());
     for (const base::Text& note : set->notes) printNote("Warning: " + note.english());
     std::erase_if(set->changes, [&](const KeyChange& change) {
-        return (arguments.deletedOnly && !change.isDeletion()) ||
+        return (arguments.deletedOnly && !change.wasDeleted()) ||
                (!arguments.namespaceName.empty() &&
                 inspect::KubernetesKey::parse(change.key).namespaceName != arguments.namespaceName);
     });
+    if (arguments.deletedOnly || !arguments.namespaceName.empty()) noteDeletedNamespaces(*set);
     if (arguments.output.empty()) return printChanges(*set, arguments);
     return exportChanges(*set, arguments, !asYaml ? json : arguments.includeOwned ? yamlWithOwned : yaml);
 }
@@ -207,11 +229,12 @@ void addChangesCommand(Commands& commands, CLI::App& database) {
     addRevisionOption(*command, "--to", arguments->to, "Last revision to include (default: the latest)");
     command->add_option("-n,--namespace", arguments->namespaceName,
                         "List only this Kubernetes namespace and its objects");
-    command->add_flag("--deleted", arguments->deletedOnly, "List only deleted keys");
+    command->add_flag("--deleted", arguments->deletedOnly,
+                      "List only keys that were deleted, even if they were recreated");
     command->add_flag("--diff", arguments->diff, "Print how each value changed");
     auto* output = command->add_option(
         "--export", arguments->output,
-        "Save the keys' earlier values in a .yaml file for kubectl apply, or a .json file for import");
+        "Save the keys' earlier values in a .yaml file for kubectl apply, or a .json file for `cluster import-keys`");
     command
         ->add_flag("--include-owned", arguments->includeOwned, "Also export objects that a controller would recreate")
         ->needs(output);

@@ -45,6 +45,7 @@ parts::Json usageJson(const inspect::UsageReport& report, const inspect::History
     return {{"revision", info.revision},
             {"compact_revision", info.compactRevision},
             {"incomplete", info.partial},
+            {"nospace_alarm", info.noSpaceAlarm},
             {"database",
              {{"size_bytes", orNull(info.size.bytes > 0, report.sizeBytes)},
               {"latest_bytes", report.latestBytes},

@@ -178,7 +178,7 @@ FocusScope {
                 anchors.leftMargin: Theme.gapLarge
                 store: wholeStore
                 outdated: root.showsStore && !store.needsScan && store.revision > 0 && !browser.source.offline
-                    && (store.revision < browser.newest && (root.showsChanges || browser.source.remote)
+                    && (browser.source.remote || store.revision < browser.newest && root.showsChanges
                         || !store.complete)
             }
             StorePane {
@@ -198,11 +198,9 @@ FocusScope {
                     Layout.fillWidth: true
                     browser: browser
                     lines: diff.lines
-                    onRecoveryRequested: revision => {
-                        changes.prefix = browser.history.key
-                        changes.from = revision
-                        changes.to = 0
-                        storePane.showsChanges = true
+                    onRecoveryRequested: (revision, restores) => {
+                        tree.clearSearch()
+                        storePane.recover(browser.history.key, revision, restores)
                         browser.history.clear()
                     }
                     onEditRequested: editor.edit(browser.history.key, diff.lines.value, browser.history.newest,

@@ -303,6 +303,8 @@ Item {
             tryVerify(() => valueOf("room/1") === "free" && row("room/new") === null, patience)
             tick("room/")
             press("Restore to revision " + then + "…")
+            tryVerify(() => Find.label(Find.top(root), "Recreate (4)") !== null, patience)
+            Find.finishLayout(Find.top(root))
             answer("Restore these keys to revision " + then, "Restore")
             tryVerify(() => root.said.startsWith("4 keys were restored"), patience, root.said)
             press("Back to now")

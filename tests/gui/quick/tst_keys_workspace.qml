@@ -146,6 +146,13 @@ Item {
                 tryVerify(() => Find.label(Find.top(root), action) !== null, patience, action)
             Find.finishLayout(Find.top(root))
             mouseClick(Find.button(Find.top(root), "Restore"))
+            tryVerify(() => Find.label(Find.top(root), "Restore complete") !== null, patience)
+            keyClick(Qt.Key_Escape)
+            Find.button(workspace, "Restore…").clicked()
+            const totals = "Skip: already restored (2) · Skip: changed since B (1)"
+            tryVerify(() => Find.label(Find.top(root), totals) !== null, patience)
+            keyClick(Qt.Key_Escape)
+            pane.changes.store.refresh()
             for (const summary of ["Same value", "Created and deleted", "1 → newer"])
                 shown(summary)
         }

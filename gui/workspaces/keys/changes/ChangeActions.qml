@@ -2,10 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // ChangeActions holds the Export and Restore buttons of the selected changes, with their dialogs.
-pragma ComponentBehavior: Bound
 import QtQuick
-import QtQuick.Controls.Basic as C
-import QtQuick.Layouts
 import Raftarium.Keys
 import Raftarium.Theme
 import Raftarium.Widgets
@@ -16,10 +13,26 @@ Row {
     required property KeyBrowser browser
     required property ChangeList changes
     readonly property int count: changes.rows.selectedCount
+    readonly property bool listing: changes.pending || changes.store.task.running
+    property var requested: null
+
+    // Opens a dialog for one key, as soon as the list has it.
+    function recover(key: var, restores: bool) {
+        requested = {key: key, button: restores ? restoreButton : exportButton}
+    }
+    function openRequested() {
+        if (!requested || listing)
+            return
+        if (visible && changes.rows.selectOnly(requested.key))
+            requested.button.clicked()
+        requested = null
+    }
 
     spacing: Theme.gap
+    onListingChanged: Qt.callLater(openRequested)
 
     PushButton {
+        id: exportButton
         letters: Theme.smallSize
         text: qsTr("Export…")
         primary: enabled
@@ -31,6 +44,7 @@ Row {
         }
     }
     LockableButton {
+        id: restoreButton
         source: root.browser.source
         text: qsTr("Restore…")
         available: root.count > 0
@@ -46,20 +60,6 @@ Row {
         onFinished: (result, details) => report.show(result, details)
     }
 
-    component Progress: Column {
-        width: parent.width
-        ProgressTrack {
-            width: parent.width
-            visible: recovery.task.running
-            fraction: recovery.task.progress
-        }
-        ErrorBox {
-            width: parent.width
-            visible: text.length > 0
-            text: recovery.task.error
-            canRetry: false
-        }
-    }
     ExportDialog {
         id: exportDialog
         title: qsTr("Export %Ln keys", "", root.count)
@@ -72,15 +72,19 @@ Row {
     Dialog {
         id: preview
         width: Math.min(680 * Theme.u, root.Window.width - 4 * Theme.gapLarge)
-        title: qsTr("Restore these keys to revision %1?").arg(String(root.changes.a))
-        body: qsTr("A deleted key that has no value at that revision gets its last known value.")
+        title: qsTr("Undo the selected changes?")
+        body: qsTr("Keys get back their value at revision %1, or else their last known value. Keys that were added "
+            + "after that revision are deleted.").arg(String(root.changes.a))
             + (recovery.writes <= 100 ? "" : " " + qsTr("Each transaction writes up to 100 keys."))
         yes: qsTr("Restore")
         danger: true
         ready: recovery.writes > 0
         concerned: recovery.writes
         onRejected: recovery.task.cancel()
-        onAccepted: recovery.restore()
+        onAccepted: {
+            recovery.restore()
+            report.show(qsTr("Restoring…"), "")
+        }
 
         ErrorBox {
             width: parent.width
@@ -89,36 +93,7 @@ Row {
             grave: false
             canRetry: false
         }
-        Progress {}
-        ListView {
-            id: steps
-            readonly property real rowHeight: Math.round(1.7 * Theme.smallSize)
-            width: parent.width
-            height: Math.min(count * rowHeight, 0.35 * root.Window.height)
-            clip: true
-            cacheBuffer: 0
-            model: recovery.steps
-            C.ScrollBar.vertical: ThinScrollBar {}
-            delegate: RowLayout {
-                id: step
-                required property restoreRow row
-                width: steps.width - Theme.gapLarge
-                height: steps.rowHeight
-
-                SmallText {
-                    Layout.fillWidth: true
-                    text: step.row.name
-                    isData: true
-                    fixed: true
-                    elide: Text.ElideMiddle
-                }
-                SmallText {
-                    text: step.row.action
-                    color: step.row.removes ? Theme.color.danger
-                        : step.row.writes ? Theme.color.accent : Theme.color.warning
-                }
-            }
-        }
+        RestorePreview { recovery: recovery }
     }
     Dialog {
         id: report
@@ -133,6 +108,9 @@ Row {
         cancelText: recovery.task.running ? qsTr("Cancel") : qsTr("Close")
         onRejected: recovery.task.cancel()
 
-        Progress {}
+        RestorePreview {
+            recovery: recovery
+            showsSteps: false
+        }
     }
 }

@@ -68,7 +68,8 @@ SelectableRow {
             font.weight: Font.DemiBold
         }
         SmallText {
-            Layout.maximumWidth: 0.55 * root.width
+            Layout.maximumWidth: root.row.heading
+                ? Math.max(0, first.width - name.implicitWidth - 6 * Theme.gap) : 0.55 * root.width
             text: root.row.heading ? root.row.summary : root.row.revision
             isData: true
             fixed: !root.row.heading

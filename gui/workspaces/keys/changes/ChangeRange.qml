@@ -47,7 +47,8 @@ RowLayout {
     }
     SmallText {
         Layout.fillWidth: true
-        text: root.store.backup
+        text: root.hasBackup && root.store.task.error.length > 0
+            ? qsTr("%1 (not loaded)").arg(root.store.backup) : root.store.backup
         isData: true
         quiet: true
         elide: Text.ElideLeft

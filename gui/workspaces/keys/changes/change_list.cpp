@@ -61,8 +61,9 @@ void ChangeList::show(const Listed& listed) {
 
 QStringList ChangeList::notes() const {
     QStringList texts;
-    if (ready())
-        for (const base::Text& note : listing()->set->notes) texts << say(note);
+    if (!ready()) return texts;
+    for (const base::Text& warning : listing()->set->warnings) texts << say(warning);
+    for (const base::Text& note : listing()->set->notes) texts << say(note);
     return texts;
 }
 
@@ -76,6 +77,8 @@ QVariantList ChangeList::spans() const {
             spans << QVariantMap{{"from", std::exchange(from, to)}, {"to", to}, {"source", source}, {"title", title}};
     };
     add(info.oldestRevision, "none", tr("Unknown"));
+    add(std::min(info.backupFrom, info.completeFrom), "gap", tr("Incomplete"));
+    add(info.backupFrom, "recovered", tr("Recovered from the WAL"));
     add(std::min(info.backupRevision, info.compactRevision), "recovered", tr("From the backup"));
     add(info.completeFrom, "gap", tr("Incomplete"));
     add(info.compactRevision, "recovered", tr("Recovered from the WAL"));
@@ -96,6 +99,9 @@ ValuePair ChangeList::pairOf(const inspect::ChangeSet& set, const inspect::KeyCh
     if (change.last)
         pair.facts << (change.last->deleted ? tr("Deletion") : tr("Last write"))
                    << say(provenanceOf(*set.newer, *change.last));
+    if (details->terminatingFrom > 1)
+        pair.facts << tr("Terminating")
+                   << tr("Marked for deletion after revision %1").arg(details->terminatingFrom - 1);
     QString writer = ChangeRows::writerText(change, *details, false);
     if (change.isDeletion() && !inspect::KubernetesKey::parse(change.key).root.empty())
         writer = (writer + u'\n' + tr("Only the API server’s audit log names the Kubernetes user.")).trimmed();

@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/changes/change_recovery.h"
 
+#include "cluster/control/store/many_keys.h"
 #include "cluster/keys/key_exporter.h"
 #include "gui/session/files/private_file.h"
 #include "gui/session/models/text/byte_text.h"
@@ -54,32 +55,60 @@ void ChangeRecovery::prepareRestore() {
         [this](keys::RestorePlan plan) { showPlan(std::move(plan)); });
 }
 
+void ChangeRecovery::previewChosen(KeyTree* tree, double revision) {
+    using enum keys::RestorePlan::Step::Kind;
+    showPlan({});
+    m_task.start(
+        [servers = tree->source()->session()->api()->clientOptions(),
+         action = control::PutBackKeys{tree->choice().sets(), static_cast<std::int64_t>(revision)}](
+            const inspect::ProgressCallback&) {
+            return control::planPutBack(*client::EtcdClient::create(servers), action);
+        },
+        [this](const std::vector<client::KeyWrite>& writes) {
+            keys::RestorePlan plan;
+            for (const client::KeyWrite& write : writes)
+                plan.steps.push_back({!write.value ? remove : write.modRevision == 0 ? create : overwrite, write});
+            showPlan(std::move(plan));
+            m_plan = {};
+        });
+}
+
 void ChangeRecovery::showPlan(keys::RestorePlan plan) {
     using Step = keys::RestorePlan::Step;
     const QStringList actions{tr("Recreate"),
                               tr("Overwrite"),
                               tr("Delete"),
-                              tr("Skip: has this value"),
+                              tr("Skip: already restored"),
                               tr("Skip: changed since B"),
                               tr("Skip: earlier value unknown")};
     std::vector<RestoreRow> rows(plan.steps.size());
     std::ranges::transform(plan.steps, rows.begin(), [&](const Step& step) {
-        return RestoreRow{step.losesLease ? tr("Recreate without its lease") : actions[static_cast<int>(step.kind)],
+        return RestoreRow{step.writes() && step.terminating  ? tr("Restore, but marked for deletion")
+                          : step.writes() && step.losesLease ? tr("Recreate without its lease")
+                                                             : actions[static_cast<int>(step.kind)],
                           textOfBytes(step.write.key), step.writes(), step.kind == Step::Kind::remove};
     });
+    QStringList totals;
+    for (int kind = 0; kind < actions.size(); ++kind)
+        if (const auto count = std::ranges::count(plan.steps, static_cast<Step::Kind>(kind), &Step::kind))
+            totals << QStringLiteral("%1 (%L2)").arg(actions[kind]).arg(count);
+    m_totals = totals.join(QStringLiteral(" · "));
     m_steps.show(std::move(rows));
     m_plan = std::move(plan);
     emit planChanged();
 }
 
+// The list is not refreshed. With a later B, the recovered keys would count as added, and a retry would delete them.
 void ChangeRecovery::restore() {
-    m_task.run([servers = m_servers,
-                plan = std::exchange(m_plan, {})](const inspect::ProgressCallback&) { return plan.apply(servers); },
+    m_task.run([servers = m_servers, plan = std::exchange(m_plan, {})](
+                   const inspect::ProgressCallback& progress) { return plan.apply(servers, progress); },
                [this](const base::Result<std::size_t>& written) {
-                   const int count = written ? static_cast<int>(*written) : 0;
-                   emit finished(written ? tr("Restored %Ln keys", nullptr, count) : tr("The restore did not complete"),
-                                 written ? QString() : say(written.error()));
-                   m_changes->store()->refresh();
+                   if (written)
+                       emit finished(tr("Restore complete"), m_totals);
+                   else
+                       emit finished(tr("The restore was interrupted"),
+                                     say(written.error()) + QStringLiteral("\n\n") +
+                                         tr("Click Restore… again to see which keys are left."));
                });
 }
 

@@ -6,6 +6,7 @@
 
 #include "cluster/keys/restore_plan.h"
 #include "gui/workspaces/keys/changes/change_list.h"
+#include "gui/workspaces/keys/tree/key_tree.h"
 
 namespace raftarium::gui {
 
@@ -30,6 +31,7 @@ class ChangeRecovery : public QObject {
     Q_PROPERTY(raftarium::gui::ProgressTask* task READ task CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* steps READ steps CONSTANT)
     Q_PROPERTY(int writes READ writes NOTIFY planChanged)
+    Q_PROPERTY(QString totals MEMBER m_totals NOTIFY planChanged)  // of each action
 
 public:
     using QObject::QObject;
@@ -41,6 +43,8 @@ public:
     Q_INVOKABLE void exportTo(const QString& file, int format);  // a KeyExporter::Format
     Q_INVOKABLE void prepareRestore();
     Q_INVOKABLE void restore();
+    // Lists the writes of KeyActs::putBackChosen(), which then performs them.
+    Q_INVOKABLE void previewChosen(raftarium::gui::KeyTree* tree, double revision);
 
 signals:
     void changesChanged();
@@ -53,6 +57,7 @@ private:
     ChangeList* m_changes = nullptr;
     ProgressTask m_task{this};
     keys::RestorePlan m_plan;
+    QString m_totals;
     client::ClientOptions m_servers;  // for which the plan was made
     RowModel<RestoreRow> m_steps{this};
 };

@@ -44,6 +44,7 @@ QString ChangeRows::countsText(const inspect::ChangeListing::Counts& counts) {
     if (counts.added > 0) parts << tr("%L1 added").arg(counts.added);
     if (counts.changed > 0) parts << tr("%L1 changed").arg(counts.changed);
     if (counts.deleted > 0) parts << tr("%L1 deleted").arg(counts.deleted);
+    if (counts.uncertain > 0) parts << tr("%L1 of them uncertain").arg(counts.uncertain);
     return parts.join(QStringLiteral(" · "));
 }
 
@@ -88,7 +89,7 @@ QVariant ChangeRows::data(const QModelIndex& index, int role) const {
                       change->key.substr(inspect::KubernetesKey::parse(change->key).root.size()), kNameBytes)),
                   .checked = m_checked[m_listing->rows[place]] != 0,
                   .checkable = change->recovered != nullptr,
-                  .doubtful = !change->isProven()};
+                  .doubtful = change->uncertain || !change->isProven()};
     if (const inspect::HistoryVersion* last = change->last) {
         row.revision = last->exact() || last->entryId == 0
                            ? rangeText(last->revision, last->maxRevision())
@@ -138,6 +139,14 @@ void ChangeRows::toggle(int row) {
         if (const inspect::KeyChange* change = changeAt(static_cast<int>(each)))
             m_checked[m_listing->rows[each]] = checks && change->recovered && (single || change->isProven()) ? 1 : 0;
     publishSelection();
+}
+
+bool ChangeRows::selectOnly(const QByteArray& key) {
+    const std::string wanted = key.toStdString();
+    for (const std::uint32_t position : m_listing->rows)
+        if (position < m_checked.size()) m_checked[position] = m_listing->set->changes[position].key == wanted ? 1 : 0;
+    publishSelection();
+    return !m_selected.empty();
 }
 
 void ChangeRows::publishSelection() {

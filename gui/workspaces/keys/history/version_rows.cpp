@@ -33,6 +33,7 @@ VersionRow changeRow(const client::KeyValue& change, const client::KeyValue* old
     row.version = static_cast<double>(change.version);
     if (older && older->version != 0 && change.version != 0 && change.version != 1)
         row.previous = static_cast<double>(older->modRevision);
+    row.afterGap = older && row.previous > 0 && older->version > 0 && change.version != older->version + 1;
     if (change.lease != 0) row.lease = QString::fromStdString(base::leaseIdText(change.lease));
     return row;
 }

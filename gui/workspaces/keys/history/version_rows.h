@@ -28,6 +28,7 @@ struct VersionRow {
     Q_PROPERTY(double revision MEMBER revision CONSTANT)
     Q_PROPERTY(double version MEMBER version CONSTANT)
     Q_PROPERTY(double previous MEMBER previous CONSTANT)
+    Q_PROPERTY(bool afterGap MEMBER afterGap CONSTANT)
     Q_PROPERTY(int generation MEMBER generation CONSTANT)
     Q_PROPERTY(double created MEMBER created CONSTANT)
     Q_PROPERTY(double deleted MEMBER deleted CONSTANT)
@@ -42,8 +43,9 @@ public:
     int kind = 0;         // a version_kind::Kind
     double revision = 0;  // for a generation, that of its newest change
     double version = 0;
-    double previous = 0;  // the revision of the version before; 0 if that is not loaded
-    int generation = 0;   // counted from the oldest stored one; 0 if older changes are not loaded
+    double previous = 0;    // the revision of the version before; 0 if that is not loaded
+    bool afterGap = false;  // versions between `previous` and this one may be missing
+    int generation = 0;     // counted from the oldest stored one; 0 if older changes are not loaded
     double created = 0;
     double deleted = 0;     // 0 if the generation has not ended
     QString lease;          // hex; empty if there is none

@@ -56,7 +56,7 @@ ScrollPane {
             overview: root.overview
         }
         WrappedLabel {
-            visible: text.length > 0 && !root.store.needsScan
+            visible: text.length > 0
             text: [...root.store.warnings, ...root.overview.notes].join("\n")
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize
@@ -112,8 +112,8 @@ ScrollPane {
         }
         Table {
             width: parent.width
-            title: root.overview.level ? qsTr("Largest in %1").arg(root.overview.level) : qsTr("Largest "
-                + "prefixes")
+            title: root.overview.level ? qsTr("Largest in %1").arg(root.overview.level)
+                : qsTr("Largest prefixes")
             rows: root.overview.prefixes
             shown: [1, 2, 3, 5]
         }

@@ -22,9 +22,12 @@ Column {
     WrappedLabel {
         text: !root.overview.sizeKnown ? qsTr("The size of the database is unknown.")
             : root.overview.quota < 0 ? qsTr("The database is %1, and has no quota.").arg(root.overview.size(root.size))
-            : qsTr("The database is %1, %2% of the quota.").arg(root.overview.size(root.size))
+            : root.overview.alarmed
+                ? qsTr("The database is %1, and writes are blocked.").arg(root.overview.size(root.size))
+            : (root.overview.quotaReported ? qsTr("The database is %1, %2% of the quota.")
+                : qsTr("The database is %1, %2% of the assumed quota.")).arg(root.overview.size(root.size))
                 .arg(root.share < 0.01 ? "<1" : Math.floor(100 * root.share))
-        color: root.share >= 0.8 ? Theme.color.warning : Theme.color.text
+        color: root.share >= 0.8 || root.overview.alarmed ? Theme.color.warning : Theme.color.text
         font.pixelSize: Theme.headingSize
     }
     FillBar {
@@ -70,7 +73,9 @@ Column {
 
         SmallText {
             Layout.fillWidth: true
-            text: (root.overview.quotaReported ? qsTr("The quota is %1, of which %2 remain.")
+            text: root.overview.alarmed && !root.overview.quotaReported && root.share < 0.8
+                ? qsTr("The quota may be lower than the assumed %1.").arg(root.overview.size(root.overview.quota))
+                : (root.overview.quotaReported ? qsTr("The quota is %1, of which %2 remain.")
                 : qsTr("The quota is assumed to be %1, of which %2 remain."))
                 .arg(root.overview.size(root.overview.quota)).arg(root.overview.size(root.overview.quota - root.size))
                 + (root.toQuota ? "" : " " + qsTr("The bar shows only the database."))

@@ -26,6 +26,7 @@ class StoreOverview : public raftarium::gui::HistoryModel {
     Q_PROPERTY(QStringList legend READ legend NOTIFY changed)  // the sizes of the bar's four parts
     Q_PROPERTY(double quota READ quota NOTIFY changed)         // negative if it is disabled
     Q_PROPERTY(bool quotaReported READ quotaReported NOTIFY changed)
+    Q_PROPERTY(bool alarmed READ alarmed NOTIFY changed)
     Q_PROPERTY(double largestChild READ largestChild NOTIFY changed)
     Q_PROPERTY(raftarium::gui::Rows* findings READ findings CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* prefixes READ prefixes CONSTANT)
@@ -45,6 +46,7 @@ public:
     QStringList legend() const;
     double quota() const { return static_cast<double>(quotaBytes() != 0 ? quotaBytes() : inspect::kDefaultQuotaBytes); }
     bool quotaReported() const { return m_info.quotaBytes != 0; }
+    bool alarmed() const { return m_info.noSpaceAlarm; }
     double largestChild() const;
     Rows* findings() { return &m_findings; }
     Rows* prefixes() { return &m_prefixes; }

@@ -29,6 +29,7 @@ class KeySource : public raftarium::gui::SessionModel {
     Q_PROPERTY(bool offline READ offline NOTIFY changed)
     Q_PROPERTY(bool incomplete READ incomplete NOTIFY changed)  // the files have lost rows with damaged pages
     Q_PROPERTY(bool hasRecovered READ hasRecovered NOTIFY recoveredChanged)
+    Q_PROPERTY(bool recoveredAll READ recoveredAll NOTIFY recoveredChanged)
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
     Q_PROPERTY(bool ready READ ready NOTIFY changed)    // keys can be read
     Q_PROPERTY(bool remote READ remote NOTIFY changed)  // the cluster runs elsewhere, so requests must be sparing
@@ -65,6 +66,9 @@ public:
     // From now on, reads include this history's compacted versions.
     void setRecovered(std::shared_ptr<const inspect::StoreHistory> history);
     bool hasRecovered() const { return m_recovered != nullptr; }
+    bool recoveredAll() const {
+        return m_recovered && m_recovered->info().completeFrom == 1 && m_recovered->info().untracedDeletions.empty();
+    }
 
     // Runs `work` on a pool thread and then `done` on the GUI thread, unless `receiver` is gone by then. Returns false
     // and calls neither if the source is not ready.

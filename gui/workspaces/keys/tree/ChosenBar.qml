@@ -93,6 +93,7 @@ Rectangle {
         body: qsTr("Keys changed since then get their old values back, deleted keys are recreated, and keys created "
             + "since then are deleted. Unchanged keys are left as they are.")
         yes: qsTr("Restore")
+        ready: !planned.task.running
         danger: true
         concerned: root.count
         onAccepted: {
@@ -101,7 +102,11 @@ Rectangle {
         }
         function ask() {
             command = root.acts.putBackChosen(root.tree, root.asOf, root.newest)
+            planned.previewChosen(root.tree, root.asOf)
             open()
+        }
+        RestorePreview {
+            recovery: ChangeRecovery { id: planned }
         }
     }
     ExportDialog {

@@ -211,7 +211,8 @@ FocusScope {
             anchors.horizontalCenter: parent.horizontalCenter
             title: qsTr("Revision %1 has been compacted").arg(String(root.tree.revision))
             text: qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.")
-                .arg(String(root.tree.compactRevision))
+                .arg(String(root.tree.compactRevision)) + (root.usage && root.usage.hasWal
+                    ? " " + qsTr("Changes may still find them in the WAL.") : "")
         }
         PushButton {
             anchors.horizontalCenter: parent.horizontalCenter

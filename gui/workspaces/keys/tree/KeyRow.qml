@@ -165,14 +165,14 @@ Rectangle {
         fixed: true
         quiet: true
     }
-    Repeater {
-        model: row.overview ? 2 : 0
-        NumberCell {
-            required property int index
-            at: row.table.places[5 + index]
-            text: row.usage[index]
-            quiet: index === 1
-        }
+    NumberCell {
+        at: row.table.places[row.overview ? 5 : 0]
+        text: row.overview ? row.usage[0] : ""
+    }
+    NumberCell {
+        at: row.table.places[row.overview ? 6 : 0]
+        text: row.overview ? row.usage[1] : ""
+        quiet: true
     }
     TableCell {
         id: number

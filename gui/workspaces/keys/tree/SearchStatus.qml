@@ -18,7 +18,8 @@ RowLayout {
         : stopped ? qsTr("Searched back to revision %1").arg(String(tree.searchedFrom))
         : tree.foundKeys > tree.listedRows
         ? qsTr("Showing the first %1 of %2 deleted keys").arg(tree.listedRows).arg(String(tree.foundKeys))
-        : tree.source.hasRecovered ? qsTr("Includes keys from before the last compaction")
+        : tree.source.recoveredAll ? qsTr("Includes keys from before the last compaction")
+        : tree.source.hasRecovered ? qsTr("Deleted keys that are older than the WAL may be missing")
         : qsTr("Keys deleted since the last compaction")
     property string completeText: qsTr("Search complete. Results update live.")
 

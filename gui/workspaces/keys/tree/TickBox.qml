@@ -20,7 +20,7 @@ Rectangle {
     radius: 4 * Theme.u
     color: ticked ? Theme.color.accent : covered ? Qt.alpha(Theme.color.accent, 0.35) : "transparent"
     border.width: ticked ? 0 : 1.5
-    border.color: area.containsMouse ? Theme.color.accent : Theme.color.strongLine
+    border.color: area.containsMouse ? Theme.color.accent : Theme.color.dim
     Accessible.role: Accessible.CheckBox
     Accessible.name: name
     Accessible.checked: ticked || covered

@@ -161,7 +161,8 @@ DiffRow foldOf(std::span<const DiffLine> lines, int columns) {
         if (name.startsWith(u"- ")) name.remove(0, 2);
         if (!names.contains(name)) names.append(names.size() == kFoldNamesMax ? QStringLiteral("…") : name);
     }
-    fold.text = names.join(u", ");
+    // The changes are in managedFields, so the other names would mislead.
+    if (fold.foldedChanges == 0) fold.text = names.join(u", ");
     return fold;
 }
 

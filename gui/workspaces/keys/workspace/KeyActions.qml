@@ -14,7 +14,7 @@ Row {
     readonly property KeyHistory history: browser.history
     readonly property KeyActs acts: browser.acts
     signal editRequested()
-    signal recoveryRequested(revision: real)
+    signal recoveryRequested(revision: real, restores: bool)
 
     // Returns the version to restore if only the WAL or a backup has it, and otherwise 0.
     function compactedVersion(): real {
@@ -31,7 +31,7 @@ Row {
         text: qsTr("Export…")
         enabled: root.browser.source.ready
         onClicked: root.history.b > 0 && root.compactedVersion() === root.history.b
-            ? root.recoveryRequested(root.history.b) : exportDialog.ask(root.acts.suggestFile())
+            ? root.recoveryRequested(root.history.b, false) : exportDialog.ask(root.acts.suggestFile())
     }
     LockableButton {
         source: root.browser.source
@@ -45,7 +45,8 @@ Row {
         source: root.browser.source
         text: restoreDialog.buttonText
         available: restoreDialog.available
-        onClicked: root.compactedVersion() > 0 ? root.recoveryRequested(root.compactedVersion()) : restoreDialog.ask()
+        onClicked: root.compactedVersion() > 0 ? root.recoveryRequested(root.compactedVersion(), true)
+            : restoreDialog.ask()
     }
     LockableButton {
         source: root.browser.source

@@ -24,7 +24,7 @@ Item {
         ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
         : lines.note
     signal editRequested()
-    signal recoveryRequested(revision: real)
+    signal recoveryRequested(revision: real, restores: bool)
 
     implicitHeight: grid.implicitHeight + 2 * Theme.gap
 
@@ -120,7 +120,7 @@ Item {
             browser: root.browser
             lines: root.lines
             onEditRequested: root.editRequested()
-            onRecoveryRequested: revision => root.recoveryRequested(revision)
+            onRecoveryRequested: (revision, restores) => root.recoveryRequested(revision, restores)
         }
         Item {
             id: facts

@@ -19,6 +19,14 @@ FocusScope {
     function takeFocus() {
         showsChanges ? changesPane.takeFocus() : overviewPane.forceActiveFocus()
     }
+    function recover(key: var, revision: real, restores: bool) {
+        changes.prefix = key
+        changes.from = revision
+        changes.to = 0
+        changes.onlyDeleted = changes.hideLeases = changes.hideEvents = false
+        showsChanges = true
+        actions.recover(key, restores)
+    }
     function focusRevision() {
         changesPane.focusRevision()
     }
@@ -56,6 +64,7 @@ FocusScope {
                 }
             }
             ChangeActions {
+                id: actions
                 visible: root.showsChanges
                 browser: root.browser
                 changes: root.changes

@@ -32,6 +32,9 @@ FocusScope {
         search.forceActiveFocus()
         search.selectAll()
     }
+    function clearSearch() {
+        search.clear()
+    }
     function focusRevision() {
         asOf.focusField()
     }
@@ -106,6 +109,7 @@ FocusScope {
             LockableButton {
                 source: root.browser.source
                 text: qsTr("Put…")
+                Layout.minimumWidth: implicitWidth
                 onClicked: root.putRequested()
             }
         }

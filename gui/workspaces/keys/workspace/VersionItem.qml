@@ -20,6 +20,7 @@ Rectangle {
     readonly property real lineHeight: Math.round(Theme.smallSize * 1.4)
     readonly property string summary: tombstone ? qsTr("Deleted (tombstone)")
         : row.version === 1 ? qsTr("Created")
+        : row.afterGap ? qsTr("After a gap: %1").arg(row.summary)
         : row.previous > 0 || history.truncated ? row.summary
         : row.origin >= VersionList.WalCompacted ? qsTr("Oldest known version")
         : row.revision > history.compactRevision ? qsTr("Earlier versions are not stored")
@@ -116,7 +117,8 @@ Rectangle {
         height: root.lineHeight
         text: root.summary
         isData: root.row.previous > 0
-        color: root.tombstone ? Theme.color.danger : root.side.length > 0 ? Theme.color.text : Theme.color.dim
+        color: root.tombstone ? Theme.color.danger : root.row.afterGap ? Theme.color.warning
+            : root.side.length > 0 ? Theme.color.text : Theme.color.dim
         font.pixelSize: Theme.smallSize
 
         HoverHandler {

@@ -18,6 +18,7 @@ FocusScope {
     required property UnplacedVersions unplaced
     property bool showsAxis: true
     readonly property KeyHistory history: browser.history
+    readonly property bool onlyUnplaced: noVersions.applies && unplaced.rows.count > 0
     readonly property real inset: 1.5 * Theme.gap
     readonly property string language: Qt.uiLanguage
     readonly property real a: history.a
@@ -104,7 +105,7 @@ FocusScope {
         ListView {
             id: list
             Layout.fillWidth: true
-            Layout.fillHeight: true
+            Layout.fillHeight: !root.onlyUnplaced
             Layout.margins: Theme.gapSmall + 2
             Layout.topMargin: Theme.gapSmall
             focus: true
@@ -169,16 +170,19 @@ FocusScope {
                 onAgain: root.history.refresh()
             }
             NoVersions {
+                id: noVersions
+                visible: applies && !root.onlyUnplaced
                 y: 2 * Theme.gapLarge
                 width: list.width
                 history: root.history
             }
         }
         UnplacedList {
+            Layout.fillHeight: root.onlyUnplaced
             Layout.fillWidth: true
             Layout.margins: root.inset
             versions: root.unplaced
-            maxHeight: 0.35 * root.height
+            maxHeight: (root.history.written ? 0.35 : 0.7) * root.height
         }
     }
 }
