@@ -6178,6 +6178,10 @@
         <source>Close the key, or go up one level</source>
         <translation>关闭该键，或返回上一级</translation>
     </message>
+    <message>
+        <source>Backspace</source>
+        <translation>退格键</translation>
+    </message>
 </context>
 <context>
     <name>KeysPanel</name>

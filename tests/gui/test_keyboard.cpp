@@ -69,7 +69,7 @@ void TestKeyboard::sheetHasTheKeysOfTheWindow() {
                                   QStringLiteral("D"),    QStringLiteral("Down"),  QStringLiteral("Up"),
                                   QStringLiteral("PgUp"), QStringLiteral("PgDown")};
     // The Keys and WAL workspaces create theirs when they are first shown.
-    const QSet<QString> ofWorkspaces{"Ctrl+F", "Ctrl+G", "F7", "Shift+F7"};
+    const QSet<QString> ofWorkspaces{"Ctrl+F", "Ctrl+G", "F7", "Shift+F7", "Backspace"};
     const QSet<QString> missing = there - listed, dead = listed - there - ofLessons - ofWorkspaces;
     QVERIFY2(missing.isEmpty(), qPrintable(QStringList(missing.values()).join(QLatin1Char(' '))));
     QVERIFY2(dead.isEmpty(), qPrintable(QStringList(dead.values()).join(QLatin1Char(' '))));

@@ -63,7 +63,7 @@ T.Popup {
             ["Ctrl + F", qsTr("Search keys or filter records"), "Ctrl+F"],
             ["Ctrl + G", qsTr("Go to a revision or index"), "Ctrl+G"],
             ["F7", qsTr("Next change (Shift: previous)"), "F7", "Shift+F7"],
-            ["Backspace", qsTr("Close the key, or go up one level"), "Backspace"],
+            [qsTr("Backspace"), qsTr("Close the key, or go up one level"), "Backspace"],
             ["Alt + ←", qsTr("Return from a cross-link"), "Alt+Left"]]},
         {name: "Look", title: qsTr("Appearance"), keys: [
             ["T", qsTr("Switch theme"), "T"],

@@ -29,7 +29,7 @@ Row {
     }
 
     spacing: Theme.gap
-    onListingChanged: Qt.callLater(openRequested)
+    onListingChanged: listed.ask()
 
     PushButton {
         id: exportButton
@@ -53,6 +53,10 @@ Row {
             recovery.prepareRestore()
             preview.open()
         }
+    }
+    Later {
+        id: listed
+        onDue: root.openRequested()
     }
     ChangeRecovery {
         id: recovery

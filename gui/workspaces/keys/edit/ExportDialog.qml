@@ -11,7 +11,7 @@ Dialog {
     id: root
 
     property bool yaml: false
-    property alias scopes: scopeChoice.choices
+    property var scopes: []
     property alias scope: scopeChoice.current
     readonly property string file: path.text
     readonly property int format: !yaml ? 0 : owned.checked ? 2 : 1  // a KeyExporter::Format
@@ -33,7 +33,7 @@ Dialog {
         id: scopeChoice
         width: parent.width
         visible: choices.length > 0
-        choices: []
+        choices: root.scopes
         onChosen: index => current = index
     }
     Segments {

@@ -23,14 +23,14 @@ Column {
     TableHead {
         id: head
         width: root.width
-        columns: [
+        columns: Array.from([
             {title: root.title},
             {title: "", width: root.width / Theme.bodySize * 4.5, from: 600},
             {title: qsTr("Latest"), width: 70, right: true},
             {title: qsTr("Old"), width: 70, right: true},
             {title: qsTr("Size"), width: 70, right: true},
             {title: qsTr("Writes"), width: 72, right: true}
-        ].map((column, i) => i === 0 || Array.from(root.shown).includes(i) ? column : {title: "", from: Infinity})
+        ], (column, i) => i === 0 || Array.from(root.shown).includes(i) ? column : {title: "", from: Infinity})
     }
     Repeater {
         model: root.rows

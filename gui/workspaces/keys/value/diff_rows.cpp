@@ -150,19 +150,21 @@ DiffRow foldOf(std::span<const DiffLine> lines, int columns) {
     DiffRow fold;
     fold.folded = static_cast<int>(lines.size());
     QStringList names;
+    QString field, changedField;  // a change is hidden only inside a field such as managedFields
     int outermost = INT_MAX;
     for (const DiffLine& line : lines) {
         appendWrapped(fold.hidden, line.row, columns);
-        if (line.row.sign != ' ') ++fold.foldedChanges;
+        if (!line.startsFolded)
+            field = line.row.text.left(std::clamp(line.row.nameEnd - 1, 0, 200)).trimmed().remove(u'"');
+        if (line.row.sign != ' ' && ++fold.foldedChanges == 1) changedField = field;
         if (line.indent > outermost || line.startsFolded) continue;
         outermost = line.indent;
         if (line.row.nameEnd == 0 || names.size() > kFoldNamesMax) continue;
-        QString name = line.row.text.left(std::min(line.row.nameEnd - 1, 200)).trimmed().remove(u'"');
+        QString name = field;
         if (name.startsWith(u"- ")) name.remove(0, 2);
         if (!names.contains(name)) names.append(names.size() == kFoldNamesMax ? QStringLiteral("…") : name);
     }
-    // The changes are in managedFields, so the other names would mislead.
-    if (fold.foldedChanges == 0) fold.text = names.join(u", ");
+    fold.text = fold.foldedChanges > 0 ? changedField : names.join(u", ");
     return fold;
 }
 
