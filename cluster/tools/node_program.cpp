@@ -7,6 +7,7 @@
 #include "cluster/base/commit.h"
 #include "cluster/node/config/parse_config.h"
 #include "cluster/node/node.h"
+#include "cluster/rpc/edge/listen_sockets.h"
 #include "cluster/rpc/node_servers.h"
 #include "cluster/rpc/peers/initial_check.h"
 #include "cluster/rpc/peers/join_cluster.h"
@@ -62,14 +63,6 @@ void printError(const std::string& text) { std::fprintf(stderr, "raftarium-node:
 bool dieWithParent(pid_t parent) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     return getppid() == parent;
-}
-
-// Each connection, segment and table needs a descriptor, so the soft limit of 1024 is soon reached.
-void raiseFileLimit() {
-    rlimit limit = {};
-    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == limit.rlim_max) return;
-    limit.rlim_cur = limit.rlim_max;
-    setrlimit(RLIMIT_NOFILE, &limit);
 }
 
 sigset_t blockSignals() {
@@ -234,7 +227,7 @@ int runNode(std::vector<std::string> arguments, const NodeProgram& program) {
             return kExitCannotRun;
         }
     }
-    raiseFileLimit();
+    rpc::raiseFileLimit();
     const sigset_t signals = blockSignals();  // before any thread exists, so that all inherit it
     return run(parsed->config, signals);
 }

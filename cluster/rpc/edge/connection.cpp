@@ -32,6 +32,8 @@ constexpr int kTlsRecordBytes = 16 << 10;
 constexpr base::Nanoseconds kLingerMax = base::kSecond;
 constexpr base::Nanoseconds kLookEvery = 5 * base::kSecond;
 
+base::Nanoseconds checkInterval(const EdgeLimits& limits) { return std::min(kLookEvery, limits.headerTimeout / 4); }
+
 std::array<char, kReadBytes>& readBuffer() {
     // Aligned, because the linker mold (1.10) makes a program that cannot be loaded if it is not, for some sizes of
     // text.
@@ -172,12 +174,13 @@ void Connection::received(std::string_view bytes) {
 void Connection::sniff(std::string_view bytes) {
     m_first.append(bytes);
     const std::size_t compared = std::min(m_first.size(), kHttp2Preface.size());
-    if (std::string_view(m_first).substr(0, compared) != kHttp2Preface.substr(0, compared))
+    if (!m_context.limits.acceptsHttp2 ||
+        std::string_view(m_first).substr(0, compared) != kHttp2Preface.substr(0, compared))
         speakHttp1();
     else if (compared == kHttp2Preface.size())
         speakHttp2();
     if (m_protocol == nullptr || m_ended) return;
-    m_timer.start(kLookEvery, [this] { look(); });
+    m_timer.start(checkInterval(m_context.limits), [this] { look(); });
     const std::string first = std::exchange(m_first, {});
     m_protocol->receive(first);
 }
@@ -223,6 +226,7 @@ void Connection::flush() {
         blocked = wrote == Wrote::blocked || written >= kWriteTurnBytes;
     }
     if (written > 0) m_lastActivity = m_context.edge.now();
+    if (!blocked || written > 0 || m_blockedSince == 0) m_blockedSince = blocked ? m_context.edge.now() : 0;
     if (!blocked && m_out.capacity() > kOutBytesKept) m_out = {};
     if (m_protocol->closing()) {
         if (!blocked) return endAfterOutput();
@@ -295,8 +299,9 @@ void Connection::look() {
         return;
     }
     if (m_receivingSince != 0 && now - m_receivingSince > limits.headerTimeout) return end();
+    if (m_blockedSince != 0 && limits.writeTimeout != 0 && now - m_blockedSince > limits.writeTimeout) return end();
     if (m_protocol->idle() && now - m_lastActivity > limits.idleTimeout) return end();
-    m_timer.start(kLookEvery, [this] { look(); });
+    m_timer.start(checkInterval(m_context.limits), [this] { look(); });
 }
 
 }  // namespace raftarium::rpc

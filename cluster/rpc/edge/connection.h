@@ -40,6 +40,8 @@ public:
     void drain();  // no new requests; it ends when those that are open have ended
     void end();    // at once
 
+    base::Nanoseconds lastActivity() const { return m_lastActivity; }
+
     void ready(std::uint32_t events) override;
     void changed() override;
     EdgeThread& edge() override { return m_context.edge; }
@@ -78,6 +80,7 @@ private:
     EdgeTimer m_readAgain;
     base::Nanoseconds m_lastActivity = 0;
     base::Nanoseconds m_receivingSince = 0;  // 0 = no request is incomplete
+    base::Nanoseconds m_blockedSince = 0;    // 0 unless output is waiting for the client
     std::uint32_t m_polledFor = 0;
     bool m_attending = false;
     bool m_draining = false;

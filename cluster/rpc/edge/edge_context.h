@@ -31,6 +31,10 @@ struct EdgeLimits {
     base::Nanoseconds handshakeTimeout = 10 * base::kSecond;
     base::Nanoseconds headerTimeout = 30 * base::kSecond;  // for the first bytes, and for a request of HTTP/1.1
     base::Nanoseconds idleTimeout = 300 * base::kSecond;   // of a connection of HTTP/1.1 between requests
+    base::Nanoseconds writeTimeout = 0;  // for an HTTP/1.1 client that has stopped reading; 0 for none
+    // Beyond this number, the address with the most connections loses its least active one. 0 for no limit.
+    std::size_t maxConnections = 0;
+    bool acceptsHttp2 = true;
 };
 
 // What a port serves. Without a table there is no gRPC there, without routes no HTTP.

@@ -106,6 +106,7 @@ void EdgeServer::serve(Port& port, Handshakes::Client client) {
         close(client.socket);
         return;
     }
+    if (m_limits.maxConnections != 0 && m_open.size() >= m_limits.maxConnections) evictConnection();
     auto peer = std::make_shared<PeerInfo>();
     peer->address = std::move(client.address);
     peer->tls = client.ssl != nullptr;
@@ -115,6 +116,24 @@ void EdgeServer::serve(Port& port, Handshakes::Client client) {
     Connection& connection = *made;
     m_open.emplace(&connection, std::move(made));
     connection.begin();
+}
+
+// Rejecting the newcomer instead would let one client lock out all others.
+void EdgeServer::evictConnection() {
+    struct Client {
+        std::size_t connections = 0;
+        Connection* leastActive = nullptr;
+    };
+    std::unordered_map<std::string_view, Client> byAddress;
+    for (const auto& [connection, owner] : m_open) {
+        const std::string_view address = connection->peer()->address;
+        Client& client = byAddress[address.substr(0, address.rfind(':'))];
+        if (++client.connections == 1 || connection->lastActivity() < client.leastActive->lastActivity())
+            client.leastActive = connection;
+    }
+    std::ranges::max_element(byAddress, {}, [](const auto& each) {
+        return each.second.connections;
+    })->second.leastActive->end();
 }
 
 void EdgeServer::ended(Connection& connection) {

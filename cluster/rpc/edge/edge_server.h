@@ -70,6 +70,7 @@ private:
     void accepted(Port& port, int socket, std::string address);
     void serve(Port& port, Handshakes::Client client);
     void ended(Connection& connection) override;
+    void evictConnection();
 
     EdgeThread& m_edge;
     const MethodTable* m_methods;

@@ -45,7 +45,7 @@ std::optional<HttpResponse> rejectHost(const HttpPolicy& policy, const HttpReque
     const std::vector<std::string>& hosts = policy.hostWhitelist;
     if (const std::string_view host = hostName(request.host);
         !request.peer->tls && !hosts.empty() && !contains(hosts, "*") && !contains(hosts, host)) {
-        return HttpResponse::error(421, unknownHostText(host));
+        return HttpResponse::error(421, policy.wrongHostText.empty() ? unknownHostText(host) : policy.wrongHostText);
     }
     return std::nullopt;
 }

@@ -18,6 +18,7 @@ struct HttpPolicy {
     std::vector<std::string> corsOrigins;
     // What may stand in Host, without the port, on connections without TLS; "*" among them, or empty: anything.
     std::vector<std::string> hostWhitelist;
+    std::string wrongHostText{};  // replaces etcd's explanation
 };
 
 // Answers a request that the policy decides by itself (421 for a host, 200 for OPTIONS), and gives all others to

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstring>
 #include <netinet/in.h>
+#include <sys/resource.h>
 #include <unistd.h>
 #include <utility>
 
@@ -101,6 +102,13 @@ base::Result<std::vector<ListenSocket>> listenOn(const base::Url& url, const Lis
     if (out.empty() && !covered)
         return base::Error{base::Errc::unavailable, std::string("cannot listen: ") + std::strerror(missing)};
     return out;
+}
+
+void raiseFileLimit() {
+    rlimit limit = {};
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == limit.rlim_max) return;
+    limit.rlim_cur = limit.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &limit);
 }
 
 }  // namespace raftarium::rpc

@@ -29,4 +29,7 @@ struct ListenSocket {
 base::Result<std::vector<ListenSocket>> listenOn(const base::Url& url, const ListenOptions& options,
                                                  const std::vector<SocketAddress>& own = {});
 
+// Each connection needs a descriptor, so a server soon reaches the usual soft limit of 1024.
+void raiseFileLimit();
+
 }  // namespace raftarium::rpc
