@@ -53,6 +53,8 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
         caption.askedNs = m_askedNs;
         caption.question = mark->question;
         caption.choices = mark->choices;
+        caption.votesBefore = mark->before;
+        caption.votesAfter = mark->after;
         caption.right = mark->actual ? static_cast<std::uint32_t>(*mark->actual) + 1 : 0;
     }
     return caption;

@@ -23,6 +23,13 @@ std::string figureHtml(const Section& section) {
            section.narrowSvg + "</figure>";
 }
 
+std::string votesHtml(base::TextTemplate label, const std::vector<int>& votes, std::string_view language) {
+    std::string list;
+    for (std::size_t i = 0; i < votes.size(); ++i)
+        list += (i == 0 ? "" : " · ") + std::string{static_cast<char>('A' + i % 26), ' '} + std::to_string(votes[i]);
+    return list.empty() ? list : "<p>" + base::localize(label, {list}).in(language) + "</p>";
+}
+
 // The explanation and the picture would give the answer away, so they are folded up with it.
 std::string questionHtml(const observe::Caption& caption, const std::string& explanation, std::string_view language) {
     std::string html = "<h2>" + escapeMarkup(caption.question.in(language)) + "</h2><ol type=\"A\">";
@@ -31,6 +38,8 @@ std::string questionHtml(const observe::Caption& caption, const std::string& exp
             "</summary><p class=\"right\">";
     html += static_cast<char>('A' + (caption.right - 1) % 26);
     html += ". " + escapeMarkup(caption.choices[caption.right - 1].in(language)) + "</p>";
+    html += votesHtml(RAFTARIUM_TEXT("Course", "First vote: {0}"), caption.votesBefore, language);
+    html += votesHtml(RAFTARIUM_TEXT("Course", "Second vote: {0}"), caption.votesAfter, language);
     return html + explanation + "</details>";
 }
 

@@ -64,6 +64,8 @@ ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginN
                        {"text", said(caption.question)},
                        {"choices", choices},
                        {"right", caption.right - 1}};
+    if (!caption.votesBefore.empty() || !caption.votesAfter.empty())
+        out["question"]["totals"] = {caption.votesBefore, caption.votesAfter};
     return out;
 }
 

@@ -28,7 +28,8 @@ struct Caption {
     std::vector<Said> choices;
     std::uint32_t right = 0;  // the choice that was right, from 1; 0: not known
     ViewChoice view{};
-    bool announces = false;  // the text describes what happens between this caption and the next
+    bool announces = false;                        // the text describes what happens between this caption and the next
+    std::vector<int> votesBefore{}, votesAfter{};  // of a class, for each choice; empty for a round without votes
     friend bool operator==(const Caption&, const Caption&) = default;
 };
 

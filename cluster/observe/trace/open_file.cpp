@@ -46,6 +46,10 @@ Caption captionOf(const pb::Caption& in) {
     out.right = in.right() <= out.choices.size() ? in.right() : 0;
     out.view = viewChoiceOf(in.view());
     out.announces = in.announces();
+    if (in.votes_before_size() == in.choices_size())
+        out.votesBefore.assign(in.votes_before().begin(), in.votes_before().end());
+    if (in.votes_after_size() == in.choices_size())
+        out.votesAfter.assign(in.votes_after().begin(), in.votes_after().end());
     return out;
 }
 

@@ -79,6 +79,8 @@ public:
         say(caption.question, *out.mutable_question());
         for (const Said& choice : caption.choices) say(choice, *out.add_choices());
         out.set_right(caption.right);
+        for (const int votes : caption.votesBefore) out.add_votes_before(static_cast<std::uint32_t>(votes));
+        for (const int votes : caption.votesAfter) out.add_votes_after(static_cast<std::uint32_t>(votes));
         out.set_announces(caption.announces);
         if (caption.view != ViewChoice()) encodeViewChoice(caption.view, *out.mutable_view());
         return add(record);

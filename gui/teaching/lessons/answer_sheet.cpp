@@ -24,9 +24,8 @@ QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_v
     if (mark.chosen == choice) notes.append(AnswerSheet::tr("predicted"));
     if (mark.actual == choice) notes.append(AnswerSheet::tr("correct"));
     if (choice < mark.before.size())
-        notes.append(AnswerSheet::tr("show of hands before discussion: %1").arg(mark.before[choice]));
-    if (choice < mark.after.size())
-        notes.append(AnswerSheet::tr("show of hands after discussion: %1").arg(mark.after[choice]));
+        notes.append(AnswerSheet::tr("votes before discussion: %1").arg(mark.before[choice]));
+    if (choice < mark.after.size()) notes.append(AnswerSheet::tr("votes after discussion: %1").arg(mark.after[choice]));
     const QString text = QString::fromStdString(words.in(language));
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));

@@ -53,6 +53,8 @@ function showQuestion(question, isInHeadline, answers, answered) {
     button.type = "button"
     button.disabled = !open
     button.append(made("i", String.fromCharCode(65 + place)), made("span", said(choice)))
+    const votes = open ? [] : (question.totals ?? []).filter(round => round.length > 0).map(round => round[place])
+    if (votes.length > 0) button.append(made("small", `${say("votes")} ${votes.join(" → ")}`))
     if (right) button.append(made("b", given === place ? `✓ ${say("you")}` : "✓"))
     if (wrong) button.append(made("b", `✗ ${say("you")}`))
     button.onclick = () => answered(place)

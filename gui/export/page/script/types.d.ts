@@ -59,6 +59,8 @@ interface Question {
   text: Said
   choices: Said[]
   right: number
+  /** The votes of a class in each round, for each choice. */
+  totals?: number[][]
 }
 interface Caption {
   at: number

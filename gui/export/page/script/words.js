@@ -18,7 +18,7 @@ const WORDS = {
     broken: "The recording cannot be played: ",
     question: "Question", incomplete: "the file is incomplete.", manyKeys: "The 500 most recently changed keys",
     unknownKeys: "Only observed changes are listed. The other keys are unknown.",
-    start: "The recording begins.", view: "View", follow: "Follow lesson", lesson: "Lesson",
+    start: "The recording begins.", view: "View", follow: "Follow lesson", lesson: "Lesson", votes: "Votes:",
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",
@@ -30,7 +30,7 @@ const WORDS = {
     old: "这个浏览器无法播放录像：请使用 2023 年或以后的版本，并启用 WebAssembly。", broken: "无法播放录像：",
     question: "问题", incomplete: "文件不完整。", manyKeys: "最近变更的 500 个键",
     unknownKeys: "这里只列出观察到的变更，其他键未知。",
-    start: "录像开始。", view: "视图", follow: "跟随课程", lesson: "课程",
+    start: "录像开始。", view: "视图", follow: "跟随课程", lesson: "课程", votes: "票数：",
   },
 }
 
