@@ -17,8 +17,9 @@ bool nodesShowTerms(const Run& run) {
     return false;
 }
 
-observe::ViewChoice viewWithLook(const Run& run) {
-    observe::ViewChoice view = run.viewChoice();
+}  // namespace
+
+observe::ViewChoice viewWithLook(observe::ViewChoice view, const Run& run) {
     if (view.view != observe::kViewNames.front()) return view;
     view.layers.emplace_back(nodesShowTerms(run) ? observe::kLookTerms : observe::kLookValues);
     if (nodesShowTerms(run) && !run.lesson().looks.empty()) view.layers.emplace_back(observe::kLookCells);
@@ -26,8 +27,6 @@ observe::ViewChoice viewWithLook(const Run& run) {
     if (run.view().pause) view.layers.emplace_back(observe::kLookPaused);
     return view;
 }
-
-}  // namespace
 
 std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs nowNs) {
     if (run.step() != m_step) {
@@ -47,7 +46,7 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     caption.lesson = run.lesson().name;
     caption.title = run.lesson().title;
     caption.announces = run.isAnnouncing();
-    caption.view = viewWithLook(run);
+    caption.view = viewWithLook(run.viewChoice(), run);
     if (!told) caption.view.pendingRequest.clear();  // it belongs to the caption that has the question
     if (const Answer* mark = run.currentAnswer(); mark != nullptr && told) {
         caption.askedNs = m_askedNs;

@@ -11,6 +11,9 @@
 
 namespace raftarium::lesson {
 
+// Adds how the lesson presents the ring (see ring_looks.h).
+observe::ViewChoice viewWithLook(observe::ViewChoice view, const Run& run);
+
 class CaptionLog {
 public:
     // Returns the caption if it has changed since the last call. Call it after each update of the run.

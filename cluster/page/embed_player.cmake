@@ -12,6 +12,7 @@ string(LENGTH "${hex}" digits)
 math(EXPR bytes "${digits} / 2")
 string(REGEX REPLACE "(................................................................)" "\\1\n" hex "${hex}")
 string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," hex "${hex}")
+cmake_path(GET PLAYER STEM name)
 file(WRITE ${OUTPUT} "// Made from resources/player.
 #include \"cluster/page/page.h\"
 
@@ -22,7 +23,7 @@ const unsigned char kPlayer[${bytes}] = {
 ${hex}};
 }
 
-std::string_view playerHtml() { return {reinterpret_cast<const char*>(kPlayer), sizeof kPlayer}; }
+std::string_view ${name}Html() { return {reinterpret_cast<const char*>(kPlayer), sizeof kPlayer}; }
 
 }  // namespace raftarium::page
 ")

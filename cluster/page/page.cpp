@@ -3,15 +3,13 @@
 
 #include "cluster/page/page.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/page/browser_encoding.h"
 #include "cluster/page/document_html.h"
 
-#include <absl/strings/escaping.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cstdint>
-#include <zlib.h>
 
 namespace raftarium::page {
 
@@ -19,49 +17,14 @@ namespace {
 
 using nlohmann::ordered_json;
 
-constexpr int kGzip = 16 + 15;  // zlib's window bits: a gzip header, 32 KiB
-constexpr int kMemoryLevel = 9;
-
-std::string packed(std::string_view bytes) {
-    z_stream stream{};
-    if (::deflateInit2(&stream, Z_BEST_COMPRESSION, Z_DEFLATED, kGzip, kMemoryLevel, Z_DEFAULT_STRATEGY) != Z_OK)
-        return {};
-    std::string out(::deflateBound(&stream, bytes.size()), '\0');
-    stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
-    stream.avail_in = static_cast<uInt>(bytes.size());
-    stream.next_out = reinterpret_cast<Bytef*>(out.data());
-    stream.avail_out = static_cast<uInt>(out.size());
-    const bool whole = ::deflate(&stream, Z_FINISH) == Z_STREAM_END;
-    out.resize(whole ? stream.total_out : 0);
-    ::deflateEnd(&stream);
-    return out;
-}
-
-std::string base64(std::string_view bytes) { return absl::Base64Escape({bytes.data(), bytes.size()}); }
-
-ordered_json said(const observe::Said& words) { return {{"en", words.en}, {"zh", words.in(base::kChinese)}}; }
-
-ordered_json viewJson(const observe::ViewChoice& choice) {
-    auto keys = ordered_json::array();
-    for (const std::string& key : choice.keys) keys.push_back(base::byteText(key));
-    auto targets = ordered_json::array();
-    for (const observe::Target& target : choice.targets) {
-        auto& fields = targets.emplace_back(ordered_json::array({target.kind, target.node, target.name}));
-        for (const std::string& fact : target.facts) fields.push_back(fact);
-    }
-    return {{"view", choice.view},     {"node", choice.node}, {"layers", choice.layers},
-            {"accent", choice.accent}, {"keys", keys},        {"pendingRequest", choice.pendingRequest},
-            {"targets", targets}};
-}
-
 ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginNs) {
-    ordered_json out{{"at", caption.atNs - beginNs}, {"text", said(caption.text)}};
+    ordered_json out{{"at", caption.atNs - beginNs}, {"text", textJson(caption.text)}};
     out["view"] = viewJson(viewOf(caption));
     if (!hasQuestion(caption)) return out;
     auto choices = ordered_json::array();
-    for (const observe::Said& choice : caption.choices) choices.push_back(said(choice));
+    for (const observe::Said& choice : caption.choices) choices.push_back(textJson(choice));
     out["question"] = {{"at", caption.askedNs - beginNs},
-                       {"text", said(caption.question)},
+                       {"text", textJson(caption.question)},
                        {"choices", choices},
                        {"right", caption.right - 1}};
     if (!caption.votesBefore.empty() || !caption.votesAfter.empty())
@@ -93,7 +56,7 @@ std::string sessionElement(const PageContent& content) {
     }
     auto marks = ordered_json::array();
     for (const auto& [at, text] : content.marks) marks.push_back({{"at", at - content.beginNs}, {"text", text}});
-    const ordered_json session{{"title", said(content.title)},
+    const ordered_json session{{"title", textJson(content.title)},
                                {"beginNs", std::to_string(content.beginNs)},
                                {"lasts", endNs - content.beginNs},
                                {"values", content.hasValues},
@@ -126,7 +89,7 @@ base::Result<std::string> pageOf(const PageContent& content) {
     replaceBetween(page, "<html lang=\"", "\"", htmlLanguage(content.language));
     replaceBetween(page, "<title>", "</title>", escapeMarkup(content.title.in(content.language)));
     const std::string data = sessionElement(content) + "<script type=\"application/gzip\" id=\"recording\">" +
-                             base64(packed(content.recording)) + "</script>\n";
+                             base64(gzipped(content.recording)) + "</script>\n";
     std::string document = documentHtml(content.title, content.sectionsHtml, content.language);
     // The pictures give way to a recording that barely fits.
     if (content.sectionsHtml.empty() || page.size() + document.size() + data.size() > kMaxPageBytes) {

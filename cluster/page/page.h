@@ -58,5 +58,6 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
 
 // Returns the player's HTML without a session; see embed_player.cmake.
 std::string_view playerHtml();
+std::string_view liveHtml();  // the students' page of a live class
 
 }  // namespace raftarium::page

@@ -217,6 +217,7 @@ T.ApplicationWindow {
     }
     KeySheet { id: sheet }
     AboutDialog { id: about }
+    SharingDialogs { live: window.lessons?.live ?? null }
     Shortcut {
         sequence: "Ctrl+Q"
         context: Qt.ApplicationShortcut  // also in dialogs and in the presenter window

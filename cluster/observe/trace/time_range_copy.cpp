@@ -4,8 +4,8 @@
 #include "cluster/observe/trace/time_range_copy.h"
 
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/trace/earlier_state.h"
 #include "cluster/observe/trace/event_writer.h"
-#include "cluster/observe/trace/state_events.h"
 
 #include <algorithm>
 #include <map>
@@ -19,40 +19,6 @@ namespace raftarium::observe {
 namespace {
 
 constexpr std::size_t kCopyBatchEvents = 20'000;
-
-// Accumulates the cluster state and the keys in each node's store up to the start of the range.
-class EarlierState {
-public:
-    void add(const Event& event) {
-        reduce(m_state, event);
-        if (const auto* change = std::get_if<KeyChanged>(&event.kind)) {
-            const std::pair key(event.node, std::string(change->key.view()));
-            if (change->deleted)
-                m_keys.erase(key);
-            else
-                m_keys[key] = event;
-        }
-    }
-    std::vector<Event> events(TimeNs at) const {
-        std::vector<Event> events;
-        for (const auto& [key, event] : m_keys) events.push_back(event);
-        std::sort(events.begin(), events.end(), [](const Event& a, const Event& b) {
-            return std::get<KeyChanged>(a.kind).main < std::get<KeyChanged>(b.kind).main;
-        });
-        for (Event& event : events) {
-            event.atNs = at - 4;
-            event.cause = {};
-        }
-        const std::vector<Event> state = eventsOf(m_state, at);
-        events.insert(events.end(), state.begin(), state.end());
-        return events;
-    }
-    bool empty() const { return m_state.nodes.empty(); }
-
-private:
-    ClusterState m_state;
-    std::map<std::pair<NodeId, std::string>, Event> m_keys;
-};
 
 base::Status writeMarksAndCaptions(const TraceReader& from, const std::vector<Caption>& captions,
                                    const TimeRange& range, TraceWriter& to) {

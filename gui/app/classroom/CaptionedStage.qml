@@ -143,6 +143,7 @@ Rectangle {
         id: lessonCaption
         active: root.mode.inLesson
         anchors.fill: band
+        anchors.rightMargin: joinCard.visible ? joinCard.width + Theme.gap : 0
         sourceComponent: LessonCaption {
             lessons: root.lessons
             low: root.low
@@ -153,6 +154,15 @@ Rectangle {
         }
     }
     // qmllint enable unqualified
+    JoinCard {
+        id: joinCard
+        anchors.right: parent.right
+        height: (lessonCaption.item as LessonCaption)?.plainHeight ?? 0
+        visible: root.mode.inLesson && live.sharing && !root.bare && root.width >= 1180 * Theme.u
+        live: root.lessons?.live ?? null
+
+        TapHandler { onTapped: joinCard.live.showControls() }
+    }
     CaptionBand {
         id: band
         anchors.left: parent.left

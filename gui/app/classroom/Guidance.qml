@@ -48,6 +48,8 @@ Item {
             palette.open()
         else if (what === "glossary")
             page.explain([])
+        else if (what === "sharing")
+            lessons?.live.showControls()
         else if (what === "presentation")
             presentationAsked()
     }
@@ -93,6 +95,7 @@ Item {
         onTermAsked: id => page.explain([id])
         onPageAsked: mistakes => { page.explain([]); page.mistakes = mistakes }
         onTourAsked: root.showTour()
+        onSharingRequested: root.show("sharing")
         onPresentationAsked: root.presentationAsked()
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)

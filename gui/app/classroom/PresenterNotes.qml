@@ -62,6 +62,10 @@ Card {
             id: page
             width: room.innerWidth
             spacing: Theme.gapSmall
+            PresenterVotes {
+                width: parent.width
+                lessons: root.lessons
+            }
             SectionTitle {
                 visible: next.visible
                 text: root.lessons?.upcoming.isQuestion ? qsTr("Next: a question")

@@ -181,8 +181,8 @@ Window {
         Text {
             id: caption
             objectName: "presentedCaption"
-            anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
-            height: 2 * Math.ceil(1.28 * Theme.captionSize)
+            anchors { left: parent.left; right: joinCard.visible ? joinCard.left : parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
+            height: (joinCard.visible ? 3 : 2) * Math.ceil(1.28 * Theme.captionSize)
             text: window.mode.breakRaft ? window.laboratory.sentence : news.event.length > 0 ? news.event : news.standing
             visible: !window.mode.inLesson
             textFormat: Text.PlainText
@@ -217,6 +217,19 @@ Window {
                 session: window.session
                 thin: true
             }
+        }
+        JoinCard {
+            id: joinCard
+            anchors.right: time.right
+            y: caption.y
+            height: caption.height - Theme.gapSmall
+            visible: window.mode.inLesson && live.sharing
+            live: window.lessons?.live ?? null
+        }
+        JoinScreen {
+            anchors.fill: parent
+            visible: live?.joinScreenShown ?? false
+            live: joinCard.live
         }
         Caption { id: news; session: window.session }
         // Nothing here can be pressed: what is done is done in the first window.

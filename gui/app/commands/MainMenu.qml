@@ -111,6 +111,7 @@ PopupMenu {
     MenuLine {}
     MenuEntry { text: qsTr("Search commands…"); keys: "Ctrl+K"; onTriggered: root.guidanceAsked("palette") }
     MenuEntry { text: qsTr("Presenter mode"); keys: "F5"; onTriggered: root.guidanceAsked("presentation") }
+    MenuEntry { text: qsTr("Share with the class…"); onTriggered: root.guidanceAsked("sharing") }
     PopupMenu {
         title: qsTr("Help")
         MenuEntry { text: qsTr("Glossary"); keys: "F1"; onTriggered: root.guidanceAsked("glossary") }

@@ -36,6 +36,7 @@ QtObject {
     signal pageAsked(bool mistakes)
     signal tourAsked()
     signal presentationAsked()
+    signal sharingRequested()
     signal wipeAsked(string node)
     signal removeAsked(string node)
 
@@ -128,6 +129,7 @@ QtObject {
         const part = qsTr("Window")
         return [
             offer(part, qsTr("Presenter mode"), () => presentationAsked(), "F5"),
+            offer(part, qsTr("Share with the class…"), () => sharingRequested(), ""),
             offer(part, qsTr("Keyboard shortcuts"), () => sheetAsked(), "?"),
             offer(part, qsTr("Glossary"), () => pageAsked(false), "F1"),
             offer(part, qsTr("Common misconceptions"), () => pageAsked(true), ""),

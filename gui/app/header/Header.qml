@@ -253,6 +253,12 @@ Item {
             checked: root.inspecting
             onClicked: root.inspectAsked()
         }
+        ShareButton {
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.mode.inLesson || sharing
+            small: root.room < 1260
+            live: root.lessons?.live ?? null
+        }
         PaneButton {
             visible: root.stageShown && root.session.phase !== Session.Replay
             part: Qt.rect(0, 0, 0.35, 1)

@@ -93,6 +93,7 @@ Application::Application(Options options, Language& language)
     connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
     m_lessonCluster.setSecondCluster(m_second);
     m_lessons.setEtcdProgram(m_options.etcdProgram);
+    m_lessons.live()->setOptions({.port = m_options.sharePort, .publicUrl = m_options.shareUrl.toStdString()});
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     connect(&m_link, &ClusterLink::opened, this, [this] {
         if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);

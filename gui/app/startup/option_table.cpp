@@ -68,6 +68,11 @@ constexpr KnownOption kOptions[] = {
     {"lesson", QT_TRANSLATE_NOOP("Options", "Start the lesson with this name or number, or load a lesson from a file."),
      "lesson"},
     {"step", QT_TRANSLATE_NOOP("Options", "Start the lesson at this step (default 1)."), "number"},
+    {"share-url",
+     QT_TRANSLATE_NOOP(
+         "Options", "Address of your tunnel or HTTPS proxy for a live class. Sharing then listens only on loopback."),
+     "url"},
+    {"share-port", QT_TRANSLATE_NOOP("Options", "Port for a live class (default 8379)."), "port"},
     {"schedule",
      QT_TRANSLATE_NOOP("Options",
                        "Play a schedule in the Break Raft view, with one Raft rule disabled. Specify a schedule name "

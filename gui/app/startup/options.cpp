@@ -14,6 +14,7 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <QUrl>
 
 #include <algorithm>
 
@@ -84,6 +85,27 @@ bool setsOnlyAppearance(const QCommandLineParser& parser) {
     QStringList names = parser.optionNames();
     for (const char* name : {"theme", "language", "lang", "size", "scale"}) names.removeAll(QLatin1String(name));
     return names.isEmpty() && parser.positionalArguments().isEmpty();
+}
+
+base::Status readSharing(const QCommandLineParser& parser, Options& options) {
+    constexpr qsizetype kMaxUrlLength = 200;  // a longer one gives a QR code that is too dense for a projector
+    const QString port = parser.value(QStringLiteral("share-port")),
+                  typed = parser.value(QStringLiteral("share-url")).trimmed();
+    options.sharePort = port.toUShort();
+    if (parser.isSet(QStringLiteral("share-port")) && options.sharePort == 0)
+        return wrong("share-port", port, RAFTARIUM_TEXT("Options", "a port from 1 to 65535"));
+    if (!parser.isSet(QStringLiteral("share-url"))) return {};
+    QUrl url(typed, QUrl::StrictMode);
+    const bool isTls = url.scheme() == u"https";
+    if (url.port() == (isTls ? 443 : 80)) url.setPort(-1);  // as browsers write an origin
+    options.shareUrl =
+        url.adjusted(url.path() == u"/" ? QUrl::RemovePath : QUrl::StripTrailingSlash).toString(QUrl::FullyEncoded);
+    if (!url.isValid() || (!isTls && url.scheme() != u"http") || url.host().isEmpty() || url.host().contains(u':') ||
+        !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment() || options.shareUrl.size() > kMaxUrlLength)
+        return wrong(
+            "share-url", typed,
+            RAFTARIUM_TEXT("Options", "an address of up to 200 characters, such as https://class.example.org"));
+    return {};
 }
 
 base::Status readEngine(const QCommandLineParser& parser, Options& options) {
@@ -157,6 +179,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     if (!options.language.isEmpty() && !Settings::languages().contains(options.language))
         return wrong("language", options.language, RAFTARIUM_TEXT("Options", "en or zh_CN"));
     if (const base::Status engine = readEngine(parser, options); !engine) return engine.error();
+    if (const base::Status sharing = readSharing(parser, options); !sharing) return sharing.error();
     options.pace = parser.value(QStringLiteral("pace"));
     if (!options.pace.isEmpty() &&
         !QStringList{QStringLiteral("classroom"), QStringLiteral("paper"), QStringLiteral("etcd")}.contains(

@@ -29,6 +29,8 @@ struct Options {
     QStringList offlinePaths;  // data directories, a snapshot file or a WAL, to open without a cluster
     QString workspace;         // cluster | keys | wal; empty: the one that suits what is opened
     RemoteOptions remote;
+    QString shareUrl;  // see classroom::ShareOptions
+    int sharePort = 0;
     QString record;             // trace file to write
     bool redactValues = false;  // it gets no values of keys
     QString theme;              // night | projector; empty: as last time

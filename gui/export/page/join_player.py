@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Puts the page, its script and the compiled player into one file, resources/player/player.html.
+"""Puts the page, its script and the compiled player into one file, resources/player/player.html. The students' page of a
+live class goes into live.html next to it, and loads the same player.
 
 Usage: join_player.py BUILD_FOLDER    writes it from BUILD_FOLDER/player.js and player.wasm
        join_player.py --check         fails if it was made from other sources than those of today
@@ -17,6 +18,7 @@ from player_inputs import checksum, translations
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 PLAYER = ROOT / "resources/player/player.html"
+LIVE = PLAYER.with_name("live.html")
 SCRIPTS = ("words", "painter", "recording", "timeline", "pacing", "panels", "views", "page", "begin")
 
 
@@ -28,12 +30,15 @@ def packed(data: bytes) -> str:
     return base64.b64encode(gzip.compress(data, 9, mtime=0)).decode()
 
 
-def page(build: Path) -> str:
-    code = (build / "player.js").read_text("utf-8") + "\n" + "".join((HERE / f"script/{name}.js").read_text("utf-8") for name in SCRIPTS)
-    code = re.sub(r"(?m)^\s*(// SPDX.*|\"use strict\")\n", "", code)
-    style = (HERE / "page.css").read_text("utf-8")
-    assert "</script" not in code and "</style" not in style
-    policy = f"default-src 'none'; script-src {allowed(code)} 'wasm-unsafe-eval'; style-src {allowed(style)}; img-src data: blob:; base-uri 'none'; form-action 'none'"
+def script(*paths: Path) -> str:
+    return re.sub(r"(?m)^\s*(// SPDX.*|\"use strict\")\n", "", "\n".join(path.read_text("utf-8") for path in paths))
+
+
+def document(name: str, scripts: list[str], extra_policy: str = "") -> str:
+    style = (HERE / "theme.css").read_text("utf-8") + (HERE / f"{name}.css").read_text("utf-8")
+    assert not any("</script" in code for code in scripts) and "</style" not in style
+    policy = (f"default-src 'none'; script-src {' '.join(map(allowed, scripts))} 'wasm-unsafe-eval'; style-src {allowed(style)}; "
+              f"img-src data: blob:; base-uri 'none'; form-action 'none'{extra_policy}")
     return f"""<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -41,10 +46,23 @@ def page(build: Path) -> str:
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="Raftarium">
 <meta name="sources" content="{checksum(ROOT)}">
+<link rel="icon" href="data:,">
 <title>Raftarium</title>
 <style>{style}</style>
-{(HERE / "page.html").read_text("utf-8")}<script>{code}</script>
-<script type="text/plain" id="translations-en">{translations(ROOT, "en")}</script>
+{(HERE / f"{name}.html").read_text("utf-8")}{"".join(f"<script>{code}</script>" for code in scripts)}
+"""
+
+
+def live_page(build: Path) -> str:
+    """The stage has its own script, so that voting works in a browser that cannot run it."""
+    stage = script(build / "player.js", HERE / "script/painter.js", HERE / "script/recording.js", HERE / "live/stage.js")
+    voting = script(HERE / "script/words.js", *(HERE / f"live/{name}.js" for name in ("strings", "connection", "ballot", "main")))
+    return document("live/live", [stage, voting], "; connect-src 'self'")
+
+
+def page(build: Path) -> str:
+    code = script(build / "player.js", *(HERE / f"script/{name}.js" for name in SCRIPTS))
+    return document("page", [code]) + f"""<script type="text/plain" id="translations-en">{translations(ROOT, "en")}</script>
 <script type="text/plain" id="translations-zh">{translations(ROOT, "zh_CN")}</script>
 <script type="application/gzip" id="player">{packed((build / "player.wasm").read_bytes())}</script>
 """
@@ -54,9 +72,10 @@ def main() -> None:
     if sys.argv[1] != "--check":
         PLAYER.parent.mkdir(parents=True, exist_ok=True)
         PLAYER.write_text(page(Path(sys.argv[1])), "utf-8")
+        LIVE.write_text(live_page(Path(sys.argv[1])), "utf-8")
         print(f"{PLAYER.relative_to(ROOT)}: {PLAYER.stat().st_size >> 10} KiB")
-    elif f'content="{checksum(ROOT)}"' not in PLAYER.read_text("utf-8"):
-        sys.exit("resources/player/player.html is out of date. Rebuild it with ./dev player")
+    elif any(f'content="{checksum(ROOT)}"' not in path.read_text("utf-8") for path in (PLAYER, LIVE)):
+        sys.exit("resources/player is out of date. Rebuild it with ./dev player")
 
 
 if __name__ == "__main__":

@@ -254,6 +254,7 @@ void Session::fail(const QString& text) {
 
 void Session::take(std::vector<observe::Event> events) {
     if (events.empty()) return;
+    emit eventsArriving(events);
     m_history->append(std::move(events), [&](const observe::Event& event, const observe::ClusterState& before) {
         m_timeline.add(event);
         m_invariants.add(event);

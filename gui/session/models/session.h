@@ -158,6 +158,7 @@ public:
 signals:
     void phaseChanged();
     void readOn();
+    void eventsArriving(const std::vector<raftarium::observe::Event>& events);  // just before they enter the history
     void recordingRead(const QString& error);  // all of it; or why not, and then what came before it is there
     // What is shown has changed or moves. Never while it stands still: whoever draws does it on this.
     void frameAdvanced();

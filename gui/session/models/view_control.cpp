@@ -41,6 +41,13 @@ ViewOptions ViewControl::optionsOf(const std::string& view) const {
     return options;
 }
 
+observe::ViewChoice ViewControl::shownChoice() const {
+    observe::ViewChoice choice = m_options.view == m_view.toStdString() ? m_options : observe::ViewChoice();
+    choice.view = m_view.toStdString();
+    choice.node = m_roster.marked().toStdString();
+    return choice;
+}
+
 void ViewControl::toggleFold(const std::string& view, const std::string& fold) {
     std::vector<std::string>& open = m_unfolded[view];
     if (std::erase(open, fold) == 0) open.push_back(fold);

@@ -36,6 +36,7 @@ public:
     // The options apply only to `choice.view`, so another view that the user switches to shows everything.
     void setOptions(const observe::ViewChoice& choice);
     ViewOptions optionsOf(const std::string& view) const;
+    observe::ViewChoice shownChoice() const;  // the current view with its options and node
     void toggleFold(const std::string& view, const std::string& fold);
     // Sets the options, switches to the view and selects the node. A choice without a view changes nothing.
     void show(const observe::ViewChoice& choice);

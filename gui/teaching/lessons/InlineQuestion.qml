@@ -38,6 +38,26 @@ Column {
             visible: choices.asking
         }
     }
+    Row {
+        spacing: Theme.gapLarge
+        visible: turnout.text.length > 0
+
+        Turnout {
+            id: turnout
+            anchors.verticalCenter: parent.verticalCenter
+            lessons: root.lessons
+        }
+        TextLabel {
+            anchors.verticalCenter: parent.verticalCenter
+            text: choices.asking ? turnout.roundText : root.compact ? root.lessons.question.voteSummary : ""
+            isData: !choices.asking
+            color: Theme.color.accent
+        }
+        VoteAgainButton {
+            live: root.lessons.live
+            small: true
+        }
+    }
     LessonChoices {
         id: choices
         width: root.width

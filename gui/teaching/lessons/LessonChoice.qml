@@ -14,6 +14,7 @@ Rectangle {
     required property QuestionModel question
     required property bool selectable
     required property bool counting  // votes can be typed in
+    property bool votesHidden: false
     property int textSize: Theme.titleSize
     property real padding: Theme.gap
     signal picked()
@@ -21,9 +22,10 @@ Rectangle {
 
     readonly property bool missed: question.revealed && choice.chosen && !choice.correct
     readonly property bool highlighted: choice.chosen || choice.correct || activeFocus
-    readonly property bool votesShown: counting || question.maxVotes >= 0
+    readonly property bool votesShown: counting || (!votesHidden && question.totalBefore + question.totalAfter > 0)
+    readonly property bool secondShown: counting || question.totalAfter > 0
     readonly property real textBottom: verdict.y + (verdictText.length > 0 ? verdict.height : 0)
-    readonly property bool votesStacked: width < 290 * Theme.u
+    readonly property bool votesStacked: !counting || width < 290 * Theme.u
     readonly property string verdictText: {
         if (missed)
             return question.prediction ? qsTr("✕ your prediction") : qsTr("✕ your answer")
@@ -35,12 +37,13 @@ Rectangle {
     }
 
     objectName: "lessonChoice" + choice.letter
-    implicitHeight: (votesShown ? secondVote.y + secondVote.height : textBottom) + padding
+    implicitHeight: padding + (!votesShown ? textBottom
+        : secondShown ? secondVote.y + secondVote.height : firstVote.y + firstVote.height)
     radius: Theme.radiusSmall + 2
     color: choice.correct ? Theme.color.selection : area.containsMouse ? Theme.color.hover : Theme.color.sunken
     border.width: highlighted ? 2 : 1
     border.color: missed ? Theme.color.danger : highlighted ? Theme.color.accent : Theme.color.line
-    opacity: question.revealed && !choice.correct && !choice.chosen ? 0.6 : 1
+    opacity: question.revealed && !choice.correct && !choice.chosen && !votesShown ? 0.6 : 1
     activeFocusOnTab: selectable || activeFocus
     Accessible.role: Accessible.RadioButton
     Accessible.name: choice.letter + ": " + choice.text
@@ -103,19 +106,22 @@ Rectangle {
         visible: root.votesShown
         afterDiscussion: false
         votes: root.choice.votesBefore
-        maxVotes: Math.max(1, root.question.maxVotes)
+        total: root.question.totalBefore
+        latest: !root.secondShown
+        textSize: root.textSize
         editable: root.counting
         onEdited: votes => root.votesEdited(false, votes)
     }
     LessonVotes {
         id: secondVote
         x: root.width - badge.x - width
-        y: firstVote.y + (root.votesStacked ? firstVote.height + Theme.gapSmall : 0)
+        y: firstVote.y + (root.votesStacked ? firstVote.height + (root.counting ? Theme.gapSmall : 0) : 0)
         width: firstVote.width
-        visible: root.votesShown
+        visible: root.votesShown && root.secondShown
         afterDiscussion: true
         votes: root.choice.votesAfter
-        maxVotes: firstVote.maxVotes
+        total: root.question.totalAfter
+        textSize: root.textSize
         editable: root.counting
         onEdited: votes => root.votesEdited(true, votes)
     }

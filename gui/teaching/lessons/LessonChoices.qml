@@ -14,6 +14,7 @@ Grid {
     required property LessonPlayer lessons
     property bool horizontal: false
     property bool counting: false  // the teacher is counting hands
+    property bool forAudience: false  // visible totals would sway the class
     property int textSize: Theme.titleSize
     property real choicePadding: Theme.gap
 
@@ -43,6 +44,7 @@ Grid {
             question: root.question
             selectable: root.asking
             counting: root.counting && root.asking
+            votesHidden: root.forAudience && root.asking
             textSize: root.textSize
             padding: root.choicePadding
             onPicked: root.question.choose(index)

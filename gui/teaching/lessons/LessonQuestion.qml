@@ -61,6 +61,8 @@ Card {
             id: kind
             anchors.centerIn: parent
             text: {
+                if (root.asking && root.lessons.live.round > 0)
+                    return turnout.roundText
                 if (root.asking)
                     return root.question.prediction ? qsTr("Predict") : qsTr("Quiz")
                 if (!root.question.revealed)
@@ -76,9 +78,17 @@ Card {
         anchors.right: parent.right
         anchors.rightMargin: Theme.gapLarge
         anchors.verticalCenter: badge.verticalCenter
+        visible: !turnout.visible
         text: qsTr("question %1 of %2").arg(root.question.number).arg(root.lessons.lesson.questions)
         quiet: true
         font.pixelSize: Theme.smallSize
+    }
+    Turnout {
+        id: turnout
+        anchors.right: parent.right
+        anchors.rightMargin: Theme.gapLarge
+        anchors.verticalCenter: badge.verticalCenter
+        lessons: root.lessons
     }
     ScrollPane {
         id: scroll
@@ -108,6 +118,7 @@ Card {
                 spacing: Math.min(Theme.gap, page.spacing)
                 lessons: root.lessons
                 counting: countHands.checked
+                forAudience: !root.buttonsShown
                 textSize: Math.round(root.choiceSizes[root.density])
                 choicePadding: page.spacing
                 onCountingChanged: refit.ask()
@@ -123,6 +134,7 @@ Card {
         spacing: Theme.gap
 
         CountHandsButton { id: countHands }
+        VoteAgainButton { live: root.lessons.live }
         PushButton {
             objectName: "lessonReveal"
             text: qsTr("Reveal")

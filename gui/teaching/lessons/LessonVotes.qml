@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonVotes shows how many students voted for a choice in one round. While the question is open, the number can be
-// typed in.
+// LessonVotes shows what share of the class voted for a choice in one round. While the question is open, the number of
+// hands can be typed in.
 import QtQuick
 import Raftarium.Theme
 import Raftarium.Widgets
@@ -12,36 +12,40 @@ Item {
 
     required property bool afterDiscussion
     required property int votes  // -1 if they were not counted
-    required property int maxVotes
+    required property int total
     required property bool editable
+    property bool latest: afterDiscussion  // the final round is emphasized
+    property int textSize: Theme.smallSize
     signal edited(int votes)
 
-    implicitHeight: editable ? Math.ceil(1.55 * Theme.bodySize) : label.implicitHeight
+    implicitHeight: editable ? Math.ceil(1.55 * Theme.bodySize) : count.implicitHeight
 
     TextLabel {
         id: label
         anchors.verticalCenter: parent.verticalCenter
         text: root.afterDiscussion ? qsTr("2nd vote") : qsTr("1st vote")
-        quiet: !root.afterDiscussion
+        quiet: !root.latest
         font.pixelSize: Theme.smallSize
     }
     ProgressTrack {
         anchors.verticalCenter: parent.verticalCenter
-        x: label.width + Theme.gap
-        width: (root.editable ? field.x : count.x) - x - Theme.gap
+        x: Math.max(label.width, 4.4 * Theme.smallSize) + Theme.gap
+        height: (root.latest ? 0.7 : 0.4) * root.textSize
+        width: (root.editable ? field.x : root.width - 3.1 * root.textSize) - x - Theme.gap
         visible: width > 2 * Theme.gap && root.votes > 0
-        fraction: root.votes / root.maxVotes
-        opacity: root.afterDiscussion ? 1 : 0.55
+        fraction: root.votes / Math.max(1, root.total)
+        opacity: root.latest ? 1 : 0.55
     }
     TextLabel {
         id: count
         anchors.right: parent.right
         anchors.verticalCenter: parent.verticalCenter
         visible: !root.editable
-        text: root.votes >= 0 ? root.votes : "–"
+        text: root.total > 0 ? `${Math.round(100 * root.votes / root.total)}%` : "–"
         isData: true
-        fixed: true
-        font.pixelSize: Theme.smallSize
+        quiet: !root.latest
+        font.pixelSize: root.latest ? 1.1 * root.textSize : Theme.smallSize
+        font.weight: root.latest ? Font.Bold : Font.Normal
     }
     Field {
         id: field

@@ -34,9 +34,17 @@ Item {
     }
     LessonNotice {
         x: titles.width + Theme.gapLarge
-        width: Math.max(0, (handout.visible ? handout.x : leave.x) - x - Theme.gapLarge)
+        width: Math.max(0, share.x - x - Theme.gapLarge)
         anchors.verticalCenter: parent.verticalCenter
         session: root.session
+    }
+    ShareButton {
+        id: share
+        anchors.right: handout.visible ? handout.left : leave.left
+        anchors.rightMargin: Theme.gap
+        anchors.verticalCenter: parent.verticalCenter
+        live: root.lessons.live
+        plain: true
     }
     PushButton {
         id: handout

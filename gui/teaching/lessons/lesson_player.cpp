@@ -192,13 +192,15 @@ void LessonPlayer::addCaption() {
 
 void LessonPlayer::next() {
     const bool justAppeared = m_playback.afterWait && m_clock() - m_playback.stateSinceNs < kReactionNs;
-    if (stoppedAtAnnouncement())
+    if (m_live.joinScreenShown())
+        m_live.setJoinScreenShown(false);
+    else if (stoppedAtAnnouncement())
         startAnnouncedStep();
     else if (state() == Running || (state() == Task && m_playback.solving) || (state() == Reading && justAppeared))
         queueNext();
     else if (state() == Reading || state() == Reviewing)
         advance();
-    else if (state() == Asking && (m_question.settleAnswer() || skipConfirmed()))
+    else if (state() == Asking && (m_live.hasVotes() || m_question.settleAnswer() || skipConfirmed()))
         reveal();
     else if (state() == Task && skipConfirmed())
         showSolution();
@@ -252,12 +254,14 @@ void LessonPlayer::goBack() {
 
 void LessonPlayer::reveal() {
     if (state() != Asking) return;
-    if (!m_question.settleAnswer() && !m_playback.skipPromptNs) {
+    if (!m_live.hasVotes() && !m_question.settleAnswer() && !m_playback.skipPromptNs) {
         m_playback.skipPromptNs = m_clock();
         publish();
         return;
     }
     m_session.player()->follow();
+    m_live.closeVoting(m_runner->run());
+    m_question.settleAnswer();
     m_runner->run().revealAnyway();
     poll();
 }

@@ -17,6 +17,7 @@
 #include "gui/teaching/lessons/lesson_catalog.h"
 #include "gui/teaching/lessons/lesson_runner.h"
 #include "gui/teaching/lessons/lesson_view.h"
+#include "gui/teaching/lessons/live/live_class.h"
 #include "gui/teaching/lessons/next_queue.h"
 #include "gui/teaching/lessons/question_model.h"
 
@@ -39,6 +40,7 @@ class LessonPlayer : public QObject {
     QML_UNCREATABLE("created by the application")
     Q_PROPERTY(raftarium::gui::LessonCatalog* catalog READ catalog CONSTANT)
     Q_PROPERTY(raftarium::gui::QuestionModel* question READ question CONSTANT)
+    Q_PROPERTY(raftarium::gui::LiveClass* live READ live CONSTANT)
 
     Q_PROPERTY(bool active READ active NOTIFY lessonChanged)
     Q_PROPERTY(QString name READ name NOTIFY lessonChanged)
@@ -111,6 +113,7 @@ public:
 
     LessonCatalog* catalog() { return &m_catalog; }
     QuestionModel* question() { return &m_question; }
+    LiveClass* live() { return &m_live; }
     bool active() const { return m_shown.lesson.active; }
     QString name() const { return m_shown.lesson.row.name; }
     LessonRow lessonRow() const { return m_shown.lesson.row; }
@@ -170,6 +173,7 @@ private:
         UpcomingText upcoming;
         struct Caption {
             QString text, hint;
+            base::LocalizedText shared;  // the text for a live class, without prompts and errors
             QStringList terms;
             bool announcing = false, waiting = false;
             bool operator==(const Caption&) const = default;
@@ -227,6 +231,7 @@ private:
     LessonCatalog m_catalog;
     QuestionModel m_question;
     LessonView m_view;
+    LiveClass m_live{m_session, this};
     QString m_etcdProgram;
     bool m_stopsAtAnnouncements = false;
     QTimer m_timer;

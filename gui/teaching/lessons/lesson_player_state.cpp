@@ -78,13 +78,16 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     out.waiting = now == Running && !out.announcing && m_clock() - m_playback.stateSinceNs > kNoticeableWaitNs;
     if (now == Task || now == Failed || out.announcing) {
         out.text = lessonText(run.text(), language);
+        if (now != Failed) out.shared = run.text();
         if (const auto due = run.hint()) out.hint = lessonText(*due, language);
     } else if ((now == Asking || now == Running) && questionHidesCaption(run, entry)) {
         out.text = now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
     } else if (now == Resuming || !entry) {
         out.text = m_playback.row.about;
+        out.shared = run.lesson().about;
     } else {
         out.text = lessonText(entry->text, language);
+        out.shared = entry->text;
         for (const base::LocalizedText& term : entry->terms) out.terms.append(lessonText(term, language));
     }
     return out;
@@ -150,6 +153,9 @@ void LessonPlayer::publish() {
     m_question.refresh(m_runner ? &m_runner->run() : nullptr,
                        questionVisible ? std::optional(static_cast<std::size_t>(step() - 1)) : std::nullopt,
                        m_catalog.language());
+    m_live.refresh(m_runner && !preparing() ? &m_runner->run() : nullptr, static_cast<std::size_t>(step() - 1),
+                   m_shown.caption.shared);
+
     if (previous.lesson != m_shown.lesson) emit lessonChanged();
     if (previous.step != m_shown.step) emit stepChanged();
     if (previous.upcoming != m_shown.upcoming) emit upcomingChanged();

@@ -45,10 +45,21 @@ int QuestionModel::chosen() const {
     return found == choices().end() ? -1 : static_cast<int>(found - choices().begin());
 }
 
-int QuestionModel::maxVotes() const {
-    int max = -1;
-    for (const ChoiceRow& row : choices()) max = std::max({max, row.votesBefore, row.votesAfter});
-    return max;
+int QuestionModel::total(int ChoiceRow::*round) const {
+    int sum = 0;
+    for (const ChoiceRow& row : choices()) sum += std::max(0, row.*round);
+    return sum;
+}
+
+QString QuestionModel::voteSummary() const {
+    QStringList parts;
+    for (const ChoiceRow& row : choices()) {
+        QStringList rounds;
+        for (const int votes : {row.votesBefore, row.votesAfter})
+            if (votes >= 0) rounds << QString::number(votes);
+        if (!rounds.isEmpty()) parts << row.letter + u' ' + rounds.join(u" → ");
+    }
+    return parts.join(u" · ");
 }
 
 bool QuestionModel::revealed() const {

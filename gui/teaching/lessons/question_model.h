@@ -29,7 +29,9 @@ class QuestionModel : public QObject {
     Q_PROPERTY(bool prediction READ prediction NOTIFY questionChanged)
     Q_PROPERTY(raftarium::gui::Rows* choices READ choiceModel CONSTANT)  // of choiceRow
     Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)             // -1 if no choice is
-    Q_PROPERTY(int maxVotes READ maxVotes NOTIFY choicesChanged)         // of any choice; -1 if no votes were counted
+    Q_PROPERTY(int totalBefore READ totalBefore NOTIFY choicesChanged)   // the votes in the first round
+    Q_PROPERTY(int totalAfter READ totalAfter NOTIFY choicesChanged)
+    Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)  // "A 9 → 4 · B 3 → 8", or empty
     Q_PROPERTY(bool revealed READ revealed NOTIFY choicesChanged)
     Q_PROPERTY(QList<raftarium::gui::ResultRow> results READ results NOTIFY resultsChanged)
 
@@ -46,7 +48,9 @@ public:
     Rows* choiceModel() { return &m_choices; }
     const std::vector<ChoiceRow>& choices() const { return m_choices.rows(); }
     int chosen() const;
-    int maxVotes() const;
+    int totalBefore() const { return total(&ChoiceRow::votesBefore); }
+    int totalAfter() const { return total(&ChoiceRow::votesAfter); }
+    QString voteSummary() const;
     bool revealed() const;
     QList<ResultRow> results() const { return m_results; }
 
@@ -75,6 +79,7 @@ private:
     };
 
     const lesson::Answer* shownMark() const;
+    int total(int ChoiceRow::*round) const;
     Question readQuestion() const;
     std::vector<ChoiceRow> readChoices() const;
     QList<ResultRow> readResults() const;

@@ -16,14 +16,16 @@ namespace {
 using raftarium::player::Scene;
 using raftarium::player::Session;
 
-Session& session() {
-    static Session one;
+struct Playback {
+    Session session;
+    Scene scene{session};
+};
+std::unique_ptr<Playback>& playback() {
+    static auto one = std::make_unique<Playback>();
     return one;
 }
-Scene& scene() {
-    static Scene one(session());
-    return one;
-}
+Session& session() { return playback()->session; }
+Scene& scene() { return playback()->scene; }
 std::vector<float>& shapeData() {
     static std::vector<float> data;
     return data;
@@ -45,6 +47,12 @@ EMSCRIPTEN_KEEPALIVE const char* openRecording(char* bytes, int size, const char
     std::free(bytes);
     return kept(session().open(std::move(taken), std::strtoll(beginNs, nullptr, 10)));
 }
+EMSCRIPTEN_KEEPALIVE int appendRecording(char* bytes, int size) {
+    std::string taken(bytes, static_cast<std::size_t>(size));
+    std::free(bytes);
+    return session().append(std::move(taken)) ? 1 : 0;
+}
+EMSCRIPTEN_KEEPALIVE void clearRecording() { playback() = std::make_unique<Playback>(); }
 EMSCRIPTEN_KEEPALIVE double readOn(int events) { return session().read(static_cast<std::size_t>(events)); }
 EMSCRIPTEN_KEEPALIVE const char* whatIsWrong() { return kept(session().error()); }
 EMSCRIPTEN_KEEPALIVE void speak(char* table, int size) {

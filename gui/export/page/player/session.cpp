@@ -53,14 +53,29 @@ double Session::read(std::size_t most) {
     for (observe::FeedLine& line :
          m_feed.release(ended ? observe::FeedWriter::kEver : m_history.endNs(), m_history.live()))
         if (!line.quiet) m_lines.push_back(std::move(line));
-    const observe::ClusterState& live = m_history.live();
-    if (m_firstMembers.empty() && live.configurationIndex > 0)
-        for (const auto* ids : {&live.configuration.voters, &live.configuration.learners})
-            m_firstMembers.insert(ids->begin(), ids->end());
+    noteFirstMembers();
     if (!ended) return std::min(0.999, m_reader->share());
     m_marks = m_reader->marks();
     m_reader.reset();
     return 1;
+}
+
+// A live class shows no event feed, so none is written.
+bool Session::append(std::string bytes) {
+    if (!open(std::move(bytes), 0).empty()) return false;
+    auto events = std::exchange(m_reader, nullptr)->next(SIZE_MAX);
+    if (!events) return false;
+    m_history.append(std::move(*events),
+                     [this](const observe::Event& event, const observe::ClusterState&) { m_timeline.add(event); });
+    noteFirstMembers();
+    return true;
+}
+
+void Session::noteFirstMembers() {
+    const observe::ClusterState& live = m_history.live();
+    if (m_firstMembers.empty() && live.configurationIndex > 0)
+        for (const auto* ids : {&live.configuration.voters, &live.configuration.learners})
+            m_firstMembers.insert(ids->begin(), ids->end());
 }
 
 void Session::note(const observe::Event& event, const observe::ClusterState& before) {

@@ -32,6 +32,8 @@ public:
     // Reads about `most` more events, which can be queried at once. Returns 1 when done, or a negative number on
     // failure; see error().
     double read(std::size_t most);
+    // Adds all events of another recording, which continues a live session. Returns false if it is damaged.
+    bool append(std::string bytes);
     const std::string& error() const { return m_error; }
 
     observe::History& history() { return m_history; }
@@ -53,6 +55,7 @@ public:
     const std::vector<double>& steps() const { return m_steps; }
 
 private:
+    void noteFirstMembers();
     std::string explanation(const observe::Why& why) const;
     void note(const observe::Event& event, const observe::ClusterState& before);
 

@@ -9,19 +9,17 @@ const EVENTS_AT_ONCE = 6000
 const FULL_HEIGHT = 360, MIN_SCALE = 0.82
 const MAX_NARROW_WIDTH = 559  // scaling must not switch a view to its wide layout; see isNarrow() in gui/kit/canvas
 
-/** @param {string} id */
-function bytesIn(id) {
-  const text = atob(document.getElementById(id)?.textContent ?? "")
+/** @param {string} base64 @returns {Promise<Uint8Array>} */
+async function gunzip(base64) {
+  const text = atob(base64)
   const bytes = new Uint8Array(text.length)
   for (let i = 0; i < text.length; ++i) bytes[i] = text.charCodeAt(i)
-  return bytes
-}
-
-/** @param {string} id @returns {Promise<Uint8Array>} */
-async function unpacked(id) {
-  const stream = new Blob([bytesIn(id)]).stream().pipeThrough(new DecompressionStream("gzip"))
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))
   return new Uint8Array(await new Response(stream).arrayBuffer())
 }
+
+/** @param {string} id */
+const unpacked = id => gunzip(document.getElementById(id)?.textContent ?? "")
 
 /** Lets the page answer to its reader. */
 const pause = () => new Promise(resolve => {
@@ -57,6 +55,17 @@ class Recording {
     if (share < 0) throw new Error(this.player.UTF8ToString(this.player._whatIsWrong()))
     this.whole = share >= 1
     return !this.whole
+  }
+
+  /** Continues a live session.
+   * @param {Uint8Array} bytes */
+  append(bytes) {
+    if (!this.player._appendRecording(this.copied(bytes), bytes.length)) throw new Error("the events are damaged")
+  }
+
+  clear() {
+    this.player._clearRecording()
+    this.chosenView = ""
   }
 
   /** @param {Uint8Array} bytes */

@@ -10,6 +10,8 @@ interface PlayerModule {
   _malloc(bytes: number): number
   _free(address: number): void
   _openRecording(bytes: number, size: number, beginNs: number): number
+  _appendRecording(bytes: number, size: number): number
+  _clearRecording(): void
   _readOn(events: number): number
   _whatIsWrong(): number
   _speak(table: number, size: number): void

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/classroom/screen.h"
+
+#include "cluster/page/browser_encoding.h"
+
+namespace raftarium::classroom {
+
+std::string screenJson(const Screen& screen) {
+    using nlohmann::ordered_json;
+    ordered_json out{{"title", page::textJson(screen.title)},
+                     {"caption", page::textJson(screen.caption)},
+                     {"view", page::viewJson(screen.view)},
+                     {"finished", screen.finished}};
+    if (const auto& question = screen.question) {
+        ordered_json& asked = out["question"] = {{"id", question->id},       {"number", question->number},
+                                                 {"count", question->count}, {"text", page::textJson(question->text)},
+                                                 {"open", question->open},   {"earlier", question->earlier}};
+        for (const base::LocalizedText& choice : question->choices) asked["choices"].push_back(page::textJson(choice));
+        if (!question->open) asked["totals"] = question->totals;
+        if (!question->open && question->right) asked["right"] = *question->right;
+    }
+    return out.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
+}
+
+}  // namespace raftarium::classroom

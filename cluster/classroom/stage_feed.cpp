@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/classroom/stage_feed.h"
+
+#include "cluster/observe/earlier.h"
+#include "cluster/observe/trace/event_writer.h"
+#include "cluster/observe/trace/trace_in_memory.h"
+#include "cluster/page/browser_encoding.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+// Drops what an idle cluster keeps producing: heartbeats, the rules that they fire, and all but each node's last timer.
+void dropRoutineEvents(std::vector<observe::Event>& events, observe::TimeNs beforeNs) {
+    std::map<observe::NodeId, observe::TimeNs> lastTimer;
+    for (const observe::Event& event : events)
+        if (std::holds_alternative<observe::ElectionDeadline>(event.kind)) lastTimer[event.node] = event.atNs;
+    std::erase_if(events, [&](const observe::Event& event) {
+        const auto isRoutine = [&]<typename Kind>(const Kind& kind) {
+            if constexpr (requires { kind.message.kind; })
+                return kind.message.kind == observe::MessageKind::heartbeat ||
+                       kind.message.kind == observe::MessageKind::heartbeatAck;
+            else if constexpr (std::is_same_v<Kind, observe::ElectionDeadline>)
+                return event.atNs < lastTimer[event.node];
+            else
+                return std::is_same_v<Kind, observe::RuleFired>;
+        };
+        return event.atNs < beforeNs && std::visit(isRoutine, event.kind);
+    });
+}
+
+}  // namespace
+
+void StageFeed::observeEvents(std::vector<observe::Event>& events) {
+    std::ranges::stable_sort(events, observe::earlier);
+    for (const observe::Event& event : events) m_state.add(event);
+    if (!events.empty()) m_endNs = std::max(m_endNs, events.back().atNs);
+}
+
+SharedBytes StageFeed::encode(const std::vector<observe::Event>& events) {
+    std::string recording;
+    observe::EventWriter writer(observe::createMemoryWriter(recording, {}));
+    // Writing to memory fails only for a record of 64 MiB, and telemetry shortens all values.
+    for (const observe::Event& event : events) (void)writer.write(event);
+    (void)writer.finish();
+    auto bytes = std::make_shared<const std::string>(page::base64(page::gzipped(recording)));
+    m_bytes += bytes->size();
+    return bytes;
+}
+
+void StageFeed::clearChunks() {
+    m_old.clear();
+    m_recent.clear();
+    m_bytes = 0;
+    ++m_nextChunk;  // so that no student's position continues
+}
+
+void StageFeed::checkpoint() {
+    clearChunks();
+    m_beginNs = m_endNs;
+    m_old.push_back(encode(m_state.keyCount() <= kMaxChunkEvents / 4 ? m_state.events(m_endNs)
+                                                                     : observe::eventsOf(m_state.cluster(), m_endNs)));
+}
+
+void StageFeed::restart(std::vector<observe::Event> history) {
+    constexpr observe::TimeNs kUnabridgedNs = 5'000'000'000;
+    clearChunks();
+    m_pending.clear();
+    m_state = {};
+    m_beginNs = m_endNs = 0;
+    if (history.empty()) return;
+    observeEvents(history);
+    m_beginNs = history.front().atNs;
+    dropRoutineEvents(history, m_endNs - kUnabridgedNs);
+    if (history.size() > 3 * kMaxChunkEvents) return checkpoint();
+    m_old.push_back(encode(history));
+}
+
+void StageFeed::append(std::vector<observe::Event> events) { std::ranges::move(events, std::back_inserter(m_pending)); }
+
+void StageFeed::flush() {
+    if (m_pending.empty()) return;
+    std::vector<observe::Event> events = std::exchange(m_pending, {});
+    observeEvents(events);
+    if (events.size() > kMaxChunkEvents || m_bytes > kMaxBytes) return checkpoint();
+    SharedBytes bytes = encode(events);
+    dropRoutineEvents(events, m_endNs);
+    m_recent.push_back({std::move(bytes), std::move(events)});
+    ++m_nextChunk;
+    if (m_recent.size() >= kRecentChunks * 3 / 2) thinOutOldChunks();
+}
+
+void StageFeed::thinOutOldChunks() {
+    std::vector<observe::Event> lasting;
+    for (; m_recent.size() > kRecentChunks; m_recent.pop_front()) {
+        m_bytes -= m_recent.front().bytes->size();
+        std::ranges::move(m_recent.front().lasting, std::back_inserter(lasting));
+    }
+    std::ranges::stable_sort(lasting, observe::earlier);
+    dropRoutineEvents(lasting, m_endNs);
+    if (!lasting.empty()) m_old.push_back(encode(lasting));
+}
+
+std::vector<SharedBytes> StageFeed::chunksFrom(std::uint64_t chunk) const {
+    std::vector<SharedBytes> chunks = continues(chunk) ? std::vector<SharedBytes>() : m_old;
+    for (std::size_t i = continues(chunk) ? chunk + m_recent.size() - m_nextChunk : 0; i < m_recent.size(); ++i)
+        chunks.push_back(m_recent[i].bytes);
+    return chunks;
+}
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+"use strict"
+// This script holds the strings of the students' page, and the helpers that show and remember them.
+
+Object.assign(WORDS.en, {
+  className: "Raftarium live class", connecting: "Connecting…", live: "Live", offline: "Reconnecting…", ended: "Ended", full: "Full",
+  waiting: "You have joined. The lesson will appear here.",
+  endedHelp: "The teacher has stopped sharing. To join another class, scan its QR code.",
+  fullHelp: "This class is full. You will join as soon as a place is free.",
+  offlineHelp: "Cannot reach the teacher’s computer. Check your Wi-Fi.",
+  finished: "The lesson is complete.", projector: "Look at the projector.", loading: "Loading the cluster…",
+  round1: "1st vote", round2: "2nd vote · discuss first", closed: "Voting closed", correct: "✓ You were right",
+  answer: "The answer is {0}", number: "Question {0} of {1}", turnout: "{0} of {1} voted", voters: "{0} voted",
+  choose: "Tap an answer to vote.", sending: "Sending your vote…", received: "Vote received. You can still change it.",
+  late: "The round closed before your last tap was counted.", first: "Your first vote was {0}.",
+  changed: "You changed from {0} to {1} after the discussion.", yours: "You voted for {0}.", abstained: "You did not vote.",
+  nextQuestion: "The next question will appear here.", rounds: "Gray shows the 1st vote.",
+})
+Object.assign(WORDS.zh, {
+  className: "Raftarium 实时课堂", connecting: "正在连接…", live: "实时", offline: "正在重连…", ended: "已结束", full: "已满",
+  waiting: "你已加入。课程内容会显示在这里。",
+  endedHelp: "老师已停止共享。要加入其他课堂，请扫描它的二维码。",
+  fullHelp: "课堂人数已满，有空位时会自动加入。",
+  offlineHelp: "连不上老师的电脑，请检查 Wi-Fi。",
+  finished: "本课已结束。", projector: "请看投影。", loading: "正在加载集群…",
+  round1: "第一次投票", round2: "第二次投票 · 先讨论", closed: "投票已结束", correct: "✓ 你答对了",
+  answer: "答案是 {0}", number: "第 {0} 题，共 {1} 题", turnout: "已投 {0}/{1} 人", voters: "{0} 人投票",
+  choose: "点击一个答案来投票。", sending: "正在提交…", received: "已收到你的投票，仍可修改。",
+  late: "那一轮已经结束，你最后一次点击没有计入。", first: "你第一次选的是 {0}。",
+  changed: "讨论后你从 {0} 改成了 {1}。", yours: "你选的是 {0}。", abstained: "你没有投票。",
+  nextQuestion: "下一题会自动显示在这里。", rounds: "灰色表示第一次投票。",
+})
+
+/** @param {string} name @param {(string | number)[]} values */
+const format = (name, ...values) => say(name).replace(/\{(\d)\}/g, (_, place) => String(values[place]))
+
+/** Leaves an unchanged text alone, so that screen readers do not repeat it.
+ * @param {string} id @param {string} text */
+function setText(id, text) {
+  const element = part(id, HTMLElement)
+  if (element.textContent !== text) element.textContent = text
+}
+
+/** Reads a value from localStorage, after writing it if one is given. A browser may deny both.
+ * @param {string} name @param {string} [value] */
+function remembered(name, value) {
+  try {
+    if (value !== undefined) localStorage.setItem(`raftarium-${name}`, value)
+    return localStorage.getItem(`raftarium-${name}`) ?? ""
+  } catch {
+    return value ?? ""
+  }
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests share lessons from the real window, on loopback. RAFTARIUM_LONG adds whole built-in lessons in Chromium.
+#include "cluster/page/document_html.h"
+#include "tests/classroom/gunzip.h"
+#include "tests/classroom/http_student.h"
+#include "tests/gui/lesson_fixture.h"
+#include "tests/gui/phone_browser.h"
+#include "tests/ports/free_ports.h"
+#include "tests/runner/test_class.h"
+
+#include <QStandardPaths>
+
+namespace raftarium::gui {
+
+class TestLiveClass : public QObject, LessonFixture {
+    Q_OBJECT
+
+    LiveClass* m_live = nullptr;
+    int m_port = 0;
+
+    // The right choice depends on `value`, which is written only after the reveal.
+    QString lessonFile(const QByteArray& value) const {
+        return writeLesson(
+            "shared.yaml",
+            QByteArray("title: {en: Shared, zh_CN: 共享}\nabout: About\ncluster: {nodes: 1, pace: etcd}\nsteps:\n"
+                       "  - {do: [until calm, put x visible], say: {en: <b>Hello</b>, zh_CN: 你好}}\n"
+                       "  - ask: {en: Which value, zh_CN: 哪个值}\n"
+                       "    choices:\n"
+                       "      - {en: This, right: \"entry(n1, 'put x = hidden1') > 0\"}\n"
+                       "      - {en: That, right: \"entry(n1, 'put x = hidden2') > 0\"}\n"
+                       "    do: [put x VALUE]\n"
+                       "    wait: entry(n1, 'put x = VALUE') > 0\n"
+                       "    say: {en: Because of VALUE, zh_CN: 因为 VALUE}\n")
+                .replace("VALUE", value)
+                .constData());
+    }
+    void share() {
+        QCOMPARE(m_live->start("127.0.0.1"), QString());
+        QTRY_VERIFY(item("stopSharing"));
+        press(Qt::Key_Right);
+        QTRY_VERIFY(!m_live->joinScreenShown());
+    }
+    bool reachesQuestion(const QByteArray& value) {
+        if (!m_lessons->tryOpen(lessonFile(value)) || !reaches(LessonPlayer::Reading)) return false;
+        m_lessons->advance();
+        return reaches(LessonPlayer::Asking);
+    }
+    static QByteArray everythingIn(const QJsonValue& update) {
+        QByteArray all = QJsonDocument(update.toObject()).toJson();
+        for (const QJsonValue chunk : update["stage"]["chunks"].toArray())
+            all += QByteArray::fromStdString(test::chunkBytes(chunk.toString().toUtf8()));
+        return all;
+    }
+
+    void voteTwice(PhoneBrowser& english, PhoneBrowser& chinese) {
+        const QuestionModel& question = *m_lessons->question();
+        if (question.number() == 1) chinese.run("open " + m_live->url());  // joins late
+        QVERIFY(english.shows("asked", question.text()) && english.vote(1) && english.vote(0));
+        english.run("open " + m_live->url());
+        QVERIFY(english.confirms(0));
+        QVERIFY(chinese.shows("number", QStringLiteral("第 %1 题").arg(question.number())));
+        chinese.run("offline");
+        chinese.tap(1);
+        QVERIFY(chinese.shows("status", "正在重连") && chinese.shows("receipt", "正在提交"));
+        QTRY_COMPARE(shown("turnout"), "1 of 2 voted");
+        chinese.run("online");
+        QVERIFY(chinese.confirms(1));
+
+        click("voteAgain");
+        QVERIFY(english.shows("badge", "2nd vote") && english.vote(1));
+        QVERIFY(chinese.shows("badge", "第二次") && chinese.vote(1));
+        QCOMPARE(question.voteSummary(), QString());
+        m_lessons->next();
+        QVERIFY(question.voteSummary().startsWith("A 1 → 0 · B 1 → 2"));
+        QVERIFY(question.totalBefore() == 2 && question.totalAfter() == 2);
+        QVERIFY(english.shows("receipt", "You changed from A to B") && chinese.shows("choices", "50%100%"));
+    }
+
+private slots:
+    void initTestCase() {
+        RAFTARIUM_SKIP_WITHOUT(nodeIsBuilt(), "raftarium-node is not built");
+        useTemporaryHome();
+    }
+    void init() {
+        openWindow();
+        m_live = m_lessons->live();
+        m_port = test::freePort();
+        m_live->setOptions({.port = m_port});
+    }
+    void cleanup() { closeWindow(); }
+
+    void nothingGivesTheAnswerAway() {
+        share();
+        test::HttpStudent student(m_live->url()), neighbor(m_live->url());
+        QVERIFY(student.join() == 200 && neighbor.join() == 200);
+        QList<QJsonObject> screens;
+        QSet<int> rightChoices;
+        for (const QByteArray value : {"hidden1", "hidden2"}) {
+            QVERIFY(reachesQuestion(value));
+            const int variant = static_cast<int>(screens.size());
+            QCOMPARE(neighbor.vote(variant + 1, 1, variant), 200);
+            m_lessons->question()->choose(variant);
+            m_lessons->question()->setVotes(variant, false, 7);
+            QTRY_COMPARE(m_live->voted(), 1);
+            QTRY_VERIFY_WITH_TIMEOUT(everythingIn(student.poll()).contains("visible"), kWithinMs);
+            const QJsonValue before = student.poll();
+            QVERIFY(!everythingIn(before).contains(value) && !everythingIn(before).contains("Because"));
+            QCOMPARE(before.toObject().keys().join(' '), "receipt round screen stage students tick voted");
+            QJsonObject screen = before["screen"].toObject(), question = screen["question"].toObject();
+            question.remove("id");
+            screen["question"] = question;
+            screens << screen;
+
+            m_lessons->reveal();
+            QVERIFY(reaches(LessonPlayer::Reading));
+            const QJsonValue after = student.poll();
+            QVERIFY(everythingIn(after).contains("Because of " + value));
+            QCOMPARE(after["screen"]["question"]["totals"][0][variant].toInt(), 8);
+            rightChoices << after["screen"]["question"]["right"].toInt(-1);
+        }
+        QCOMPARE(screens[0], screens[1]);
+        QCOMPARE(rightChoices, QSet<int>({0, 1}));
+    }
+
+    void onlyALessonIsSharedAndOnlyOnRequest() {
+        QVERIFY(reachesQuestion("hidden1"));
+        click("share");
+        QVERIFY(!test::LoopbackSocket(m_port).connected);
+        press(Qt::Key_Escape);
+        share();
+        test::HttpStudent student(m_live->url());
+        student.join();
+        QTRY_VERIFY_WITH_TIMEOUT(student.poll()["stage"].isObject(), kWithinMs);
+
+        m_lessons->leave();
+        QTRY_VERIFY_WITH_TIMEOUT(m_session->clusterName() == "home" && m_session->history().size() > 0, kWithinMs);
+        const QJsonValue update = student.poll();
+        QVERIFY(update["screen"]["title"]["en"] == "" && update["stage"].isUndefined());
+        QCOMPARE(student.vote(1, 1, 0), 409);
+        QVERIFY(item("share"));
+        m_live->stop();
+        QVERIFY(!test::LoopbackSocket(m_port).connected);
+    }
+
+    void phonesTakeAWholeLesson_data() {
+        QTest::addColumn<QString>("source");
+        QTest::newRow("short") << lessonFile("hidden1");
+        if (!qEnvironmentVariableIsSet("RAFTARIUM_LONG")) return;
+        for (const char* name : {"partition", "revisions"}) QTest::newRow(name) << name;
+    }
+    void phonesTakeAWholeLesson() {
+        RAFTARIUM_SKIP_WITHOUT(
+            !QStandardPaths::findExecutable(qEnvironmentVariable("RAFTARIUM_CHROMIUM", "chromium")).isEmpty(),
+            "needs chromium");
+        QFETCH(QString, source);
+        PhoneBrowser english("en-US"), chinese("zh-CN");
+        share();
+        english.run("open " + m_live->url());
+        QVERIFY(m_lessons->tryOpen(source).ok());
+        while (m_lessons->state() != LessonPlayer::Finished && !QTest::currentTestFailed()) {
+            QTRY_VERIFY_WITH_TIMEOUT(!m_lessons->preparing() && m_lessons->state() != LessonPlayer::Running,
+                                     4 * kWithinMs);
+            QVERIFY(m_lessons->state() != LessonPlayer::Failed && english.drawsStage());
+            if (m_lessons->state() == LessonPlayer::Asking) {
+                voteTwice(english, chinese);
+            } else if (m_lessons->state() == LessonPlayer::Task) {
+                m_lessons->showSolution();
+            } else if (m_lessons->state() == LessonPlayer::Reading) {
+                QVERIFY(english.shows("caption", m_lessons->caption()));
+                m_lessons->advance();
+            }
+        }
+        QVERIFY(chinese.shows("caption", "本课已结束") && chinese.drawsStage());
+        const std::string handout = page::sectionsHtml(page::sectionsOf(m_session->views()->captions(), {}), 0, "en");
+        QCOMPARE(QString::fromStdString(handout).count("Second vote: A 0 · B 2"), m_lessons->lessonRow().questions);
+        for (PhoneBrowser* phone : {&english, &chinese}) QCOMPARE(phone->run("errors"), QJsonValue(""));
+    }
+};
+
+RAFTARIUM_TEST_CLASS(TestLiveClass)
+
+}  // namespace raftarium::gui
+
+#include "test_live_class.moc"
