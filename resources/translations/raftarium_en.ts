@@ -225,6 +225,16 @@
     </message>
 </context>
 <context>
+    <name>JoinScreen</name>
+    <message numerus="yes">
+        <source>%n students connected</source>
+        <translation>
+            <numerusform>%n student connected</numerusform>
+            <numerusform>%n students connected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>KeepVersions</name>
     <message numerus="yes">
         <source>The newest %Ln versions are kept.</source>

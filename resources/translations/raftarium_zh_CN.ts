@@ -190,14 +190,6 @@
         <translation>正确</translation>
     </message>
     <message>
-        <source>show of hands before discussion: %1</source>
-        <translation>讨论前举手：%1</translation>
-    </message>
-    <message>
-        <source>show of hands after discussion: %1</source>
-        <translation>讨论后举手：%1</translation>
-    </message>
-    <message>
         <source>Name: %1</source>
         <translation>姓名：%1</translation>
     </message>
@@ -216,6 +208,14 @@
     <message>
         <source>Not answered: %1</source>
         <translation>未作答：%1 题</translation>
+    </message>
+    <message>
+        <source>votes before discussion: %1</source>
+        <translation>讨论前的票数：%1</translation>
+    </message>
+    <message>
+        <source>votes after discussion: %1</source>
+        <translation>讨论后的票数：%1</translation>
     </message>
 </context>
 <context>
@@ -1194,6 +1194,13 @@
     <message>
         <source>Goal %1: %2</source>
         <translation>目标 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>Classroom</name>
+    <message>
+        <source>Cannot start sharing ({0}). Choose another address, or another port with --share-port.</source>
+        <translation>无法开始共享（{0}）。请选择其他地址，或用 --share-port 指定其他端口。</translation>
     </message>
 </context>
 <context>
@@ -2687,6 +2694,14 @@
     <message>
         <source>Restart the lesson; if this happens again, tell its author.</source>
         <translation>请重新开始这一课；如果问题再次出现，请告诉课程作者。</translation>
+    </message>
+    <message>
+        <source>First vote: {0}</source>
+        <translation>第一次投票：{0}</translation>
+    </message>
+    <message>
+        <source>Second vote: {0}</source>
+        <translation>第二次投票：{0}</translation>
     </message>
 </context>
 <context>
@@ -5470,6 +5485,19 @@
     </message>
 </context>
 <context>
+    <name>JoinScreen</name>
+    <message numerus="yes">
+        <source>%n students connected</source>
+        <translation>
+            <numerusform>已连接 %n 名学生</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Scan with the camera app. No account is needed, and votes are anonymous.</source>
+        <translation>请用相机扫码（微信可能打不开）。无需账号，投票匿名。</translation>
+    </message>
+</context>
+<context>
     <name>KeepVersions</name>
     <message>
         <source>all</source>
@@ -7744,6 +7772,10 @@
         <source>Disconnect</source>
         <translation>断开连接</translation>
     </message>
+    <message>
+        <source>Share with the class…</source>
+        <translation>与全班共享…</translation>
+    </message>
 </context>
 <context>
     <name>MarkField</name>
@@ -9336,6 +9368,10 @@
         <source>Disconnect</source>
         <translation>断开连接</translation>
     </message>
+    <message>
+        <source>Share with the class…</source>
+        <translation>与全班共享…</translation>
+    </message>
 </context>
 <context>
     <name>Offline</name>
@@ -10126,6 +10162,22 @@
     <message>
         <source>--{0} requires --{1}</source>
         <translation>--{0} 需要与 --{1} 一起使用</translation>
+    </message>
+    <message>
+        <source>Address of your tunnel or HTTPS proxy for a live class. Sharing then listens only on loopback.</source>
+        <translation>实时课堂所用隧道或 HTTPS 代理的地址。指定后，共享只监听本机回环地址。</translation>
+    </message>
+    <message>
+        <source>Port for a live class (default 8379).</source>
+        <translation>实时课堂的端口（默认 8379）。</translation>
+    </message>
+    <message>
+        <source>a port from 1 to 65535</source>
+        <translation>1 到 65535 之间的端口</translation>
+    </message>
+    <message>
+        <source>an address of up to 200 characters, such as https://class.example.org</source>
+        <translation>不超过 200 个字符的地址，例如 https://class.example.org</translation>
     </message>
 </context>
 <context>
@@ -11303,6 +11355,13 @@
     <message>
         <source>Only you can see this.</source>
         <translation>只有你能看到。</translation>
+    </message>
+</context>
+<context>
+    <name>PresenterVotes</name>
+    <message>
+        <source>Votes so far (only you see them)</source>
+        <translation>目前的票数（只有你能看到）</translation>
     </message>
 </context>
 <context>
@@ -13572,6 +13631,84 @@
     </message>
 </context>
 <context>
+    <name>ShareButton</name>
+    <message>
+        <source>Share…</source>
+        <translation>共享…</translation>
+    </message>
+    <message>
+        <source>Sharing: check the network</source>
+        <translation>共享中：请检查网络</translation>
+    </message>
+    <message>
+        <source>Sharing (%1)</source>
+        <translation>共享中（%1）</translation>
+    </message>
+    <message>
+        <source>Show the QR code, or stop sharing</source>
+        <translation>显示二维码，或停止共享</translation>
+    </message>
+    <message>
+        <source>Let students follow and vote on their phones</source>
+        <translation>让学生用手机跟随课程并投票</translation>
+    </message>
+</context>
+<context>
+    <name>SharingDialogs</name>
+    <message>
+        <source>Share with the class</source>
+        <translation>与全班共享</translation>
+    </message>
+    <message>
+        <source>Students follow your lessons and vote in their phones’ browsers. They see a lesson’s cluster, including any keys that you write to it, but cannot control it.</source>
+        <translation>学生可以在手机浏览器里跟随课程并投票。他们能看到课程的集群（包括你写入的键），但不能操作它。</translation>
+    </message>
+    <message>
+        <source>Start sharing</source>
+        <translation>开始共享</translation>
+    </message>
+    <message>
+        <source>Choose the network that the phones are on:</source>
+        <translation>请选择手机所在的网络：</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>This computer no longer has that address. Reconnect to the network, or stop sharing and start again.</source>
+        <translation>这台电脑已不再使用该地址。请重新连接网络，或停止共享后重新开始。</translation>
+    </message>
+    <message>
+        <source>Nobody has joined yet. Check that the phones are on this network, with mobile data off, and that your firewall allows this port. Campus Wi-Fi often blocks traffic between devices; if so, use your own router, or Count hands.</source>
+        <translation>还没有人加入。请确认手机连的是同一个网络并已关闭移动数据，且防火墙放行了这个端口。校园 Wi-Fi 常会隔离设备；遇到这种情况，请使用自己的路由器，或改为举手计数。</translation>
+    </message>
+    <message>
+        <source>Stop sharing</source>
+        <translation>停止共享</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>已复制</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Stop sharing?</source>
+        <translation>停止共享？</translation>
+    </message>
+    <message>
+        <source>If you share again, all students have to scan a new QR code.</source>
+        <translation>再次共享时，所有学生都需要扫描新的二维码。</translation>
+    </message>
+</context>
+<context>
     <name>SheetFooter</name>
     <message>
         <source>Try it yourself</source>
@@ -15467,6 +15604,25 @@
     </message>
 </context>
 <context>
+    <name>Turnout</name>
+    <message>
+        <source>Discuss, then vote again</source>
+        <translation>先讨论，再投票</translation>
+    </message>
+    <message>
+        <source>Vote now</source>
+        <translation>请投票</translation>
+    </message>
+    <message>
+        <source>%1 voted</source>
+        <translation>%1 人投票</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voted</source>
+        <translation>已投 %1/%2 人</translation>
+    </message>
+</context>
+<context>
     <name>UnplacedList</name>
     <message>
         <source>Older writes, not all of them certain</source>
@@ -16192,6 +16348,10 @@
         <source>incomplete: versions may be missing</source>
         <translation>不完整：可能缺少版本</translation>
     </message>
+    <message>
+        <source>earlier values are unknown</source>
+        <translation>更早的值未知</translation>
+    </message>
 </context>
 <context>
     <name>VersionSeparator</name>
@@ -16274,6 +16434,17 @@
     <message>
         <source>Disk</source>
         <translation>磁盘</translation>
+    </message>
+</context>
+<context>
+    <name>VoteAgainButton</name>
+    <message>
+        <source>Vote again</source>
+        <translation>再投一次</translation>
+    </message>
+    <message>
+        <source>Start a second round, after the students have discussed the question</source>
+        <translation>在学生讨论之后开始第二轮投票</translation>
     </message>
 </context>
 <context>
@@ -18832,6 +19003,29 @@
     <message>
         <source>The lesson is still preparing the cluster.</source>
         <translation>课程还在准备集群。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::LiveClass</name>
+    <message>
+        <source>Port %1, for %2</source>
+        <translation>端口 %1，供 %2 使用</translation>
+    </message>
+    <message>
+        <source>Wi-Fi</source>
+        <translation>无线网络</translation>
+    </message>
+    <message>
+        <source>Wired</source>
+        <translation>有线网络</translation>
+    </message>
+    <message>
+        <source>VPN or virtual network</source>
+        <translation>VPN 或虚拟网络</translation>
+    </message>
+    <message>
+        <source>This computer only, not phones</source>
+        <translation>仅限本机，手机无法访问</translation>
     </message>
 </context>
 <context>

@@ -27,7 +27,8 @@ class TestStageFeed : public QObject {
     }
     static QList<quint64> stateOf(const observe::History& history) {
         QList<quint64> values{history.live().leader};
-        for (const auto& [id, node] : history.live().nodes) values << id << node.term << node.commit << node.applied;
+        for (const auto& [id, node] : history.live().nodes)
+            values << id << node.term << node.log.commitIndex << node.log.appliedIndex;
         return values;
     }
     static std::size_t keyChanges(const observe::History& history) {

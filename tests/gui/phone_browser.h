@@ -5,6 +5,7 @@
 #pragma once
 
 #include "tests/gui/scene.h"
+#include "tests/runner/paths.h"
 
 #include <QJsonDocument>
 #include <QProcess>
@@ -15,8 +16,7 @@ namespace raftarium::gui {
 class PhoneBrowser {
 public:
     explicit PhoneBrowser(const QString& language) {
-        m_process.start("/usr/bin/python3",
-                        {"-B", qEnvironmentVariable("RAFTARIUM_SOURCE") + "/tests/page/phone.py", language});
+        m_process.start("/usr/bin/python3", {"-B", test::sourcePath("tests/page/phone.py"), language});
     }
     ~PhoneBrowser() {
         m_process.closeWriteChannel();

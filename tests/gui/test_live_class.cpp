@@ -3,6 +3,7 @@
 
 // These tests share lessons from the real window, on loopback. RAFTARIUM_LONG adds whole built-in lessons in Chromium.
 #include "cluster/page/document_html.h"
+#include "gui/app/startup/options.h"
 #include "tests/classroom/gunzip.h"
 #include "tests/classroom/http_student.h"
 #include "tests/gui/lesson_fixture.h"
@@ -90,6 +91,18 @@ private slots:
         m_live->setOptions({.port = m_port});
     }
     void cleanup() { closeWindow(); }
+
+    void aPublicUrlIsWrittenAsBrowsersDo() {
+        const auto parsed = [](const char* url) {
+            const auto options = parseOptions({"raftarium", "--share-url", url});
+            return options ? options->shareUrl : QString();
+        };
+        QCOMPARE(parsed(" HTTPS://Class.Example:443/ "), "https://class.example");
+        QCOMPARE(parsed("http://class.example:81/raft/"), "http://class.example:81/raft");
+        for (const char* url : {"class.example", "ftp://a", "https://", "https://a?b", "https://user@a"})
+            QCOMPARE(parsed(url), QString());
+        QVERIFY(!parseOptions({"raftarium", "--share-port", "65537"}).ok());
+    }
 
     void nothingGivesTheAnswerAway() {
         share();

@@ -72,6 +72,7 @@ FocusScope {
                 text: !root.history.written ? ""
                     : !root.history.confirmed ? qsTr("incomplete: versions may be missing")
                     : root.history.truncated ? qsTr("the latest %Ln versions", "", versions.versions)
+                    : versions.versions === 0 ? qsTr("earlier values are unknown")
                     : versions.generations === 1 ? qsTr("%Ln versions", "", versions.versions)
                     : qsTr("%Ln versions in %1 generations", "", versions.versions).arg(versions.generations)
                 quiet: true
