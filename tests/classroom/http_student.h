@@ -75,10 +75,12 @@ struct HttpStudent {
                    QJsonDocument(QJsonObject{{"question", question}, {"round", round}, {"choice", choice}}).toJson())
             .status;
     }
-    // Waits for the next tick, so that the response reflects everything that happened before the call.
+    // Waits for the next tick, and returns everything that a newcomer receives then.
     QJsonValue poll() const {
         request("GET", "/poll?after=" + QByteArray::number(request("GET", "/poll?after=0").json()["tick"].toInt()));
-        return request("GET", "/poll?after=0&chunk=0").json();
+        HttpStudent newcomer = *this;
+        newcomer.join();
+        return newcomer.request("GET", "/poll?after=0&chunk=0").json();
     }
 
     QUrl url;

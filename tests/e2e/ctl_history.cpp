@@ -117,6 +117,7 @@ private slots:
         const QString early = saveBackup(".early");
         writeRandomly(40, leases);
         fillSegment();
+        QVERIFY(m_etcd->put("/k/0", "late").ok());  // etcd 3.4 saves its consistent index only with a write
         const QString late = saveBackup(".late");
         writeRandomly(400, leases);
         const std::string all(1, '\0');

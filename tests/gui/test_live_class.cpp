@@ -23,19 +23,19 @@ class TestLiveClass : public QObject, LessonFixture {
 
     // The right choice depends on `value`, which is written only after the reveal.
     QString lessonFile(const QByteArray& value) const {
-        return writeLesson(
-            "shared.yaml",
-            QByteArray("title: {en: Shared, zh_CN: 共享}\nabout: About\ncluster: {nodes: 1, pace: etcd}\nsteps:\n"
-                       "  - {do: [until calm, put x visible], say: {en: <b>Hello</b>, zh_CN: 你好}}\n"
-                       "  - ask: {en: Which value, zh_CN: 哪个值}\n"
-                       "    choices:\n"
-                       "      - {en: This, right: \"entry(n1, 'put x = hidden1') > 0\"}\n"
-                       "      - {en: That, right: \"entry(n1, 'put x = hidden2') > 0\"}\n"
-                       "    do: [put x VALUE]\n"
-                       "    wait: entry(n1, 'put x = VALUE') > 0\n"
-                       "    say: {en: Because of VALUE, zh_CN: 因为 VALUE}\n")
-                .replace("VALUE", value)
-                .constData());
+        return writeLesson("shared.yaml",
+                           QByteArray("title: {en: Shared, zh_CN: 共享}\nabout: {en: About, zh_CN: 简介}\ncluster: "
+                                      "{nodes: 1, pace: etcd}\nsteps:\n"
+                                      "  - {do: [{until: calm}, put x visible], say: {en: <b>Hello</b>, zh_CN: 你好}}\n"
+                                      "  - ask: {en: Which value, zh_CN: 哪个值}\n"
+                                      "    choices:\n"
+                                      "      - {en: This, zh_CN: 这个, right: \"entry(n1, 'put x = hidden1') > 0\"}\n"
+                                      "      - {en: That, zh_CN: 那个, right: \"entry(n1, 'put x = hidden2') > 0\"}\n"
+                                      "    do: [put x VALUE]\n"
+                                      "    wait: entry(n1, 'put x = VALUE') > 0\n"
+                                      "    say: {en: Because of VALUE, zh_CN: 因为 VALUE}\n")
+                               .replace("VALUE", value)
+                               .constData());
     }
     void share() {
         QCOMPARE(m_live->start("127.0.0.1"), QString());

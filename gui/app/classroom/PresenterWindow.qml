@@ -138,9 +138,10 @@ Window {
         }
         LessonSidePanel {
             id: question
-            anchors.right: time.right
+            anchors.right: parent.right
+            anchors.rightMargin: Theme.gapLarge
             anchors.top: picture.top
-            anchors.bottom: picture.bottom
+            anchors.bottom: joinCard.visible ? time.bottom : picture.bottom  // two rounds of votes need the room
             lessons: window.lessons
             session: window.session
             panelWidth: (beside.active ? 300 : 400) * Theme.u
@@ -201,6 +202,7 @@ Window {
             id: time
             visible: !window.preparing
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
+            anchors.rightMargin: Theme.gapLarge + (joinCard.visible ? question.width : 0)
             height: 31 * Theme.u + 1.7 * Theme.smallSize + 3 * Theme.gap
             TextLabel {
                 id: clock
@@ -220,7 +222,7 @@ Window {
         }
         JoinCard {
             id: joinCard
-            anchors.right: time.right
+            anchors.right: question.right
             y: caption.y
             height: caption.height - Theme.gapSmall
             visible: window.mode.inLesson && live.sharing

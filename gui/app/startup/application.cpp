@@ -238,6 +238,7 @@ base::Status Application::openRecording() {
 }
 
 base::Status Application::close() {
+    m_lessons.live()->stop();
     m_link.close();
     m_exercises.runner().shutDown();
     m_content.replace(WindowContent::Kind::none);

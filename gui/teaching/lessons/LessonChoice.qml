@@ -25,7 +25,8 @@ Rectangle {
     readonly property bool votesShown: counting || (!votesHidden && question.totalBefore + question.totalAfter > 0)
     readonly property bool secondShown: counting || question.totalAfter > 0
     readonly property real textBottom: verdict.y + (verdictText.length > 0 ? verdict.height : 0)
-    readonly property bool votesStacked: !counting || width < 290 * Theme.u
+    readonly property bool votesStacked: width < 290 * Theme.u
+        || (!counting && (!secondShown || textSize > Theme.smallSize))
     readonly property string verdictText: {
         if (missed)
             return question.prediction ? qsTr("✕ your prediction") : qsTr("✕ your answer")
