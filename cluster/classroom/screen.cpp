@@ -9,10 +9,10 @@ namespace raftarium::classroom {
 
 std::string screenJson(const Screen& screen) {
     using nlohmann::ordered_json;
-    ordered_json out{{"title", page::textJson(screen.title)},
-                     {"caption", page::textJson(screen.caption)},
-                     {"view", page::viewJson(screen.view)},
-                     {"finished", screen.finished}};
+    ordered_json out{{"title", page::textJson(screen.title)}, {"caption", page::textJson(screen.caption)},
+                     {"view", page::viewJson(screen.view)},   {"finished", screen.finished},
+                     {"reviewing", screen.reviewing},         {"task", screen.task},
+                     {"besideEtcd", screen.besideEtcd}};
     if (const auto& question = screen.question) {
         ordered_json& asked = out["question"] = {{"id", question->id},       {"number", question->number},
                                                  {"count", question->count}, {"text", page::textJson(question->text)},

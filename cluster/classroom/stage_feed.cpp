@@ -12,18 +12,13 @@ namespace raftarium::classroom {
 
 namespace {
 
-// Drops what an idle cluster keeps producing: heartbeats, the rules that they fire, and all but each node's last timer.
+// Drops the heartbeats, and the reports of fired rules, which no view draws.
 void dropRoutineEvents(std::vector<observe::Event>& events, observe::TimeNs beforeNs) {
-    std::map<observe::NodeId, observe::TimeNs> lastTimer;
-    for (const observe::Event& event : events)
-        if (std::holds_alternative<observe::ElectionDeadline>(event.kind)) lastTimer[event.node] = event.atNs;
     std::erase_if(events, [&](const observe::Event& event) {
-        const auto isRoutine = [&]<typename Kind>(const Kind& kind) {
+        const auto isRoutine = []<typename Kind>(const Kind& kind) {
             if constexpr (requires { kind.message.kind; })
                 return kind.message.kind == observe::MessageKind::heartbeat ||
                        kind.message.kind == observe::MessageKind::heartbeatAck;
-            else if constexpr (std::is_same_v<Kind, observe::ElectionDeadline>)
-                return event.atNs < lastTimer[event.node];
             else
                 return std::is_same_v<Kind, observe::RuleFired>;
         };
@@ -86,7 +81,7 @@ void StageFeed::flush() {
     observeEvents(events);
     if (events.size() > kMaxChunkEvents || m_bytes > kMaxBytes) return checkpoint();
     SharedBytes bytes = encode(events);
-    dropRoutineEvents(events, m_endNs);
+    dropRoutineEvents(events, INT64_MAX);
     m_recent.push_back({std::move(bytes), std::move(events)});
     ++m_nextChunk;
     if (m_recent.size() >= kRecentChunks * 3 / 2) thinOutOldChunks();
@@ -99,7 +94,6 @@ void StageFeed::thinOutOldChunks() {
         std::ranges::move(m_recent.front().lasting, std::back_inserter(lasting));
     }
     std::ranges::stable_sort(lasting, observe::earlier);
-    dropRoutineEvents(lasting, m_endNs);
     if (!lasting.empty()) m_old.push_back(encode(lasting));
 }
 

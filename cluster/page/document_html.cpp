@@ -38,8 +38,8 @@ std::string questionHtml(const observe::Caption& caption, const std::string& exp
             "</summary><p class=\"right\">";
     html += static_cast<char>('A' + (caption.right - 1) % 26);
     html += ". " + escapeMarkup(caption.choices[caption.right - 1].in(language)) + "</p>";
-    html += votesHtml(RAFTARIUM_TEXT("Course", "First vote: {0}"), caption.votesBefore, language);
-    html += votesHtml(RAFTARIUM_TEXT("Course", "Second vote: {0}"), caption.votesAfter, language);
+    html += votesHtml(RAFTARIUM_TEXT("Course", "1st vote: {0}"), caption.votesBefore, language);
+    html += votesHtml(RAFTARIUM_TEXT("Course", "2nd vote: {0}"), caption.votesAfter, language);
     return html + explanation + "</details>";
 }
 

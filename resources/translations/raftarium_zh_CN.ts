@@ -210,12 +210,16 @@
         <translation>未作答：%1 题</translation>
     </message>
     <message>
-        <source>votes before discussion: %1</source>
-        <translation>讨论前的票数：%1</translation>
+        <source>1st vote: %1</source>
+        <translation>第一轮：%1 票</translation>
     </message>
     <message>
-        <source>votes after discussion: %1</source>
-        <translation>讨论后的票数：%1</translation>
+        <source>2nd vote: %1</source>
+        <translation>第二轮：%1 票</translation>
+    </message>
+    <message>
+        <source>(tied vote)</source>
+        <translation>（平票）</translation>
     </message>
 </context>
 <context>
@@ -480,6 +484,10 @@
     <message>
         <source>Choose an answer first, or press again to skip the question.</source>
         <translation>请先选择一个答案，或者再按一次跳过这道题。</translation>
+    </message>
+    <message>
+        <source>Nobody has voted yet. Press again to reveal anyway.</source>
+        <translation>还没有人投票。再按一次仍可揭晓。</translation>
     </message>
 </context>
 <context>
@@ -2696,12 +2704,12 @@
         <translation>请重新开始这一课；如果问题再次出现，请告诉课程作者。</translation>
     </message>
     <message>
-        <source>First vote: {0}</source>
-        <translation>第一次投票：{0}</translation>
+        <source>1st vote: {0}</source>
+        <translation>第一轮：{0}</translation>
     </message>
     <message>
-        <source>Second vote: {0}</source>
-        <translation>第二次投票：{0}</translation>
+        <source>2nd vote: {0}</source>
+        <translation>第二轮：{0}</translation>
     </message>
 </context>
 <context>
@@ -5300,6 +5308,13 @@
     </message>
 </context>
 <context>
+    <name>InlineQuestion</name>
+    <message>
+        <source>Reveal</source>
+        <translation>揭晓</translation>
+    </message>
+</context>
+<context>
     <name>Inspector</name>
     <message>
         <source>Node</source>
@@ -6854,6 +6869,14 @@
         <source>You made no prediction. The answer is %1: %2</source>
         <translation>你没有作出预测。答案是 %1：%2</translation>
     </message>
+    <message>
+        <source>The class chose %1. The answer is %2: %3</source>
+        <translation>全班选的是 %1。答案是 %2：%3</translation>
+    </message>
+    <message>
+        <source>The vote was tied. The answer is %1: %2</source>
+        <translation>票数相同。答案是 %1：%2</translation>
+    </message>
 </context>
 <context>
     <name>LessonBrowser</name>
@@ -6912,6 +6935,10 @@
     <message>
         <source>✓ correct answer</source>
         <translation>✓ 正确答案</translation>
+    </message>
+    <message>
+        <source>✕ the class’s choice</source>
+        <translation>✕ 全班的选择</translation>
     </message>
 </context>
 <context>
@@ -13704,8 +13731,8 @@
         <translation>停止共享？</translation>
     </message>
     <message>
-        <source>If you share again, all students have to scan a new QR code.</source>
-        <translation>再次共享时，所有学生都需要扫描新的二维码。</translation>
+        <source>If you share again, all students have to scan a new QR code, and an open vote starts over.</source>
+        <translation>再次共享时，所有学生都需要扫描新的二维码，未结束的投票也会重新开始。</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,8 @@
 #include "tests/e2e/recovery_shell.h"
 #include "tests/inspect/history_check.h"
 
+#include <random>
+
 namespace raftarium::e2e {
 
 class TestCtlHistory : public QObject {

@@ -71,8 +71,10 @@ class TestLiveClass : public QObject, LessonFixture {
 
         click("voteAgain");
         QVERIFY(english.shows("badge", "2nd vote") && english.vote(1));
-        QVERIFY(chinese.shows("badge", "第二次") && chinese.vote(1));
+        QVERIFY(chinese.shows("badge", "第二轮") && chinese.vote(1));
         QCOMPARE(question.voteSummary(), QString());
+        press(Qt::Key_A);
+        QCOMPARE(question.chosen(), -1);
         m_lessons->next();
         QVERIFY(question.voteSummary().startsWith("A 1 → 0 · B 1 → 2"));
         QVERIFY(question.totalBefore() == 2 && question.totalAfter() == 2);
@@ -186,8 +188,10 @@ private slots:
             }
         }
         QVERIFY(chinese.shows("caption", "本课已结束") && chinese.drawsStage());
+        m_lessons->goBack();
+        QVERIFY(english.shows("status", "Looking back") && english.shows("caption", m_lessons->caption()));
         const std::string handout = page::sectionsHtml(page::sectionsOf(m_session->views()->captions(), {}), 0, "en");
-        QCOMPARE(QString::fromStdString(handout).count("Second vote: A 0 · B 2"), m_lessons->lessonRow().questions);
+        QCOMPARE(QString::fromStdString(handout).count("2nd vote: A 0 · B 2"), m_lessons->lessonRow().questions);
         for (PhoneBrowser* phone : {&english, &chinese}) QCOMPARE(phone->run("errors"), QJsonValue(""));
     }
 };

@@ -45,7 +45,7 @@ def main() -> None:
         for line in sys.stdin:
             try:
                 print(json.dumps({"value": perform(browser, line.strip())}), flush=True)
-            except RuntimeError as error:
+            except (RuntimeError, TimeoutError) as error:
                 print(json.dumps({"error": str(error)}), flush=True)
         browser.close()
 

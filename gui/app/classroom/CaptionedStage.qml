@@ -157,8 +157,8 @@ Rectangle {
     JoinCard {
         id: joinCard
         anchors.right: parent.right
-        height: (lessonCaption.item as LessonCaption)?.plainHeight ?? 0
-        visible: root.mode.inLesson && live.sharing && !root.bare && root.width >= 1180 * Theme.u
+        height: band.plainHeight - (root.mode.sheet ? Theme.gapLarge : 0)
+        visible: root.mode.inLesson && live.sharing && !root.bare && root.width >= 1040 * Theme.u
         live: root.lessons?.live ?? null
 
         TapHandler { onTapped: joinCard.live.showControls() }

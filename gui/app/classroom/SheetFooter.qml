@@ -28,7 +28,7 @@ Item {
     Timer {
         interval: 100
         repeat: true
-        running: root.reading && !root.stepButtons.paused
+        running: root.reading && !root.stepButtons.paused && !root.lessons.live.joinScreenShown
         onTriggered: {
             root.share = Math.min(1, root.share + interval / root.readMs)
             if (root.share === 1)

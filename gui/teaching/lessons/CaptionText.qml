@@ -22,6 +22,8 @@ Text {
     readonly property string prompt: {
         if (!lessons.confirmingSkip || forAudience)
             return lessons.hint
+        if (lessons.live.round > 0)
+            return lessons.live.voted > 0 ? "" : qsTr("Nobody has voted yet. Press again to reveal anyway.")
         return lessons.state === LessonPlayer.Task ? qsTr("Complete the task, or press Next again to see a solution.")
                                                    : qsTr("Choose an answer first, or press again to skip the "
                                                    + "question.")

@@ -14,7 +14,8 @@ Column {
     required property int captionSize
     // In a low window, the revealed answer takes the place of the choices, so that the stage can show the result.
     readonly property bool compact: lessons.question.revealed && Window.height < 680 * Theme.u
-    readonly property string answer: lessons.question.results[lessons.question.number - 1]?.correctText ?? ""
+    readonly property var result: lessons.question.results[lessons.question.number - 1]
+    readonly property string answer: result ? `${result.correctLetter}: ${result.correctText}` : ""
     signal termClicked(string term)
 
     spacing: Theme.gap
@@ -54,8 +55,16 @@ Column {
             color: Theme.color.accent
         }
         VoteAgainButton {
+            visible: choices.asking
             live: root.lessons.live
             small: true
+        }
+        PushButton {
+            visible: choices.asking
+            small: true
+            primary: true
+            text: qsTr("Reveal")
+            onClicked: root.lessons.reveal()
         }
     }
     LessonChoices {

@@ -34,9 +34,11 @@ Row {
                 const result = root.modelData
                 if (result.correct)
                     return result.correctText
-                const sentence = result.chosenLetter.length > 0
-                               ? qsTr("You chose %1. The answer is %2: %3").arg(result.chosenLetter)
-                               : qsTr("You made no prediction. The answer is %1: %2")
+                const chose = result.voted ? qsTr("The class chose %1. The answer is %2: %3")
+                    : qsTr("You chose %1. The answer is %2: %3")
+                const sentence = !root.skipped ? chose.arg(result.chosenLetter)
+                    : result.voted ? qsTr("The vote was tied. The answer is %1: %2")
+                    : qsTr("You made no prediction. The answer is %1: %2")
                 return sentence.arg(result.correctLetter).arg(result.correctText)
             }
             quiet: true

@@ -28,6 +28,8 @@ Rectangle {
     readonly property bool votesStacked: width < 290 * Theme.u
         || (!counting && (!secondShown || textSize > Theme.smallSize))
     readonly property string verdictText: {
+        if (missed && votesShown)
+            return qsTr("✕ the class’s choice")
         if (missed)
             return question.prediction ? qsTr("✕ your prediction") : qsTr("✕ your answer")
         if (!choice.correct)

@@ -20,6 +20,7 @@ Grid {
 
     readonly property QuestionModel question: lessons.question
     readonly property bool asking: lessons.state === LessonPlayer.Asking
+    readonly property bool selectable: asking && lessons.live.round === 0  // a live class chooses by voting
     readonly property int count: question.choices.count
 
     function move(by: int) {
@@ -42,7 +43,7 @@ Grid {
             width: Math.floor((root.width - (root.columns - 1) * root.spacing) / root.columns)
             choice: row
             question: root.question
-            selectable: root.asking
+            selectable: root.selectable
             counting: root.counting && root.asking
             votesHidden: root.forAudience && root.asking
             textSize: root.textSize
@@ -52,19 +53,19 @@ Grid {
 
             Shortcut {
                 sequence: item.choice.letter
-                enabled: root.asking
+                enabled: root.selectable
                 onActivated: item.picked()
             }
         }
     }
     Shortcut {
         sequence: "Down"
-        enabled: root.asking
+        enabled: root.selectable
         onActivated: root.move(1)
     }
     Shortcut {
         sequence: "Up"
-        enabled: root.asking
+        enabled: root.selectable
         onActivated: root.move(-1)
     }
 }

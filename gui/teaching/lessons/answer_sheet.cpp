@@ -23,9 +23,8 @@ QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_v
     QStringList notes;
     if (mark.chosen == choice) notes.append(AnswerSheet::tr("predicted"));
     if (mark.actual == choice) notes.append(AnswerSheet::tr("correct"));
-    if (choice < mark.before.size())
-        notes.append(AnswerSheet::tr("votes before discussion: %1").arg(mark.before[choice]));
-    if (choice < mark.after.size()) notes.append(AnswerSheet::tr("votes after discussion: %1").arg(mark.after[choice]));
+    if (choice < mark.before.size()) notes.append(AnswerSheet::tr("1st vote: %1").arg(mark.before[choice]));
+    if (choice < mark.after.size()) notes.append(AnswerSheet::tr("2nd vote: %1").arg(mark.after[choice]));
     const QString text = QString::fromStdString(words.in(language));
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));
@@ -33,10 +32,15 @@ QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_v
 
 QString verdictOf(const lesson::Answer& mark) {
     if (mark.right()) return QStringLiteral("✓");
+    if (!mark.chosen && hasVotes(mark)) return AnswerSheet::tr("(tied vote)");
     return mark.chosen ? QStringLiteral("✗") : AnswerSheet::tr("(not answered)");
 }
 
 }  // namespace
+
+bool hasVotes(const lesson::Answer& mark) {
+    return std::ranges::any_of(mark.before, std::identity()) || std::ranges::any_of(mark.after, std::identity());
+}
 
 QString letterOf(const std::optional<std::size_t>& choice) {
     return choice ? QString(QChar(static_cast<char16_t>(u'A' + *choice))) : QString();
@@ -50,8 +54,8 @@ QString answerSheetText(const lesson::Run& run, std::string_view language, const
     const std::vector<lesson::Answer>& marks = run.answers();
     const auto right =
         std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return mark.right(); });
-    const auto skipped =
-        std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return !mark.chosen; });
+    const auto skipped = std::count_if(marks.begin(), marks.end(),
+                                       [](const lesson::Answer& mark) { return !mark.chosen && !hasVotes(mark); });
     QStringList lines{said(run.lesson().title)};
     if (!student.isEmpty()) lines.append(AnswerSheet::tr("Name: %1").arg(student));
     lines.append(when.toString(QStringLiteral("yyyy-MM-dd HH:mm")));

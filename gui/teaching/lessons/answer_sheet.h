@@ -21,4 +21,6 @@ QString answerSheetText(const lesson::Run& run, std::string_view language, const
 // Saves the text under an unused name in the Documents folder, and returns its path.
 base::Result<QString> saveAnswerSheet(const QString& text, const std::string& lesson, const QDateTime& when);
 
+bool hasVotes(const lesson::Answer& mark);
+
 }  // namespace raftarium::gui

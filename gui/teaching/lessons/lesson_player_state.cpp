@@ -87,7 +87,8 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
         out.shared = run.lesson().about;
     } else {
         out.text = lessonText(entry->text, language);
-        out.shared = entry->text;
+        // Once the cluster moves on, the previous caption may no longer be true.
+        if (!out.waiting) out.shared = entry->text;
         for (const base::LocalizedText& term : entry->terms) out.terms.append(lessonText(term, language));
     }
     return out;
@@ -154,7 +155,7 @@ void LessonPlayer::publish() {
                        questionVisible ? std::optional(static_cast<std::size_t>(step() - 1)) : std::nullopt,
                        m_catalog.language());
     m_live.refresh(m_runner && !preparing() ? &m_runner->run() : nullptr, static_cast<std::size_t>(step() - 1),
-                   m_shown.caption.shared);
+                   m_shown.caption.shared, now == Reviewing);
 
     if (previous.lesson != m_shown.lesson) emit lessonChanged();
     if (previous.step != m_shown.step) emit stepChanged();

@@ -102,11 +102,12 @@ struct ResultRow {
     Q_PROPERTY(QString correctLetter MEMBER correctLetter CONSTANT)
     Q_PROPERTY(QString correctText MEMBER correctText CONSTANT)
     Q_PROPERTY(bool correct MEMBER correct CONSTANT)
+    Q_PROPERTY(bool voted MEMBER voted CONSTANT)    // a class voted on it
     Q_PROPERTY(bool review MEMBER review CONSTANT)  // it is one of the review questions at the end
 
 public:
     QString question, chosenLetter, correctLetter, correctText;
-    bool correct = false, review = false;
+    bool correct = false, review = false, voted = false;
     friend bool operator==(const ResultRow&, const ResultRow&) = default;
 };
 

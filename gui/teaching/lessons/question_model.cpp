@@ -125,7 +125,7 @@ QList<ResultRow> QuestionModel::readResults() const {
     for (const lesson::Answer& mark : m_run->answers())
         rows.append({lessonText(mark.question, m_language), letterOf(mark.chosen), letterOf(mark.actual),
                      mark.actual ? lessonText(mark.choices[*mark.actual], m_language) : QString(), mark.right(),
-                     m_run->lesson().steps[mark.step].review});
+                     m_run->lesson().steps[mark.step].review, hasVotes(mark)});
     return rows;
 }
 

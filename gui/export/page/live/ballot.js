@@ -13,11 +13,12 @@ const sum = votes => votes.reduce((total, count) => total + count, 0)
 function choiceButton(question, place) {
   const button = made("button", "", place === question.right ? "right" : "")
   const label = made("span", said(question.choices[place]) + (place === question.right ? " ✓" : "")), shares = made("b")
-  for (const votes of (question.totals ?? []).filter(round => sum(round) > 0)) {
+  const rounds = (question.totals ?? []).filter(votes => sum(votes) > 0)
+  for (const [round, votes] of rounds.entries()) {
     const share = `${Math.round(100 * votes[place] / sum(votes))}%`, bar = made("span", "", "bar")
     bar.style.setProperty("--share", share)
     label.append(bar)
-    shares.append(made("span", share))
+    shares.appendChild(made("span", share)).dataset.round = rounds.length > 1 ? say(`short${round + 1}`) : ""
   }
   button.type = "button"
   button.disabled = !question.open
@@ -26,11 +27,10 @@ function choiceButton(question, place) {
   return button
 }
 
-/** @param {ClassQuestion} question @param {number[]} ballot */
-function resultText(question, [first, second]) {
-  const own = first >= 0 && second >= 0 && first !== second ? format("changed", letter(first), letter(second))
-    : Math.max(first, second) >= 0 ? format("yours", letter(Math.max(first, second))) : say("abstained")
-  return !question.earlier && question.totals?.every(round => sum(round) > 0) ? `${own} ${say("rounds")}` : own
+/** @param {number[]} ballot */
+function resultText([first, second]) {
+  if (first >= 0 && second >= 0 && first !== second) return format("changed", letter(first), letter(second))
+  return Math.max(first, second) >= 0 ? format("yours", letter(Math.max(first, second))) : ""
 }
 
 /** @param {Connection} connection @param {ClassQuestion} question @param {ClassUpdate} update */
@@ -59,7 +59,7 @@ function showBallot(connection, question, { round, voted, students }) {
   const wasLate = rejected?.question === id && ballot[rejected.round - 1] !== rejected.choice
   setText("receipt", [
     wasLate ? say("late") : "",
-    open ? say(sending >= 0 ? "sending" : chosen >= 0 ? "received" : "choose") : resultText(question, ballot),
+    !open ? resultText(ballot) : say(sending >= 0 ? "sending" : chosen < 0 ? "choose" : connection.status === "live" ? "received" : "counted"),
     open && round === 2 && ballot[0] >= 0 ? format("first", letter(ballot[0])) : "",
-  ].filter(Boolean).join(" "))
+  ].filter(Boolean).join(language === "zh" ? "" : " "))
 }

@@ -46,11 +46,13 @@ class ClassPage {
     document.documentElement.lang = language === "zh" ? "zh-CN" : "en"
     document.body.className = `${status} ${!question ? "" : question.open ? "voting" : question.earlier ? "earlier" : "results"}`
     setText("title", document.title = title || say("className"))
-    setText("status", say(status))
+    const playback = screen?.reviewing ? "reviewing" : hasStage && this.stage?.update?.speed === 0 ? "paused" : "live"
+    setText("status", say(status === "live" ? playback : status))
+    setText("aside", screen?.task ? say("task") : screen?.besideEtcd ? say("besideEtcd") : "")
     setText("language", say("language"))
     setText("problem", say(`${status}Help`) ?? "")
     setText("caption", !screen ? "" : screen.finished ? say("finished") : hasStage ? said(screen.caption) : say("waiting"))
-    setText("next", question?.earlier && question.number < question.count ? say("nextQuestion") : "")
+    setText("next", question?.earlier && !screen?.reviewing && question.number < question.count ? say("nextQuestion") : "")
     if (!this.stage) setText("notice", this.stageNotice && say(this.stageNotice))
     part("picture", HTMLElement).hidden = !hasStage
     part("question", HTMLElement).hidden = !question

@@ -97,6 +97,7 @@ class LiveStage {
       width, height, corner: { width: 0, height: 0 }, sharpness: devicePixelRatio, speed: update.speed || 1,
       playing: update.speed > 0, dark: matchMedia("(prefers-color-scheme: dark)").matches,
       still: matchMedia("(prefers-reduced-motion: reduce)").matches, values: !choice.layers?.includes("terms"),
+      wide: ["store", "watch", "disk"].includes(choice.view),
     })
     if (this.describedMs !== this.updatedMs) this.canvas.setAttribute("aria-label", this.recording.description())
     this.describedMs = this.updatedMs

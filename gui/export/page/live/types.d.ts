@@ -20,6 +20,9 @@ interface ClassScreen {
   caption: Said
   view: ViewChoice
   finished: boolean
+  reviewing: boolean
+  task: boolean
+  besideEtcd: boolean
   question?: ClassQuestion
 }
 

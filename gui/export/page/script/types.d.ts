@@ -100,6 +100,8 @@ interface Viewport {
   playing: boolean
   dark: boolean
   still: boolean
+  /** Shrinks the projector's layout, instead of using the narrow one that leaves things out. */
+  wide?: boolean
   values: boolean
 }
 

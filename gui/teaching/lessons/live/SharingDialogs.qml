@@ -162,7 +162,7 @@ Item {
     Dialog {
         id: confirmStop
         title: qsTr("Stop sharing?")
-        body: qsTr("If you share again, all students have to scan a new QR code.")
+        body: qsTr("If you share again, all students have to scan a new QR code, and an open vote starts over.")
         yes: qsTr("Stop sharing")
         danger: true
         onAccepted: root.live.stop()

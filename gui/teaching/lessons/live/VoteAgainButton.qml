@@ -11,7 +11,7 @@ PushButton {
 
     objectName: "voteAgain"
     visible: live.round > 0
-    enabled: live.round === 1
+    enabled: live.round === 1 && live.voted > 0
     text: qsTr("Vote again")
     hint: qsTr("Start a second round, after the students have discussed the question")
     onClicked: live.voteAgain()

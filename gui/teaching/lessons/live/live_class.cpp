@@ -129,7 +129,7 @@ void LiveClass::shareCluster(const std::string& name) {
         m_server->appendEvents(std::move(events));
 }
 
-void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::LocalizedText& caption) {
+void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::LocalizedText& caption, bool reviewing) {
     if (!run) {
         m_ballots->close();
         m_idBase = m_lastId;
@@ -138,9 +138,14 @@ void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::Lo
     shareCluster(run && showsCluster(run->lesson().cluster.name) ? run->lesson().cluster.name : std::string());
     if (!run) return m_server->show({}, {});
 
-    classroom::Screen screen{run->lesson().title, caption, sharedQuestion(*run, step, m_idBase),
-                             lesson::viewWithLook(m_session.views()->shownChoice(), *run),
-                             run->phase() == lesson::Run::Phase::ended};
+    classroom::Screen screen{.title = run->lesson().title,
+                             .caption = caption,
+                             .question = sharedQuestion(*run, step, m_idBase),
+                             .view = lesson::viewWithLook(m_session.views()->shownChoice(), *run),
+                             .finished = !reviewing && run->phase() == lesson::Run::Phase::ended,
+                             .reviewing = reviewing,
+                             .task = !reviewing && run->phase() == lesson::Run::Phase::task,
+                             .besideEtcd = run->lesson().besideEtcd};
     m_lastId = m_idBase + run->answers().size();
     if (screen.question && screen.question->open) {
         m_ballots->open(screen.question->id, screen.question->choices.size());

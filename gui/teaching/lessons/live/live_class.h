@@ -42,7 +42,7 @@ public:
     Q_INVOKABLE void voteAgain();
 
     // The player calls these. `run` is null between lessons and during a lesson's setup. `step` is the one on screen.
-    void refresh(const lesson::Run* run, std::size_t step, const base::LocalizedText& caption);
+    void refresh(const lesson::Run* run, std::size_t step, const base::LocalizedText& caption, bool reviewing);
     bool hasVotes() const;
     void closeVoting(lesson::Run& run);  // adds the votes to any hands that were counted
 
