@@ -13708,7 +13708,7 @@
     </message>
     <message>
         <source>Nobody has joined yet. Check that the phones are on this network, with mobile data off, and that your firewall allows this port. Campus Wi-Fi often blocks traffic between devices; if so, use your own router, or Count hands.</source>
-        <translation>还没有人加入。请确认手机连的是同一个网络并已关闭移动数据，且防火墙放行了这个端口。校园 Wi-Fi 常会隔离设备；遇到这种情况，请使用自己的路由器，或改为举手计数。</translation>
+        <translation>还没有人加入。请确认手机连的是同一个网络并已关闭移动数据，且防火墙放行了这个端口。校园 Wi-Fi 常会隔离设备；遇到这种情况，请使用自己的路由器，或改用“统计举手”。</translation>
     </message>
     <message>
         <source>Stop sharing</source>

@@ -54,15 +54,16 @@ class Student:
         await voting
 
     async def keep_voting(self, question: int, choices: int, end: float) -> None:
-        """Everyone casts the last vote at the same instant."""
-        stream = await asyncio.open_connection(URL.hostname, URL.port)
+        """Everyone casts the last vote at the same instant. Each vote opens a connection, as the poll occupies the first."""
         due = time.monotonic()
         while due < end:
             due = min(end, due + self.random.uniform(1, 8))
             await asyncio.sleep(due - time.monotonic())
             self.choice = self.random.randrange(choices)
+            stream = await asyncio.open_connection(URL.hostname, URL.port)
             await self.request(stream, "vote", json.dumps({"question": question, "round": 1, "choice": self.choice}))
             self.latencies.append(1000 * (time.monotonic() - due))
+            stream[1].close()
 
 
 async def main() -> None:

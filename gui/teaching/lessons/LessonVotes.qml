@@ -28,11 +28,12 @@ Item {
         font.pixelSize: Theme.smallSize
     }
     ProgressTrack {
+        id: bar
         anchors.verticalCenter: parent.verticalCenter
         x: Math.max(label.width, 4.4 * Theme.smallSize) + Theme.gap
         height: (root.latest ? 0.7 : 0.4) * root.textSize
-        width: (root.editable ? field.x : root.width - 3.1 * root.textSize) - x - Theme.gap
-        visible: width > 2 * Theme.gap && root.votes > 0
+        width: root.width - 3.1 * root.textSize - x - Theme.gap
+        visible: !root.editable && width > 2 * Theme.gap && root.votes > 0
         fraction: root.votes / Math.max(1, root.total)
         opacity: root.latest ? 1 : 0.55
     }
@@ -50,7 +51,7 @@ Item {
     Field {
         id: field
         objectName: root.afterDiscussion ? "votesAfter" : "votesBefore"
-        anchors.right: parent.right
+        x: bar.x
         width: 52 * Theme.u
         height: root.height
         topPadding: 0

@@ -7,6 +7,7 @@
 #include "cluster/lesson/caption_log.h"
 #include "cluster/observe/trace/state_events.h"
 #include "gui/session/models/text/say.h"
+#include "gui/teaching/lessons/answer_sheet.h"
 
 namespace raftarium::gui {
 
@@ -19,6 +20,7 @@ std::optional<classroom::Question> sharedQuestion(const lesson::Run& run, std::s
         std::ranges::count_if(run.answers(), [&](const lesson::Answer& each) { return open || each.step <= step; }));
     if (number == 0) return std::nullopt;
     const lesson::Answer& answer = run.answers()[number - 1];
+    if (!open && answer.step != step && !hasVotes(answer)) return std::nullopt;  // the class may never have seen it
     return classroom::Question{.id = idBase + number,
                                .number = number,
                                .count = run.lesson().questions(),
