@@ -5034,7 +5034,7 @@
     </message>
     <message>
         <source>cannot use the backup {0}, because {1}</source>
-        <translation>无法使用备份 {0}，因为{1}</translation>
+        <translation>无法使用备份 {0}：{1}</translation>
     </message>
     <message>
         <source>it is newer than this store</source>

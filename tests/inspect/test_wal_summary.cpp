@@ -138,10 +138,10 @@ private slots:
     }
     void invalidFiltersAreExplained() {
         for (const char* filter :
-             {"term:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
+             {"term:x", "rev:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
             QVERIFY2(!WalFilter::parse(filter), filter);
         QVERIFY(summaries("type:get").contains("unknown type \"get\"; use one of Entry, Put"));
-        QVERIFY(summaries("rev:3").contains("unknown filter \"rev:\""));
+        QVERIFY(summaries("color:3").contains("unknown filter \"color:\""));
     }
 
     // Each record is also checked with each of its data bytes damaged.

@@ -255,7 +255,8 @@ Item {
         }
         ShareButton {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.mode.inLesson || sharing
+            // A failed safety check needs the room in a small window. The menu still offers sharing.
+            visible: sharing || (root.mode.inLesson && !(root.session.invariants.broken && root.room < 1400))
             small: root.room < 1260
             live: root.lessons?.live ?? null
         }

@@ -117,7 +117,7 @@ Item {
             }
             verify(root.said.includes("database space exceeded"), root.said)
             tryVerify(() => Find.label(panel, "NOSPACE") !== null, patience)
-            tryVerify(() => Find.label(panel, "load/") !== null, patience, "what fills it")
+            tryVerify(() => Find.label(panel, "Usage by prefix and key ↗") !== null, patience, "the link to what fills it")
             press(panel, "Compact…")
             agree(panel, "Compact to revision", "Compact")
             tryVerify(() => begins(panel, "in use: "), patience, "what it brought")
