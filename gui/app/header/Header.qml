@@ -255,8 +255,8 @@ Item {
         }
         ShareButton {
             anchors.verticalCenter: parent.verticalCenter
-            // A failed safety check needs the room in a small window. The menu still offers sharing.
-            visible: sharing || (root.mode.inLesson && !(root.session.invariants.broken && root.room < 1400))
+            // In a small window, the warning about a disabled rule needs the room. The menu still offers sharing.
+            visible: sharing || (root.mode.inLesson && !(values.ruleOff && root.room < 1400))
             small: root.room < 1260
             live: root.lessons?.live ?? null
         }
