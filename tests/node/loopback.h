@@ -197,8 +197,8 @@ public:
         return index;
     }
     int waitForLeader() {
-        waitFor([this] { return leader() >= 0 && ready(); });
-        return leader();
+        int found = -1;
+        return waitFor([&] { return ready() && (found = leader()) >= 0; }) ? found : -1;
     }
     bool ready() {
         for (std::size_t i = 0; i < size(); ++i)
@@ -245,9 +245,18 @@ public:
         });
         return hash;
     }
+    // The loop publishes its status after it has sent a step's responses, so this waits for the current step to end.
+    NodeStatus currentStatus(std::size_t i) {
+        onLoop(i, [](RaftLoop&) {});
+        return node(i).status();
+    }
+    // It compares the applied index, because some entries, such as the cluster version, don't change the store.
     bool sameState() {
-        for (std::size_t i = 1; i < size(); ++i)
-            if (node(i).status().revision != node(0).status().revision || hash(i) != hash(0)) return false;
+        const NodeStatus first = currentStatus(0);
+        for (std::size_t i = 1; i < size(); ++i) {
+            const NodeStatus other = currentStatus(i);
+            if (other.applied != first.applied || other.revision != first.revision || hash(i) != hash(0)) return false;
+        }
         return true;
     }
     // Cuts every link between the groups, at both ends.

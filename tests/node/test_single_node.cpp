@@ -75,7 +75,8 @@ private slots:
         }
         QVERIFY(cluster.linearizable(0).ok());
         QCOMPARE(cluster.get(0, "k99"), std::string("v"));
-        const NodeStatus status = cluster.node(0).status();
+        QVERIFY(Cluster::waitFor([&] { return !cluster.node(0).membership().clusterVersion.empty(); }));
+        const NodeStatus status = cluster.currentStatus(0);
         QCOMPARE(status.role, raft::Role::leader);
         QCOMPARE(status.revision, 101);
         QCOMPARE(status.applied, status.commit);
@@ -172,7 +173,7 @@ private slots:
             }
             QVERIFY(cluster.propose(0, wire::RequestField::txn, txn).ok());
         }
-        revision = cluster.node(0).status().revision;
+        revision = cluster.currentStatus(0).revision;
         const auto pending = [&] {
             bool now = false;
             cluster.node(0).read([&](const mvcc::Store& store) { now = store.compactionPending(); });
