@@ -19,7 +19,7 @@ namespace raftarium::e2e {
 
 class DamagedCluster {
     std::mt19937 m_random;
-    const unsigned m_rollovers = m_random() % 2 == 0 ? 0 : 1 + m_random() % 5 / 4;
+    const unsigned m_rollovers = m_random() % 2 == 0 ? 0 : 1 + static_cast<unsigned>(m_random() % 5 / 4);
     const bool m_alarmed = m_rollovers == 0 && m_random() % 4 == 0;
 
 public:

@@ -40,14 +40,14 @@ base::Result<std::string_view> HistoryBuilder::copyValue(std::string_view value)
 base::Status HistoryBuilder::add(const KeyVersion& stored) {
     const auto value = copyValue(stored.value);
     if (!value) return value.error();
-    versions().push_back({.value = stored.version == 0 ? nullptr : value->data(),
-                          .revision = stored.modRevision,
-                          .createRevision = stored.createRevision,
-                          .version = static_cast<std::uint32_t>(stored.version),
-                          .valueBytes = static_cast<std::uint32_t>(value->size()),
-                          .keyId = keyId(stored.key),
-                          .leaseId = leaseId(stored.lease),
-                          .deleted = stored.version == 0});
+    versions().push_back(HistoryVersion{.value = stored.version == 0 ? nullptr : value->data(),
+                                        .revision = stored.modRevision,
+                                        .createRevision = stored.createRevision,
+                                        .version = static_cast<std::uint32_t>(stored.version),
+                                        .valueBytes = static_cast<std::uint32_t>(value->size()),
+                                        .keyId = keyId(stored.key),
+                                        .leaseId = leaseId(stored.lease),
+                                        .deleted = stored.version == 0});
     return {};
 }
 

@@ -263,13 +263,14 @@ private:
             if (!put || put->deleted || put->layer == Layer::stored) continue;
             const std::int64_t min = std::min(
                 m_info.compactRevision, (put->layer == Layer::olderBackup ? m_info.backupRevision : put->revision) + 1);
-            m_builder.versions().push_back({.revision = min,
-                                            .revisionSpread = static_cast<std::uint32_t>(
-                                                std::min<std::int64_t>(m_info.compactRevision - min, UINT32_MAX)),
-                                            .keyId = put->keyId,
-                                            .origin = put->origin,
-                                            .layer = Layer::inferred,
-                                            .deleted = true});
+            m_builder.versions().push_back(HistoryVersion{
+                .revision = min,
+                .revisionSpread =
+                    static_cast<std::uint32_t>(std::min<std::int64_t>(m_info.compactRevision - min, UINT32_MAX)),
+                .keyId = put->keyId,
+                .origin = put->origin,
+                .layer = Layer::inferred,
+                .deleted = true});
         }
     }
 

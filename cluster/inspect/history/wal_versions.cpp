@@ -173,20 +173,20 @@ private:
             return nullptr;
         if (!deletes) m_wasPut[op.keyId] = true;
         min = std::max(min, max - UINT32_MAX);
-        m_builder.versions().push_back({.value = op.value,
-                                        .revision = min,
-                                        .revisionSpread = static_cast<std::uint32_t>(max - min),
-                                        .valueBytes = op.valueBytes,
-                                        .keyId = op.keyId,
-                                        .leaseId = op.leaseId,
-                                        .entryId = entry.entryId,
-                                        .userId = entry.userId,
-                                        .origin = ChangeOrigin::walCompacted,
-                                        .cause = op.cause,
-                                        .layer = HistoryVersion::Layer::inferred,
-                                        .deleted = deletes,
-                                        .uncertain = !certain,
-                                        .keepsLease = op.keepsLease});
+        m_builder.versions().push_back(HistoryVersion{.value = op.value,
+                                                      .revision = min,
+                                                      .revisionSpread = static_cast<std::uint32_t>(max - min),
+                                                      .valueBytes = op.valueBytes,
+                                                      .keyId = op.keyId,
+                                                      .leaseId = op.leaseId,
+                                                      .entryId = entry.entryId,
+                                                      .userId = entry.userId,
+                                                      .origin = ChangeOrigin::walCompacted,
+                                                      .cause = op.cause,
+                                                      .layer = HistoryVersion::Layer::inferred,
+                                                      .deleted = deletes,
+                                                      .uncertain = !certain,
+                                                      .keepsLease = op.keepsLease});
         return &m_builder.versions().back();
     }
 
