@@ -3,6 +3,7 @@
 
 #include "cluster/tls/client_context.h"
 
+#include "cluster/tls/allowed_names_internal.h"
 #include "cluster/tls/certificates.h"
 #include "cluster/tls/ssl_context_internal.h"
 
@@ -46,6 +47,7 @@ struct ClientContext::State {
         OPENSSL_cleanse(contents->key.data(), contents->key.size());
         if (!made) return made.error();
         context = std::move(*made);
+        if (checksServers) enforceAllowedNames(context.get(), settings);
         return {};
     }
 };

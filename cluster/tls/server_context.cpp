@@ -3,12 +3,12 @@
 
 #include "cluster/tls/server_context.h"
 
+#include "cluster/tls/allowed_names_internal.h"
 #include "cluster/tls/certificates.h"
 #include "cluster/tls/files_internal.h"
 #include "cluster/tls/go_names.h"
 #include "cluster/tls/ssl_context_internal.h"
 
-#include <absl/strings/str_join.h>
 #include <openssl/err.h>
 
 #include <algorithm>
@@ -61,22 +61,6 @@ base::Status checkRevoked(const std::vector<RevocationListPtr>& lists, X509* cer
     return {};
 }
 
-base::Status checkNames(const Settings& settings, X509* certificate) {
-    const auto& commonNames = settings.allowedCommonNames;
-    if (!commonNames.empty()) {
-        const std::string own = lastCommonName(X509_get_subject_name(certificate));
-        if (std::find(commonNames.begin(), commonNames.end(), own) == commonNames.end())
-            return refused(whoIs(certificate) + " does not have a CN allowed by --client-cert-allowed-cn: " +
-                           absl::StrJoin(commonNames, ", "));
-    }
-    const auto& hosts = settings.allowedHostnames;
-    if (hosts.empty()) return {};
-    const AlternativeNames names = alternativeNamesOf(certificate);
-    if (std::any_of(hosts.begin(), hosts.end(), [&](const std::string& host) { return isFor(names, host); })) return {};
-    return refused(whoIs(certificate) + " is not valid for any host allowed by --client-cert-allowed-hostname: " +
-                   absl::StrJoin(hosts, ", "));
-}
-
 }  // namespace
 
 // What was read from the files at one time.
@@ -117,6 +101,7 @@ base::Status ServerContext::State::load() {
     auto made = makeSslContext(settings, http2, *contents);
     OPENSSL_cleanse(contents->key.data(), contents->key.size());
     if (!made) return made.error();
+    enforceAllowedNames(made->context.get(), settings);
     for (const std::string& warning : made->warnings) say(warning);
     loaded = std::make_shared<const Loaded>(Loaded{std::move(*made)});
     return {};
@@ -211,7 +196,7 @@ base::Status ServerContext::checkPeer(SSL* ssl) {
     STACK_OF(X509)* sent = SSL_get_peer_cert_chain(ssl);  // without the first on this side
     for (int i = 0; i < sk_X509_num(sent); ++i)
         if (auto status = checkRevoked(loaded->ssl.revocations, sk_X509_value(sent, i)); !status) return status;
-    return checkNames(settings, leaf);
+    return {};
 }
 
 std::string peerCommonName(SSL* ssl) {

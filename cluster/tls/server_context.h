@@ -47,7 +47,8 @@ public:
     // partial writes from buffers that may move, and reads ahead: look at SSL_has_pending() before waiting for input.
     // The files are looked at first. If one has changed, all are read again, and this and later connections use them.
     // While they cannot be used, those that were read before stay in use.
-    // A client that offers only application protocols that are unknown here fails in the handshake, as in etcd.
+    // A client that offers only application protocols that are unknown here fails in the handshake, as in etcd. So
+    // does one whose name is not allowed. The context must outlive the handshake.
     base::Result<SslPtr> accept(int socket);
 
     // For after the handshake, before anything is read: whether this client may be served. The error says why not, for

@@ -16,8 +16,8 @@ struct Settings {
     std::string trustedCaFile;  // --trusted-ca-file: who may issue the certificates of clients
     std::string crlFile;        // --client-crl-file: certificates that were revoked
     bool clientCertAuth = false;
-    std::vector<std::string> allowedCommonNames;  // of clients; empty = any
-    std::vector<std::string> allowedHostnames;    // of clients; empty = any
+    std::vector<std::string> allowedCommonNames;  // of the other side; empty = any
+    std::vector<std::string> allowedHostnames;    // of the other side; empty = any
     bool autoTls = false;                         // a certificate of our own is made where none is given
     int selfSignedValidityYears = 1;
     std::vector<std::string> cipherSuites;  // Go's names, for TLS 1.2; empty = the defaults

@@ -198,6 +198,50 @@ private slots:
         QVERIFY2(cluster.log(1).count("from 127.0.0.1:") == 1 && cluster.log(1).contains(" more): "), cluster.log(1));
     }
 
+    // The first member allows only the other name. With etcd as that member, the test shows what etcd does.
+    void aRejectedNameIsLoggedAsEtcdDoes_data() {
+        QTest::addColumn<QString>("members");
+        QTest::addColumn<QString>("flag");
+        QTest::newRow("cn") << "oo"
+                            << "--peer-cert-allowed-cn=server";
+        QTest::newRow("hostname") << "oo"
+                                  << "--peer-cert-allowed-hostname=n1.example.org";
+        QTest::newRow("etcd rejects") << "fo"
+                                      << "--peer-cert-allowed-cn=server";
+        QTest::newRow("etcd is rejected") << "of"
+                                          << "--peer-cert-allowed-cn=server";
+    }
+    void aRejectedNameIsLoggedAsEtcdDoes() {
+        QFETCH(QString, members);
+        QFETCH(QString, flag);
+        RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members), "this version of etcd is not there");
+        const QTemporaryDir directory;
+        const QString files = makeCertificates(directory.path());
+        RAFTARIUM_SKIP_WITHOUT(!files.isEmpty(), "openssl is not there");
+        NodeCluster cluster(Engine::raftarium, findPorts(2));
+        for (const int member : {1, 0}) {  // flags accumulate, so the member with the extra one starts last
+            const QString own = files + (member == 0 ? "/server" : "/client");
+            QStringList flags{"--peer-cert-file=" + own + ".pem", "--peer-key-file=" + own + ".key",
+                              "--peer-trusted-ca-file=" + files + "/ca.pem", "--peer-client-cert-auth"};
+            if (member == 0) flags << flag;
+            cluster.usePeerTls(flags);
+            cluster.setEngine(member, engineOf(members[member]));
+            cluster.start(member);
+        }
+        const auto logs = [&](int member, const QString& pattern) {
+            return waitUntil([&] { return QString(cluster.log(member)).contains(QRegularExpression(pattern)); });
+        };
+        QVERIFY2(logs(1, "(is unreachable|unhealthy status).*remote error: tls: bad certificate"), logsOf(cluster));
+        // The name is also rejected when the first member dials. An OpenSSL 3.0 client sends that alert unencrypted,
+        // which etcd logs as "bad record MAC".
+        const QString alert =
+            members[1] == 'o' ? "remote error: tls: bad certificate" : "tls: bad (certificate|record MAC)";
+        QVERIFY2(logs(1, "rejected connection.*" + alert), logsOf(cluster));
+        if (members[0] != 'o') return;
+        for (const QString line : {"rejected connection", "is unreachable"})
+            QVERIFY2(logs(0, line + ".*CN = client.*" + flag.section('=', 0, 0)), logsOf(cluster));
+    }
+
     void byTls_data() {
         static const char* const kRows[] = {"ooe", "off", nullptr};
         mixes(kRows);

@@ -188,6 +188,22 @@ private slots:
         const std::string why = refusal(*context, files.client("Alice"));
         QVERIFY2(contains(why, "CN = Alice") && contains(why, "--client-cert-allowed-cn: alice, bob"), why.c_str());
     }
+    void aRejectedNameGetsAnAlert() {
+        TlsFiles files;
+        tls::Settings byCommonName = files.settings(true), byHostname = byCommonName;
+        byCommonName.allowedCommonNames = {"alice"};
+        byHostname.allowedHostnames = {"n1.example.org"};
+        for (const tls::Settings& settings : {byCommonName, byHostname}) {
+            const auto context = files.context(settings);
+            for (const int version : {TLS1_2_VERSION, TLS1_3_VERSION}) {
+                TlsClient client = files.client("mallory");
+                client.maxVersion = version;
+                TlsPair pair(*context, client);
+                QVERIFY(!pair.handshake());
+                QVERIFY2(contains(pair.clientFault(), "alert bad certificate"), pair.clientFault().c_str());
+            }
+        }
+    }
     void allowedHostnames() {
         TlsFiles files;
         tls::Settings settings = files.settings(true);

@@ -18,7 +18,9 @@ namespace raftarium::test {
 namespace {
 
 std::string newestReason() {
-    const char* reason = ERR_reason_error_string(ERR_peek_error());
+    const char* data = "";
+    const unsigned long code = ERR_peek_error_data(&data, nullptr);
+    const char* reason = ERR_GET_LIB(code) == ERR_LIB_USER ? data : ERR_reason_error_string(code);
     std::string out = reason ? reason : "closed";
     ERR_clear_error();
     return out;

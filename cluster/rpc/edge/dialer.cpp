@@ -21,7 +21,7 @@ namespace {
 
 std::string whyTlsFailed(SSL* ssl) {
     const long verified = SSL_get_verify_result(ssl);
-    if (verified != X509_V_OK)
+    if (verified != X509_V_OK && ERR_GET_LIB(ERR_peek_error()) != ERR_LIB_USER)
         return std::string("the peer's certificate was rejected: ") + X509_verify_cert_error_string(verified);
     return "TLS handshake: " + takeTlsError();
 }

@@ -22,9 +22,13 @@ std::string remoteTlsError() {
 
 std::string takeTlsError() {
     std::string remote = remoteTlsError();
-    const unsigned long code = ERR_get_error();
+    const char* data = "";
+    const unsigned long code = ERR_peek_error_data(&data, nullptr);
+    // Our own checks describe a rejected certificate in the error's data (tls/allowed_names_internal.h).
+    std::string rejection = ERR_GET_LIB(code) == ERR_LIB_USER ? data : "";
     ERR_clear_error();
     if (!remote.empty()) return remote;
+    if (!rejection.empty()) return rejection;
     if (code == 0) return "the peer closed the connection";
     const char* reason = ERR_reason_error_string(code);
     return reason != nullptr ? reason : "error " + std::to_string(code);

@@ -64,7 +64,8 @@ base::Status PeerPort::start(const ClientPort::Calls& clients) {
     auto tls = peerTls(config, m_log);
     if (!tls) return tls.error();
     m_routes.addTo(m_httpRoutes);
-    m_server.emplace(m_edge, clients.methods, clients.figures, clients.limits, peerHttpOptions(config), m_log);
+    m_server.emplace(m_edge, clients.methods, clients.figures, clients.limits, peerHttpOptions(config),
+                     [log = m_log](const std::string& line) { log(node::withPeerFlags(line)); });
     for (const std::string& url : config.listenPeerUrls) {
         const auto address = base::Url::parse(url);
         if (!address) return base::Error{base::Errc::invalidArgument, "--listen-peer-urls: " + address.error().text};
