@@ -1,4 +1,7 @@
 set_source_files_properties(version.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_VERSION="${PROJECT_VERSION}" SKIP_UNITY_BUILD_INCLUSION ON)
+if(RAFTARIUM_SANITIZE)
+  set_source_files_properties(audit.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_SANITIZED SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 raftarium_layer(base PRIVATE_DEPS OpenSSL::Crypto)
 target_precompile_headers(raftarium_base PRIVATE ${RAFTARIUM_COMMON_HEADERS})
 

@@ -92,19 +92,6 @@ void markSpans(WalRecordInfo& record) {
     record.paddingBytes = {static_cast<std::uint32_t>(8 + record.length), record.padding};
 }
 
-// The bytes of one frame alone.
-class FrameBytes final : public storage::WalBytes {
-public:
-    explicit FrameBytes(std::string_view frame) : m_frame(frame) {}
-    std::uint64_t size() const override { return m_frame.size(); }
-    base::Result<std::string_view> read(std::uint64_t offset, std::size_t bytes) override {
-        return m_frame.substr(std::min<std::size_t>(static_cast<std::size_t>(offset), m_frame.size()), bytes);
-    }
-
-private:
-    std::string_view m_frame;
-};
-
 }  // namespace
 
 WalRecordInfo recordOf(WalFrame frame, std::string raw) {
@@ -123,7 +110,7 @@ WalRecordInfo recordOf(WalFrame frame, std::string raw) {
 }
 
 std::optional<WalRecordInfo> recordOfBytes(std::string raw) {
-    FrameBytes bytes(raw);
+    storage::WalMemoryBytes bytes(raw);
     WalFrame frame;
     const auto parsed = storage::parseUncheckedWalFrame(bytes, 0, frame);
     if (!parsed || !*parsed) return std::nullopt;

@@ -54,6 +54,9 @@ public:
     bool catchUpWatchers();
     // True until the rows of all applied compactions are deleted. A compaction with `physical` is answered then.
     bool compactionPending() const;
+    // Checks the index and the leases against the backend, and the watchers against their groups (base/audit.h). Call
+    // it between requests. Returns its cost, which is the number of rows and watchers that it examined.
+    base::Result<std::size_t> audit() const;
 
     // Leases. Only the leader counts their time: promoteLeases() after it applied the first entry of its term,
     // demoteLeases() when it stops leading.

@@ -5,6 +5,7 @@
 // member reads in its log, applies and answers; and it reads what protobuf reads, but for what go_fields.h says.
 
 #include "cluster/auth/request_access.h"
+#include "cluster/base/audit.h"
 #include "cluster/mvcc/txn/request_check.h"
 #include "cluster/rpc/api/response_encoding.h"
 #include "cluster/wire/go_messages.h"
@@ -78,6 +79,7 @@ void apply(Member& member, const wire::DecodedRequest& request) {
     }
     (void)auth::checkRequest(member.users, request.caller, request.store, member.store);
     const auto response = member.store.apply(index, 1, request.store);
+    RAFTARIUM_AUDIT(member.store.audit());
     if (!response) return;
     if (const auto* txn = std::get_if<mvcc::TxnResult>(&*response)) answer(*txn);
 }

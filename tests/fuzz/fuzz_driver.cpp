@@ -6,6 +6,7 @@
 //
 //   fuzz_wal_regression [--rounds N] [--seed N] [--write-seeds DIRECTORY] [FILE...]
 
+#include "cluster/base/audit.h"
 #include "cluster/base/rng.h"
 #include "tests/fuzz/fuzz_target.h"
 
@@ -74,6 +75,7 @@ void writeSeeds(const std::string& directory) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    raftarium::base::setAuditsEnabled(true);
     std::uint64_t rounds = 2000, seed = 1;
     std::vector<std::string> corpus = raftarium::fuzz::seeds();
     for (int i = 1; i < argc; ++i) {

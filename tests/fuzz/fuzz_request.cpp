@@ -5,6 +5,7 @@
 // texts for people, conf changes, messages. A request that decodes and passes the checks of the API is applied to a
 // store twice over, which must agree.
 
+#include "cluster/base/audit.h"
 #include "cluster/inspect/request_dump.h"
 #include "cluster/mvcc/store.h"
 #include "cluster/raft/raw_node.h"
@@ -57,11 +58,13 @@ void apply(std::string_view data) {
     const bool valid = one->store.validate(request.store).ok();
     const auto first = one->store.apply(5, 1, request.store);
     const auto second = two->store.apply(5, 1, request.store);
+    RAFTARIUM_AUDIT(one->store.audit());
     if (first.ok() != second.ok()) fuzz::finding("two stores answer differently");
     if (one->store.hashAll() != two->store.hashAll()) fuzz::finding("two stores differ");
     if (!valid) return;
     const std::uint32_t before = one->store.hashAll();
     if (!one->store.open()) fuzz::finding("the store does not open again");
+    RAFTARIUM_AUDIT(one->store.audit());
     if (one->store.hashAll() != before) fuzz::finding("the store differs after it was opened again");
 }
 

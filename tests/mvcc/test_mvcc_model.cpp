@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Random operations, crashes, slow watchers: results, hashes and events are those of the naive model.
+#include "cluster/base/audit.h"
 #include "tests/mvcc/naive_model.h"
 #include "tests/mvcc/store_fixture.h"
 #include "tests/runner/test_class.h"
@@ -161,6 +162,7 @@ private slots:
             if (rng.chance(0.015)) crash(f, log, clients, bounds, rng.chance(0.5));
             reviveCancelled(f, clients);
             if (rng.chance(0.1)) checkHash(f, model, rng, bounds);
+            RAFTARIUM_AUDIT(f.store->audit());
             for (const WatchClient& client : clients) {
                 QVERIFY2(client.problemSoFar().isEmpty(), qPrintable(client.problemSoFar()));
             }

@@ -32,6 +32,23 @@ private slots:
         QCOMPARE(content.lastIndex(), 2U);
         QCOMPARE(content.hardState.commit, 1U);
     }
+
+    // The node takes lastIndex as its durable index, which must not fall behind the snapshot that it has applied.
+    void aSnapshotReplacesEarlierEntriesOfItsBatch() {
+        storage::MemoryFileSystem files;
+        const base::ManualClock clock;
+        QVERIFY(files.createDirectories("/d").ok());
+        raft::Snapshot snapshot;
+        snapshot.metadata.index = 100;
+        snapshot.metadata.term = 2;
+        std::vector<LogWrite> batch(2);
+        batch[0].entries = {{1, 1, raft::EntryType::normal, {}}};
+        batch[1].received = std::make_shared<const raft::Snapshot>(snapshot);
+        const LogDone done =
+            LogJob({&files, storage::Wal::create(files, "/d/wal", {1, 1}, {}).value(), "/d"}, clock).run(batch);
+        QVERIFY(done.status.ok());
+        QCOMPARE(done.lastIndex, 100U);
+    }
 };
 
 RAFTARIUM_TEST_CLASS(TestWalWriter)

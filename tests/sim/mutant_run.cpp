@@ -4,6 +4,7 @@
 // mutant_run MUTANT transcripts DIRECTORY... | scenarios all | core SEEDS [FROM] | cluster SEEDS | lights SEEDS [FROM]:
 // runs one kind of check on a core with the seeded bug of that number (0: none). Exit code 1 and a line "caught by ..."
 // if the check sees it, 0 if not. "lights" are the checks that the app makes, from telemetry alone.
+#include "cluster/base/audit.h"
 #include "cluster/observe/checks/checker.h"
 #include "cluster/raft/mutant.h"
 #include "tests/conformance/drivers.h"
@@ -131,6 +132,7 @@ int main(int argc, char** argv) {
         return 2;
     }
     std::signal(SIGABRT, onAbort);
+    base::setAuditsEnabled(false);  // an audit would abort before the check that is being tested can fail
     raft::activeMutant = static_cast<raft::Mutant>(std::atoi(argv[1]));
     const std::string kind = argv[2];
     if (kind == "transcripts") return transcripts(argv[3]);

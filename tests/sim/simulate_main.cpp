@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // simulate: runs seeds one after another, stops at the first violation, and says how to see it again.
+#include "cluster/base/audit.h"
 #include "tests/sim/simulation.h"
 
 #include <CLI/CLI.hpp>
@@ -84,6 +85,7 @@ int main(int argc, char** argv) {
     CLI11_PARSE(app, argc, argv);
     if (!replayWith.ends_with(' ')) replayWith += ' ';
     std::snprintf(replayText, sizeof replayText, "%s", replayWith.c_str());
+    base::setAuditsEnabled(true);
     std::signal(SIGABRT, onAbort);
     if (single) return runOne(*single, trace);
 

@@ -24,18 +24,6 @@ const char* const kRealBytes =
     "3a 22 6e 31 22 7d 00 00 10 00 00 00 00 00 00 00 08 03 10 ac de fe b3 0e 1a 06 08 01 10 00 18 01"
     "10 00 00 00 00 00 00 00 08 02 10 b4 85 95 de 09 1a 06 08 00 10 02 18 02";
 
-class StringBytes final : public WalBytes {
-public:
-    explicit StringBytes(std::string_view bytes) : m_bytes(bytes) {}
-    std::uint64_t size() const override { return m_bytes.size(); }
-    base::Result<std::string_view> read(std::uint64_t offset, std::size_t bytes) override {
-        return offset > m_bytes.size() ? std::string_view() : m_bytes.substr(offset, bytes);
-    }
-
-private:
-    std::string_view m_bytes;
-};
-
 std::string realBytes() { return QByteArray::fromHex(kRealBytes).toStdString(); }
 
 }  // namespace
@@ -45,7 +33,7 @@ class TestWalFormat : public QObject {
 private slots:
     void decodesAndEncodesRealBytes() {
         const std::string bytes = realBytes();
-        StringBytes source(bytes);
+        WalMemoryBytes source(bytes);
         WalEncoder encoder(0);
         std::uint64_t offset = 0;
         std::uint32_t crc = 0;
@@ -142,7 +130,7 @@ private slots:
         for (const auto& data : {base::Bytes(), base::Bytes(std::string())}) {
             WalEncoder encoder;
             encoder.addEntry({3, 4, raft::EntryType::normal, data});
-            StringBytes source(encoder.buffer());
+            WalMemoryBytes source(encoder.buffer());
             WalFrame frame;
             WalFrameProblem problem;
             QVERIFY(*parseWalFrame(source, 0, 0, true, frame, problem) == WalFrameState::record);
@@ -166,7 +154,7 @@ private slots:
             for (std::uint64_t i = rng.below(4); i-- > 0;)
                 bytes[rng.below(bytes.size())] = static_cast<char>(rng.next());
             bytes.resize(rng.below(bytes.size() + 1));
-            StringBytes source(bytes);
+            WalMemoryBytes source(bytes);
             std::uint64_t offset = 0;
             std::uint32_t crc = 0;
             for (;;) {

@@ -71,6 +71,8 @@ public:
     void requestProgress(StreamId stream);
     std::vector<WatcherView> views() const;
     void addFigures(StoreFigures& figures) const;
+    // Checks that each watcher is in exactly one group, the one that it names. Returns the number of watchers.
+    base::Result<std::size_t> audit() const;
 
     // Called for each change of the present transaction. `history` already contains it; rows from before still exist.
     // Returns the event if a watcher or tracing needs one.

@@ -155,6 +155,17 @@ void IntervalTree::find(const Node* at, std::string_view key, std::vector<Watche
 
 void IntervalTree::find(std::string_view key, std::vector<Watcher*>& out) const { find(m_root.get(), key, out); }
 
+void IntervalTree::appendAll(std::vector<Watcher*>& out) const {
+    std::vector<const Node*> remaining{m_root.get()};
+    while (!remaining.empty()) {
+        const Node* node = remaining.back();
+        remaining.pop_back();
+        if (node == nullptr) continue;
+        out.insert(out.end(), node->watchers.begin(), node->watchers.end());
+        remaining.insert(remaining.end(), {node->left.get(), node->right.get()});
+    }
+}
+
 void WatcherIndex::add(const KeyRange& range, Watcher* watcher) {
     if (isSingleKey(range)) {
         m_byKey[range.key].push_back(watcher);
@@ -181,6 +192,13 @@ void WatcherIndex::find(std::string_view key, std::vector<Watcher*>& out) const 
         }
     }
     if (!m_ranges.empty()) m_ranges.find(key, out);
+}
+
+std::vector<Watcher*> WatcherIndex::all() const {
+    std::vector<Watcher*> out;
+    for (const auto& [key, watchers] : m_byKey) out.insert(out.end(), watchers.begin(), watchers.end());
+    m_ranges.appendAll(out);
+    return out;
 }
 
 }  // namespace raftarium::mvcc

@@ -31,6 +31,7 @@ public:
     bool remove(const KeyRange& range, Watcher* watcher);
     // Appends the watchers of all ranges that contain the key.
     void find(std::string_view key, std::vector<Watcher*>& out) const;
+    void appendAll(std::vector<Watcher*>& out) const;
     bool empty() const { return m_root == nullptr; }
 
 private:
@@ -53,6 +54,7 @@ public:
     void add(const KeyRange& range, Watcher* watcher);
     void remove(const KeyRange& range, Watcher* watcher);
     void find(std::string_view key, std::vector<Watcher*>& out) const;
+    std::vector<Watcher*> all() const;  // in no particular order
     bool empty() const { return m_byKey.empty() && m_ranges.empty(); }
 
 private:

@@ -3,6 +3,7 @@
 
 #include "cluster/node/loop/loop.h"
 
+#include "cluster/base/audit.h"
 #include "cluster/base/coding.h"
 #include "cluster/node/members/membership_rules.h"
 
@@ -155,6 +156,7 @@ base::Nanoseconds Loop::step() {
     }
     if (!m_failed) eachTurn([this](auto&& part) { part.step(m_now); });
     updateViews();
+    if (!m_failed) RAFTARIUM_AUDIT(m_audit.check(m_parts.views->status.load(), m_store));
     if (listening()) m_watchQueues.poll(m_telemetry.loaded());
     emitDeadline();
     publishEvents(m_failed);

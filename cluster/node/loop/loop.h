@@ -25,6 +25,7 @@
 #include "cluster/node/loop/reader_gate.h"
 #include "cluster/node/loop/start_state.h"
 #include "cluster/node/loop/ticker.h"
+#include "cluster/node/loop/turn_audit.h"
 #include "cluster/node/loop/wal_writer.h"
 #include "cluster/node/members/applied_members.h"
 #include "cluster/node/members/reconfiguration.h"
@@ -271,6 +272,7 @@ private:
     ReadIndexBatches m_reads;
     LogWrites m_logWrites;
     wire::RequestDecoder m_decoder;
+    TurnAudit m_audit;
     Holds m_holds;
     InboxBatch m_batch;                    // kept for its capacity
     std::optional<base::Error> m_failure;  // not reported yet

@@ -3,12 +3,16 @@
 
 #include "cluster/node/loop/wal_writer.h"
 
+#include "cluster/base/audit.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 #include "cluster/storage/wal/wal_tail.h"
 
 #include <algorithm>
 
 namespace raftarium::node {
+
+LogJob::LogJob(LogFiles files, const base::Clock& clock)
+    : m_files(std::move(files)), m_clock(clock), m_order(m_files.wal->tailBuffer()->end().lastIndex) {}
 
 base::Status LogJob::save(const SnapshotPtr& snapshot, LogDone& done) {
     if (auto status = storage::saveSnapshotFile(*m_files.fileSystem, m_files.snapshotDirectory, *snapshot); !status)
@@ -42,9 +46,14 @@ LogDone LogJob::run(std::vector<LogWrite>& batch) {
     for (LogWrite& write : batch) {
         done.order = std::max(done.order, write.order);
         if (write.received) {
+            RAFTARIUM_AUDIT(m_order.installSnapshot(write.received->metadata.index));
             if (done.status = save(write.received, done); !done.status) return done;
+            // The snapshot replaces any entries that came before it in this batch.
+            done.lastIndex = write.received->metadata.index;
+            done.lastTerm = write.received->metadata.term;
             done.received.push_back(std::move(write.received));
         }
+        RAFTARIUM_AUDIT(m_order.append(write.entries, write.state));
         if (!write.entries.empty() || !write.state.empty()) m_files.wal->append(write.entries, write.state);
         if (!write.entries.empty()) {
             done.lastIndex = write.entries.back().index;

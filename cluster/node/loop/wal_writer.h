@@ -11,6 +11,7 @@
 #include "cluster/base/result.h"
 #include "cluster/raft/message.h"
 #include "cluster/storage/wal/wal.h"
+#include "cluster/storage/wal/wal_audit.h"
 
 #include <condition_variable>
 #include <functional>
@@ -41,7 +42,7 @@ struct LogDone {
     std::vector<raft::Message> responses;
     storage::WalWritten written;  // its segment and offset are the end of the durable data, if anything was synced
     bool synced = false;
-    raft::Index lastIndex = 0;  // of the last entry written; 0 = none
+    raft::Index lastIndex = 0;  // of the last entry or received snapshot that was written; 0 = none
     raft::Term lastTerm = 0;
     std::uint32_t entries = 0;
     base::Nanoseconds durationNs = 0;
@@ -60,7 +61,7 @@ struct LogFiles {
 // The work itself. On the WAL writer's thread; in the simulator on its only one.
 class LogJob {
 public:
-    LogJob(LogFiles files, const base::Clock& clock) : m_files(std::move(files)), m_clock(clock) {}
+    LogJob(LogFiles files, const base::Clock& clock);
     LogDone run(std::vector<LogWrite>& batch);
     base::Status close() { return m_files.wal->close(); }
 
@@ -71,6 +72,7 @@ private:
 
     LogFiles m_files;
     const base::Clock& m_clock;
+    storage::WalOrderAudit m_order;
 };
 
 class WalWriter {

@@ -3,7 +3,9 @@
 
 #include "cluster/storage/wal/wal.h"
 
+#include "cluster/base/audit.h"
 #include "cluster/storage/files/copy_file.h"
+#include "cluster/storage/wal/wal_audit.h"
 #include "cluster/storage/wal/wal_format.h"
 #include "cluster/storage/wal/wal_hole.h"
 #include "cluster/storage/wal/wal_reader.h"
@@ -79,9 +81,10 @@ private:
     WalOptions m_options;
     std::deque<OpenSegment> m_open;  // in order; writes go to the last one
     WalEncoder m_encoder;
-    std::uint64_t m_offset = 0;  // end of data in the last segment
-    std::uint64_t m_filled = 0;  // end of what was written there, zeros included
-    raft::HardState m_state;     // the last one appended; each segment begins with it
+    std::uint32_t m_writtenCrc = 0;  // of the last record in the files
+    std::uint64_t m_offset = 0;      // end of data in the last segment
+    std::uint64_t m_filled = 0;      // end of what was written there, zeros included
+    raft::HardState m_state;         // the last one appended; each segment begins with it
     raft::Index m_lastIndex = 0;
     std::unique_ptr<base::File> m_next;  // the next segment, made ahead: reserved and locked
     std::string m_nextPath;
@@ -188,6 +191,7 @@ base::Status WalFiles::continueSegment(const WalSegmentEnd& end) {
     if (const auto status = tail().sync(); !status) return status;
     m_offset = m_filled = end.offset;
     m_encoder = WalEncoder(end.crc);
+    m_writtenCrc = end.crc;
     // Frames must be aligned for torn writes to be recognized, so an unpadded segment of etcd 2 isn't continued.
     if (end.records >= 2) return end.offset % 8 == 0 ? base::Status() : cut();
     // A repair may have left less than the head of a segment.
@@ -199,7 +203,9 @@ base::Status WalFiles::continueSegment(const WalSegmentEnd& end) {
 
 base::Status WalFiles::write(bool sync) {
     if (!m_encoder.buffer().empty()) {
+        RAFTARIUM_AUDIT(auditCrcChain(m_encoder.buffer(), m_writtenCrc));
         if (const auto status = tail().writeAt(m_offset, m_encoder.buffer()); !status) return status;
+        m_writtenCrc = m_encoder.crc();
         m_tailBuffer->add({m_open.back().segment.name.sequence, m_offset}, m_encoder.buffer(), m_lastIndex);
         m_offset += m_encoder.buffer().size();
         m_encoder.clearBuffer();

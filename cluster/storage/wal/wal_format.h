@@ -118,6 +118,19 @@ public:
     virtual base::Result<std::string_view> read(std::uint64_t offset, std::size_t bytes) = 0;
 };
 
+// WalMemoryBytes presents bytes that are already in memory. It does not copy them.
+class WalMemoryBytes final : public WalBytes {
+public:
+    explicit WalMemoryBytes(std::string_view bytes) : m_bytes(bytes) {}
+    std::uint64_t size() const override { return m_bytes.size(); }
+    base::Result<std::string_view> read(std::uint64_t offset, std::size_t bytes) override {
+        return offset < m_bytes.size() ? m_bytes.substr(offset, bytes) : std::string_view();
+    }
+
+private:
+    std::string_view m_bytes;
+};
+
 // Parses the frame at `offset`; `crc` is the running value before it.
 base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset, std::uint32_t crc, bool lastSegment,
                                           WalFrame& frame, WalFrameProblem& problem);

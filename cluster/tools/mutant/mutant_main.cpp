@@ -8,6 +8,7 @@
 //   raftarium-node-mutant find-schedule ...           see finder_main.h
 //
 // RAFTARIUM_MUTANT=N selects a seeded bug by its number (cluster/raft/mutant.h), for tests.
+#include "cluster/base/audit.h"
 #include "cluster/base/numbers.h"
 #include "cluster/tools/mutant/finder_main.h"
 #include "cluster/tools/mutant/mutant_of.h"
@@ -70,6 +71,7 @@ bool chooseMutant(std::vector<std::string>& arguments) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    base::setAuditsEnabled(false);  // this program exists to break the invariants
     std::vector<std::string> arguments(argv + 1, argv + argc);
     if (!arguments.empty() && arguments.front() == "find-schedule")
         return tools::findSchedule({arguments.begin() + 1, arguments.end()});
