@@ -100,7 +100,7 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     for (const observe::Caption& caption : *captions) {
         if (caption.atNs < stretch.fromNs || caption.atNs > stretch.toNs) continue;
         if (!caption.title.en.empty()) content.title = caption.title;
-        content.captions.push_back(caption);
+        content.captions.push_back(content.hasValues ? caption : observe::withoutValues(caption));
     }
     for (const auto& [at, text] : (*reader)->marks())
         if (at >= stretch.fromNs && at <= stretch.toNs) content.marks.emplace_back(at, text);

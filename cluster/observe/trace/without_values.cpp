@@ -3,7 +3,7 @@
 
 #include "cluster/observe/trace/without_values.h"
 
-#include "cluster/observe/trace/caption.h"
+#include "cluster/base/byte_text.h"
 #include "cluster/telemetry/operation_codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
@@ -90,6 +90,7 @@ public:
 
     base::Status add(NodeId node, const telemetry::v1::EventBatch& batch) override {
         telemetry::v1::EventBatch stripped = batch;
+        stripped.DiscardUnknownFields();  // a field from a newer node could hold a value
         for (auto& event : *stripped.mutable_events()) strip(event);
         if (stripped.has_full_state()) stripFullState(*stripped.mutable_full_state());
         return m_writer->add(node, stripped);
@@ -112,7 +113,9 @@ public:
         return m_writer->add(stripped);
     }
     base::Status addMark(TimeNs at, const std::string& text) override { return m_writer->addMark(at, text); }
-    base::Status addCaption(const Caption& caption) override { return observe::addCaption(*m_writer, caption); }
+    base::Status addCaption(const Caption& caption) override {
+        return observe::addCaption(*m_writer, withoutValues(caption));
+    }
     base::Status flush() override { return m_writer->flush(); }
 
 private:
@@ -120,6 +123,18 @@ private:
 };
 
 }  // namespace
+
+Caption withoutValues(Caption caption) {
+    for (Target& target : caption.view.targets) {
+        const TargetKind* kind = targetKind(target.kind);
+        if (kind == nullptr) target.facts.clear();
+        if (kind == nullptr || kind->name != "stored") continue;
+        // The fact is "KEY = VALUE", or empty if the node's database lacks the key.
+        for (std::string& fact : target.facts)
+            if (!fact.empty()) fact = base::byteText(target.name) + " = " + std::string(telemetry::kRedactedText);
+    }
+    return caption;
+}
 
 std::unique_ptr<TraceWriter> withoutValues(std::unique_ptr<TraceWriter> writer) {
     return std::make_unique<Stripping>(std::move(writer));

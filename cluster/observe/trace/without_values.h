@@ -4,6 +4,7 @@
 // A recording that may be given away: keys, sizes and revisions stay, values do not.
 #pragma once
 
+#include "cluster/observe/trace/caption.h"
 #include "cluster/observe/trace/trace_file.h"
 
 #include <memory>
@@ -14,6 +15,10 @@ namespace raftarium::observe {
 // requests ("put x = 5" becomes "put x = …"), and of writes that a person made. The compares and branches of a
 // transaction lose their values too, and a summary that cannot be parsed is removed entirely. Reads lose their
 // values, and WAL records keep only their length word and type.
+// tests/observe/test_redacted_fields.cpp lists the fields that stay.
 std::unique_ptr<TraceWriter> withoutValues(std::unique_ptr<TraceWriter> writer);
+
+// Removes the values that a lesson read from a node's files. The sentences that the lesson's author wrote stay.
+Caption withoutValues(Caption caption);
 
 }  // namespace raftarium::observe

@@ -34,7 +34,8 @@ constexpr qreal kHandoutPassShare = 0.15;
 
 page::PageContent handoutContent(Session& session, bool withValues) {
     page::PageContent content;
-    content.captions = session.views()->captions();
+    for (const observe::Caption& caption : session.views()->captions())
+        content.captions.push_back(withValues ? caption : observe::withoutValues(caption));
     const std::string name = session.clusterName().toStdString();
     const bool hasTitle = !content.captions.empty() && !content.captions.back().title.en.empty();
     content.title = hasTitle ? content.captions.back().title : observe::Said{name, name};
