@@ -75,6 +75,31 @@ private slots:
             QVERIFY2(actsOf(step).find("heartbeat") == std::string::npos, actsOf(step).c_str());
     }
 
+    // A teacher talks between two steps. Meanwhile, the nodes commit their backends, which is due within 100 ms.
+    void aSlowPlayFailsAtTheSameStep_data() {
+        QTest::addColumn<QString>("name");
+        for (const Schedule& one : schedule::schedules())
+            if (one.name == "counted-learners" || qEnvironmentVariableIsSet("RAFTARIUM_LONG"))
+                QTest::newRow(one.name.c_str()) << QString::fromStdString(one.name);
+    }
+    void aSlowPlayFailsAtTheSameStep() {
+        QFETCH(QString, name);
+        const Schedule& one = *schedule::builtInSchedule(name.toStdString());
+        const auto slow = laboratory::playOnce(one, {}, {}, [](const laboratory::StepReport&) {
+            QTest::qSleep(300);  // the pause is the test's input, not a wait for a result
+            return true;
+        });
+        QVERIFY(slow.ok());
+        const PlayResult fast = play(one, false);
+        QCOMPARE(slow->steps.size(), fast.steps.size());
+        const auto ruleOf = [](const laboratory::StepReport& step) {
+            return QString("step %1: %2")
+                .arg(step.step + 1)
+                .arg(step.broken ? step.broken->rule.english().c_str() : "");
+        };
+        for (std::size_t i = 0; i < fast.steps.size(); ++i) QCOMPARE(ruleOf(slow->steps[i]), ruleOf(fast.steps[i]));
+    }
+
     void theOldVotersAreMissedAtOneStep() {
         const auto steps = play(*schedule::builtInSchedule("two-majorities"), false).steps;
         QCOMPARE(steps.size(), 6U);

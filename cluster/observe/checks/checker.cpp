@@ -9,6 +9,18 @@
 #include <algorithm>
 
 namespace raftarium::observe {
+namespace {
+
+// A commit is followed by its notices to the followers and by writes to the disk, after a delay that depends on the
+// machine's load. If these could trigger the majority check, a schedule would fail it in a slow play and not in a fast
+// one. The leader's next heartbeat, or any input, triggers the check instead.
+bool mayFollowACommit(const Event& event) {
+    if (const auto* sent = std::get_if<MessageSent>(&event.kind)) return sent->message.kind == MessageKind::append;
+    return std::holds_alternative<MessageDelayed>(event.kind) || std::holds_alternative<BackendSaved>(event.kind) ||
+           std::holds_alternative<WalWritten>(event.kind) || std::holds_alternative<WalSynced>(event.kind);
+}
+
+}  // namespace
 
 // One overload for each kind of event that says something about a property.
 struct Checker::Visitor {
@@ -205,7 +217,8 @@ void Checker::add(const Event& event) {
     if (inState) return;
     const NameOf nameOf = [this](NodeId id) { return this->nameOf(id); };
     m_violation = std::visit(Visitor{*this, member, event, nameOf}, event.kind);
-    if (!m_violation && member.counted) m_violation = m_commits.countMajority(member, event.atNs, nameOf);
+    if (!m_violation && member.counted && !mayFollowACommit(event))
+        m_violation = m_commits.countMajority(member, event.atNs, nameOf);
     if (!m_violation) m_violation = m_calls.look(m_nowNs, nameOf);
 }
 
