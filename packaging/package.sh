@@ -1,21 +1,30 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Builds the packages from a build directory in which the target `programs` is built:
-#   package.sh BUILD OUTPUT [--quick] [archive] [deb] [image]      (default: all three)
+#   package.sh BUILD OUTPUT [--quick] [--require-schemas] [archive] [deb] [image]      (default: all three)
 # --quick compresses less and includes the whole Chinese font. Use it for testing.
+# --require-schemas fails if the programs were built without the optional Kubernetes schemas. Use it for releases.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 build=$(readlink -f "$1") output=$2
 shift 2
-quick='' kinds=()
+quick='' require_schemas='' kinds=()
 for word in "$@"; do
   case $word in
     --quick) quick=$word ;;
+    --require-schemas) require_schemas=yes ;;
     archive | deb | image) kinds+=("$word") ;;
     *) echo "package: unknown package type \"$word\"; choose archive, deb or image" >&2; exit 2 ;;
   esac
 done
 ((${#kinds[@]})) || kinds=(archive deb image)
+# The programs are searched, because the build continues if the schemas can't be downloaded or compiled.
+for program in ${require_schemas:+raftarium raftariumctl}; do
+  grep -qaF k8s.io/api/core/v1/generated.proto "$build/bin/$program" || {
+    echo "package: $program was built without the Kubernetes schemas; delete build/kubernetes-schemas to download them again" >&2
+    exit 1
+  }
+done
 mkdir -p "$output"
 output=$(readlink -f "$output")
 

@@ -2,10 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 # Installs the package into a fresh minimal Debian chroot and tests it as an ordinary user: takes a screenshot of five nodes with a
 # leader and runs a lesson. Then tests an upgrade and removal. Requires root, mmdebstrap and access to apt's repository.
-#   try_deb.sh PACKAGE.deb [SUITE]
+#   try_deb.sh [--archive ARCHIVE] PACKAGE.deb [SUITE]
+# The archive is tried last, when only the system libraries that the package depended on are left.
 set -euo pipefail
-package=$(readlink -f "$1")
 fail() { echo "try_deb: $*" >&2; exit 1; }
+portable=''
+if [[ ${1:-} == --archive ]]; then
+  [[ -f ${2:-} ]] || fail "cannot find the archive ${2:-}; run ./dev package archive"
+  portable=$(readlink -f "$2")
+  shift 2
+fi
+[[ -f ${1:-} ]] || fail "cannot find the package ${1:-}; run ./dev package deb"
+package=$(readlink -f "$1")
 [[ $EUID == 0 ]] || fail "creating a chroot requires root; run this script with sudo"
 command -v mmdebstrap >/dev/null || fail "mmdebstrap is missing; run apt-get install mmdebstrap"
 # shellcheck source=/dev/null
@@ -43,17 +51,13 @@ step "installed on a minimal $suite system"
 
 install -d -o 1000 -g 1000 "$root/home/student"
 install -d -m 700 -o 1000 -g 1000 "$root/home/student/run"
-inside --user raftarium --nodes 5 --at 8 --screenshot /home/student/five.png > "$root/home/student/state.json"
-python3 - "$root/home/student" <<'CHECK'
-import json, pathlib, struct, sys
-home = pathlib.Path(sys.argv[1])
-state = json.loads((home / "state.json").read_text())
-assert state["leader"] and [node["process"] for node in state["nodes"]] == ["running"] * 5, state
-picture = (home / "five.png").read_bytes()
-assert picture.startswith(b"\x89PNG") and len(picture) > 20_000, len(picture)
-width, height = struct.unpack(">II", picture[16:24])
-print(f"try_deb: {state['leader']} is the leader of five nodes; the screenshot is {width} x {height} pixels")
-CHECK
+# first_run PROGRAM
+first_run() {
+  rm -f "$root/home/student/five.png"
+  inside --user "$1" --nodes 5 --at 8 --screenshot /home/student/five.png > "$root/home/student/state.json"
+  "$(dirname "$0")/check_first_run.py" "$root/home/student/state.json" "$root/home/student/five.png"
+}
+first_run raftarium
 step "took a screenshot as an ordinary user"
 inside --user raftariumctl lesson run election > /dev/null
 inside --user raftariumctl schedule play two-leaders > /dev/null
@@ -86,3 +90,10 @@ inside apt-get purge -y -qq -o Dpkg::Use-Pty=0 raftarium >/dev/null
 [[ ! -e $root/opt/raftarium && ! -e $root/usr/bin/raftarium ]] || fail "files remain after the package was purged"
 [[ -d $root/home/student/.local/share/raftarium/clusters ]] || fail "purging the package deleted the user's clusters"
 step "purged the package; the clusters remain"
+
+[[ -n $portable ]] || exit 0
+rm -r "$root/home/student/.local"
+mkdir "$root/home/student/My apps"
+tar -xf "$portable" -C "$root/home/student/My apps" --strip-components=1
+first_run "/home/student/My apps/bin/raftarium"
+step "took a screenshot with the unpacked archive"

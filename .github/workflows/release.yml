@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Builds the archive and the .deb for a version tag, and attaches them with their checksums to the release.
+# Builds and tries the archive and the .deb for a version tag, and publishes them with their checksums as a release.
 name: Release
 
 on:
@@ -12,7 +12,9 @@ permissions:
 jobs:
   packages:
     runs-on: ubuntu-24.04
-    container: debian:12 # the oldest supported system, so the packages run on the others too
+    container:
+      image: debian:12 # the oldest supported system, so the packages run on the others too
+      options: --privileged --init # try_deb.sh creates mount namespaces
     timeout-minutes: 90
     steps:
       - name: Install git and the GitHub CLI
@@ -25,13 +27,14 @@ jobs:
           persist-credentials: false
       - name: Check that the tag matches the version in CMakeLists.txt
         run: grep -F "project(Raftarium VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
-      - run: ./dev package archive deb
-      - name: Attach the packages and their checksums
+      - run: ./dev package archive deb --require-schemas
+      - run: packaging/try_deb.sh --archive build/packages/raftarium-*.tar.xz build/packages/raftarium_*.deb
+      # An immutable release accepts no upload once it is published, so one command does both.
+      - name: Publish the packages and their checksums
         working-directory: build/packages
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
           sha256sum -- *.tar.xz *.deb > SHA256SUMS
-          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --notes "See CHANGELOG.md."
-          gh release upload "$GITHUB_REF_NAME" --clobber ./*.tar.xz ./*.deb SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." ./*.tar.xz ./*.deb SHA256SUMS
