@@ -162,20 +162,21 @@ private:
                                         : revision <= committed  ? ChangeOrigin::walCommitted
                                                                  : ChangeOrigin::walBeyondCommit;
             const std::string_view indexed = index->indexedKey(kv.key);
-            versions.push_back({.value = row->tombstone     ? nullptr
-                                         : kv.value.empty() ? ""
-                                                            : kv.value.data(),
-                                .revision = revision,
-                                .createRevision = kv.createRevision,
-                                .version = static_cast<std::uint32_t>(kv.version),
-                                .valueBytes = static_cast<std::uint32_t>(kv.value.size()),
-                                .valueHash = m_info.usesWal && revision <= fileRevision ? base::crc32c(0, kv.value) : 0,
-                                .keyId = indexed.empty() ? m_builder.keyId(kv.key) : m_builder.keyId(indexed, true),
-                                .leaseId = m_builder.leaseId(kv.lease),
-                                .origin = origin,
-                                .layer = layer,
-                                .deleted = row->tombstone,
-                                .uncertain = origin == ChangeOrigin::walBeyondCommit});
+            versions.push_back(
+                HistoryVersion{.value = row->tombstone     ? nullptr
+                                        : kv.value.empty() ? ""
+                                                           : kv.value.data(),
+                               .revision = revision,
+                               .createRevision = kv.createRevision,
+                               .version = static_cast<std::uint32_t>(kv.version),
+                               .valueBytes = static_cast<std::uint32_t>(kv.value.size()),
+                               .valueHash = m_info.usesWal && revision <= fileRevision ? base::crc32c(0, kv.value) : 0,
+                               .keyId = indexed.empty() ? m_builder.keyId(kv.key) : m_builder.keyId(indexed, true),
+                               .leaseId = m_builder.leaseId(kv.lease),
+                               .origin = origin,
+                               .layer = layer,
+                               .deleted = row->tombstone,
+                               .uncertain = origin == ChangeOrigin::walBeyondCommit});
             return true;
         };
         do {

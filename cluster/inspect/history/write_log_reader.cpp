@@ -147,8 +147,8 @@ base::Status WriteLogReader::add(std::uint32_t entryId, const wire::DecodedReque
     if (firstOp > kMaxOps) return tooManyOperations();
     WriteEntry& entry = m_log.entries.emplace_back();
     base::Status status;
-    if (const auto* put = std::get_if<mvcc::PutOp>(&request.store)) status = addPut(*put, {});
-    if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&request.store)) addDeletion(deletion->range, {});
+    if (const auto* put = std::get_if<mvcc::PutOp>(&request.store)) status = addPut(*put, KeyOp());
+    if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&request.store)) addDeletion(deletion->range, KeyOp());
     if (const auto* txn = std::get_if<mvcc::TxnOp>(&request.store)) status = mvcc::walkTxn(*txn, *this);
     if (const auto* revocation = std::get_if<mvcc::LeaseRevokeOp>(&request.store); revocation && revocation->id != 0) {
         KeyOp& op = m_pending.emplace_back();
