@@ -36,8 +36,8 @@ const FieldNames kHarmless{
     "ActionTaken.error", "ClientRequest.error", "ClientStatus.error", "Lifecycle.text", "ProcessChanged.text",
     "RoleChanged.reason", "StreamEnded.reason", "WatcherMoved.reason",
     // What a teacher or a lesson's author wrote for the audience.
-    "Caption.lesson", "Mark.text", "Said.en", "Said.zh_cn", "Target.kind", "Target.name", "Target.node",
-    "ViewChoice.accent", "ViewChoice.layers", "ViewChoice.node", "ViewChoice.pending_request", "ViewChoice.view",
+    "Caption.lesson", "Mark.text", "Said.en", "Said.zh_cn", "Target.kind", "Target.node", "ViewChoice.accent",
+    "ViewChoice.layers", "ViewChoice.node", "ViewChoice.view",
     // These depend on the kind of action. tests/control/test_redacted_actions.cpp checks each field of each kind.
     "ActionTaken.json", "ActionTaken.line"};
 
@@ -179,14 +179,21 @@ private slots:
         QCOMPARE(bytes.find("5ec2e7"), bytes.npos);
     }
 
-    void aCaptionLosesTheValueThatItReadFromADatabase() {
+    void aCaptionPointsAtNoValue() {
         observe::Caption caption;
-        caption.view.targets = {
-            {"stored", "n1", "a = b", {"a = b = 5ec2e7"}}, {"stored", "n2", "a = b", {""}}, {"auth", "", "", {"on"}}};
+        caption.view.targets = {{"stored", "n1", "a = b", {"a = b = 5ec2e7"}},
+                                {"stored", "n2", "a = b", {""}},
+                                {"auth", "", "", {"on"}},
+                                {"entry", "", "put x = 5ec2e7"},
+                                {"key", "", "x = 5ec2e7"}};
+        caption.view.pendingRequest = "get x --rev=6";
         const auto targets = observe::withoutValues(caption).view.targets;
         QCOMPARE(targets.at(0).facts.at(0), std::string("a = b = …"));
         QCOMPARE(targets.at(1).facts.at(0), std::string());
         QCOMPARE(targets.at(2).facts.at(0), std::string("on"));
+        QCOMPARE(targets.at(3).name, std::string("put x = …"));
+        QCOMPARE(targets.at(4).name, std::string("x"));
+        QCOMPARE(observe::withoutValues(caption).view.pendingRequest, caption.view.pendingRequest);
     }
 };
 

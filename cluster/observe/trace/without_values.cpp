@@ -84,6 +84,20 @@ void strip(telemetry::v1::Event& event) {
         for (auto& entry : *event.mutable_log_appended()->mutable_entries()) stripOperation(entry);
 }
 
+void stripTarget(Target& target) {
+    const std::string hidden = " = " + std::string(telemetry::kRedactedText);
+    if (targetKind(target.kind) == nullptr) {  // a kind from a newer version
+        target = {target.kind, target.node};
+    } else if (target.kind == "stored") {
+        // The fact is "KEY = VALUE", or empty if the node's database lacks the key.
+        for (std::string& fact : target.facts)
+            if (!fact.empty()) fact = base::byteText(target.name) + hidden;
+    } else if (const std::size_t value = target.name.find(" = "); value != std::string::npos) {
+        // "entry put x = …" still matches the redacted entry, and "key x" its key.
+        target.name = target.name.substr(0, value) + (target.kind == "entry" ? hidden : "");
+    }
+}
+
 class Stripping final : public TraceWriter, public CaptionWriter {
 public:
     explicit Stripping(std::unique_ptr<TraceWriter> writer) : m_writer(std::move(writer)) {}
@@ -125,14 +139,9 @@ private:
 }  // namespace
 
 Caption withoutValues(Caption caption) {
-    for (Target& target : caption.view.targets) {
-        const TargetKind* kind = targetKind(target.kind);
-        if (kind == nullptr) target.facts.clear();
-        if (kind == nullptr || kind->name != "stored") continue;
-        // The fact is "KEY = VALUE", or empty if the node's database lacks the key.
-        for (std::string& fact : target.facts)
-            if (!fact.empty()) fact = base::byteText(target.name) + " = " + std::string(telemetry::kRedactedText);
-    }
+    for (Target& target : caption.view.targets) stripTarget(target);
+    std::string& request = caption.view.pendingRequest;
+    if (!request.starts_with("get ") && !request.starts_with("watch ")) request.clear();
     return caption;
 }
 

@@ -18,7 +18,7 @@ namespace raftarium::observe {
 // tests/observe/test_redacted_fields.cpp lists the fields that stay.
 std::unique_ptr<TraceWriter> withoutValues(std::unique_ptr<TraceWriter> writer);
 
-// Removes the values that a lesson read from a node's files. The sentences that the lesson's author wrote stay.
+// Removes the values from what a caption points at. The sentences that the lesson's author wrote stay.
 Caption withoutValues(Caption caption);
 
 }  // namespace raftarium::observe
