@@ -22,7 +22,10 @@ std::string nameProblem(const Settings& settings, const std::string& flagPrefix,
     if (hosts.empty()) return {};
     const AlternativeNames names = alternativeNamesOf(certificate);
     if (std::ranges::any_of(hosts, [&](const std::string& host) { return isFor(names, host); })) return {};
-    return "is not valid for any host allowed by " + flagPrefix + "-allowed-hostname: " + absl::StrJoin(hosts, ", ");
+    std::vector<std::string> own = names.dnsNames;
+    for (const std::string& address : names.addresses) own.push_back(addressText(address));
+    return "is not valid for any host allowed by " + flagPrefix + "-allowed-hostname: " + absl::StrJoin(hosts, ", ") +
+           (own.empty() ? "; it has no subject alternative names" : "; it is valid for " + absl::StrJoin(own, ", "));
 }
 
 int verifyChainAndName(X509_STORE_CTX* store, void* settings) {

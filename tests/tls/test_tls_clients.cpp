@@ -218,6 +218,7 @@ private slots:
         QCOMPARE(with("x", {"*.example.org"}), std::string());
         QCOMPARE(with("x", {"other", "10.0.0.7"}), std::string());
         QVERIFY(contains(with("x", {"n2.example.org"}), "--client-cert-allowed-hostname: n1.example.org"));
+        QVERIFY(contains(with("x", {"n2.example.org", "10.0.0.8"}), "it is valid for n2.example.org, 10.0.0.8"));
         QVERIFY(contains(with("n1.example.org", {}), "is not valid for any host"));  // the CN does not count
     }
 };

@@ -46,7 +46,8 @@ base::Result<node::Membership> fetchMembership(const node::Config& config) {
         for (const std::string& url : urlsOfOthers(config)) {
             auto members = client.members(url, wait, within);
             if (!members) {
-                asked += "\n  " + url + ": " + members.error().text;
+                const std::string& why = members.error().text;
+                asked += "\n  " + (why.starts_with(url) ? why : url + ": " + why);
                 continue;
             }
             answer = std::move(*members);
@@ -60,11 +61,14 @@ base::Result<node::Membership> fetchMembership(const node::Config& config) {
         known = askAll(true, kAnswerWithin);
     }
     if (answer) return std::move(*answer);
+    const char* const advice = asked.find("certificate") != std::string::npos
+                                   ? "check this node's peer certificate, and the CAs and names that both sides allow"
+                                   : "add the peer URL of a running member to --initial-cluster, or use "
+                                     "--initial-cluster-state new to create a new cluster";
     return base::Error{
         base::Errc::unavailable,
         "cannot fetch the members of the existing cluster; tried these peer URLs from --initial-cluster:" + asked +
-            "\nadd the peer URL of a running member to --initial-cluster, or use --initial-cluster-state new to create "
-            "a new cluster",
+            "\n" + advice,
         0};
 }
 
