@@ -6,6 +6,7 @@
 # --require-schemas fails if the programs were built without the optional Kubernetes schemas. Use it for releases.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
+[[ $# -ge 2 && -f $1/CMakeCache.txt ]] || { echo "package: name a build directory and an output folder, or run ./dev package" >&2; exit 2; }
 build=$(readlink -f "$1") output=$2
 shift 2
 quick='' require_schemas='' kinds=()

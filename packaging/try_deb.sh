@@ -7,12 +7,13 @@
 set -euo pipefail
 fail() { echo "try_deb: $*" >&2; exit 1; }
 portable=''
-if [[ ${1:-} == --archive ]]; then
-  [[ -f ${2:-} ]] || fail "cannot find the archive ${2:-}; run ./dev package archive"
+if [[ ${1:-} == --archive ]] && (($# > 1)); then
+  [[ -f $2 ]] || fail "cannot find the archive $2; run ./dev package archive"
   portable=$(readlink -f "$2")
   shift 2
 fi
-[[ -f ${1:-} ]] || fail "cannot find the package ${1:-}; run ./dev package deb"
+[[ $# == [12] && $1 != -* ]] || fail "usage: try_deb.sh [--archive ARCHIVE] PACKAGE.deb [SUITE]"
+[[ -f $1 ]] || fail "cannot find the package $1; run ./dev package deb"
 package=$(readlink -f "$1")
 [[ $EUID == 0 ]] || fail "creating a chroot requires root; run this script with sudo"
 command -v mmdebstrap >/dev/null || fail "mmdebstrap is missing; run apt-get install mmdebstrap"

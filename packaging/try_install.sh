@@ -5,7 +5,7 @@
 #   try_install.sh PREFIX
 set -euo pipefail
 fail() { echo "try_install: $*" >&2; exit 1; }
-(($# == 1)) || fail "usage: try_install.sh PREFIX"
+[[ $# == 1 && $1 != -* ]] || fail "usage: try_install.sh PREFIX"
 here=$(dirname "$(readlink -f "$0")")
 checkout=$(dirname "$here")
 prefix=$(readlink -m "$1")
