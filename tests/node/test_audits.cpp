@@ -95,7 +95,8 @@ private slots:
             node::TurnAudit audit;
             node::NodeStatus changed = valid;
             changed.*field = value;
-            return auditError(audit.check(valid, *f.store)) + auditError(audit.check(changed, *f.store));
+            const base::Status first = audit.check(valid, *f.store);
+            return auditError(first ? audit.check(changed, *f.store) : first);
         };
         using Status = node::NodeStatus;
         QCOMPARE(errorWith(&Status::applied, 7), QString());
