@@ -17,8 +17,16 @@ inline constexpr Nanoseconds kSecond = 1'000'000'000;
 class Clock {
 public:
     virtual ~Clock() = default;
-    virtual Nanoseconds monotonicNow() const = 0;  // CLOCK_MONOTONIC
+    virtual Nanoseconds monotonicNow() const = 0;  // the time that timers follow
     virtual Nanoseconds wallNow() const = 0;       // since 1970-01-01 UTC
+
+    // Only a cluster clock (cluster/clock) differs from real time, which is CLOCK_MONOTONIC.
+    virtual Nanoseconds realNow() const { return monotonicNow(); }
+    // Returns the real time at which monotonicNow() reaches `time`, or INT64_MAX if it will not at the current speed.
+    virtual Nanoseconds realTimeAt(Nanoseconds time) const { return time; }
+    // Returns the timestamp for an event. Timers must not use it, because it advances even while the clock is paused.
+    virtual Nanoseconds stamp() const { return monotonicNow(); }
+    virtual bool isPaused() const { return false; }
 };
 
 // The machine's clocks.

@@ -1,0 +1,1 @@
+raftarium_layer(clock DEPS raftarium_base Threads::Threads)

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ClockOwner is the supervisor's side of a shared clock: it pauses the clock, changes its speed, and advances it while
+// it is paused. It is not thread-safe.
+//
+// A paused clock advances in hops. Each hop goes to the earliest timer of any node, and the next hop waits until the
+// nodes have done everything that follows from it. So no timer is skipped, and a slow machine changes no outcome.
+#pragma once
+
+#include "cluster/clock/cluster_clock.h"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace raftarium::clock {
+
+// The state of the nodes when none of them can do anything until the clock advances.
+struct Settled {
+    Nanoseconds nextDueNs = kNever;
+    std::uint64_t visibleEvents = 0, messageEvents = 0;  // see NodeProgress
+};
+
+class ClockOwner {
+public:
+    // Returns the processes that take part in a hop. It is called often.
+    using RunningPids = std::function<const std::vector<int>&()>;
+
+    static base::Result<ClockOwner> create(const std::string& path);
+    const ClockPtr& clock() const { return m_clock; }
+
+    // Makes this process the supervisor, and runs the clock at normal speed. No node may be running.
+    void takeOver();
+    void set(bool running, double speed);
+    static void releaseSlot(const ClusterClock& clock, int pid);  // the process has exited
+
+    // Returns nothing if a node is still busy after two seconds. The clock must be paused for these two.
+    std::optional<Settled> settle(const RunningPids& pids);
+    void hopTo(Nanoseconds time);
+
+private:
+    struct Scan;
+
+    explicit ClockOwner(ClockPtr clock) : m_clock(std::move(clock)), m_file(m_clock->file()) {}
+    Scan scan(const std::vector<int>& pids) const;
+
+    ClockPtr m_clock;
+    ClockFile* m_file;
+};
+
+}  // namespace raftarium::clock
