@@ -139,11 +139,11 @@ StepError Raft::step(Message message) {
 bool Raft::acceptHigherTerm(const Message& message) {
     const bool isRequest = message.type == MessageType::vote || message.type == MessageType::preVote;
     if (isRequest && message.context.view() != kTransferContext) {
-        const bool inLease = m_config.checkQuorum && m_lead != kNone && m_electionElapsedTicks < m_config.electionTicks;
+        const bool inLease = leaderLeaseTicks() > 0;
         if (m_config.checkQuorum)
-            tested(Rule::leaderLease,
-                   {message.term, message.from, m_lead, static_cast<std::uint64_t>(m_electionElapsedTicks),
-                    static_cast<std::uint64_t>(m_config.electionTicks)});
+            tested(Rule::leaderLease, {message.term, message.from, m_lead,
+                                       static_cast<std::uint64_t>(m_electionElapsedTicks + m_waitedOutTicks),
+                                       static_cast<std::uint64_t>(m_config.electionTicks)});
         if (inLease) {
             // A leader was heard within the minimum election timeout: the vote and the term stay as they are
             // (thesis 4.2.3).
@@ -214,7 +214,7 @@ void Raft::handleVoteRequest(const Message& message) {
         answer.term = message.term;
         send(std::move(answer));
         if (!preVote) {
-            m_electionElapsedTicks = 0;
+            m_electionElapsedTicks = m_waitedOutTicks = 0;
             m_vote = message.from;
             addTrace(trace::ElectionTimerReset{});
         }
@@ -267,15 +267,21 @@ StepError Raft::campaign(RoleCause cause) {
     return step(std::move(hupMessage));
 }
 
+int Raft::leaderLeaseTicks() const {
+    if (!m_config.checkQuorum || m_lead == kNone) return 0;
+    return std::max(m_config.electionTicks - m_electionElapsedTicks - m_waitedOutTicks, 0);
+}
+
 void Raft::tickElection() {
-    if (m_timerHeld) return;
+    if (m_waitsOutLeader) ++m_waitedOutTicks;
+    if (m_timerHeld || m_waitsOutLeader) return;
     ++m_electionElapsedTicks;
     const auto elapsed = static_cast<std::uint64_t>(m_electionElapsedTicks);
     const auto timeout = static_cast<std::uint64_t>(m_electionTimeoutTicks);
     if (m_learner && elapsed == timeout) tested(Rule::learnerWaits, {elapsed, timeout});
     if (!promotable() || elapsed < timeout) return;
     tested(Rule::electionTimeout, {elapsed, timeout, m_term});
-    m_electionElapsedTicks = 0;
+    m_electionElapsedTicks = m_waitedOutTicks = 0;
     campaign(RoleCause::electionTimeout);
 }
 
@@ -283,8 +289,8 @@ void Raft::tickHeartbeat() {
     ++m_heartbeatElapsedTicks;
     ++m_electionElapsedTicks;
     if (m_electionElapsedTicks >= m_config.electionTicks) {
-        m_electionElapsedTicks = 0;
-        if (m_config.checkQuorum && !m_timerHeld) checkQuorum();
+        m_electionElapsedTicks = m_waitedOutTicks = 0;
+        if (m_config.checkQuorum && !m_timerHeld && !m_waitsOutLeader) checkQuorum();
         // A transfer that takes longer than an election timeout has failed (thesis 3.10).
         if (m_role == Role::leader && m_transferee != kNone) abortTransfer();
     }
@@ -328,7 +334,7 @@ void Raft::reset(Term term) {
         m_vote = kNone;
     }
     m_lead = kNone;
-    m_electionElapsedTicks = 0;
+    m_electionElapsedTicks = m_waitedOutTicks = 0;
     m_heartbeatElapsedTicks = 0;
     drawElectionTimeout();
     abortTransfer();
@@ -344,6 +350,8 @@ void Raft::reset(Term term) {
 }
 
 void Raft::becomeFollower(Term term, NodeId lead, RoleCause cause) {
+    // An observer forgets the leader when the term changes, so the same leader in a new term is reported again.
+    if (term != m_term && lead != kNone) m_tracedRole.lead = kNone;
     reset(term);
     m_lead = lead;
     m_role = Role::follower;

@@ -50,6 +50,10 @@ public:
     // For lessons. The timer stands: this member begins no election by itself, and as a leader it does not step down
     // for want of a majority. Whoever asks it to campaign, or for its vote, is answered as ever.
     void holdElectionTimer(bool on) { m_timerHeld = on; }
+    // Holds the timer too, but each tick still counts toward the time for which this member ignores candidates after
+    // it has heard from a leader. That lets a chosen member time out first, and be listened to.
+    void waitOutLeader(bool on) { m_waitsOutLeader = on; }
+    int leaderLeaseTicks() const;  // how much longer this member ignores candidates
     // The timeouts that the voters draw in one term lie at least so far apart, as far as the span has room for that:
     // then one of them asks before the others wake. 0: each is drawn from the whole span, as in the paper.
     void setDrawsApart(int ticks) {
@@ -171,7 +175,8 @@ private:
     int m_electionTimeoutTicks = 0;  // drawn
     int m_apartTicks = 0;
     std::function<std::uint64_t(NodeId)> m_staggerKeyOf;
-    bool m_timerHeld = false;
+    bool m_timerHeld = false, m_waitsOutLeader = false;
+    int m_waitedOutTicks = 0;  // since the election timer was last reset
 
     std::vector<Message> m_messages;
     std::vector<Message> m_messagesAfterAppend;  // sent once everything appended so far is stable

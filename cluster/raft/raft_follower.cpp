@@ -10,7 +10,7 @@
 namespace raftarium::raft {
 
 void Raft::leaderSeen(NodeId lead) {
-    m_electionElapsedTicks = 0;
+    m_electionElapsedTicks = m_waitedOutTicks = 0;
     addTrace(trace::ElectionTimerReset{});
     if (m_lead != lead) {
         tested(Rule::leaderOfTerm, {m_term, lead});

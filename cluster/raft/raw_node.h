@@ -90,7 +90,7 @@ public:
     // Holds until the next change of role draws a new timeout.
     void setRandomizedElectionTimeout(int ticks);
 
-    Raft& core();  // for tests of the core itself
+    Raft& core();  // for controlling its timers, and for tests
 
 private:
     bool needsAppendResponse(const Ready& ready) const;

@@ -272,6 +272,31 @@ private slots:
         group.settle();
         QCOMPARE(lastVote(group.trace(2)), VoteResult::leaderLease);
     }
+    void aMemberCanWaitOutItsLeaderWithoutCampaigning() {
+        Group group(3, [](Config& config) { config.checkQuorum = true; });
+        group.elect(1);
+        group.cut({1});
+        group.node(2).core().waitOutLeader(true);
+        QCOMPARE(group.core(2).leaderLeaseTicks(), 10);
+        for (int i = 0; i < 100; ++i) group.node(2).tick();
+        QCOMPARE(group.core(2).leaderLeaseTicks(), 0);
+        group.node(2).core().waitOutLeader(false);
+        group.node(2).tick();
+        QCOMPARE(group.core(2).role(), Role::follower);
+        group.elect(3);
+        QCOMPARE(group.core(3).role(), Role::leader);
+    }
+    void theSameLeaderInANewTermIsReported() {
+        Group group(3);
+        group.elect(1);
+        group.step(makeMessage(MessageType::heartbeat, 1, 3, 5));
+        group.process(3);
+        Term reported = 0;
+        for (const TraceEvent& event : group.trace(3))
+            if (const auto* role = std::get_if<trace::RoleChanged>(&event); role != nullptr && role->leader == 1)
+                reported = role->term;
+        QCOMPARE(reported, Term{5});
+    }
     // Thesis 6.2: a leader steps down if an election timeout passes without a round of heartbeats to a majority.
     void leaderWithoutQuorumStepsDown() {
         Group group(3, [](Config& config) { config.checkQuorum = true; });
