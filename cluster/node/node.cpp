@@ -23,6 +23,8 @@ namespace {
 
 // SIGTERM must end the process within a second.
 constexpr base::Nanoseconds kHandOverNs = 400 * base::kMillisecond;
+// A transfer cannot finish during a pause, but its first message can leave.
+constexpr base::Nanoseconds kPausedHandOverNs = 100 * base::kMillisecond;
 
 // etcd's request ids: low 16 bits of the member id, 40 bits of the start time in ms, 8 bits that count on.
 std::uint64_t firstRequestId(std::uint64_t nodeId, base::Nanoseconds wallNs) {
@@ -32,16 +34,20 @@ std::uint64_t firstRequestId(std::uint64_t nodeId, base::Nanoseconds wallNs) {
 
 // What the files of a member are opened with. It lives as long as they do.
 struct Measures {
-    base::SystemClock clock;
+    explicit Measures(clock::ClockPtr shared) : clusterClock(std::move(shared)) {}
+
+    const clock::ClockPtr clusterClock;
+    clock::NodeSlot slot;
+    base::SystemClock realClock;
     std::shared_ptr<Figures> figures = std::make_shared<Figures>();
-    std::shared_ptr<DiskGate> disk = std::make_shared<DiskGate>();
-    MeasuredFiles files{storage::posixFileSystem(), clock, *figures, disk.get()};
+    std::shared_ptr<DiskGate> disk = std::make_shared<DiskGate>(clusterClock);
+    MeasuredFiles files{storage::posixFileSystem(), *disk, *figures, disk.get()};
 
     base::Result<std::unique_ptr<storage::LmdbBackend>> openBackend(const std::string& path,
                                                                     storage::LmdbOptions options) const {
         options.openViews = figures->openViews;
-        options.committing = [clock = clock] { return clock.monotonicNow(); };
-        options.committed = [clock = clock, kept = figures](base::Nanoseconds began) {
+        options.committing = [clock = realClock] { return clock.monotonicNow(); };
+        options.committed = [clock = realClock, kept = figures](base::Nanoseconds began) {
             kept->backendCommit.observeNs(clock.monotonicNow() - began);
         };
         return storage::openLmdbBackend(path, options);
@@ -59,14 +65,15 @@ public:
           m_snapshotDirectory(opened.start.snapshotDirectory),
           m_requestId(firstRequestId(opened.start.nodeId, m_clock.wallNow())) {
         opened.start.walTail->setListener([this] { m_inbox.call([](RaftLoop&) {}); });
-        m_walWriter = std::make_unique<ThreadedWalWriter>(std::move(opened.files), m_clock,
+        if (m_measures->slot.isClaimed()) m_measures->disk->setOnWait([this] { m_inbox.call([](RaftLoop&) {}); });
+        m_walWriter = std::make_unique<ThreadedWalWriter>(std::move(opened.files), *m_measures->disk,
                                                           [this](LogDone done) { m_inbox.logDone(std::move(done)); });
         m_backend = std::move(opened.backend);
         m_store = std::move(opened.store);
         m_users = std::move(opened.users);
         LoopParts parts;
         parts.config = m_config;
-        parts.clock = &m_clock;
+        parts.clock = &clock();
         parts.fileSystem = &storage::posixFileSystem();
         parts.figures = m_measures->figures;
         parts.disk = m_measures->disk;
@@ -93,6 +100,10 @@ public:
         m_thread = thread != nullptr ? thread : &m_ownThread.emplace();
         m_running = true;
         m_thread->begin(*this);
+        m_measures->slot.start([this] {
+            m_measures->disk->clockChanged();
+            m_inbox.call([](RaftLoop&) {});
+        });
     }
     void stop() override {
         if (!std::exchange(m_running, false)) return;
@@ -101,7 +112,8 @@ public:
         auto future = ready->get_future();
         if (m_inbox.call(
                 [this, ready](RaftLoop&) { m_loop->prepareStop(kHandOverNs, [ready] { ready->set_value(); }); }))
-            future.wait_for(std::chrono::nanoseconds(2 * kHandOverNs));
+            future.wait_for(std::chrono::nanoseconds(clock().isPaused() ? kPausedHandOverNs : 2 * kHandOverNs));
+        m_measures->slot.stop();
         m_thread->end();
         if (auto status = m_walWriter->stop(); !status)
             m_logger->error("cannot close the WAL: {}", status.error().text);
@@ -113,6 +125,7 @@ public:
         if (!std::exchange(m_running, false)) return;
         m_measures->disk->open();
         m_walWriter->abandon();
+        m_measures->slot.stop();
         m_thread->end();
     }
     void onFatal(std::function<void(base::Error)> callback) override { m_fatal = std::move(callback); }
@@ -144,7 +157,7 @@ public:
         read(*m_store);
     }
     void receive(raft::Message message, const MessageId& id) override {
-        if (message.to == m_nodeId) m_inbox.receive({std::move(message), id});
+        if (message.to == m_nodeId && m_inbox.receive({std::move(message), id})) m_measures->slot.messageQueued();
     }
     bool post(std::function<void(RaftLoop&)> work) override { return m_inbox.call(std::move(work)); }
 
@@ -152,6 +165,8 @@ public:
     Membership membership() const override { return *m_views.membership(); }
     bool isMember(std::uint64_t id) const override { return m_views.membership()->members.contains(id); }
     bool wasRemoved(std::uint64_t id) const override { return m_views.membership()->removed.contains(id); }
+    const clock::ClusterClock& clock() const override { return *m_measures->clusterClock; }
+    clock::NodeSlot& clockSlot() override { return m_measures->slot; }
     TelemetryHub& telemetry() override { return m_hub; }
     Figures& figures() override { return *m_measures->figures; }
     void warn(const std::string& line) override { m_logger->warn("{}", line); }
@@ -203,8 +218,11 @@ private:
 
     // LoopSteps.
     base::Nanoseconds step() override {
+        clock::NodeSlot& slot = m_measures->slot;
+        slot.beginTurn();
         const base::Nanoseconds next = m_loop->step();
         if (m_afterStep) m_afterStep();
+        if (slot.isClaimed()) slot.endTurn(m_loop->progress());
         return next;
     }
     bool hasWork() const override { return !m_inbox.empty(); }
@@ -251,12 +269,17 @@ base::Result<std::unique_ptr<Node>> Node::create(const Config& config, Transport
                                                  const Membership* existing) {
     auto logger = makeLogger(config);
     if (!logger) return logger.error();
-    auto measures = std::make_unique<Measures>();
-    auto opened = openMember(config, measures->files, measures->clock, existing,
+    using clock::ClusterClock;
+    const auto clusterClock =
+        config.clockFile.empty() ? ClusterClock::realTime() : ClusterClock::open(config.clockFile);
+    if (!clusterClock) return clusterClock.error();
+    auto measures = std::make_unique<Measures>(*clusterClock);
+    auto opened = openMember(config, measures->files, measures->realClock, existing,
                              [&](const std::string& path, const storage::LmdbOptions& options) {
                                  return measures->openBackend(path, options);
                              });
     if (!opened) return opened.error();
+    if (auto claimed = measures->slot.claim(**clusterClock, opened->start.nodeId); !claimed) return claimed.error();
     if (!opened->note.empty()) (*logger)->warn("{}", opened->note);
     (*logger)->info("starting member {} ({}) of cluster {} with data directory {}", base::hexId(opened->start.nodeId),
                     config.name, base::hexId(opened->start.clusterId), memberPaths(config).data);

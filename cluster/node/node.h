@@ -7,6 +7,7 @@
 
 #include "cluster/auth/user_store.h"
 #include "cluster/base/result.h"
+#include "cluster/clock/node_slot.h"
 #include "cluster/mvcc/store.h"
 #include "cluster/node/calls.h"
 #include "cluster/node/config/config.h"
@@ -84,6 +85,8 @@ public:
     virtual Membership membership() const = 0;
     virtual bool isMember(std::uint64_t id) const = 0;
     virtual bool wasRemoved(std::uint64_t id) const = 0;
+    virtual const clock::ClusterClock& clock() const = 0;
+    virtual clock::NodeSlot& clockSlot() = 0;
     virtual TelemetryHub& telemetry() = 0;
     virtual Figures& figures() = 0;  // for metrics
     // A line for the process log (--log-outputs).

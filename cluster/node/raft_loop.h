@@ -24,6 +24,9 @@ struct Rest {
     std::uint64_t callsWaiting = 0;  // clients' writes and reads without an answer
     std::uint64_t lastEvent = 0;     // the number of the last telemetry event: all that happened is told up to it
     std::vector<std::uint64_t> connected{};  // members that messages reach now
+    std::uint64_t leader = 0;                // as this member knows it
+    base::Nanoseconds leaderLeaseNs = 0;     // how much longer this member ignores candidates
+    std::vector<MessageInfo> delayed{};      // the oldest messages that wait here for their link's delay
 };
 
 class RaftLoop {
@@ -44,7 +47,8 @@ public:
 
     // The next three are the leader's to answer. Another member answers Errc::unavailable with the leader's id as text
     // (hex; 0 = ask again later), and the caller forwards the call there.
-    // confirmLeadership: without an error, a majority took this member for its leader after the call.
+    // confirmLeadership: without an error, a majority took this member for its leader after the call, or the cluster
+    // is paused and this member believes that it leads.
     virtual void confirmLeadership(ReadDone done) = 0;
     virtual void renewLease(std::int64_t id, RenewDone done) = 0;
     virtual void promoteMember(std::uint64_t id, MembersDone done) = 0;
@@ -84,11 +88,12 @@ public:
     virtual base::Status setPace(const Pace& pace) = 0;  // Errc::invalidArgument, as above
     virtual Pace pace() const = 0;
     virtual std::vector<MessageInfo> heldMessages() const = 0;
-    // A zero id: all held messages. Errc::notFound: no message with that id is held.
+    // A zero id: all held messages. Errc::notFound: no message with that id is held or delayed.
     virtual base::Status resolveHeld(const MessageId& id, HeldAction action) = 0;
     virtual void campaign() = 0;
     // The election timer runs out now, also one that is held: a leader checks its quorum then.
     virtual void runOutTimer() = 0;
+    virtual void waitOutLeader(bool on) = 0;  // see raft/raft.h
     // Proposes that these members vote, and all others learn. Errc::invalidArgument says why it does not.
     virtual base::Status setVoters(const std::vector<std::uint64_t>& voters) = 0;
     virtual Rest rest() = 0;

@@ -67,6 +67,39 @@ private slots:
         f.gate.set({link()}, 0);
         QVERIFY(!f.gate.active());
     }
+    void aDelayCanWaitAtTheReceiver() {
+        GateFixture f{FaultGate(kSelf, 7, true), {}, {}};
+        LinkFaults out = link(), in = link(kPeer, kSelf);
+        out.delayNs = in.delayNs = 100;
+        f.gate.set({out, in}, 0);
+        f.pass(1);
+        QCOMPARE(f.through.size(), 1U);
+        f.gate.filter(message(2, kPeer, kSelf), 0, f.through, f.events);
+        QCOMPARE(f.through.size(), 1U);
+        QCOMPARE(f.gate.nextDueNs(), 100);
+    }
+    void noMessageIsInstantDuringAPause() {
+        GateFixture f;
+        f.gate.setPaused(true);
+        QVERIFY(f.gate.active());
+        f.pass(1, 5);
+        QVERIFY(f.through.empty());
+        QCOMPARE(f.gate.nextDueNs(), 5 + FaultGate::kPausedDelayNs);
+    }
+    void aDelayedMessageIsResolvedOnlyByItsId() {
+        GateFixture f;
+        LinkFaults slow = link();
+        slow.delayNs = 100;
+        f.gate.set({slow}, 0);
+        f.pass(1);
+        f.pass(2);
+        QVERIFY(f.gate.resolve({}, HeldAction::drop, 10, f.through, f.events).ok());
+        QCOMPARE(f.gate.delayed(9).size(), 2U);
+        QVERIFY(f.gate.resolve(message(1).id, HeldAction::drop, 10, f.through, f.events).ok());
+        QCOMPARE(reasonOf(f.events.back()), DropReason::byHand);
+        QVERIFY(f.gate.resolve(message(2).id, HeldAction::deliver, 10, f.through, f.events).ok());
+        QCOMPARE(f.gate.nextDueNs(), 10);
+    }
     void delayKeepsOrder() {
         GateFixture f;
         LinkFaults slow = link();

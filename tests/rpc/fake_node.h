@@ -72,6 +72,8 @@ public:
     std::string snapshotDirectory() const override { return {}; }
     bool isMember(std::uint64_t id) const override { return id == kId || id == 2 || id == 3; }
     bool wasRemoved(std::uint64_t id) const override { return id == 9; }
+    const clock::ClusterClock& clock() const override { return *clock::ClusterClock::realTime(); }
+    clock::NodeSlot& clockSlot() override { return m_clockSlot; }
     node::TelemetryHub& telemetry() override { return m_hub; }
     node::Figures& figures() override { return m_figures; }
     void warn(const std::string& line) override;
@@ -113,6 +115,7 @@ private:
     base::Status resolveHeld(const node::MessageId& id, node::HeldAction action) override;
     void campaign() override {}
     void runOutTimer() override {}
+    void waitOutLeader(bool) override {}
     base::Status setVoters(const std::vector<std::uint64_t>&) override { return {}; }
     node::Rest rest() override { return {}; }
     base::Status setHolds(const node::Holds& holds, std::uint32_t) override { return m_holds = holds, base::Status(); }
@@ -125,6 +128,7 @@ private:
     mvcc::Store m_store;
     auth::UserStore m_users{m_backend, {}};
     mutable std::shared_mutex m_gate;
+    clock::NodeSlot m_clockSlot;
     node::TelemetryHub m_hub;
     node::Figures m_figures;
     std::atomic<std::uint64_t> m_requestId{1000};

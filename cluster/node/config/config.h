@@ -113,6 +113,8 @@ struct Config {
     bool exitWithParent = false;      // PR_SET_PDEATHSIG re-check, set by the controller
     bool takesMembers = true;         // false: of a program that others must not join (tools/node_program.h); no flag
     std::string notesDirectory;       // where the proxies of etcd members listen; empty if there are none
+    std::string clockFile;            // of the supervisor's cluster clock; empty for real time
+    bool delayAtReceiver = false;     // see FaultGate
 
     friend bool operator==(const Config&, const Config&) = default;
 };

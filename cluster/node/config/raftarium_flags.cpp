@@ -50,6 +50,11 @@ base::Status setNotesDirectory(C& config, S& value) {
     return {};
 }
 
+base::Status setClockFile(C& config, S& value) {
+    config.clockFile = value;
+    return {};
+}
+
 base::Status setApiLevel(C& config, S& value) {
     std::string level;
     if (auto status = setOneOf(level, value, {"3.4", "3.5"}); !status) return status;
@@ -81,6 +86,10 @@ std::vector<Flag> raftariumFlags() {
          setInstanceToken},
         {"notes-dir", group, "directory shared with the proxies of the etcd members in a mixed cluster", false,
          setNotesDirectory},
+        {"clock-file", group, "follow the cluster clock in this file, which a supervisor owns (default: real time)",
+         false, setClockFile},
+        {"delay-at-receiver", group, "apply injected link delays to incoming messages instead of outgoing ones", true,
+         [](C& c, S& v) { return setBoolean(c.delayAtReceiver, v); }},
         {"exit-with-parent", group, "exit when the parent process exits", true,
          [](C& c, S& v) { return setBoolean(c.exitWithParent, v); }},
     };

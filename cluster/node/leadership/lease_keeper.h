@@ -43,6 +43,7 @@ public:
 
     // RaftLoop::confirmLeadership and renewLease.
     void confirmLeadership(ReadDone done);
+    bool counting() const { return m_counting; }
     void renew(std::int64_t id, RenewDone done);
 
     // Those who wait for an answer get this error. The last call.

@@ -6,6 +6,7 @@
 #include "cluster/base/audit.h"
 #include "cluster/base/coding.h"
 #include "cluster/node/members/membership_rules.h"
+#include "cluster/raft/raft.h"
 
 #include <algorithm>
 #include <utility>
@@ -77,8 +78,8 @@ Loop::Loop(LoopParts parts, StartState start)
       m_log(*m_parts.logger),
       m_raft(coreConfig(m_parts.config, m_start)),
       m_walReports(m_start.walTail, replayOf(m_start, m_store)),
-      m_telemetry(*m_parts.hub, &m_walReports),
-      m_faults(m_start.nodeId, m_start.incarnation),
+      m_telemetry(*m_parts.hub, &m_walReports, m_parts.clock),
+      m_faults(m_start.nodeId, m_start.incarnation, m_parts.config.delayAtReceiver),
       m_reads(requestTimeoutOf(m_parts.config)),
       m_logWrites(m_start.log->lastIndex()),
       m_ticker(m_raft, paceOf(m_parts.config)),
@@ -125,9 +126,10 @@ Loop::~Loop() = default;
 
 void Loop::start() {
     m_now = m_parts.clock->monotonicNow();
+    m_realNow = m_parts.clock->realNow();
     m_ticker.start(m_now);
     m_commits.start(m_now);
-    m_telemetry.begin(m_now);
+    m_telemetry.begin(m_realNow);
     m_store.setTracing(listening());  // somebody may have subscribed already
     if (!m_start.bootstrap.empty()) m_raft.bootstrap(m_start.bootstrap);
     m_members.setConf(m_raft.confState());
@@ -144,8 +146,10 @@ void Loop::start() {
 
 base::Nanoseconds Loop::step() {
     m_now = m_parts.clock->monotonicNow();
+    m_realNow = m_parts.clock->realNow();
+    m_faults.setPaused(m_parts.clock->isPaused());
     const bool listened = listening();
-    m_telemetry.begin(m_now);
+    m_telemetry.begin(m_realNow);
     if (listening() != listened) m_store.setTracing(listening());
     // Under load rules are told of some steps only: the budget is for messages and requests.
     m_raft.setRuleTracing(listening() && (!m_telemetry.loaded() || ++m_loadedSteps % kRuleSteps == 0));
@@ -165,9 +169,17 @@ base::Nanoseconds Loop::step() {
 }
 
 base::Nanoseconds Loop::nextRunNs() {
-    base::Nanoseconds next = m_telemetry.nextDueNs();
-    eachTurn([&next](auto&& part) { next = std::min(next, part.nextDueNs()); });
-    return next;
+    m_nextDueNs = kNever;
+    eachTurn([this](auto&& part) { m_nextDueNs = std::min(m_nextDueNs, part.nextDueNs()); });
+    return std::min(m_parts.clock->realTimeAt(m_nextDueNs), m_telemetry.nextDueNs());
+}
+
+// Real disk work finishes even during a pause, so the clock must wait for it. An injected delay is a timer instead.
+clock::NodeProgress Loop::progress() const {
+    base::Nanoseconds dueNs = m_nextDueNs;
+    if (!m_logWrites.nothingNeeded()) dueNs = std::min(dueNs, m_parts.disk ? m_parts.disk->waitsUntilNs() : 0);
+    if (m_commits.committing() || !m_parts.inbox->empty()) dueNs = 0;
+    return {dueNs, m_stepEvents.visible(), m_stepEvents.messages()};
 }
 
 void Loop::drain(InboxBatch& batch) {
@@ -235,6 +247,7 @@ void Loop::updateViews() {
     view.deadline = m_deadline;
     view.pace = m_ticker.pace();
     m_parts.views->status.store(view);
+    m_stepEvents.addState(view, m_raft.core().tracker(), m_proposals.pending() + m_reads.readers());
     m_figures->proposalsPending.set(static_cast<std::int64_t>(m_proposals.pending()));
 }
 

@@ -13,6 +13,7 @@
 
 #include "cluster/auth/user_store.h"
 #include "cluster/base/clock.h"
+#include "cluster/clock/node_slot.h"
 #include "cluster/mvcc/store.h"
 #include "cluster/node/config/config.h"
 #include "cluster/node/leadership/cluster_version.h"
@@ -24,6 +25,7 @@
 #include "cluster/node/loop/loop_views.h"
 #include "cluster/node/loop/reader_gate.h"
 #include "cluster/node/loop/start_state.h"
+#include "cluster/node/loop/step_events.h"
 #include "cluster/node/loop/ticker.h"
 #include "cluster/node/loop/turn_audit.h"
 #include "cluster/node/loop/wal_writer.h"
@@ -88,8 +90,9 @@ public:
     ~Loop() override;
 
     void start();
-    // One iteration; the result is when to run next at the latest (monotonic ns). Sooner if the inbox has something.
+    // One iteration; the result is when to run next at the latest (real time). Sooner if the inbox has something.
     base::Nanoseconds step();
+    clock::NodeProgress progress() const;  // as of the last step
     // Hands leadership over if it has it, then calls `done`; bounded by `withinNs`.
     void prepareStop(base::Nanoseconds withinNs, std::function<void()> done);
     void whenCompacted(std::function<void()> work) { m_upkeep.whenCompacted(std::move(work)); }  // see StoreUpkeep
@@ -105,7 +108,7 @@ public:
     void cancelWatch(mvcc::StreamId stream, mvcc::WatchId watch, std::function<void(bool existed)> done) override;
     void retryWatchStream(mvcc::StreamId stream) override;
     void requestWatchProgress(mvcc::StreamId stream) override;
-    void confirmLeadership(ReadDone done) override { m_leases.confirmLeadership(std::move(done)); }
+    void confirmLeadership(ReadDone done) override;
     void renewLease(std::int64_t id, RenewDone done) override { m_leases.renew(id, std::move(done)); }
     void raiseNoSpace() override { m_answers.raiseNoSpace(); }
     void addMember(Member member, MemberAddedDone done) override {
@@ -135,6 +138,7 @@ public:
     base::Status resolveHeld(const MessageId& id, HeldAction action) override;
     void campaign() override { static_cast<void>(m_raft.campaign()); }
     void runOutTimer() override { m_ticker.runOut(); }
+    void waitOutLeader(bool on) override { m_ticker.waitOutLeader(on); }
     base::Status setVoters(const std::vector<std::uint64_t>& voters) override {
         return m_reconfiguration.setVoters(voters);
     }
@@ -276,8 +280,11 @@ private:
     Holds m_holds;
     InboxBatch m_batch;                    // kept for its capacity
     std::optional<base::Error> m_failure;  // not reported yet
+    base::Nanoseconds m_realNow = 0;       // of this step
+    base::Nanoseconds m_nextDueNs = 0;
+    StepEvents m_stepEvents;
     base::Nanoseconds m_nextRefusalLogNs = 0;
-    base::Nanoseconds m_appliedAtNs = 0;  // when the last entry had been applied
+    base::Nanoseconds m_appliedAtNs = 0;  // the real time at which the last entry had been applied
     struct Heartbeat {
         base::Nanoseconds sentNs = 0;
         bool answered = true;

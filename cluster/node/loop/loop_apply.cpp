@@ -25,7 +25,7 @@ void Loop::applyCommitted(raft::Message& message) {
         {
             const ReaderGate::Exclusive gate(*m_parts.gate);
             m_store.holdWatchEvents();
-            m_appliedAtNs = m_parts.clock->monotonicNow();
+            m_appliedAtNs = m_parts.clock->realNow();
             for (std::size_t i = from; i < to && !m_failed; ++i) applyEntry(message.entries[i]);
             m_store.sendWatchEvents();
         }
@@ -108,7 +108,7 @@ void Loop::applyStoreRequest(const raft::Entry& entry, const wire::DecodedReques
     if (listening()) m_store.setKeyTracing(m_telemetry.admitsKeysOf(request.requestId));
     auto response = auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
     // The request began when the one before it had ended: one look at the clock for each.
-    const base::Nanoseconds took = m_parts.clock->monotonicNow() - m_appliedAtNs;
+    const base::Nanoseconds took = m_parts.clock->realNow() - m_appliedAtNs;
     m_appliedAtNs += took;
     m_figures->applied(request.store.index(), response.ok(), took);
     if (took > m_figures->slowApplyNs)
@@ -130,7 +130,7 @@ void Loop::applyUserRequest(const raft::Entry& entry, const wire::DecodedRequest
     // As above: what was answered is not known, but the store has it.
     if (entry.index <= m_store.consistentIndex())
         return answer(request.requestId, entry, mvcc::makeError(mvcc::ApiError::timeout));
-    const base::Status done = m_users.apply(request.users, request.caller, {entry.index, m_now});
+    const base::Status done = m_users.apply(request.users, request.caller, {entry.index, m_realNow});
     m_store.setConsistent(entry.index, entry.term);
     answer(request.requestId, entry,
            done ? base::Result<mvcc::Response>(mvcc::Response{}) : base::Result<mvcc::Response>(done.error()));
@@ -142,7 +142,7 @@ void Loop::answer(std::uint64_t requestId, const raft::Entry& entry, base::Resul
     base::Nanoseconds proposedNs = 0;
     ProposalDone done = m_proposals.take(requestId, proposedNs);
     if (!done) return;
-    if (kind != 0) m_figures->answered(kind, response.ok(), m_appliedAtNs - proposedNs);
+    if (kind != 0) m_figures->answered(kind, response.ok(), m_now - proposedNs + (m_appliedAtNs - m_realNow));
     if (response)
         m_answers.add(requestId, std::move(done), Applied{std::move(*response), entry.index, entry.term}, when);
     else

@@ -5,6 +5,7 @@
 
 #include "cluster/node/control_limits.h"
 #include "cluster/node/loop/loop.h"
+#include "cluster/raft/raft.h"
 #include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
@@ -69,6 +70,12 @@ void Loop::requestWatchProgress(mvcc::StreamId stream) {
         m_store.requestWatchProgress(stream);
     }
     storeChanged();
+}
+
+// No majority can respond during a pause, which is just when people want to look at a lease's remaining time.
+void Loop::confirmLeadership(ReadDone done) {
+    if (m_parts.clock->isPaused() && isLeader() && m_leases.counting()) return done({});
+    m_leases.confirmLeadership(std::move(done));
 }
 
 // What control does to a member's link to itself is done to its timers: held, they stand, and no client's write is
@@ -143,8 +150,14 @@ Rest Loop::rest() {
         if (id != m_start.nodeId && m_transport.connectedSince(id) != 0) connected.push_back(id);
     const bool stored = m_logWrites.nothingNeeded() || telemetry::hangs(diskFaults());
     const bool holdInEffect = !m_holds.backendCommit || !m_commits.committing();
+    constexpr std::size_t kMaxDelayedListed = 1000;
     return {stored && holdInEffect && !m_raft.hasReady() && m_raft.traceSize() == 0 && m_outgoing.idle(),
-            m_proposals.pending() + m_reads.readers(), m_parts.hub->lastSequence(), std::move(connected)};
+            m_proposals.pending() + m_reads.readers(),
+            m_parts.hub->lastSequence(),
+            std::move(connected),
+            m_raft.core().lead(),
+            m_raft.core().leaderLeaseTicks() * pace().tickNs,
+            m_faults.delayed(kMaxDelayedListed)};
 }
 
 }  // namespace raftarium::node

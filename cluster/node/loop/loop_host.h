@@ -32,7 +32,7 @@ class LoopHost {
 public:
     virtual ~LoopHost() = default;
 
-    base::Nanoseconds now() const { return m_now; }  // monotonic, of this step
+    base::Nanoseconds now() const { return m_now; }  // the cluster time of this step
     // As the core last reported it.
     bool isLeader() const { return m_role == raft::Role::leader; }
     std::uint64_t leader() const { return m_leader; }  // 0 = unknown

@@ -174,6 +174,8 @@ void Loop::takeReleased(base::Nanoseconds now) {
     if (!m_faults.active()) return;
     std::vector<GatedMessage> due;
     m_faults.takeDue(now, due, m_gateEvents);
+    for (const GateEvent& event : m_gateEvents)
+        if (const auto* lost = std::get_if<telemetry::MessageDropped>(&event)) m_stepEvents.addLoss(lost->message);
     release(due);
 }
 
@@ -190,6 +192,7 @@ void Loop::release(std::vector<GatedMessage>& messages) {
 
 void Loop::stepReceived(GatedMessage& message) {
     const raft::MessageType type = message.message.type;
+    m_stepEvents.addMessage(message.message);
     if (type == raft::MessageType::prop || type == raft::MessageType::readIndex)
         m_outgoing.clientsWaitAt(message.message.from);
     if (type == raft::MessageType::heartbeatResp) heartbeatAnswered(message.message.from);
@@ -228,6 +231,7 @@ void Loop::failLogLost(std::uint64_t leader, raft::Index counted) {
 void Loop::send(std::vector<raft::Message>& messages) {
     for (raft::Message& message : messages) {
         if (message.to == 0 || message.to == m_start.nodeId) continue;
+        m_stepEvents.addMessage(message);
         if (message.type == raft::MessageType::heartbeat) watchHeartbeat(message.to);
         if (message.type == raft::MessageType::snap) {
             if (!m_snapshots.sendingTo(message.to)) m_snapshots.send(std::move(message), m_outgoing.nextId());

@@ -21,7 +21,7 @@ constexpr std::size_t kTailEntries = 256;
 }  // namespace
 
 void Loop::emit(telemetry::EventKind kind, const telemetry::Cause& cause) {
-    m_telemetry.add(std::move(kind), m_parts.clock->monotonicNow(), cause);
+    m_telemetry.add(std::move(kind), m_parts.clock->stamp(), cause);
 }
 
 // The entries of an append, at its place among the other events.
@@ -32,8 +32,7 @@ void Loop::emitAppended(const raft::trace::LogAppended& event, std::span<const r
     };
     const auto first = std::find_if(entries.begin(), entries.end(), isOfIt);
     const auto left = std::span(first, std::find_if_not(first, entries.end(), isOfIt));
-    if (left.size() == event.last - event.first + 1)
-        return m_telemetry.addEntries(left, m_parts.clock->monotonicNow(), cause);
+    if (left.size() == event.last - event.first + 1) return m_telemetry.addEntries(left, m_parts.clock->stamp(), cause);
     // The others were replaced again within the same step: that there were some is told all the same.
     telemetry::LogAppended told{{}, event.first, event.last, event.lastTerm};
     for (const raft::Entry& entry : left) told.entries.push_back(valueOf(entry));
@@ -132,7 +131,7 @@ void Loop::emitDeadline() {
     if (listening()) emit(now);
 }
 
-void Loop::publishEvents(bool all) { m_telemetry.publish(m_now, all); }
+void Loop::publishEvents(bool all) { m_telemetry.publish(m_realNow, all); }
 
 telemetry::Event Loop::fullState() {
     // Everything published so far is before this picture; what the core has not reported yet is not in it.
@@ -168,7 +167,7 @@ telemetry::Event Loop::fullState() {
     for (const mvcc::LeaseView& view : m_store.leases(m_now)) state.leases.push_back(valueOf(view));
     for (const mvcc::Alarm& alarm : m_store.alarms()) state.alarms.push_back(valueOf(alarm));
     addStorageState(state);
-    return {m_parts.clock->monotonicNow(), m_start.nodeId, m_parts.hub->lastSequence(), std::move(state)};
+    return {m_parts.clock->stamp(), m_start.nodeId, m_parts.hub->lastSequence(), std::move(state)};
 }
 
 void Loop::addStorageState(telemetry::FullState& state) {

@@ -13,7 +13,7 @@ namespace raftarium::node {
 class LoopSteps {
 public:
     virtual ~LoopSteps() = default;
-    // Does what there is to do. Returns when the next step is due at the latest (monotonic ns).
+    // Does what there is to do. Returns when the next step is due at the latest (real time).
     virtual base::Nanoseconds step() = 0;
     // Something waits for the next step.
     virtual bool hasWork() const = 0;

@@ -46,7 +46,13 @@ void Ticker::staggerByName(const Membership& applied, const Membership& atStart)
     });
 }
 
+void Ticker::waitOutLeader(bool on) {
+    m_waitsOutLeader = on;
+    m_raft.core().waitOutLeader(on);
+}
+
 void Ticker::runOut() {
+    waitOutLeader(false);
     m_raft.core().holdElectionTimer(false);
     const std::size_t told = m_raft.traceSize();
     // A leader checks its majority once in an election timeout; the others have drawn up to twice that.

@@ -35,7 +35,8 @@ public:
     void setTimer(bool held, base::Nanoseconds apartNs);
     // IDs depend on ports, so only an order by name makes the same node win in every run of a lesson.
     void staggerByName(const Membership& applied, const Membership& atStart);
-    bool held() const { return m_held; }
+    void waitOutLeader(bool on);  // see raft/raft.h
+    bool held() const { return m_held || m_waitsOutLeader; }
     // The ticks of one election timeout at once, also of a timer that is held.
     void runOut();
 
@@ -45,7 +46,7 @@ public:
 private:
     raft::RawNode& m_raft;
     Pace m_pace;
-    bool m_held = false;
+    bool m_held = false, m_waitsOutLeader = false;
     base::Nanoseconds m_apartNs = 0;
     base::Nanoseconds m_nextTickNs = 0;
 };

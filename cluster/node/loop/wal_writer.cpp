@@ -50,14 +50,12 @@ LogDone LogJob::run(std::vector<LogWrite>& batch) {
             if (done.status = save(write.received, done); !done.status) return done;
             // The snapshot replaces any entries that came before it in this batch.
             done.lastIndex = write.received->metadata.index;
-            done.lastTerm = write.received->metadata.term;
             done.received.push_back(std::move(write.received));
         }
         RAFTARIUM_AUDIT(m_order.append(write.entries, write.state));
         if (!write.entries.empty() || !write.state.empty()) m_files.wal->append(write.entries, write.state);
         if (!write.entries.empty()) {
             done.lastIndex = write.entries.back().index;
-            done.lastTerm = write.entries.back().term;
             done.entries += static_cast<std::uint32_t>(write.entries.size());
         }
         done.synced |= write.sync;

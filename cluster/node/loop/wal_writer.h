@@ -43,7 +43,6 @@ struct LogDone {
     storage::WalWritten written;  // its segment and offset are the end of the durable data, if anything was synced
     bool synced = false;
     raft::Index lastIndex = 0;  // of the last entry or received snapshot that was written; 0 = none
-    raft::Term lastTerm = 0;
     std::uint32_t entries = 0;
     base::Nanoseconds durationNs = 0;
     std::vector<SnapshotPtr> received;

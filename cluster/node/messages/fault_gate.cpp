@@ -43,9 +43,18 @@ void FaultGate::letGo(Kept& kept, base::Nanoseconds now) {
     kept.dueNs = now;
     const auto link = m_links.find({kept.message.message.from, kept.message.message.to});
     if (link == m_links.end() || link->second.faults.delayNs == 0) return;
+    kept.letGo = true;
+    if (isDelayedByReceiver(kept.message)) return;
     kept.dueNs = std::max(now + link->second.faults.delayNs, link->second.lastDueNs);
     link->second.lastDueNs = kept.dueNs;
-    kept.letGo = true;
+}
+
+void FaultGate::passWithoutDelay(GatedMessage message, base::Nanoseconds now, std::vector<GatedMessage>& through,
+                                 std::vector<GateEvent>& events) {
+    if (m_paused && isForMe(message) == m_delayAtReceiver)
+        keep(std::move(message), now + kPausedDelayNs, events);
+    else
+        through.push_back(std::move(message));
 }
 
 void FaultGate::clear(base::Nanoseconds now) {
@@ -72,10 +81,7 @@ void FaultGate::keep(GatedMessage message, base::Nanoseconds dueNs, std::vector<
 void FaultGate::filter(GatedMessage message, base::Nanoseconds now, std::vector<GatedMessage>& through,
                        std::vector<GateEvent>& events) {
     const auto it = m_links.find({message.message.from, message.message.to});
-    if (it == m_links.end()) {
-        through.push_back(std::move(message));
-        return;
-    }
+    if (it == m_links.end()) return passWithoutDelay(std::move(message), now, through, events);
     const LinkFaults& faults = it->second.faults;
     if (faults.cut || (faults.dropShare > 0 && m_rng.chance(faults.dropShare))) {
         drop(message, faults.cut ? DropReason::linkCut : DropReason::loss, events);
@@ -84,7 +90,7 @@ void FaultGate::filter(GatedMessage message, base::Nanoseconds now, std::vector<
     const auto pass = [&](GatedMessage one) {
         if (faults.hold) {
             keep(std::move(one), kHeld, events);
-        } else if (faults.delayNs > 0 || faults.jitterNs > 0) {
+        } else if ((faults.delayNs > 0 || faults.jitterNs > 0) && !isDelayedByReceiver(one)) {
             base::Nanoseconds due = now + faults.delayNs;
             if (faults.jitterNs > 0)
                 due += static_cast<base::Nanoseconds>(m_rng.below(static_cast<std::uint64_t>(faults.jitterNs) + 1));
@@ -93,7 +99,7 @@ void FaultGate::filter(GatedMessage message, base::Nanoseconds now, std::vector<
             it->second.lastDueNs = std::max(it->second.lastDueNs, due);
             keep(std::move(one), due, events);
         } else {
-            through.push_back(std::move(one));
+            passWithoutDelay(std::move(one), now, through, events);
         }
     };
     if (faults.duplicateShare > 0 && mayComeTwice(message.message) && m_rng.chance(faults.duplicateShare))
@@ -141,6 +147,13 @@ std::vector<MessageInfo> FaultGate::held() const {
     return out;
 }
 
+std::vector<MessageInfo> FaultGate::delayed(std::size_t max) const {
+    std::vector<MessageInfo> out;
+    for (auto kept = m_kept.begin(); kept != m_kept.end() && out.size() < max; ++kept)
+        if (kept->dueNs != kHeld) out.push_back(valueOf(kept->message.message, kept->message.id));
+    return out;
+}
+
 bool FaultGate::keeps(const MessageId& id) const {
     return std::any_of(m_kept.rbegin(), m_kept.rend(), [&id](const Kept& kept) { return kept.message.id == id; });
 }
@@ -150,13 +163,15 @@ base::Status FaultGate::resolve(const MessageId& id, HeldAction action, base::Na
     bool found = id == MessageId{};
     std::vector<Kept> copies;
     for (auto it = m_kept.begin(); it != m_kept.end();) {
-        if (it->dueNs != kHeld || (id != MessageId{} && !(it->message.id == id))) {
+        const bool isHeld = it->dueNs == kHeld;
+        if (id == MessageId{} ? !isHeld : !(it->message.id == id)) {
             ++it;
             continue;
         }
         found = true;
-        if (action != HeldAction::drop) letGo(*it, now);
-        if (it->letGo) {
+        if (isHeld && action != HeldAction::drop) letGo(*it, now);
+        if (!isHeld) it->dueNs = now;  // takeDue() still drops it if its link has been cut
+        if (action != HeldAction::drop && (it->letGo || !isHeld)) {
             if (action == HeldAction::duplicate && mayComeTwice(it->message.message)) copies.push_back(*it);
             ++it;
             continue;

@@ -6,6 +6,9 @@
 // member it stands before the transport, for links to this member behind it. Delay without jitter keeps the order of a
 // link; jitter may change it.
 //
+// A delayed message normally waits at its sender, and is lost if the sender dies. With `delayAtReceiver`, it waits at
+// its receiver instead, and survives as it would on a real network. Both ends are then given the delay.
+//
 // A proposal that a follower forwards is never sent twice. All other messages may come again, because the core knows
 // them by their term and index or by an id. A second copy of a proposal would become a second entry of the log: the
 // client's write would take effect again, over what others have been told meanwhile. Members could only drop it if all
@@ -39,7 +42,12 @@ struct GatedMessage {
 
 class FaultGate {
 public:
-    FaultGate(std::uint64_t self, std::uint64_t seed) : m_self(self), m_rng(seed) {}
+    // No message is instant while the cluster is paused. Otherwise, writes would commit on links without a delay.
+    static constexpr base::Nanoseconds kPausedDelayNs = 100 * base::kMicrosecond;
+
+    FaultGate(std::uint64_t self, std::uint64_t seed, bool delayAtReceiver = false)
+        : m_self(self), m_delayAtReceiver(delayAtReceiver), m_rng(seed) {}
+    void setPaused(bool paused) { m_paused = paused; }
 
     // Errc::invalidArgument: a number is out of range, or a link does not touch this member (control_limits.h).
     base::Status validate(const std::vector<LinkFaults>& links) const;
@@ -49,7 +57,7 @@ public:
     std::vector<LinkFaults> links() const;
 
     // True while a message may be affected or kept. Otherwise callers skip the gate.
-    bool active() const { return !m_links.empty() || !m_kept.empty(); }
+    bool active() const { return m_paused || !m_links.empty() || !m_kept.empty(); }
 
     // Moves `message` to `through` (none, one or two copies), or keeps or drops it; adds what it did to `events`.
     void filter(GatedMessage message, base::Nanoseconds now, std::vector<GatedMessage>& through,
@@ -59,9 +67,11 @@ public:
     base::Nanoseconds nextDueNs() const;  // max() if none
 
     std::vector<MessageInfo> held() const;
-    bool keeps(const MessageId& id) const;  // a copy of this message is delayed or held
+    std::vector<MessageInfo> delayed(std::size_t max) const;  // the oldest ones
+    bool keeps(const MessageId& id) const;                    // a copy of this message is delayed or held
     // A zero id means all held messages. Errc::notFound if there is no such message. HeldAction::duplicate lets a
     // proposal go once. On a link with a delay what is let go takes that time, and is not in `through` yet.
+    // A delayed message can only be named by its id. It is dropped, or becomes due at once.
     base::Status resolve(const MessageId& id, HeldAction action, base::Nanoseconds now,
                          std::vector<GatedMessage>& through, std::vector<GateEvent>& events);
 
@@ -82,8 +92,13 @@ private:
     void drop(const GatedMessage& message, DropReason reason, std::vector<GateEvent>& events) const;
     void keep(GatedMessage message, base::Nanoseconds dueNs, std::vector<GateEvent>& events);
     void letGo(Kept& kept, base::Nanoseconds now);
+    bool isDelayedByReceiver(const GatedMessage& message) const { return m_delayAtReceiver && !isForMe(message); }
+    void passWithoutDelay(GatedMessage message, base::Nanoseconds now, std::vector<GatedMessage>& through,
+                          std::vector<GateEvent>& events);
 
     std::uint64_t m_self;
+    bool m_delayAtReceiver;
+    bool m_paused = false;
     base::Rng m_rng;
     std::map<Link, LinkState> m_links;
     std::vector<Kept> m_kept;

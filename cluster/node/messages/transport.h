@@ -37,7 +37,7 @@ public:
     }
     virtual void setPeer(std::uint64_t id, const std::vector<std::string>& peerUrls) = 0;  // add or change; raft loop
     virtual void removePeer(std::uint64_t id) = 0;                                         // raft loop
-    // Connected without a break since then (monotonic ns); 0 = not connected. For etcd's membership checks. Raft loop.
+    // Connected without a break since then (cluster time); 0 = not connected. For etcd's membership checks. Raft loop.
     virtual std::int64_t connectedSince(std::uint64_t id) const = 0;
     // Raft loop. The default is for members that share a process.
     virtual MemberProgram programOf(std::uint64_t id) const {

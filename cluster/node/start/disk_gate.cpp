@@ -15,6 +15,7 @@ void DiskGate::set(const DiskFaults& faults) {
     {
         const std::lock_guard lock(m_mutex);
         m_faults = faults;
+        m_waitsUntilNs = 0;  // until the sync has seen the new faults
     }
     m_changed.notify_all();
 }
@@ -32,20 +33,34 @@ void DiskGate::open() {
     m_changed.notify_all();
 }
 
+void DiskGate::clockChanged() {
+    const std::lock_guard lock(m_mutex);
+    m_changed.notify_all();
+}
+
 base::Status DiskGate::beforeSync(const std::string& path) {
     std::unique_lock lock(m_mutex);
-    const auto began = std::chrono::steady_clock::now();
+    if (m_faults.none()) return {};
+    const base::Nanoseconds beganNs = m_clock->monotonicNow(), realBeganNs = m_clock->realNow();
+    base::Status status = wait(lock, beganNs, path);
+    m_waitsUntilNs = 0;
+    m_excessNs += (m_clock->realNow() - realBeganNs) - (m_clock->monotonicNow() - beganNs);
+    return status;
+}
+
+base::Status DiskGate::wait(std::unique_lock<std::mutex>& lock, base::Nanoseconds beganNs, const std::string& path) {
     while (!m_open) {
         if (m_faults.failNext)
             return base::Error{base::Errc::ioError,
                                "cannot sync " + path + ": " + std::generic_category().message(EIO)};
-        if (telemetry::hangs(m_faults)) {
+        const base::Nanoseconds untilNs = telemetry::hangs(m_faults) ? clock::kNever : beganNs + m_faults.syncDelayNs;
+        if (m_clock->monotonicNow() >= untilNs) return {};
+        if (m_waitsUntilNs.exchange(untilNs) != untilNs && m_onWait) m_onWait();
+        const base::Nanoseconds realNs = m_clock->realTimeAt(untilNs);
+        if (realNs == clock::kNever)
             m_changed.wait(lock);
-            continue;
-        }
-        const auto until = began + std::chrono::nanoseconds(m_faults.syncDelayNs);
-        if (std::chrono::steady_clock::now() >= until) return {};
-        m_changed.wait_until(lock, until);
+        else
+            m_changed.wait_for(lock, std::chrono::nanoseconds(realNs - m_clock->realNow()));
     }
     return {};
 }

@@ -32,8 +32,8 @@ bool isFlowing(const telemetry::EventKind& kind) {
 
 }  // namespace
 
-TelemetryPublisher::TelemetryPublisher(TelemetryHub& hub, WalReports* wal)
-    : m_hub(hub), m_wal(wal), m_budget(hub.budget(), kCalmEventsPerSecond) {}
+TelemetryPublisher::TelemetryPublisher(TelemetryHub& hub, WalReports* wal, const base::Clock* clock)
+    : m_hub(hub), m_wal(wal), m_clock(clock), m_budget(hub.budget(), kCalmEventsPerSecond) {}
 
 void TelemetryPublisher::begin(base::Nanoseconds now) {
     m_now = now;
@@ -72,10 +72,13 @@ void TelemetryPublisher::add(telemetry::EventKind kind, base::Nanoseconds now, c
     push(std::move(kind), now, cause);
 }
 
+std::optional<telemetry::WalWritten> TelemetryPublisher::takeWalWrites() {
+    if (!m_listening || m_wal == nullptr) return std::nullopt;
+    return m_wal->takeWritten(loaded() ? kWalRecordsPerJoinedEvent : telemetry::kMaxWalRecords);
+}
+
 void TelemetryPublisher::pushWalWrites(base::Nanoseconds now) {
-    if (!m_listening || m_wal == nullptr) return;
-    if (auto written = m_wal->takeWritten(loaded() ? kWalRecordsPerJoinedEvent : telemetry::kMaxWalRecords))
-        push(std::move(*written), now);
+    if (auto written = takeWalWrites()) push(std::move(*written), now);
 }
 
 void TelemetryPublisher::addEntries(std::span<const raft::Entry> entries, base::Nanoseconds now,
@@ -160,9 +163,10 @@ void TelemetryPublisher::closeGroup() {
 void TelemetryPublisher::publish(base::Nanoseconds now, bool all) {
     if (loaded() && !all && now < m_dueNs) return;
     closeGroup();
-    pushWalWrites(now);
+    const auto stamp = [&] { return m_clock != nullptr ? m_clock->stamp() : now; };
+    if (auto written = takeWalWrites()) push(std::move(*written), stamp());
     if (m_events.empty() && m_leftOut == 0) return;
-    if (m_leftOut > 0) m_events.push_back({now, 0, 0, telemetry::Lost{std::exchange(m_leftOut, 0), true}});
+    if (m_leftOut > 0) m_events.push_back({stamp(), 0, 0, telemetry::Lost{std::exchange(m_leftOut, 0), true}});
     m_hub.publish(m_events);
     m_dueNs = now + kGroupNs;
 }

@@ -26,9 +26,10 @@ class TelemetryPublisher {
 public:
     // The publisher takes WalWritten events from `wal`, if it is given, and puts them before the WalSynced that covers
     // them.
-    explicit TelemetryPublisher(TelemetryHub& hub, WalReports* wal = nullptr);
+    // `clock` stamps the events that the publisher creates itself. Without it, they get the time of publish().
+    explicit TelemetryPublisher(TelemetryHub& hub, WalReports* wal = nullptr, const base::Clock* clock = nullptr);
 
-    // Once a step, before the first event.
+    // Once a step, before the first event. The budget and the batches follow real time, here and in publish().
     void begin(base::Nanoseconds now);
     bool listening() const { return m_listening; }
     // More happens than is reported.
@@ -63,6 +64,7 @@ private:
     };
     bool join(const telemetry::EventKind& kind, base::Nanoseconds now);
     void closeGroup();
+    std::optional<telemetry::WalWritten> takeWalWrites();
     void pushWalWrites(base::Nanoseconds now);
     template <typename T>
     void put(std::optional<Joined<T>>& joined);
@@ -71,6 +73,7 @@ private:
 
     TelemetryHub& m_hub;
     WalReports* m_wal;
+    const base::Clock* m_clock;
     TelemetryBudget m_budget;
     bool m_listening = false;
     base::Nanoseconds m_now = 0;

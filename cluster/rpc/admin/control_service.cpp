@@ -33,6 +33,7 @@ void ControlService::registerMethods(MethodTable& table) {
     add("SetPace", &ControlService::setPace);
     add("ResolveHeld", &ControlService::resolveHeld);
     add("Campaign", &ControlService::campaign);
+    add("WaitOutLeader", &ControlService::waitOutLeader);
     add("TransferLeadership", &ControlService::transferLeadership);
     add("SetVoters", &ControlService::setVoters);
     add("GetState", &ControlService::getState);
@@ -115,6 +116,15 @@ void ControlService::campaign(UnaryCall& call) {
     });
 }
 
+void ControlService::waitOutLeader(UnaryCall& call) {
+    controlpb::WaitOutLeaderRequest request;
+    if (!call.parse(request)) return;
+    change(call, [on = request.on()](node::RaftLoop& raft) {
+        raft.waitOutLeader(on);
+        return base::Status();
+    });
+}
+
 void ControlService::setVoters(UnaryCall& call) {
     controlpb::SetVotersRequest request;
     if (!call.parse(request)) return;
@@ -148,6 +158,9 @@ void ControlService::change(UnaryCall& call, std::function<base::Status(node::Ra
         state.set_calls_waiting(rest.callsWaiting);
         state.set_last_event(rest.lastEvent);
         for (const std::uint64_t member : rest.connected) state.add_connected(member);
+        for (const node::MessageInfo& delayed : rest.delayed) telemetry::toProto(delayed, *state.add_delayed());
+        state.set_leader(rest.leader);
+        state.set_leader_lease_ns(rest.leaderLeaseNs);
         call.reply(state);
     });
     if (!posted) call.fail(mvcc::makeError(mvcc::ApiError::stopped));

@@ -158,11 +158,16 @@ void ApiContext::rejectWrite(UnaryCall& call, wire::RequestField field, const ba
         failed.phase = telemetry::RequestPhase::failed;
         failed.error = error.text;
         std::vector<telemetry::Event> events;
-        events.push_back({now, 0, 0, std::move(received)});
-        events.push_back({now, 0, 0, std::move(failed)});
+        events.push_back({m_node.clock().stamp(), 0, 0, std::move(received)});
+        events.push_back({m_node.clock().stamp(), 0, 0, std::move(failed)});
         m_node.telemetry().publish(events);
     }
     call.fail(error);
+}
+
+void ApiContext::awaitMetadata(const CallInfo& info, node::ReadDone done) const {
+    if (info.background && m_node.clock().isPaused()) return done({});
+    m_node.linearizableRead(std::move(done));
 }
 
 void ApiContext::run(UnaryCall& call) const {

@@ -47,6 +47,9 @@ public:
     // gate has left open.
     CallStatus admitRead(const CallInfo& info, bool serializable) const;
 
+    // Waits until the members, users and roles are current. During a pause, the app's panels get them as they are.
+    void awaitMetadata(const CallInfo& info, node::ReadDone done) const;
+
     // The runner of the method table: may this caller use the method? A call whose caller is not known here yet waits.
     void run(UnaryCall& call) const;
 

@@ -192,7 +192,7 @@ void AuthService::answerFromStore(UnaryCall& call,
                                   base::Status (AuthService::*fill)(const UnaryCall&, Response&) const) {
     Request request;
     if (!call.parse(request)) return;
-    m_context.node().linearizableRead([this, &call, fill](const base::Status& status) {
+    m_context.awaitMetadata(call.info(), [this, &call, fill](const base::Status& status) {
         if (!status) return call.fail(status.error());
         Response response;
         base::Status filled;

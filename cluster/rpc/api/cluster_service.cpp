@@ -75,7 +75,7 @@ void ClusterService::list(UnaryCall& call) {
         ready.reply(response);
     };
     if (!request.linearizable()) return answer(call);
-    m_context.node().linearizableRead([&call, answer](const base::Status& status) {
+    m_context.awaitMetadata(call.info(), [&call, answer](const base::Status& status) {
         if (!status) return call.fail(status.error());
         call.resume(answer);
     });

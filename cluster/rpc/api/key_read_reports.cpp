@@ -53,7 +53,7 @@ void KeyReadReports::publish(const mvcc::RangeOp& op, const base::Result<mvcc::R
         read.valueSize = static_cast<std::uint32_t>(row->valueSize);
     });
     std::vector<telemetry::Event> events;
-    events.push_back({monotonicNow(), 0, 0, std::move(read)});
+    events.push_back({m_node.clock().stamp(), 0, 0, std::move(read)});
     m_hub.publish(events);
 }
 

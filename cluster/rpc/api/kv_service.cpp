@@ -118,7 +118,9 @@ void KvService::whenReadable(UnaryCall& call, bool serializable, void (KvService
         void (KvService::*next)(UnaryCall&);
     };
     const Waiting waiting{this, &call, next};
+    if (!call.info().background) m_context.node().clockSlot().addWaitingReads(1);
     m_context.node().linearizableRead([waiting](const base::Status& status) {
+        if (!waiting.call->info().background) waiting.service->m_context.node().clockSlot().addWaitingReads(-1);
         if (!status) {
             waiting.call->fail(status.error());
             return;
@@ -133,7 +135,7 @@ void KvService::range(UnaryCall& call) {
     if (CallStatus refused = m_context.admitRead(call.info(), op.serializable); !refused.ok())
         return call.fail(std::move(refused));
     if (const base::Status valid = mvcc::check(op); !valid) return call.fail(valid.error());
-    call.askedNs = !op.serializable && m_reports.wanted() ? monotonicNow() : 0;
+    call.askedNs = !op.serializable && m_reports.wanted() ? m_context.node().clock().stamp() : 0;
     whenReadable(call, op.serializable, &KvService::readRange);
 }
 
@@ -170,7 +172,7 @@ void KvService::readRange(UnaryCall& call) {
     if (!*result) return call.fail(result->error());
     if (call.askedNs != 0 && op.range.end.empty() && op.revision <= 0 && !op.countOnly && !readsAll(op)) {
         m_reports.served({call.askedNs, base::Bytes::copyOf(op.range.key), sink.modRevision(), (*result)->revision},
-                         monotonicNow());
+                         m_context.node().clock());
     }
     replyRange(call, writer, **result);
 }

@@ -42,9 +42,9 @@ struct LeaderCalls::Pending final : Task {
     std::string request;
     Caller caller;
     ForwardDone done;
-    base::Nanoseconds deadline = 0;  // the caller's or the request timeout, whichever is earlier
-    bool givenUp = false;            // a leader was asked and did not answer; it may have done the request
-    bool forLeader = false;          // waits until a leader is known
+    base::Nanoseconds timeoutNs = 0;  // the cluster time at which the request times out
+    bool givenUp = false;             // a leader was asked and did not answer; it may have done the request
+    bool forLeader = false;           // waits until a leader is known
     EdgeTimer timer;
     // The outcome of the last attempt.
     bool here = false;
@@ -62,10 +62,16 @@ void LeaderCalls::call(const char* method, std::string request, Caller caller, F
     pending->request = std::move(request);
     pending->caller = std::move(caller);
     pending->done = std::move(done);
-    pending->deadline = monotonicNow() + 5 * base::kSecond + 2 * m_context.config().electionMs * base::kMillisecond;
-    if (pending->caller.deadline != 0) pending->deadline = std::min(pending->deadline, pending->caller.deadline);
+    pending->timeoutNs = m_context.node().clock().monotonicNow() + 5 * base::kSecond +
+                         2 * m_context.config().electionMs * base::kMillisecond;
     m_live.fetch_add(1, std::memory_order_relaxed);
     attempt(*pending.release());
+}
+
+// The result is in real time, like the caller's own deadline, so it changes with the speed of the clock.
+base::Nanoseconds LeaderCalls::deadlineOf(const Pending& pending) const {
+    const base::Nanoseconds timeout = m_context.node().clock().realTimeAt(pending.timeoutNs);
+    return pending.caller.deadline == 0 ? timeout : std::min(timeout, pending.caller.deadline);
 }
 
 void LeaderCalls::stop() {
@@ -97,13 +103,14 @@ void LeaderCalls::attempted(Pending& pending) {
     if (!pending.here && !leader) pending.givenUp = true;  // with the id of a leader it was an answer
     if (m_stopping) return finish(pending, toStatus(mvcc::ApiError::stopped));
     if (pending.caller.hasLeft()) return finish(pending, {StatusCode::cancelled, "context canceled"});
-    if (monotonicNow() >= pending.deadline) {
-        const bool callersOwn = pending.deadline == pending.caller.deadline;
+    const base::Nanoseconds deadline = deadlineOf(pending);
+    if (monotonicNow() >= deadline) {
+        const bool callersOwn = deadline == pending.caller.deadline;
         return finish(pending, callersOwn ? CallStatus{StatusCode::deadlineExceeded, "context deadline exceeded"}
                                           : toStatus(mvcc::ApiError::timeout));
     }
     if (!pending.here || !leader || *leader == 0 || *leader == m_context.memberId()) return wait(pending);
-    const Caller caller{pending.deadline, pending.caller.hasLeft, pending.caller.token};
+    const Caller caller{deadline, pending.caller.hasLeft, pending.caller.token};
     m_forwarder.forward(*leader, pending.method, pending.request, caller,
                         [this, &pending](CallStatus forwarded, std::string answer) {
                             pending.here = false;
@@ -120,7 +127,7 @@ void LeaderCalls::wait(Pending& pending) {
     pending.forLeader = m_context.node().status().leader == 0;
     // The flag is set on the raft loop, so that no change of the leader passes unseen between the look and the wait.
     if (pending.forLeader) m_context.node().post([this](node::RaftLoop&) { m_informOfLeader = true; });
-    const base::Nanoseconds left = std::max<base::Nanoseconds>(pending.deadline - monotonicNow(), 0);
+    const base::Nanoseconds left = std::max<base::Nanoseconds>(deadlineOf(pending) - monotonicNow(), 0);
     pending.timer.start(std::min(left, pending.forLeader ? kLookAfterCaller : kRetryAfter), [this, &pending] {
         m_waiting.erase(&pending);
         attempt(pending);
@@ -155,7 +162,7 @@ etcdserverpb::LeaseTimeToLiveResponse LeaderCalls::timeToLive(const pb::LeaseTim
     response.set_id(ask.id());
     response.set_ttl(-1);
     m_context.node().read([&](const mvcc::Store& store) {
-        const auto lease = store.lease(ask.id(), monotonicNow(), ask.keys());
+        const auto lease = store.lease(ask.id(), m_context.node().clock().monotonicNow(), ask.keys());
         if (!lease) return;
         response.set_ttl(lease->remainingTtlSeconds);
         response.set_grantedttl(lease->grantedTtlSeconds);

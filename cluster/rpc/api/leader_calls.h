@@ -69,6 +69,7 @@ public:
 
 private:
     struct Pending;
+    base::Nanoseconds deadlineOf(const Pending& pending) const;
     void attempt(Pending& pending);
     void attempted(Pending& pending);
     void wait(Pending& pending);

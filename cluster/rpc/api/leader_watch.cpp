@@ -3,6 +3,8 @@
 
 #include "cluster/rpc/api/leader_watch.h"
 
+#include <algorithm>
+
 namespace raftarium::rpc {
 namespace {
 
@@ -12,7 +14,19 @@ constexpr int kLooksWithoutLeader = 3;
 
 void LeaderWatch::start() {
     const node::Pace pace = m_context.node().status().pace;
-    m_timer.start(pace.tickNs * pace.electionTicks, [this] { look(); });
+    m_nextLookNs = m_context.node().clock().monotonicNow() + pace.tickNs * pace.electionTicks;
+    awaitLook();
+}
+
+// The timer runs on real time, and the clock may be paused or change its speed meanwhile.
+void LeaderWatch::awaitLook() {
+    constexpr base::Nanoseconds kMaxWaitNs = 500 * base::kMillisecond;
+    const base::Clock& clock = m_context.node().clock();
+    const base::Nanoseconds waitNs = clock.realTimeAt(m_nextLookNs) - clock.realNow();
+    m_timer.start(std::clamp<base::Nanoseconds>(waitNs, 0, kMaxWaitNs), [this, &clock] {
+        if (clock.monotonicNow() < m_nextLookNs) return awaitLook();
+        look();
+    });
 }
 
 void LeaderWatch::look() {

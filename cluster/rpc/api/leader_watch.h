@@ -23,12 +23,14 @@ public:
     void stop() { m_timer.stop(); }
 
 private:
+    void awaitLook();
     void look();
 
     const ApiContext& m_context;
     EachStream m_eachStream;
     EdgeTimer m_timer;
-    int m_leaderless = 0;  // checks in a row without a leader
+    base::Nanoseconds m_nextLookNs = 0;  // cluster time
+    int m_leaderless = 0;                // checks in a row without a leader
 };
 
 }  // namespace raftarium::rpc

@@ -154,7 +154,7 @@ void LeaseService::list(UnaryCall& call) {
     pb::LeaseLeasesResponse response;
     base::Status allowed;
     m_context.node().read([&](const mvcc::Store& store) {
-        for (const mvcc::LeaseView& lease : store.leases(monotonicNow())) {
+        for (const mvcc::LeaseView& lease : store.leases(m_context.node().clock().monotonicNow())) {
             response.add_leases()->set_id(lease.id);
             if (allowed) allowed = m_context.callers().checkLease(call.info(), auth::Access::read, lease.id, store);
         }

@@ -8,7 +8,8 @@
 
 namespace raftarium::rpc {
 
-void ReadReports::served(telemetry::ReadServed read, base::Nanoseconds now) {
+void ReadReports::served(telemetry::ReadServed read, const base::Clock& clock) {
+    const base::Nanoseconds now = clock.realNow();
     std::vector<telemetry::Event> events;
     if (now - m_secondNs >= base::kSecond) {
         m_secondNs = now;
@@ -18,8 +19,8 @@ void ReadReports::served(telemetry::ReadServed read, base::Nanoseconds now) {
     const bool tells = ++m_told <= kPerSecond;
     if (!tells) ++m_leftOut;
     if (m_leftOut > 0 && (tells || m_told == kPerSecond + 1))
-        events.push_back({now, 0, 0, telemetry::Lost{std::exchange(m_leftOut, 0), true}});
-    if (tells) events.push_back({now, 0, 0, std::move(read)});
+        events.push_back({clock.stamp(), 0, 0, telemetry::Lost{std::exchange(m_leftOut, 0), true}});
+    if (tells) events.push_back({clock.stamp(), 0, 0, std::move(read)});
     if (!events.empty()) m_hub.publish(events);
 }
 

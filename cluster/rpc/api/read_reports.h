@@ -18,7 +18,7 @@ public:
 
     bool wanted() const { return m_hub.hasSubscriber(); }
     // A read was answered `now`.
-    void served(telemetry::ReadServed read, base::Nanoseconds now);
+    void served(telemetry::ReadServed read, const base::Clock& clock);
 
 private:
     node::TelemetryHub& m_hub;

@@ -235,7 +235,7 @@ void Peer::notReached(const std::string& urlAndWhy) {
 
 void Peer::connected() {
     if (m_connectedSince != 0) return;
-    m_connectedSince = m_network.connections.edge().now();
+    m_connectedSince = m_network.node.clock().monotonicNow();
     m_figures.connected.set(1);
 }
 

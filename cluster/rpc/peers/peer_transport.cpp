@@ -105,7 +105,9 @@ void PeerTransport::removePeer(std::uint64_t id) {
 void PeerTransport::send(std::vector<node::Outgoing>& messages) {
     for (node::Outgoing& outgoing : messages) {
         const auto found = m_peers.find(outgoing.message.to);
-        if (found != m_peers.end()) found->second->send(std::move(outgoing));
+        if (found == m_peers.end()) continue;
+        m_network->node.clockSlot().messageSentTo(outgoing.message.to);
+        found->second->send(std::move(outgoing));
     }
     messages.clear();
 }

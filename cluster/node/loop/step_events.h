@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// StepEvents counts the events at which a step of the cluster clock stops. It does not rely on telemetry, which reports
+// messages only while somebody is listening.
+#pragma once
+
+#include "cluster/node/status.h"
+#include "cluster/raft/message.h"
+#include "cluster/raft/tracker/tracker.h"
+#include "cluster/telemetry/message.h"
+
+#include <array>
+#include <cstdint>
+
+namespace raftarium::node {
+
+class StepEvents {
+public:
+    // The message was sent or has arrived. Heartbeats, empty appends and acknowledgments keep flowing when nothing
+    // happens, so they are visible only through a change of state, or if they confirm a read.
+    void addMessage(const raft::Message& message) {
+        using enum raft::MessageType;
+        ++m_messages;
+        const bool isHeartbeat = message.type == heartbeat || message.type == heartbeatResp;
+        const bool isRoutine = (isHeartbeat && message.context.size() == 0) ||
+                               (message.type == app && message.entries.empty()) ||
+                               (message.type == appResp && !message.reject);
+        if (!isRoutine) ++m_visible;
+    }
+    void addLoss(const telemetry::Message& message) {  // of a message that was in flight
+        using enum telemetry::MessageKind;
+        ++m_messages;
+        const bool isRoutine = message.kind == heartbeat || message.kind == heartbeatAck ||
+                               (message.kind == append && message.entryCount == 0);
+        if (!isRoutine) ++m_visible;
+    }
+
+    // A request leaves `pendingRequests` without any other change when it times out.
+    void addState(const NodeStatus& status, const raft::Tracker& tracker, std::uint64_t pendingRequests) {
+        raft::Index matched = 0;
+        for (const auto& peer : tracker.peers) matched += peer.progress.match;
+        const State state{static_cast<std::uint64_t>(status.role),
+                          status.term,
+                          status.leader,
+                          status.lastIndex,
+                          status.durableIndex,
+                          status.commit,
+                          status.applied,
+                          matched,
+                          pendingRequests};
+        if (state != m_state) ++m_visible;
+        m_state = state;
+    }
+
+    std::uint64_t visible() const { return m_visible; }
+    std::uint64_t messages() const { return m_messages; }
+
+private:
+    using State = std::array<std::uint64_t, 9>;
+
+    State m_state{};
+    std::uint64_t m_visible = 0, m_messages = 0;
+};
+
+}  // namespace raftarium::node
