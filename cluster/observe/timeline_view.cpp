@@ -174,7 +174,8 @@ void TimelineView::addProcess(const Event& event, ProcessState process, bool fir
 
 void TimelineView::add(const Event& event) {
     const TimeNs at = event.atNs;
-    if (std::holds_alternative<Shared<ClientStatus>>(event.kind)) return;
+    if (std::holds_alternative<Shared<ClientStatus>>(event.kind) || std::holds_alternative<ClockChanged>(event.kind))
+        return;
     m_activity.add(event);
     m_transfers.add(event);
     if (const auto* taken = std::get_if<ActionTaken>(&event.kind)) {

@@ -210,6 +210,7 @@ struct Encoder {
     void operator()(const StreamEnded&) const {}
     void operator()(const ProcessChanged&) const {}
     void operator()(const ActionTaken&) const {}
+    void operator()(const ClockChanged&) const {}
     void operator()(const Shared<ClientStatus>&) const {}
 };
 

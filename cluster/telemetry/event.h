@@ -22,7 +22,7 @@ using EventVariant =
                  SnapshotProgress, KeyChanged, WatcherMoved, WatchDelivered, LeaseChanged, Compacted, AlarmChanged,
                  ClientRequest, FaultsChanged, PaceChanged, Lifecycle, Lost, ActionTaken, RuleFired, ReadServed,
                  DiskChanged, KeyRead, WalWritten, BackendSaved, WatcherAdvanced, WatchQueue, Holds,
-                 Shared<ClientStatus>>;
+                 Shared<ClientStatus>, ClockChanged>;
 
 // Copied, moved and destroyed in one place: the code for so many alternatives takes the compiler seconds, which every
 // source that keeps events would spend again.

@@ -10,7 +10,7 @@
 namespace raftarium::telemetry {
 
 using NodeId = std::uint64_t;
-using TimeNs = std::int64_t;  // CLOCK_MONOTONIC of the machine, nanoseconds
+using TimeNs = std::int64_t;  // cluster time (cluster/clock), in nanoseconds
 
 // One raft message, the same everywhere: sent, delayed, dropped, received.
 struct MessageKey {

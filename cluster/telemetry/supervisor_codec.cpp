@@ -94,6 +94,14 @@ bool encodeSupervisorEvent(const Event& event, trace::v1::TraceRecord& out) {
         record.set_error(action->error);
         return true;
     }
+    if (const auto* change = std::get_if<ClockChanged>(&event.kind)) {
+        trace::v1::ClockChanged& record = *out.mutable_clock();
+        record.set_at_ns(event.atNs);
+        record.set_wall_ns(change->wallNs);
+        record.set_rate(change->rate);
+        record.set_requested(change->requested);
+        return true;
+    }
     return false;
 }
 
@@ -119,6 +127,10 @@ bool decodeSupervisorEvent(const trace::v1::TraceRecord& in, Event& out) {
                                fromProto(record.outcome(), ActionOutcome::done), record.error()}};
             return true;
         }
+        case trace::v1::TraceRecord::kClock:
+            out = {in.clock().at_ns(), 0, 0,
+                   ClockChanged{in.clock().wall_ns(), in.clock().rate(), in.clock().requested()}};
+            return true;
         case trace::v1::TraceRecord::kClient:
             out = {in.client().at_ns(), 0, 0, Shared<ClientStatus>(decodeClient(in.client()))};
             return true;

@@ -31,5 +31,12 @@ struct ActionTaken {
     std::string error;  // why it failed
     friend bool operator==(const ActionTaken&, const ActionTaken&) = default;
 };
+// The cluster clock was paused, stepped, or set to run. The event's node is 0.
+struct ClockChanged {
+    TimeNs wallNs = 0;       // since 1970-01-01 UTC
+    double rate = 1;         // cluster seconds per real second from now on; 0 while it is paused
+    bool requested = false;  // by a clock command, as opposed to a side effect of another action
+    friend bool operator==(const ClockChanged&, const ClockChanged&) = default;
+};
 
 }  // namespace raftarium::telemetry

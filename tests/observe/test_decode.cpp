@@ -43,8 +43,9 @@ void TestDecode::everyKindIsDecoded() {
         QCOMPARE(event.node, 7U);
         QVERIFY2(seen.insert(event.kind.index()).second, "two kinds decode to one");
     }
-    // All values but those that come from elsewhere: FullState, StreamEnded, ProcessChanged, ActionTaken, ClientStatus.
-    QCOMPARE(seen.size() + 5, std::variant_size_v<EventVariant>);
+    // All values but those that come from elsewhere: FullState, StreamEnded, ProcessChanged, ActionTaken, ClientStatus,
+    // ClockChanged.
+    QCOMPARE(seen.size() + 6, std::variant_size_v<EventVariant>);
 }
 
 void TestDecode::unknownKindsAreCounted() {

@@ -216,6 +216,10 @@ private:
         auto& [state, name, exitCode, signal, text] = value;
         all(state, name, exitCode, signal, text);
     }
+    void fill(ClockChanged& value) {
+        auto& [wallNs, rate, requested] = value;
+        all(wallNs, rate, requested);
+    }
     void fill(ActionTaken& value) {
         auto& [line, json, by, outcome, error] = value;
         all(line, json, by, outcome, error);

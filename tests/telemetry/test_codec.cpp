@@ -81,6 +81,7 @@ void TestCodec::everyKindSurvives() {
         Event event{1'000 + round, kNode, 0, random.kind(static_cast<std::size_t>(kind))};
         QCOMPARE(event.kind.index(), static_cast<std::size_t>(kind));
         if (std::holds_alternative<Shared<ClientStatus>>(event.kind)) event.node = 0;  // no node reports it
+        if (std::holds_alternative<ClockChanged>(event.kind)) event.node = 0;
         const std::vector<Event> back = received(event);
         QCOMPARE(back.size(), 1U);
         QVERIFY(back[0] == event);

@@ -21,7 +21,7 @@ private slots:
             SnapshotProgress{},  WatcherMoved{},  ConfigurationChanged{}, LeaseChanged{}, Compacted{},
             AlarmChanged{},      FaultsChanged{}, PaceChanged{},          Lifecycle{},    Lost{},
             ActionTaken{},       DiskChanged{},   WalWritten{},           BackendSaved{}, WatcherAdvanced{},
-            WatchQueue{},        Holds{},         Shared<ClientStatus>{}};
+            WatchQueue{},        Holds{},         Shared<ClientStatus>{}, ClockChanged{}};
         const EventKind others[] = {MessageSent{},   MessageReceived{}, MessageDropped{}, MessageDelayed{},
                                     ClientRequest{}, KeyChanged{},      WatchDelivered{}, RuleFired{},
                                     ReadServed{},    KeyRead{}};

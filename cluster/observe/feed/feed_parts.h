@@ -79,7 +79,7 @@ requires std::is_same_v<T, ElectionDeadline> || std::is_same_v<T, MessageSent> |
     std::is_same_v<T, Applied> || std::is_same_v<T, KeyChanged> || std::is_same_v<T, WatchDelivered> ||
     std::is_same_v<T, RuleFired> || std::is_same_v<T, ReadServed> || std::is_same_v<T, KeyRead> ||
     std::is_same_v<T, WalWritten> || std::is_same_v<T, BackendSaved> || std::is_same_v<T, WatcherAdvanced> ||
-    std::is_same_v<T, WatchQueue> || std::is_same_v<T, ClientStatus>
+    std::is_same_v<T, WatchQueue> || std::is_same_v<T, ClientStatus> || std::is_same_v<T, ClockChanged>
         MaybeLine sayPart(const Event&, const ClusterState&, const T&) {
     return std::nullopt;
 }

@@ -119,6 +119,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const VoteCast
         case VoteResult::leaderKnown:
             return feedLine(event, Say::refusedLeaderKnown, {self, candidate, term});
         case VoteResult::leaderLease:
+            if (const NodeState* voter = before.node(event.node); voter && voter->role == Role::leader)
+                return feedLine(event, Say::ignoredByLeader, {self, candidate});
             return feedLine(event, Say::refusedLease, {self, candidate});
         case VoteResult::oldTerm:
             return feedLine(event, Say::refusedOldTerm, {self, candidate, term});

@@ -306,9 +306,15 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ClientRe
     }
 }
 
-MaybeLine sayPart(const Event& event, const ClusterState&, const ActionTaken& action) {
+MaybeLine sayPart(const Event& event, const ClusterState& before, const ActionTaken& action) {
     if (action.outcome == ActionOutcome::failed)
         return feedLine(event, Say::actionFailed, {action.line, orNone(action.error)}, 2);
+    // With PreVote, nothing else would be said until the other nodes respond.
+    if (action.json.starts_with(R"({"action":"timeOut")")) {
+        const NodeState* node = before.node(event.node);
+        const bool leads = node != nullptr && node->role == Role::leader;
+        return feedLine(event, leads ? Say::leaderChecksQuorum : Say::timerExpired, {before.nameOf(event.node)}, 1);
+    }
     return feedLine(event, Say::actionTaken, {action.line}, 1);
 }
 

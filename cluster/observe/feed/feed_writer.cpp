@@ -38,6 +38,26 @@ bool FeedWriter::forgetSilence(NodeId node) {
     return std::erase_if(m_lines, [node](const Waiting& one) { return one.silence && one.line.node == node; }) > 0;
 }
 
+// One follower's reason for ignoring a candidate speaks for all nodes. It also explains more than the candidate's
+// giving up at the next heartbeat, so that must not replace it in the caption.
+bool FeedWriter::repeatsIgnoredCandidate(const Event& event, const ClusterState& before) {
+    const NodeState* const node = before.node(event.node);
+    if (node == nullptr) return false;
+    const bool isRecent = event.atNs - m_ignoredNs < node->pace.tickNs * node->pace.electionTicks;
+    if (const auto* change = std::get_if<RoleChanged>(&event.kind)) {
+        const bool wasIgnored = event.node == m_ignored && isRecent;
+        if (event.node == m_ignored) m_ignored = 0;
+        return wasIgnored && node->role == Role::preCandidate && change->role == Role::follower;
+    }
+    const auto* const vote = std::get_if<VoteCast>(&event.kind);
+    if (vote == nullptr || vote->result != VoteResult::leaderLease) return false;
+    if (vote->candidate == m_ignored && isRecent) return true;
+    if (node->role == Role::leader && before.configuration.voters.size() > 2) return true;
+    m_ignored = vote->candidate;
+    m_ignoredNs = event.atNs;
+    return false;
+}
+
 void FeedWriter::take(const Event& event, const ClusterState& before) {
     closeActs(event.atNs, before);
     if (std::holds_alternative<FaultsChanged>(event.kind)) {
@@ -62,7 +82,7 @@ void FeedWriter::take(const Event& event, const ClusterState& before) {
     if (!line) return;
     // That its process ends is a part of its removal.
     const NodeState* node = before.node(event.node);
-    if (node && node->left) line->quiet = true;
+    if (repeatsIgnoredCandidate(event, before) || (node && node->left)) line->quiet = true;
     add(std::move(*line), std::holds_alternative<StreamEnded>(event.kind));
 }
 

@@ -42,11 +42,15 @@ private:
     void add(FeedLine line, bool silence = false);
     void closeActs(TimeNs now, const ClusterState& state);
     bool forgetSilence(NodeId node);
+    bool repeatsIgnoredCandidate(const Event& event, const ClusterState& before);
 
     std::deque<Waiting> m_lines;
     std::optional<Act<Links>> m_links;
     std::optional<Act<Configuration>> m_members;
     TimeNs m_pacedNs = 0;  // when the pace was changed last
+    // The candidate that a follower last ignored because it still had a leader, and when.
+    NodeId m_ignored = 0;
+    TimeNs m_ignoredNs = 0;
 };
 
 }  // namespace raftarium::observe

@@ -69,8 +69,7 @@ constexpr std::array kSentences = {
     Sentence{Say::refusedLeaderKnown, RAFTARIUM_TEXT("Feed", "{0} rejects {1} because term {2} already has a leader"),
              3, Tone::quiet},
     Sentence{Say::refusedLease,
-             RAFTARIUM_TEXT("Feed", "{0} heard from its leader within the election timeout, so it ignores {1}"), 2,
-             Tone::quiet},
+             RAFTARIUM_TEXT("Feed", "{0} heard from its leader within the election timeout, so it ignores {1}"), 2},
     Sentence{Say::refusedOldTerm, RAFTARIUM_TEXT("Feed", "{0} rejects {1} because term {2} is out of date"), 3,
              Tone::quiet},
 
@@ -222,6 +221,10 @@ constexpr std::array kSentences = {
     Sentence{Say::commitPolled, RAFTARIUM_TEXT("Feed", "{0}'s commit index is now {1}"), 2, Tone::quiet},
     Sentence{Say::unreachable, RAFTARIUM_TEXT("Feed", "{0} cannot be reached from here"), 1},
     Sentence{Say::respondsAgain, RAFTARIUM_TEXT("Feed", "{0} responds again"), 1},
+    Sentence{Say::ignoredByLeader, RAFTARIUM_TEXT("Feed", "{0} is still the leader, so it ignores {1}"), 2},
+    Sentence{Say::timerExpired, RAFTARIUM_TEXT("Feed", "{0}'s election timer expires"), 1},
+    Sentence{Say::leaderChecksQuorum,
+             RAFTARIUM_TEXT("Feed", "{0} is the leader, so it only checks whether it still hears from a majority"), 1},
 };
 
 constexpr std::size_t placesIn(std::string_view text) {

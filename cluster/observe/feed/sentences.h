@@ -130,6 +130,9 @@ enum class Say : std::uint8_t {
     commitPolled,
     unreachable,
     respondsAgain,
+    ignoredByLeader,
+    timerExpired,
+    leaderChecksQuorum,
     count,
 };
 

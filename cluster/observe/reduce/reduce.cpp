@@ -94,7 +94,7 @@ void reduce(ClusterState& state, const Event& event) {
     state.nowNs = std::max(state.nowNs, event.atNs);
     if (isClusterReset(event)) forgetData(state);
     // What came of an action is told by the events that follow; it may be about no node at all.
-    if (std::holds_alternative<ActionTaken>(event.kind)) return;
+    if (std::holds_alternative<ActionTaken>(event.kind) || std::holds_alternative<ClockChanged>(event.kind)) return;
     if (const auto* client = std::get_if<Shared<ClientStatus>>(&event.kind)) return reduceClient(state, **client);
     auto [it, isNew] = state.nodes.try_emplace(event.node);
     NodeState& node = it->second;

@@ -45,6 +45,7 @@ void restoreLog(LogView& log, const FullState& full);
 
 // What somebody did to the cluster is no part of the state.
 inline void reducePart(ClusterState&, NodeState&, const Event&, const ActionTaken&) {}
+inline void reducePart(ClusterState&, NodeState&, const Event&, const ClockChanged&) {}
 // Nor is what a client read.
 inline void reducePart(ClusterState&, NodeState&, const Event&, const ReadServed&) {}
 

@@ -22,7 +22,8 @@ const telemetry::Describer kDescriber{[](const telemetry::LogEntry& entry) { ret
 
 bool isOfSupervisor(const Event& event) {
     return std::holds_alternative<ProcessChanged>(event.kind) || std::holds_alternative<StreamEnded>(event.kind) ||
-           std::holds_alternative<ActionTaken>(event.kind) || std::holds_alternative<Shared<ClientStatus>>(event.kind);
+           std::holds_alternative<ActionTaken>(event.kind) ||
+           std::holds_alternative<Shared<ClientStatus>>(event.kind) || std::holds_alternative<ClockChanged>(event.kind);
 }
 
 }  // namespace
