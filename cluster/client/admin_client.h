@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/clock/cluster_clock.h"
 #include "cluster/observe/event.h"
 
 #include <cstdint>
@@ -29,6 +30,7 @@ public:
         std::function<void(std::uint64_t node, std::vector<observe::Event>)> onEvents;
         // The raw batch, for recording; may be empty.
         std::function<void(std::uint64_t node, const telemetry::v1::EventBatch&)> onBatch;
+        clock::ClockPtr clock = clock::ClusterClock::realTime();  // stamps StreamEnded
     };
     // `address`: "unix:/path". `node` = expected node id, or 0.
     static std::unique_ptr<TelemetryStream> open(const std::string& address, std::uint64_t node, Callbacks callbacks);
@@ -57,6 +59,9 @@ struct ControlState {
     std::uint64_t callsWaiting = 0;          // clients' writes and reads without an answer
     std::uint64_t lastEvent = 0;             // number of the last telemetry event: all that happened is told up to it
     std::vector<observe::NodeId> connected;  // members that messages reach now
+    std::vector<observe::Message> delayed;   // the oldest 1,000 that wait at this node for their link's delay
+    observe::NodeId leader = 0;              // as this node knows it
+    observe::TimeNs leaderLeaseNs = 0;       // how much longer this node ignores candidates
 };
 
 class ControlClient {
@@ -73,7 +78,11 @@ public:
     virtual base::Result<ControlState> campaign() = 0;
     virtual base::Result<ControlState> runOutTimer() = 0;  // its election timer runs out, also one that is held
     virtual base::Result<ControlState> setVoters(const std::vector<std::uint64_t>& voters) = 0;  // asked of the leader
-    virtual base::Result<ControlState> transferLeadership(std::uint64_t target) = 0;
+    // Holds its election timer, but lets the time pass for which it ignores candidates.
+    virtual base::Result<ControlState> waitOutLeader(bool on) = 0;
+    // Returns once the target leads. The timeout follows `clock`.
+    virtual base::Result<ControlState> transferLeadership(
+        std::uint64_t target, const clock::ClusterClock& clock = *clock::ClusterClock::realTime()) = 0;
     virtual base::Result<ControlState> state() = 0;
     virtual base::Result<ControlState> setHolds(const HoldSettings& holds) = 0;
 };

@@ -3,6 +3,7 @@
 
 #include "cluster/client/admin_client.h"
 #include "cluster/client/channels_internal.h"
+#include "cluster/client/session_internal.h"
 #include "cluster/telemetry/codec.h"
 #include "proto/raftarium/control.grpc.pb.h"
 
@@ -17,7 +18,7 @@ namespace controlpb = control::v1;
 
 namespace {
 
-constexpr std::chrono::seconds kTimeout{5};
+constexpr std::int64_t kControlTimeoutMs = 5000;
 
 ControlState stateOf(const controlpb::ControlState& in) {
     ControlState out;
@@ -30,6 +31,9 @@ ControlState stateOf(const controlpb::ControlState& in) {
     out.callsWaiting = in.calls_waiting();
     out.lastEvent = in.last_event();
     out.connected.assign(in.connected().begin(), in.connected().end());
+    for (const auto& message : in.delayed()) out.delayed.push_back(telemetry::fromProto(message));
+    out.leader = in.leader();
+    out.leaderLeaseNs = in.leader_lease_ns();
     return out;
 }
 
@@ -96,10 +100,16 @@ public:
         return call(&controlpb::Control::Stub::SetVoters, request);
     }
 
-    base::Result<ControlState> transferLeadership(std::uint64_t target) override {
+    base::Result<ControlState> waitOutLeader(bool on) override {
+        controlpb::WaitOutLeaderRequest request;
+        request.set_on(on);
+        return call(&controlpb::Control::Stub::WaitOutLeader, request);
+    }
+
+    base::Result<ControlState> transferLeadership(std::uint64_t target, const clock::ClusterClock& clock) override {
         controlpb::TransferRequest request;
         request.set_target(target);
-        return call(&controlpb::Control::Stub::TransferLeadership, request);
+        return call(&controlpb::Control::Stub::TransferLeadership, request, clock);
     }
 
     base::Result<ControlState> state() override {
@@ -111,14 +121,16 @@ private:
     base::Result<ControlState> call(grpc::Status (controlpb::Control::Stub::*method)(grpc::ClientContext*,
                                                                                      const Request&,
                                                                                      controlpb::ControlState*),
-                                    const Request& request) {
+                                    const Request& request,
+                                    const clock::ClusterClock& clock = *clock::ClusterClock::realTime()) {
         const auto endpoint = m_endpoints.choose(kDialTimeoutMs);
         if (!endpoint.ok()) return endpoint.error();
         grpc::ClientContext context;
-        context.set_deadline(std::chrono::system_clock::now() + kTimeout);
         controlpb::ControlState response;
         const auto stub = controlpb::Control::NewStub((*endpoint)->channel);
-        const grpc::Status status = (*stub.*method)(&context, request, &response);
+        const grpc::Status status = Session::callWithin(
+            context, kControlTimeoutMs, clock,
+            [&](grpc::ClientContext& limited) { return (*stub.*method)(&limited, request, &response); });
         if (!status.ok()) return errorOf(status, (*endpoint)->target);
         return stateOf(response);
     }

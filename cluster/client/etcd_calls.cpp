@@ -25,17 +25,17 @@ bool nothingWasDone(const grpc::Status& status) {
 
 }  // namespace
 
-Tries::Tries(Endpoints& endpoints, std::int64_t timeoutMs, Retry retry, bool share)
+Tries::Tries(Endpoints& endpoints, std::int64_t timeoutMs, Retry retry, bool share, const base::Clock& clock)
     : m_endpoints(endpoints),
       m_timeoutMs(timeoutMs),
       m_retry(retry),
       m_hasOthers(retry != Retry::never && endpoints.size() > 1),
-      m_share(share && m_hasOthers) {}
+      m_share(share && m_hasOthers),
+      m_clock(clock) {}
 
 milliseconds Tries::left() const {
     if (m_timeoutMs <= 0) return milliseconds::max();
-    const auto used = std::chrono::duration_cast<milliseconds>(std::chrono::steady_clock::now() - m_begin);
-    return milliseconds(m_timeoutMs) - used;
+    return milliseconds(m_timeoutMs - (m_clock.monotonicNow() - m_beginNs) / base::kMillisecond);
 }
 
 std::int64_t Tries::timeoutMs() const {

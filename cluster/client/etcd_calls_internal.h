@@ -56,7 +56,7 @@ bool needsLeader(const Request& request) {
 class Tries {
 public:
     // `share`: each endpoint gets its part of that time, instead of all that is left.
-    Tries(Endpoints& endpoints, std::int64_t timeoutMs, Retry retry, bool share);
+    Tries(Endpoints& endpoints, std::int64_t timeoutMs, Retry retry, bool share, const base::Clock& clock);
     bool hasOthers() const { return m_hasOthers; }
     std::int64_t timeoutMs() const;  // for the next try; 0: no limit
     // Whether to try again after this refusal, at another endpoint. While nobody leads it waits a little first, because
@@ -70,7 +70,8 @@ private:
     const std::int64_t m_timeoutMs;
     const Retry m_retry;
     const bool m_hasOthers, m_share;
-    const std::chrono::steady_clock::time_point m_begin = std::chrono::steady_clock::now();
+    const base::Clock& m_clock;
+    const base::Nanoseconds m_beginNs = m_clock.monotonicNow();
     std::size_t m_asked = 0;
 };
 
@@ -78,7 +79,9 @@ template <typename Service, typename Request, typename Response>
 base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& options, Retry retry,
                                 grpc::Status (Service::Stub::*method)(grpc::ClientContext*, const Request&, Response*),
                                 const Request& request) {
-    Tries tries(endpoints, options.requestTimeoutMs, retry, kAnybodyMayAsk<Request>);
+    // Other requests are answered during a pause too, unless the node is frozen, and then they must time out.
+    const clock::ClusterClock& clock = needsLeader(request) ? *options.clock : *clock::ClusterClock::realTime();
+    Tries tries(endpoints, options.requestTimeoutMs, retry, kAnybodyMayAsk<Request>, clock);
     const bool requiresLeader = tries.hasOthers() && needsLeader(request);
     base::Error last;
     std::atomic<bool> stopped = false;
@@ -97,7 +100,7 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
                 const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
                 return (*stub.*method)(&context, request, &response);
             },
-            kAnybodyMayAsk<Request>);
+            kAnybodyMayAsk<Request>, &stopped, clock);
         if constexpr (requires { response.header().cluster_id(); }) {
             // A proxy may forward each request on one connection to a different server.
             if (status.ok() && endpoints.group() && endpoints.group()->isOtherCluster(response.header().cluster_id()))

@@ -114,6 +114,8 @@ public:
                          {answer->keys().begin(), answer->keys().end()}};
     }
 
+    const clock::ClusterClock& clock() const override { return *m_options.clock; }
+
     base::Result<LeaseInfo> leaseKeepAliveOnce(std::int64_t id) override {
         // Renewing twice does no harm. So each endpoint gets a share of the time, and a frozen one does not cost the
         // lease.
@@ -259,8 +261,9 @@ private:
         request.set_id(id);
         pb::LeaseKeepAliveResponse answer;
         bool answered = false;
-        const grpc::Status status =
-            m_endpoints->session().run(endpoint.channel, timeoutMs, [&](grpc::ClientContext& context) {
+        const grpc::Status status = m_endpoints->session().run(
+            endpoint.channel, timeoutMs,
+            [&](grpc::ClientContext& context) {
                 const auto stream = stub->LeaseKeepAlive(&context);
                 answered = stream->Write(request) && stream->Read(&answer);
                 stream->WritesDone();
@@ -268,7 +271,8 @@ private:
                 context.TryCancel();
                 (void)stream->Finish();
                 return grpc::Status::OK;
-            });
+            },
+            false, nullptr, clock());
         if (!status.ok()) return errorOf(status, endpoint.target);
         if (!answered)
             return base::sayError(

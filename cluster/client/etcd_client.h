@@ -37,6 +37,8 @@ public:
     static std::unique_ptr<EtcdClient> create(const ClientOptions& options);
     virtual ~EtcdClient() = default;
 
+    virtual const clock::ClusterClock& clock() const { return *clock::ClusterClock::realTime(); }
+
     virtual base::Result<RangeResult> range(const std::string& key, const RangeOptions& options = {}) = 0;
     virtual base::Result<PutResult> put(const std::string& key, const std::string& value,
                                         const PutOptions& options = {}) = 0;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/client/credentials.h"
+#include "cluster/clock/cluster_clock.h"
 
 #include <cstdint>
 #include <functional>
@@ -127,6 +128,8 @@ struct ClientOptions {
     bool background = false;    // the app reads for its own panels, so the Store view does not animate these reads
     std::stop_token stop = {};  // cancels unary calls
     std::function<void()> onSend = {};  // a unary call has a connection, so from now on it may take effect
+    // The timeout of a request that needs a quorum follows this clock. Connecting always takes real time.
+    clock::ClockPtr clock = clock::ClusterClock::realTime();
 };
 
 }  // namespace raftarium::client

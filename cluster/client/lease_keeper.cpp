@@ -5,46 +5,40 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <utility>
 
 namespace raftarium::client {
 namespace {
 
-using Steady = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kRenewRetryDelay{250}, kRenewIntervalMin{500};
+constexpr base::Nanoseconds kRenewRetryDelayNs = 250 * base::kMillisecond,
+                            kRenewIntervalMinNs = 500 * base::kMillisecond;
+
+constexpr std::int64_t kLongestTtlSeconds = 1'000'000'000;  // keeps the sums below from overflowing
 
 bool isTransientLeaseError(const base::Error& error) {
     return error.code == base::Errc::unavailable || error.code == base::Errc::timeout;
-}
-
-// Returns early if a stop is requested.
-void sleepUntil(Steady::time_point until, const std::stop_token& stop) {
-    std::mutex mutex;
-    std::condition_variable_any woken;
-    std::unique_lock lock(mutex);
-    woken.wait_until(lock, stop, until, [] { return false; });
 }
 
 }  // namespace
 
 base::Status keepLeaseAlive(EtcdClient& client, std::int64_t id, milliseconds patience,
                             const std::function<base::Status(const LeaseInfo&)>& onRenewed, std::stop_token stop) {
-    auto until = Steady::now() + patience;
+    const clock::ClusterClock& clock = client.clock();
+    base::Nanoseconds until = clock.monotonicNow() + patience.count() * base::kMillisecond;
     while (!stop.stop_requested()) {
         const auto lease = client.leaseKeepAliveOnce(id);
-        const auto now = Steady::now();
+        const base::Nanoseconds now = clock.monotonicNow();
         if (lease) {
-            const milliseconds life = std::chrono::seconds(lease->ttl);
+            const base::Nanoseconds life = std::min(lease->ttl, kLongestTtlSeconds) * base::kSecond;
             until = now + life;
             if (auto went = onRenewed(*lease); !went) return went;
-            sleepUntil(now + std::max(life / 3, kRenewIntervalMin), stop);
-        } else if (!isTransientLeaseError(lease.error()) || now >= until) {
+            clock.sleepUntil(now + std::max(life / 3, kRenewIntervalMinNs), stop);
+        } else if (!isTransientLeaseError(lease.error()) || clock.hasReached(until)) {
             return lease.error();
         } else {
-            sleepUntil(now + kRenewRetryDelay, stop);
+            clock.sleepUntil(now + kRenewRetryDelayNs, stop);
         }
     }
     return {};

@@ -79,6 +79,17 @@ grpc::Status Session::begin(const std::shared_ptr<grpc::Channel>& channel, std::
     return asked() ? grpc::Status::OK : authenticate(channel, timeoutMs);
 }
 
+// A login needs a quorum too. It changes nothing, so it is repeated for as long as a slow clock allows.
+grpc::Status Session::beginWithin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
+                                  const clock::ClusterClock& clock, const std::atomic<bool>* stop) {
+    const base::Nanoseconds deadlineNs = clock.monotonicNow() + timeoutMs * base::kMillisecond;
+    while (true) {
+        grpc::Status status = begin(channel, timeoutMs);
+        const bool timedOut = status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED;
+        if (!timedOut || !clock.isShared() || clock.hasReached(deadlineNs) || (stop != nullptr && *stop)) return status;
+    }
+}
+
 grpc::Status Session::renew(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
                             const std::string& used) {
     discard(used);

@@ -9,6 +9,7 @@
 #include "cluster/base/text.h"
 #include "cluster/client/client_group.h"
 #include "cluster/client/credentials.h"
+#include "cluster/clock/timeout.h"
 
 #include <grpcpp/channel.h>
 #include <grpcpp/client_context.h>
@@ -62,26 +63,43 @@ public:
     grpc::Status renew(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs, const std::string& used);
 
     // Runs `call` with a context that has the token and the time limit (0: none); once more if another token may help.
-    // What anybody may ask needs none: it is answered also while nobody leads, when no token can be had.
+    // What anybody may ask needs none: it is answered also while nobody leads, when no token can be had. The time
+    // limit follows `clock`.
     template <typename Call>
     grpc::Status run(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs, const Call& call,
-                     bool anybodyMayAsk = false, const std::atomic<bool>* stop = nullptr) {
+                     bool anybodyMayAsk = false, const std::atomic<bool>* stop = nullptr,
+                     const clock::ClusterClock& clock = *clock::ClusterClock::realTime()) {
         if (!anybodyMayAsk)
-            if (grpc::Status known = begin(channel, timeoutMs); !known.ok()) return known;
+            if (grpc::Status known = beginWithin(channel, timeoutMs, clock, stop); !known.ok()) return known;
         for (bool again = true;; again = false) {
             awaitTurn(stop);
             const std::string used = anybodyMayAsk ? validToken() : token();
             grpc::ClientContext context;
             add(context, used);
-            limit(context, timeoutMs);
-            grpc::Status status = call(context);
+            grpc::Status status = callWithin(context, timeoutMs, clock, call);
             if (status.ok() || !again || !mayRepeat(status.error_message())) return status;
             if (grpc::Status known = renew(channel, timeoutMs, used); !known.ok()) return known;
         }
     }
 
+    // Runs `call` with a time limit that follows `clock`.
+    template <typename Call>
+    static grpc::Status callWithin(grpc::ClientContext& context, std::int64_t timeoutMs,
+                                   const clock::ClusterClock& clock, const Call& call) {
+        if (!clock.isShared() || timeoutMs <= 0) {
+            limit(context, timeoutMs);
+            return call(context);
+        }
+        const clock::Timeout timeout(clock, timeoutMs * base::kMillisecond, [&context] { context.TryCancel(); });
+        grpc::Status status = call(context);
+        if (status.error_code() != grpc::StatusCode::CANCELLED || !timeout.expired()) return status;
+        return {grpc::StatusCode::DEADLINE_EXCEEDED, "Deadline Exceeded"};
+    }
+
 private:
     bool given() const { return !m_user.empty() && !m_password.empty(); }
+    grpc::Status beginWithin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
+                             const clock::ClusterClock& clock, const std::atomic<bool>* stop);
     static void limit(grpc::ClientContext& context, std::int64_t timeoutMs);
     grpc::Status authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs);
 

@@ -112,14 +112,13 @@ private:
         if (!m_open || m_stop) return;
         m_open = false;
         if (!m_callbacks.onEvents) return;
-        observe::Event event{m_clock.monotonicNow(), m_node, 0, observe::StreamEnded{reason}};
+        observe::Event event{m_callbacks.clock->stamp(), m_node, 0, observe::StreamEnded{reason}};
         m_callbacks.onEvents(m_node, {std::move(event)});
     }
 
     Endpoints m_endpoints;
     std::uint64_t m_node;
     Callbacks m_callbacks;
-    base::SystemClock m_clock;
     std::uint64_t m_incarnation = 0, m_sequence = 0;
     bool m_open = false;  // something came since the last break
     std::atomic<bool> m_stop = false;

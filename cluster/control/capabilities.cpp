@@ -15,11 +15,17 @@ const Capabilities& capabilitiesOf(EngineKind engine) {
                                              .timerControl = true,
                                              .diskFaults = true,
                                              .storeInternals = true,
-                                             .jointConsensus = true};
+                                             .jointConsensus = true,
+                                             .clock = true};
     static constexpr Capabilities kEtcd{.localProcess = true, .telemetry = true, .linkFaults = true, .proxied = true};
     static constexpr Capabilities kRemote;
     if (engine == EngineKind::foreign) return kRemote;
     return engine == EngineKind::etcd ? kEtcd : kRaftarium;
+}
+
+bool supportsClock(const ClusterSpec& spec) {
+    return !spec.joined &&
+           std::ranges::all_of(spec.nodes, [](const NodeSpec& node) { return capabilitiesOf(node.engine).clock; });
 }
 
 bool hasProxiedNode(const ClusterSpec& spec) {

@@ -18,11 +18,14 @@ struct Capabilities {
     bool diskFaults = false;
     bool storeInternals = false;  // it reports watchers, leases and backend rows, and can hold background work
     bool jointConsensus = false;
+    bool clock = false;    // it can follow a cluster clock
     bool proxied = false;  // a proxy on its peer port provides its telemetry and link faults
 };
 
 const Capabilities& capabilitiesOf(EngineKind engine);
 // Returns true if any node runs behind a proxy, which means that the cluster has a local etcd member.
 bool hasProxiedNode(const ClusterSpec& spec);
+// Returns true if all members can follow a cluster clock. Our learner in a remote cluster never gets one.
+bool supportsClock(const ClusterSpec& spec);
 
 }  // namespace raftarium::control

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/base/text.h"
+#include "cluster/clock/cluster_clock.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/event.h"
 
@@ -34,6 +35,7 @@ struct ClusterStatus {
     std::vector<observe::LinkFaults> faults;  // set by hand; the pace's own link delay is not among them
     std::uint64_t diskBytes = 0;              // allocated on disk
     std::string problem;  // why this cluster cannot be used or asked, for instance a damaged spec file
+    clock::ClockPtr clock = clock::ClusterClock::realTime();  // the same as Cluster::clock()
 };
 
 }  // namespace raftarium::control

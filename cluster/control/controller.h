@@ -30,11 +30,14 @@ public:
     virtual ~Cluster() = default;
 
     virtual ClusterStatus status() = 0;
+    // All events of the cluster are stamped by this clock. It never blocks, and stays the same for this handle.
+    virtual const clock::ClockPtr& clock() const { return clock::ClusterClock::realTime(); }
     // Returns when it is done. Node names are checked: the error lists the ones there are.
     virtual base::Result<ActionOutcome> apply(const Action& action) = 0;
     // Passes the status of a named client to all observers of the cluster.
     virtual void reportClient(const observe::Event& /*status*/) {}
-    // The messages that running nodes hold (HoldLink), of each sender in the order sent.
+    // The messages that running nodes hold (HoldLink), of each sender in the order sent. During a pause, the
+    // messages in flight are listed too.
     virtual base::Result<std::vector<observe::Message>> held() = 0;
 
     // What the supervisor reports: process changes (start, exit, pause, ...) and the actions taken, by whomever. From a
@@ -70,6 +73,7 @@ struct CreateOptions {
     // With the etcd engine, only this many nodes run etcd, and the others run Raftarium. 0 means all nodes.
     int etcdNodes = 0;
     std::string etcdProgram{};  // as NodeSpec::program
+    bool scripted = false;      // as in ClusterSpec
 };
 
 base::Result<ClusterSpec> createCluster(const CreateOptions& options);  // directory, ports, spec file; starts nothing

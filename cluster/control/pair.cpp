@@ -3,6 +3,7 @@
 
 #include "cluster/control/pair.h"
 
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/spec/paths.h"
 
 #include <future>
@@ -11,8 +12,9 @@ namespace raftarium::control {
 
 bool isForBoth(const Action& action) {
     const auto* const held = std::get_if<ResolveHeld>(&action);
-    return (held == nullptr || held->message.node.empty()) && !std::holds_alternative<SetProtocol>(action) &&
-           !std::holds_alternative<Checkpoint>(action) && !std::holds_alternative<StopAll>(action);
+    return !isClockAction(action) && (held == nullptr || held->message.node.empty()) &&
+           !std::holds_alternative<SetProtocol>(action) && !std::holds_alternative<Checkpoint>(action) &&
+           !std::holds_alternative<StopAll>(action);
 }
 
 base::Result<ActionOutcome> applyToBoth(Cluster& first, Cluster& second, const Action& action) {

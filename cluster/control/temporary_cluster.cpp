@@ -12,6 +12,7 @@ base::Result<std::unique_ptr<TemporaryCluster>> TemporaryCluster::create(CreateO
                                                                          const std::string& nodeProgram) {
     static std::atomic<int> count{0};
     options.name += "-" + std::to_string(::getpid() % 100'000 * 100 + count++ % 100);
+    options.scripted = true;
     if (auto created = createCluster(options); !created) return created.error();
     std::unique_ptr<TemporaryCluster> out(new TemporaryCluster(options.name));
     auto opened = openCluster(options.name, nodeProgram);

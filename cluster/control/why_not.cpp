@@ -3,6 +3,7 @@
 
 #include "cluster/control/why_not.h"
 
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/spec/paths.h"
@@ -153,6 +154,15 @@ struct ActionChecker {
     Reason operator()(const Campaign&) const {
         return node->process == ProcessState::running ? Reason() : Reason(notServing(name(), node->process));
     }
+    Reason operator()(const TimeOut&) const {
+        return node->process == ProcessState::running ? Reason() : Reason(notServing(name(), node->process));
+    }
+    Reason operator()(const SetClockSpeed& action) const {
+        if (action.speed >= clock::kMinSpeed && action.speed <= clock::kMaxSpeed) return {};
+        return base::sayError(Errc::outOfRange,
+                              {RAFTARIUM_TEXT("Control", "speed {0}: must be from 1/100 to 4, such as 1/10 or 2"),
+                               {speedText(action.speed)}});
+    }
     Reason operator()(const FailDisk&) const {
         return node->process == ProcessState::running ? Reason() : Reason(notServing(name(), node->process));
     }
@@ -245,11 +255,33 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
     }
     const bool joined = std::any_of(status.nodes.begin(), status.nodes.end(),
                                     [](const NodeStatus& one) { return one.spec.isForeign(); });
+    if (joined && isClockAction(action)) return noClock(status.spec);
     if (joined)
         if (auto reason = whyNotInJoined(action, node, status.spec.writesAllowed)) return reason;
     if (auto reason = std::visit(LinkChecker{status}, action)) return reason;
     if (auto reason = whyNotOnEtcd(action, status, node)) return reason;
+    if (needsOf(action).runningClock && status.clock->isPaused()) return clockIsPaused();
     return std::visit(ActionChecker{status, node}, action);
+}
+
+base::Error noClock(const ClusterSpec& cluster) {
+    if (cluster.joined)
+        return base::sayError(
+            Errc::unimplemented,
+            {RAFTARIUM_TEXT("Control", "a remote cluster follows real time and cannot be paused"), {}});
+    return base::sayError(
+        Errc::unimplemented,
+        {RAFTARIUM_TEXT("Control",
+                        "cluster {0} follows real time, because it was started with etcd nodes or by an older version "
+                        "of Raftarium"),
+         {cluster.name}});
+}
+
+base::Error clockIsPaused() {
+    return base::sayError(
+        Errc::unavailable,
+        {RAFTARIUM_TEXT("Control", "the membership cannot change while the cluster is paused: run the cluster first"),
+         {}});
 }
 
 base::Error notRunning(const std::string& node) {

@@ -19,6 +19,9 @@ namespace raftarium::control {
 // they know whether a membership change is safe, for example.
 std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& status);
 
+base::Error noClock(const ClusterSpec& cluster);
+base::Error clockIsPaused();
+
 // These errors say that the state of a process does not allow the action.
 base::Error notRunning(const std::string& node);
 base::Error stillRunning(const std::string& node);

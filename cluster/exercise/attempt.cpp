@@ -28,7 +28,7 @@ constexpr observe::TimeNs kObservationLagNs = 250 * base::kMillisecond;
 constexpr observe::TimeNs kFinishNoticeNs = 500 * base::kMillisecond;
 constexpr std::chrono::milliseconds kStopPollInterval{50};
 
-observe::TimeNs monotonicNs() { return base::SystemClock().monotonicNow(); }
+observe::TimeNs realNs() { return base::SystemClock().monotonicNow(); }
 
 bool isInterrupted(const ObservedCluster& cluster, const AttemptOptions& options) {
     return cluster.stopped() || (options.stopRequested && options.stopRequested());
@@ -39,13 +39,14 @@ base::Status play(const Exercise& exercise, Steps steps, ObservedCluster& cluste
     script.name = exercise.name;
     script.steps = std::move(steps);
     Run run(std::move(script));
+    run.useRealTimeForTimeouts();
     KeyRefresher keys(exercise);
     while (run.phase() != Run::Phase::ended) {
         if (run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, run.problem()};
         if (isInterrupted(cluster, options)) return base::Error{base::Errc::aborted, "the exercise was interrupted"};
-        keys.poll(cluster, monotonicNs());
+        keys.poll(cluster, realNs());
         cluster.poll();
-        run.update(cluster.state(), monotonicNs());
+        run.update(cluster.state(), cluster.now());
         if (const auto command = run.takeCommand()) run.finishCommand(cluster.execute(*command));
     }
     return {};
@@ -61,7 +62,7 @@ base::Status prepare(const Exercise& exercise, ObservedCluster& cluster, const A
         *lesson::Command::parse(std::string("pace ") + control::paceName(exercise.cluster.pace))};
     if (auto played = play(exercise, std::move(steps), cluster, options); !played) return played;
     // Let the state catch up, or the last effects of the preparation would be attributed to the student.
-    for (const observe::TimeNs untilNs = monotonicNs() + kObservationLagNs; monotonicNs() < untilNs;) cluster.poll();
+    for (const observe::TimeNs untilNs = realNs() + kObservationLagNs; realNs() < untilNs;) cluster.poll();
     return {};
 }
 
@@ -85,7 +86,7 @@ Seal sealOf(const Exercise& exercise, const AttemptOptions& options, observe::Ti
 
 base::Result<Grade> runScript(const Exercise& exercise, ObservedCluster& cluster, const AttemptOptions& options) {
     if (auto prepared = prepareOrDiscard(exercise, cluster, options); !prepared) return prepared.error();
-    const Seal seal = sealOf(exercise, options, monotonicNs());
+    const Seal seal = sealOf(exercise, options, cluster.clock()->stamp());
     if (auto played = play(exercise, *options.script, cluster, options); !played) return played.error();
     return sealAndGrade(exercise, cluster, seal, options);
 }
@@ -108,15 +109,15 @@ public:
             m_file.discard();
             return prepared.error();
         }
-        m_progress.seal.startNs = monotonicNs();
+        m_progress.seal.startNs = m_cluster.clock()->stamp();
         awaitResult();
-        m_progress.endNs = monotonicNs();
+        m_progress.endNs = m_cluster.clock()->latest();
         auto grade = sealAndGrade(m_exercise, m_cluster, m_progress.seal, m_options);
         if (!grade) return grade;
         m_progress.phase = Progress::Phase::finished;
         report(grade->goals);
-        const observe::TimeNs noticedNs = monotonicNs() + kFinishNoticeNs;
-        while (m_options.keepCluster ? !isInterrupted(m_cluster, m_options) : monotonicNs() < noticedNs)
+        const observe::TimeNs noticedNs = realNs() + kFinishNoticeNs;
+        while (m_options.keepCluster ? !isInterrupted(m_cluster, m_options) : realNs() < noticedNs)
             std::this_thread::sleep_for(kStopPollInterval);
         return grade;
     }
@@ -145,15 +146,15 @@ private:
         if (std::any_of(m_exercise.forbidden.begin(), m_exercise.forbidden.end(), [](const std::string& verb) {
                 return verb == "pause" || verb == "resume" || verb == "defragment";
             }))
-            monitor.emplace(m_cluster.spec(), m_cluster.state());
+            monitor.emplace(m_cluster.spec(), m_cluster.state(), m_cluster.clock());
         KeyRefresher keys(m_exercise);
+        clock::EventHorizon horizon(m_cluster.clock());
         announceStart(grader);
         std::size_t announced = 0, reported = 0;
         while (!isInterrupted(m_cluster, m_options)) {
-            const observe::TimeNs nowNs = monotonicNs();
-            keys.poll(m_cluster, nowNs);
+            keys.poll(m_cluster, realNs());
             if (monitor) {
-                for (const observe::Event& event : monitor->poll(m_cluster.state(), nowNs)) {
+                for (const observe::Event& event : monitor->poll(m_cluster.state())) {
                     if (control::Recording* const recording = m_cluster.recording()) recording->add(event);
                     grader.add(event, m_cluster.state());
                 }
@@ -166,7 +167,9 @@ private:
                 if (m_options.onReached) m_options.onReached(grader.fillIn(m_exercise.goals[announced].text));
             if (std::exchange(reported, grader.reached()) != grader.reached())
                 report(grader.results(m_cluster.state()));
-            if (grader.isFinal(nowNs - kObservationLagNs)) break;
+            if (grader.isFinal(horizon.stampBefore(kObservationLagNs),
+                               horizon.stampBefore(kObservationLagNs + Grader::kEvidenceDelayNs)))
+                break;
         }
         m_progress.violation = grader.violation();
     }

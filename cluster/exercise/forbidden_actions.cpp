@@ -79,6 +79,7 @@ LocalizedText Violation::reason() const {
 
 ForbiddenActions::ForbiddenActions(const Exercise& exercise, const observe::ClusterState& start)
     : m_forbidden(exercise.forbidden.begin(), exercise.forbidden.end()), m_detector(start) {
+    if (m_forbidden.contains("campaign")) m_forbidden.insert("timeout");  // it starts an election too
     // A background command of the preparation can take effect after the student has started.
     for (const lesson::Step& step : exercise.preparation) {
         for (const lesson::Command& command : step.commands) {
@@ -102,6 +103,8 @@ void ForbiddenActions::add(const observe::Event& event, const observe::ClusterSt
             return onDetected({rule->verb, event.atNs, event.node});
         onCommand(event, verb);
     }
+    if (const auto* change = std::get_if<observe::ClockChanged>(&event.kind); change != nullptr && change->requested)
+        onCommand(event, "clock");
     for (const DetectedAction& action : m_detector.add(event, after)) onDetected(action);
 }
 

@@ -45,7 +45,7 @@ private:
     void onCommand(const observe::Event& event, const std::string& verb);
     void onDetected(DetectedAction action);
 
-    const std::set<std::string, std::less<>> m_forbidden;
+    std::set<std::string, std::less<>> m_forbidden;
     std::set<std::string, std::less<>> m_undetectable;  // the student is not the only possible cause of these
     ActionDetector m_detector;
     std::vector<Violation> m_violations, m_commands;

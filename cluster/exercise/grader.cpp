@@ -10,12 +10,6 @@
 #include <algorithm>
 
 namespace raftarium::exercise {
-namespace {
-
-// The evidence for a forbidden action can come this much later than the goal that it achieved.
-constexpr observe::TimeNs kEvidenceDelayNs = 500 * base::kMillisecond;
-
-}  // namespace
 
 Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, observe::TimeNs startNs)
     : m_exercise(exercise),
@@ -85,9 +79,8 @@ std::size_t Grader::reached() const {
                                     m_reachedNs.begin());
 }
 
-bool Grader::isFinal(observe::TimeNs nowNs) const {
-    if (reached() == m_exercise.goals.size())
-        return m_exercise.forbidden.empty() || nowNs >= m_reachedNs.back() + kEvidenceDelayNs;
+bool Grader::isFinal(observe::TimeNs nowNs, observe::TimeNs evidenceNs) const {
+    if (reached() == m_exercise.goals.size()) return m_exercise.forbidden.empty() || evidenceNs >= m_reachedNs.back();
     if (const Violation* const violation = m_forbidden.first()) return nowNs >= violation->finalNs;
     return m_failure.has_value();
 }

@@ -39,9 +39,10 @@ observe::Event observedAction(const control::Action& action, observe::NodeId nod
 
 }  // namespace
 
-ProcessMonitor::ProcessMonitor(const control::ClusterSpec& spec, const observe::ClusterState& start)
-    : m_directory(spec.directory) {
-    (void)poll(start, 0);
+ProcessMonitor::ProcessMonitor(const control::ClusterSpec& spec, const observe::ClusterState& start,
+                               clock::ClockPtr clock)
+    : m_directory(spec.directory), m_clock(std::move(clock)) {
+    (void)poll(start);
 }
 
 void ProcessMonitor::add(const observe::Event& event) {
@@ -49,7 +50,7 @@ void ProcessMonitor::add(const observe::Event& event) {
     const auto* const snapshot = std::get_if<observe::SnapshotProgress>(&event.kind);
     if (snapshot == nullptr || snapshot->phase == Phase::created) return;
     const bool received = snapshot->phase == Phase::receiving || snapshot->phase == Phase::installed;
-    m_snapshotNs[received ? event.node : snapshot->peer] = event.atNs;
+    m_snapshotNs[received ? event.node : snapshot->peer] = m_clock->realNow();
 }
 
 // Defragmentation copies the store into a new file.
@@ -57,26 +58,29 @@ bool ProcessMonitor::wasDefragmented(const observe::NodeState& node, Process& pr
     struct stat file {};
     if (::stat((m_directory + "/" + node.name + "/member/snap/backend.lmdb").c_str(), &file) != 0) return false;
     const std::uint64_t previous = std::exchange(process.storeInode, file.st_ino);
-    if (previous != 0 && previous != file.st_ino && process.storeReplacedNs == 0) process.storeReplacedNs = nowNs;
+    if (previous != 0 && previous != file.st_ino && process.storeReplacedNs == 0) {
+        process.storeReplacedNs = nowNs;
+        process.storeReplacedStampNs = m_clock->stamp();
+    }
     if (process.storeReplacedNs == 0 || nowNs < process.storeReplacedNs + kSnapshotReportNs) return false;
     process.storeReplacedNs = 0;
     const auto snapshot = m_snapshotNs.find(node.id);
     return snapshot == m_snapshotNs.end() || snapshot->second < nowNs - kSnapshotInstallNs;
 }
 
-std::vector<observe::Event> ProcessMonitor::poll(const observe::ClusterState& state, observe::TimeNs nowNs) {
+std::vector<observe::Event> ProcessMonitor::poll(const observe::ClusterState& state) {
     std::vector<observe::Event> events;
     for (const auto& [id, node] : state.nodes) {
         const char letter = node.pid > 0 ? processStateOf(node.pid) : 'X';
         if (letter == 'X' || letter == 'Z') continue;
         Process& process = m_processes[node.pid];
         if (letter == 'T' && !std::exchange(process.paused, true))
-            events.push_back(observedAction(control::PauseNode{node.name}, id, nowNs));
+            events.push_back(observedAction(control::PauseNode{node.name}, id, m_clock->stamp()));
         // A paused process runs briefly when it is killed, so only a sleeping one counts as resumed.
         if (letter == 'S' && std::exchange(process.paused, false))
-            events.push_back(observedAction(control::ResumeNode{node.name}, id, nowNs));
-        if (wasDefragmented(node, process, nowNs))
-            events.push_back(observedAction(control::Defragment{node.name}, id, nowNs - kSnapshotReportNs));
+            events.push_back(observedAction(control::ResumeNode{node.name}, id, m_clock->stamp()));
+        if (wasDefragmented(node, process, m_clock->realNow()))
+            events.push_back(observedAction(control::Defragment{node.name}, id, process.storeReplacedStampNs));
     }
     return events;
 }

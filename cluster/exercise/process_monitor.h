@@ -5,6 +5,7 @@
 // signal, and being defragmented. It polls the operating system and creates the events that grading needs.
 #pragma once
 
+#include "cluster/clock/cluster_clock.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/cluster_state.h"
 
@@ -18,25 +19,28 @@ namespace raftarium::exercise {
 class ProcessMonitor {
 public:
     // Nodes that are already paused in `start` are not reported.
-    ProcessMonitor(const control::ClusterSpec& spec, const observe::ClusterState& start);
+    ProcessMonitor(const control::ClusterSpec& spec, const observe::ClusterState& start, clock::ClockPtr clock);
 
     // Takes every event of the cluster.
     void add(const observe::Event& event);
     // Returns an ActionTaken event, with `by` set to kByOtherProgram, for each action since the last call.
-    std::vector<observe::Event> poll(const observe::ClusterState& state, observe::TimeNs nowNs);
+    std::vector<observe::Event> poll(const observe::ClusterState& state);
 
 private:
     struct Process {
         bool paused = false;
         std::uint64_t storeInode = 0;
-        observe::TimeNs storeReplacedNs = 0;  // 0 unless a replacement is waiting to be reported
+        observe::TimeNs storeReplacedNs = 0;  // real time; 0 unless a replacement is waiting to be reported
+        observe::TimeNs storeReplacedStampNs = 0;
     };
 
     bool wasDefragmented(const observe::NodeState& node, Process& process, observe::TimeNs nowNs);
 
     const std::string m_directory;
-    std::map<int, Process> m_processes;                       // by process ID
-    std::map<observe::NodeId, observe::TimeNs> m_snapshotNs;  // when each node last received a snapshot
+    const clock::ClockPtr m_clock;
+    std::map<int, Process> m_processes;  // by process ID
+    std::map<observe::NodeId, observe::TimeNs>
+        m_snapshotNs;  // the real time at which each node last received a snapshot
 };
 
 }  // namespace raftarium::exercise

@@ -72,7 +72,7 @@ base::Status ClusterSetup::resetMembers() {
         if (auto done = apply(action); !done) return done;
     if (m_schedule.leader.empty())
         if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;
-    m_beganNs = base::SystemClock().monotonicNow();
+    m_beganNs = m_cluster.clock()->stamp();
     if (auto started = apply(control::StartAll{}); !started) return started;
     return m_memberControl.awaitConnected();
 }

@@ -67,7 +67,7 @@ public:
             return begun;
         // Nodes without a rule may already violate it during the setup, which is not shown.
         if (m_safety.broken()) m_safety.restartAt(m_state);
-        m_sinceNs = m_clock.monotonicNow();
+        m_sinceNs = m_cluster->clock()->stamp();
         return {};
     }
 
@@ -99,7 +99,7 @@ public:
         // The number of heartbeats that a leader sends before its timer fires depends on the phase of its clock.
         report.acts.erase(std::unique(report.acts.begin(), report.acts.end()), report.acts.end());
         report.broken = m_safety.broken();
-        report.toNs = m_sinceNs = m_clock.monotonicNow();
+        report.toNs = m_sinceNs = m_cluster->clock()->stamp();
         m_reports.push_back(report);
         return report;
     }
@@ -290,7 +290,6 @@ private:
     schedule::Schedule m_schedule;
     const PlayOptions m_options;
     const std::shared_ptr<control::Cluster> m_cluster;
-    const base::SystemClock m_clock;
     Subscriber m_subscriber;
     MemberControl m_memberControl;
     Clients m_clients{m_cluster, kCallWithinMs};

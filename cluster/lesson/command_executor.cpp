@@ -4,6 +4,7 @@
 #include "cluster/lesson/command_executor.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/why_not.h"
 #include "cluster/lesson/action_kinds.h"
@@ -22,7 +23,7 @@ namespace {
 constexpr std::int64_t kResponseTimeoutMs = 20'000;
 constexpr std::int64_t kRefusalTimeoutMs = 4'000;         // no response for this long counts as the expected failure
 constexpr std::int64_t kBackgroundTimeoutMs = 3'600'000;  // a class may discuss a hanging request for a long time
-constexpr std::chrono::milliseconds kRetryInterval{200};
+constexpr base::Nanoseconds kRetryIntervalNs = 200 * base::kMillisecond;
 constexpr std::chrono::milliseconds kStartTimeout{10'000}, kStartPollInterval{20};
 
 bool hasVerb(const Command& command, std::initializer_list<ClientRequest::Verb> verbs) {
@@ -34,8 +35,8 @@ bool isRepeatable(const Command& command) {
     using enum ClientRequest::Verb;
     return !std::holds_alternative<PlaySchedule>(command.body) && !hasVerb(command, {txn, await, compact}) &&
            !isActionOf<control::AddNode, control::WipeNode, control::RestartNode, control::Checkpoint,
-                       control::Campaign, control::ResolveHeld, control::GrantLease, control::DamageStore,
-                       control::CatchUp>(command);
+                       control::Campaign, control::TimeOut, control::StepClock, control::ResolveHeld,
+                       control::GrantLease, control::DamageStore, control::CatchUp>(command);
 }
 
 bool shouldRetry(const Command& command, const base::Error& error) {
@@ -46,6 +47,13 @@ bool shouldRetry(const Command& command, const base::Error& error) {
     for (const std::string& node : command.nodeNames())
         if (error.said && *error.said == *control::notServing(node, observe::ProcessState::starting).said) return true;
     return isRepeatable(command) && (error.code == base::Errc::unavailable || error.code == base::Errc::timeout);
+}
+
+bool waitsForQuorum(const Command& command) {
+    if (const ClientRequest* request = command.request())
+        return !request->serializable && request->verb != ClientRequest::Verb::watch;
+    const auto* const action = std::get_if<control::Action>(&command.body);
+    return action != nullptr && control::needsOf(*action).capability == nullptr;
 }
 
 // Only the node's own error counts as a failure of "fill", because one of many writes could merely be slow.
@@ -76,6 +84,7 @@ CommandExecutor::~CommandExecutor() {
     // The cluster may outlive the lesson, and it could never elect a leader with its timers held.
     (void)m_cluster->apply(control::holdTimers(false));
     if (m_stalled) (void)m_cluster->apply(control::Unstall{"*"});
+    if (m_stoppedClock) (void)m_cluster->apply(control::RunClock{});
     for (std::thread& thread : m_background) thread.join();
 }
 
@@ -106,8 +115,16 @@ CommandResult CommandExecutor::execute(Command command) {
         m_background.emplace_back([this, command] { executeInBackground(command); });
         return {};
     }
+    if (isActionOf<control::StopClock, control::StepClock>(command)) m_stoppedClock = true;
+    if (isActionOf<control::RunClock>(command)) m_stoppedClock = false;
+    if (m_stoppedClock && waitsForQuorum(command))
+        return {base::Error{base::Errc::invalidArgument,
+                            "this command would wait forever, because an earlier command stopped the clock: run it "
+                            "in the background"},
+                {}};
     // A node may still be starting, or an election may be in progress.
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_retryForMs);
+    const clock::ClusterClock& clock = *m_cluster->clock();
+    const base::Nanoseconds deadlineNs = clock.monotonicNow() + m_retryForMs * base::kMillisecond;
     while (true) {
         const auto response = executeOnce(command, timeoutMsOf(command));
         if (response) {
@@ -115,9 +132,9 @@ CommandResult CommandExecutor::execute(Command command) {
             if (!command.resultName.empty()) result.named[command.resultName] = response->value;
             return result;
         }
-        if (!shouldRetry(command, response.error()) || std::chrono::steady_clock::now() > deadline)
+        if (!shouldRetry(command, response.error()) || m_stoppedClock || clock.hasReached(deadlineNs))
             return {response.error(), {}};
-        std::this_thread::sleep_for(kRetryInterval);
+        clock.sleepUntil(clock.monotonicNow() + kRetryIntervalNs);
     }
 }
 

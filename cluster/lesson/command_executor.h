@@ -55,7 +55,8 @@ private:
     std::unique_ptr<laboratory::Player> m_player;
     std::string m_rootPassword;  // if the lesson has created that user
     bool m_playsWithRule = false;
-    bool m_stalled = false;  // the lesson has stalled background work on a node
+    bool m_stoppedClock = false;  // by one of these commands, as opposed to the teacher
+    bool m_stalled = false;       // the lesson has stalled background work on a node
 };
 
 // Runs the command on both clusters of a side-by-side lesson at the same time, or only on the first if `beside` is

@@ -3,9 +3,8 @@
 
 #include "cluster/lesson/etcd_support.h"
 
-#include "cluster/control/action/timer_actions.h"
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/capabilities.h"
-#include "cluster/lesson/action_kinds.h"
 #include "cluster/lesson/needed_facets.h"
 
 #include <algorithm>
@@ -23,18 +22,10 @@ bool isNameAmong(std::string_view name, std::initializer_list<std::string_view> 
 }
 
 bool isSupportedByEtcd(const Command& command) {
-    using namespace control;
-    const Capabilities& etcd = capabilitiesOf(EngineKind::etcd);
-    const auto* const hold = command.action<HoldLink>();
-    if (isActionOf<Campaign>(command) || (hold != nullptr && targetsTimers(hold->to)) ||
-        std::holds_alternative<PlaySchedule>(command.body))
-        return etcd.timerControl;
-    if (isActionOf<SlowDisk, FailDisk, HealDisk>(command)) return etcd.diskFaults;
-    if (isActionOf<SetPace, SetProtocol, SwitchRule>(command)) return etcd.liveSettings;
-    if (isActionOf<StallBackend, StallCatchUp, StallCompaction, Unstall, CatchUp, KeepVersions, DamageStore,
-                   RestoreCluster, ForceNewCluster>(command))
-        return etcd.storeInternals;
-    return true;
+    const control::Capabilities& etcd = control::capabilitiesOf(control::EngineKind::etcd);
+    if (std::holds_alternative<PlaySchedule>(command.body)) return etcd.timerControl;
+    const auto* const action = std::get_if<control::Action>(&command.body);
+    return action == nullptr || control::needsOf(*action).isMetBy(etcd);
 }
 
 bool etcdProvides(const std::vector<telemetry::Facet>& facets) {

@@ -60,8 +60,8 @@ private:
 
 base::Result<std::unique_ptr<HeadlessRun>> HeadlessRun::start(const Lesson& lesson, HeadlessOptions options) {
     if (!options.recording.empty()) options.pace = control::paceOf(lesson.cluster.pace);
-    auto cluster =
-        ObservedCluster::start({lesson.cluster, options.nodeProgram, options.pace, options.recording, lesson.title.en});
+    auto cluster = ObservedCluster::start({lesson.cluster, options.nodeProgram, options.pace, options.recording,
+                                           lesson.title.en, lesson.usesEtcd() ? 1 : options.speed});
     if (!cluster) return cluster.error();
     std::unique_ptr<ObservedCluster> beside;
     if (lesson.besideEtcd) {
@@ -82,6 +82,7 @@ HeadlessRun::HeadlessRun(const Lesson& lesson, HeadlessOptions options, std::uni
       m_pauses(std::make_unique<Pauses>(m_options.pauseMs, m_cluster->recording())),
       m_run(withLongerTimeouts(lesson)) {
     m_run.setFastForward(m_options.recording.empty());
+    m_run.useRealTimeForTimeouts();
 }
 
 HeadlessRun::~HeadlessRun() = default;
@@ -89,10 +90,10 @@ HeadlessRun::~HeadlessRun() = default;
 void HeadlessRun::advance(const std::function<void(const observe::Event&)>& onEvent) {
     m_cluster->poll(onEvent);
     const observe::ClusterState* const beside = m_beside ? &m_beside->poll() : nullptr;
-    const observe::TimeNs nowNs = base::SystemClock().monotonicNow();
-    m_run.update(state(), nowNs, beside);
+    const RunTime time = now();
+    m_run.update(state(), time, beside);
     if (m_run.phase() == Run::Phase::caption) m_untrueCaption = m_run.problem();
-    if (m_pauses->mayContinue(m_run, nowNs)) actAsStudent();
+    if (m_pauses->mayContinue(m_run, time.clusterNs)) actAsStudent();
     if (const auto command = m_run.takeCommand()) {
         if (m_options.onCommand && !command->line.empty()) m_options.onCommand(command->line);
         m_run.finishCommand(executeOnBoth(*command, m_cluster->executor(), m_beside ? &m_beside->executor() : nullptr));

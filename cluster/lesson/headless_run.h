@@ -26,6 +26,7 @@ struct HeadlessOptions {
     std::function<void(const std::string& line)> onCommand;
     // If a file is given, the run is recorded with its captions, at the lesson's own pace and with time to read.
     std::string recording{};
+    double speed = 1;  // of the cluster clock; a lesson that uses etcd always runs on real time
 };
 
 class HeadlessRun {
@@ -41,6 +42,7 @@ public:
     // Stops the cluster. The error says which step failed and why.
     base::Status finish();
 
+    RunTime now() const { return m_cluster->now(); }
     const Run& run() const { return m_run; }
     const observe::ClusterState& state() const { return m_cluster->state(); }
 

@@ -33,10 +33,11 @@ Lesson withMistake(Lesson lesson, std::size_t step, const Mistake& mistake) {
     return lesson;
 }
 
-base::Status playMistake(const Lesson& lesson, std::size_t step, const Mistake& mistake,
-                         const std::string& nodeProgram) {
+base::Status playMistake(const Lesson& lesson, std::size_t step, const Mistake& mistake, const HeadlessOptions& given) {
     HeadlessOptions options;
-    options.nodeProgram = nodeProgram;
+    options.nodeProgram = given.nodeProgram;
+    options.pace = given.pace;
+    options.speed = given.speed;
     const auto started = HeadlessRun::start(withMistake(lesson, step, mistake), options);
     if (!started) return started.error();
     HeadlessRun& headless = **started;
@@ -55,7 +56,7 @@ base::Status playMistake(const Lesson& lesson, std::size_t step, const Mistake& 
     while (!headless.isOver() && !accepted) {
         headless.advance(checkGoal);
         if (run.step() == step && run.solutionFinished() &&
-            detector.hasSettled(headless.state(), facts(), base::SystemClock().monotonicNow()))
+            detector.hasSettled(headless.state(), facts(), headless.now().clusterNs))
             break;
     }
     if (!accepted && run.phase() == Run::Phase::ended) accepted = facts();
@@ -71,7 +72,7 @@ base::Status playMistake(const Lesson& lesson, std::size_t step, const Mistake& 
 
 }  // namespace
 
-std::vector<MistakeResult> playMistakes(const Lesson& lesson, const std::string& nodeProgram) {
+std::vector<MistakeResult> playMistakes(const Lesson& lesson, const HeadlessOptions& options) {
     std::vector<const Mistake*> mistakes;
     std::vector<MistakeResult> results;
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
@@ -83,7 +84,7 @@ std::vector<MistakeResult> playMistakes(const Lesson& lesson, const std::string&
     std::atomic<std::size_t> next{0};
     const auto work = [&] {
         for (std::size_t i = next++; i < mistakes.size(); i = next++)
-            results[i].status = playMistake(lesson, results[i].step, *mistakes[i], nodeProgram);
+            results[i].status = playMistake(lesson, results[i].step, *mistakes[i], options);
     };
     std::vector<std::thread> threads;
     while (threads.size() < std::min(mistakes.size(), kMaxClusters)) threads.emplace_back(work);

@@ -6,6 +6,7 @@
 // until the cluster has settled. Attempts spend most of their time waiting, so several run at once.
 #pragma once
 
+#include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/lesson.h"
 
 #include <cstddef>
@@ -20,7 +21,7 @@ struct MistakeResult {
     base::Status status;   // an error if the task accepted the attempt, or if the attempt could not be played
 };
 
-// Returns one result for each mistake, in the order of the file. `nodeProgram` may be empty for the default.
-std::vector<MistakeResult> playMistakes(const Lesson& lesson, const std::string& nodeProgram);
+// Returns one result for each mistake, in the order of the file. Only the program, pace and speed of `options` apply.
+std::vector<MistakeResult> playMistakes(const Lesson& lesson, const HeadlessOptions& options);
 
 }  // namespace raftarium::lesson

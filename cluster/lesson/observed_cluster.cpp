@@ -17,13 +17,12 @@ constexpr std::int64_t kRetryForMs = 60'000;
 }  // namespace
 
 base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Options& options) {
-    std::unique_ptr<ObservedCluster> out(new ObservedCluster());
-    ObservedCluster& self = *out;
     auto own = control::TemporaryCluster::create(options.cluster, options.nodeProgram);
     if (!own) return own.error();
-    self.m_own = std::move(*own);
+    std::unique_ptr<ObservedCluster> out(new ObservedCluster(std::move(*own)));
+    ObservedCluster& self = *out;
     if (!options.recording.empty()) {
-        const base::SystemClock clock;
+        const base::Clock& clock = *self.m_clock;
         auto writer =
             observe::TraceWriter::create(options.recording, options.title, clock.wallNow(), clock.monotonicNow());
         if (!writer) return writer.error();
@@ -32,6 +31,8 @@ base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Opti
     }
     const std::shared_ptr<control::Cluster>& cluster = self.m_own->cluster();
     if (auto set = cluster->apply(control::SetPace{options.pace}); !set) return set.error();
+    if (self.m_clock->isShared())
+        if (auto set = cluster->apply(control::SetClockSpeed{options.speed}); !set) return set.error();
     if (auto started = cluster->apply(control::StartAll{}); !started) return started.error();
     control::LiveFeed::Observer observer;
     observer.onEvents = [&self](std::vector<observe::Event> events) { self.m_order.push(std::move(events)); };

@@ -9,6 +9,7 @@
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/control/temporary_cluster.h"
 #include "cluster/lesson/run.h"
+#include "cluster/lesson/run_time.h"
 
 #include <atomic>
 #include <functional>
@@ -25,6 +26,7 @@ public:
         std::string nodeProgram;  // empty for the default of openCluster()
         control::PaceSpec pace;
         std::string recording, title;  // the file and its title; empty to record nothing
+        double speed = 1;              // of the cluster clock, if the cluster has one
     };
     static base::Result<std::unique_ptr<ObservedCluster>> start(const Options& options);
     ~ObservedCluster() { (void)end(); }
@@ -32,6 +34,8 @@ public:
     // Processes new events, or waits briefly if there are none. `each` is called after each event has been applied.
     const observe::ClusterState& poll(const std::function<void(const observe::Event&)>& each = {});
     const observe::ClusterState& state() const { return m_state; }
+    const clock::ClockPtr& clock() const { return m_clock; }
+    RunTime now() const { return {m_clock->realNow(), m_clock->latest()}; }
     bool stopped() const { return m_stopped; }  // stopped externally
 
     // Must not be called after end().
@@ -47,9 +51,11 @@ public:
     base::Status end();
 
 private:
-    ObservedCluster() = default;
+    explicit ObservedCluster(std::unique_ptr<control::TemporaryCluster> own)
+        : m_own(std::move(own)), m_clock(m_own->cluster()->clock()), m_order(m_clock) {}
 
     std::unique_ptr<control::TemporaryCluster> m_own;
+    const clock::ClockPtr m_clock;
     base::Status m_written;  // the recording's write status
     std::shared_ptr<control::Recording> m_recording;
     std::atomic<bool> m_stopped{false};

@@ -27,13 +27,14 @@ void Run::enter(Phase phase) {
     m_timeoutFromNs.reset();
 }
 
-void Run::update(const observe::ClusterState& state, observe::TimeNs nowNs, const observe::ClusterState* beside) {
+void Run::update(const observe::ClusterState& state, RunTime now, const observe::ClusterState* beside) {
     m_state = state;
     if (beside != nullptr) m_besideState = *beside;
-    m_nowNs = nowNs;
-    m_freshness.update(nowNs);
+    const bool wasReading = m_now.realNs < m_readUntilNs;
+    m_now = now;
+    m_freshness.update(now);
     if (m_phase == Phase::starting) startStep();
-    if (!m_timeoutFromNs) m_timeoutFromNs = nowNs;
+    if (!m_timeoutFromNs || wasReading) m_timeoutFromNs = timeoutClockNs();
     if (m_phase == Phase::caption)
         checkCaption();
     else if (m_phase == Phase::waiting || m_phase == Phase::task)
@@ -41,12 +42,11 @@ void Run::update(const observe::ClusterState& state, observe::TimeNs nowNs, cons
 }
 
 bool Run::timedOut() const {
-    return m_timeoutFromNs &&
-           m_nowNs - std::max(*m_timeoutFromNs, m_readUntilNs) > current().withinMs * base::kMillisecond;
+    return m_timeoutFromNs && timeoutClockNs() - *m_timeoutFromNs > current().withinMs * base::kMillisecond;
 }
 
 bool Run::isFresh() const {
-    return m_freshness.isFresh(m_state, m_nowNs) && (!m_besideState || m_freshness.isFresh(*m_besideState, m_nowNs));
+    return m_freshness.isFresh(m_state, m_now) && (!m_besideState || m_freshness.isFresh(*m_besideState, m_now, true));
 }
 
 bool Run::holds(const Expression& condition) const {
@@ -69,7 +69,7 @@ void Run::startStep() {
     } else if (!current().task.empty()) {
         setText(current().task, false);
         dismissClients();
-        m_taskFromNs = m_nowNs;
+        m_taskFromNs = m_now.realNs;
         enter(Phase::task);
     } else {
         startCommands();
@@ -104,7 +104,7 @@ void Run::startCommands() {
     const Step& step = current();
     if (const LocalizedText& announcement = isSheet(m_lesson) ? step.say : step.first; !announcement.empty()) {
         setText(announcement, true);
-        m_readUntilNs = m_fastForward ? 0 : m_nowNs + readingTimeNs(m_lesson, m_text);
+        m_readUntilNs = m_fastForward ? 0 : m_now.realNs + readingTimeNs(m_lesson, m_text);
         // A step without commands announces something that is already happening.
         if (m_stopsAtAnnouncements && !m_fastForward && !isSheet(m_lesson) && !step.commands.empty())
             m_readUntilNs = kUntilSkipped;
@@ -115,7 +115,7 @@ void Run::startCommands() {
 }
 
 void Run::skipReadingTime() {
-    if (m_nowNs < std::exchange(m_readUntilNs, 0)) m_timeoutFromNs.reset();
+    if (m_now.realNs < std::exchange(m_readUntilNs, 0)) m_timeoutFromNs.reset();
 }
 
 void Run::showSolution() {
@@ -126,7 +126,7 @@ void Run::showSolution() {
 }
 
 void Run::checkWait() {
-    if (m_nowNs < m_readUntilNs || m_running || !m_dismissed.empty() || !isFresh()) return;
+    if (m_now.realNs < m_readUntilNs || m_running || !m_dismissed.empty() || !isFresh()) return;
     const Step& step = current();
     if (!step.wait || holds(*step.wait)) return showCaption();
     if (!timedOut()) return;

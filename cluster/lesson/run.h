@@ -49,9 +49,8 @@ public:
 
     explicit Run(Lesson lesson);
 
-    // `nowNs` is CLOCK_MONOTONIC. `beside` is the state of the etcd cluster in a side-by-side lesson.
-    void update(const observe::ClusterState& state, observe::TimeNs nowNs,
-                const observe::ClusterState* beside = nullptr);
+    // `beside` is the state of the etcd cluster in a side-by-side lesson.
+    void update(const observe::ClusterState& state, RunTime now, const observe::ClusterState* beside = nullptr);
 
     // Returns the next command with its placeholders resolved; finishCommand() must follow. Returns nothing if no
     // command is due, one is still running, or a placeholder has no value yet ("kill {leader}" during an election).
@@ -68,6 +67,8 @@ public:
     void retry();
     // Runs commands at once, without leaving time to read their announcement.
     void setFastForward(bool on) { m_fastForward = on; }
+    // For runs that nobody watches. A busy machine, not the cluster, decides how long their steps may take.
+    void useRealTimeForTimeouts() { m_timeoutsUseRealTime = true; }
     // An announcement then stays until skipReadingTime(), like a slide.
     void setStopsAtAnnouncements(bool on) { m_stopsAtAnnouncements = on; }
     bool isStoppedAtAnnouncement() const { return m_readUntilNs == kUntilSkipped; }
@@ -108,6 +109,7 @@ private:
     void fail(const Failure& failure);
     void failWithOtherwise(Failure failure);
     void setProblem(const std::string& detail);
+    observe::TimeNs timeoutClockNs() const { return m_timeoutsUseRealTime ? m_now.realNs : m_now.clusterNs; }
     bool timedOut() const;
     bool isFresh() const;
     bool holds(const Expression& condition) const;
@@ -136,11 +138,11 @@ private:
     std::optional<observe::ClusterState> m_besideState;
     StateFreshness m_freshness;
     Names m_names;
-    observe::TimeNs m_nowNs = 0;
+    RunTime m_now;
     std::optional<observe::TimeNs> m_timeoutFromNs;  // empty if the timeout starts at the next update()
     observe::TimeNs m_taskFromNs = 0;
     observe::TimeNs m_readUntilNs = 0;  // nothing happens before this, so that students can read the announcement
-    bool m_fastForward = false, m_stopsAtAnnouncements = false;
+    bool m_fastForward = false, m_stopsAtAnnouncements = false, m_timeoutsUseRealTime = false;
 
     std::deque<Command> m_queue;       // the remaining commands of the step or its solution
     std::optional<Command> m_running;  // the first of them, resolved, from takeCommand() to finishCommand()

@@ -11,7 +11,7 @@ namespace raftarium::lesson {
 std::optional<Command> Run::takeCommand() {
     if (!m_running && !m_dismissed.empty()) return m_running = Command(DismissClients{std::exchange(m_dismissed, {})});
     if ((m_phase != Phase::executing && m_phase != Phase::task && m_phase != Phase::waiting) || m_running ||
-        m_nowNs < m_readUntilNs)
+        m_now.realNs < m_readUntilNs)
         return std::nullopt;
     while (hasCommands() && m_queue.front().until() != nullptr) {
         if (!passWaitUntil(m_queue.front())) return std::nullopt;

@@ -82,7 +82,7 @@ bool Run::prepareTargets() {
 
 std::optional<LocalizedText> Run::hint() const {
     if (m_phase != Phase::task) return std::nullopt;
-    auto due = (m_nowNs - m_taskFromNs) / kHintIntervalNs;
+    auto due = (m_now.realNs - m_taskFromNs) / kHintIntervalNs;
     const Hint* latest = nullptr;
     for (const Hint& hint : current().hints) {
         if (hint.when && hint.when->holds(m_state, m_names)) return filled(hint.text);

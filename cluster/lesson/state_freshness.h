@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/base/clock.h"
+#include "cluster/lesson/run_time.h"
 #include "cluster/observe/cluster_state.h"
 
 #include <algorithm>
@@ -22,19 +23,20 @@ public:
     // Makes every state fresh until the next invalidate().
     void reset() {
         m_invalidated = false;
-        m_sinceNs.reset();
+        m_since.reset();
     }
-    void update(observe::TimeNs nowNs) {
-        if (m_invalidated) m_sinceNs = nowNs;
+    void update(RunTime now) {
+        if (m_invalidated) m_since = now;
         m_invalidated = false;
     }
 
-    bool isFresh(const observe::ClusterState& state, observe::TimeNs nowNs) const {
+    // `onRealTime` is for the etcd cluster of a side-by-side lesson.
+    bool isFresh(const observe::ClusterState& state, RunTime now, bool onRealTime = false) const {
         if (m_invalidated) return false;
-        if (!m_sinceNs) return true;
-        const observe::TimeNs elapsedNs = nowNs - *m_sinceNs;
+        if (!m_since) return true;
+        const observe::TimeNs elapsedNs = now.realNs - m_since->realNs;
         if (state.revision < m_revision && elapsedNs < kMaxWriteLagNs) return false;
-        return state.nowNs >= *m_sinceNs || elapsedNs >= kMaxLagNs;
+        return state.nowNs >= (onRealTime ? m_since->realNs : m_since->clusterNs) || elapsedNs >= kMaxLagNs;
     }
 
 private:
@@ -44,7 +46,7 @@ private:
     static constexpr observe::TimeNs kMaxWriteLagNs = 5 * base::kSecond;
 
     bool m_invalidated = false;
-    std::optional<observe::TimeNs> m_sinceNs;
+    std::optional<RunTime> m_since;
     std::int64_t m_revision = 0;
 };
 

@@ -46,6 +46,7 @@ struct Slot {
     bool open = false;
     std::unique_ptr<grpc::ClientContext> context;
     Steady::time_point due, start;
+    base::Nanoseconds deadlineNs = clock::kNever;  // only on a shared clock
     grpc::Status status;
     std::unique_ptr<grpc::ClientAsyncResponseReader<pb::PutResponse>> put;
     std::unique_ptr<grpc::ClientAsyncResponseReader<pb::RangeResponse>> range;
@@ -99,7 +100,8 @@ public:
         auto nextProgress = m_begin + std::chrono::milliseconds(100);
         for (std::uint64_t done = 0; done < m_spec.total && !m_wishes.stop.stop_requested();) {
             if (m_steering != nullptr && !obey()) break;
-            issueWhatIsDue();
+            cancelOverdue();
+            if (!m_spec.clock->isPaused()) issueWhatIsDue();
             void* tag = nullptr;
             bool ok = false;
             const auto got = m_queue.AsyncNext(&tag, &ok, nextWake());
@@ -158,6 +160,13 @@ private:
                              static_cast<std::int64_t>(static_cast<double>(m_scheduled) * 1e9 / m_spec.ratePerSecond));
     }
 
+    void cancelOverdue() {
+        if (!m_spec.clock->isShared()) return;
+        const base::Nanoseconds nowNs = m_spec.clock->monotonicNow();
+        for (Slot& slot : m_slots)
+            if (slot.open && slot.deadlineNs <= nowNs) slot.context->TryCancel();
+    }
+
     // Does not wait for the next place in the schedule: an answer in the queue would look slow meanwhile.
     void issueWhatIsDue() {
         while (!m_idle.empty() && m_issued < m_spec.total) {
@@ -174,7 +183,7 @@ private:
     }
 
     gpr_timespec nextWake() const {
-        const bool waits = rated() && !m_idle.empty() && m_issued < m_spec.total;
+        const bool waits = rated() && !m_idle.empty() && m_issued < m_spec.total && !m_spec.clock->isPaused();
         if (!waits && m_steering == nullptr) return gpr_inf_future(GPR_CLOCK_MONOTONIC);
         auto wait =
             waits ? std::chrono::duration_cast<std::chrono::nanoseconds>(due() - Steady::now()).count() : kLookNs;
@@ -194,7 +203,9 @@ private:
         slot.open = true;
         slot.context = std::make_unique<grpc::ClientContext>();
         m_connections.identify(*slot.context);
-        if (m_spec.callTimeoutMs > 0)
+        if (m_spec.callTimeoutMs > 0 && m_spec.clock->isShared())
+            slot.deadlineNs = m_spec.clock->monotonicNow() + m_spec.callTimeoutMs * base::kMillisecond;
+        else if (m_spec.callTimeoutMs > 0)
             slot.context->set_deadline(std::chrono::system_clock::now() +
                                        std::chrono::milliseconds(m_spec.callTimeoutMs));
         pb::KV::Stub& kv = *m_kv[slot.connection];
@@ -241,6 +252,8 @@ private:
 
     void finish(Slot& slot) {
         slot.open = false;
+        if (slot.status.error_code() == grpc::StatusCode::CANCELLED && slot.deadlineNs != clock::kNever)
+            slot.status = {grpc::StatusCode::DEADLINE_EXCEEDED, "Deadline Exceeded"};
         if (m_steering != nullptr) show(slot);
         if (slot.status.ok()) {
             ++m_report.operations;

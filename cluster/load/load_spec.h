@@ -6,6 +6,7 @@
 
 #include "cluster/base/result.h"
 #include "cluster/client/credentials.h"
+#include "cluster/clock/cluster_clock.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -37,6 +38,8 @@ struct LoadSpec {
     int watchers = 100;                // kind watch: watchers of the written keys
     std::uint64_t seed = 1;
     std::int64_t callTimeoutMs = 0;  // after which a call counts as failed; 0: never
+    // Of a SteeredLoad only: the call timeout follows this clock, and nothing is sent while it is paused.
+    clock::ClockPtr clock = clock::ClusterClock::realTime();
 };
 base::Status checkLoad(const LoadSpec& spec);
 

@@ -7,8 +7,8 @@ looks: sheet
 cluster: {nodes: 3, pre-vote: off, check-quorum: off}
 steps:
   # Restart the servers with identical logs and frozen timers, so that there is no leader yet and n1 can be elected.
-  # This step has no caption, so viewers do not see it.
-  - do: ["pace paper", {until: "calm"}, "hold '*' timers", "kill n1", "kill n2", "kill n3", "pace classroom", "start --node n1", "start --node n2", "start --node n3"]
+  # A new cluster logs 8 entries. This step has no caption, so viewers do not see it.
+  - do: ["pace paper", {until: "calm and durable(n1) >= 8 and durable(n2) >= 8 and durable(n3) >= 8"}, "hold '*' timers", "kill n1", "kill n2", "kill n3", "pace classroom", "start --node n1", "start --node n2", "start --node n3"]
     hold: timers
     wait: "running == 3 and roles('follower') == 3"
     show: {picture: ring, disc: value}

@@ -1300,24 +1300,20 @@
 <context>
     <name>ClockText</name>
     <message>
-        <source>following</source>
-        <translation>跟随实时</translation>
-    </message>
-    <message>
-        <source>playing</source>
-        <translation>播放中</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>Playback speed: %1</source>
-        <translation>播放速度：%1</translation>
-    </message>
-    <message>
         <source>Speed and stepping</source>
         <translation>速度与单步</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>cluster paused</source>
+        <translation>集群已暂停</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>运行中</translation>
     </message>
 </context>
 <context>
@@ -2171,10 +2167,6 @@
         <translation>没有运行中的领导者，无法转移领导权：请等待选举，或执行 campaign {0}</translation>
     </message>
     <message>
-        <source>there is no held message {0}: list the held messages with &apos;raftariumctl cluster held&apos;</source>
-        <translation>找不到暂扣的消息 {0}：请用“raftariumctl cluster held”列出暂扣的消息</translation>
-    </message>
-    <message>
         <source>raftarium-node not found: {0} is not an executable; install raftarium-node next to this program, or set RAFTARIUM_BIN to the directory that contains raftarium-node</source>
         <translation>找不到 raftarium-node：没有可执行文件 {0}；它必须与本程序放在一起（或者把 RAFTARIUM_BIN 设为它所在的目录）</translation>
     </message>
@@ -2329,6 +2321,42 @@
     <message>
         <source>etcd {0} cannot run in a mixed cluster, because Raftarium nodes act as etcd 3.5: run etcd on all nodes, or use etcd 3.4 to 3.6</source>
         <translation>etcd {0} 不能用于混合集群，因为 Raftarium 节点相当于 etcd 3.5：请让所有节点都运行 etcd，或使用 etcd 3.4 到 3.6</translation>
+    </message>
+    <message>
+        <source>must be a number from 0.01 to 4</source>
+        <translation>必须是 0.01 到 4 之间的数</translation>
+    </message>
+    <message>
+        <source>speed {0}: must be from 1/100 to 4, such as 1/10 or 2</source>
+        <translation>速度 {0}：必须在 1/100 到 4 之间，例如 1/10 或 2</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which does not support this</source>
+        <translation>{0} 运行的是 etcd，不支持这项操作</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which always follows real time: only a cluster of Raftarium nodes has a clock that can be paused</source>
+        <translation>{0} 运行的是 etcd，始终按真实时间运行：只有全部由 Raftarium 节点组成的集群才能暂停</translation>
+    </message>
+    <message>
+        <source>cannot advance the clock, because a node has been busy or unresponsive for 2 seconds: try again, or run the cluster</source>
+        <translation>无法推进时钟，因为有节点已经忙碌或无响应 2 秒：请重试，或让集群继续运行</translation>
+    </message>
+    <message>
+        <source>message {0} is not held or in flight anymore: list the messages with &apos;raftariumctl cluster held&apos;</source>
+        <translation>消息 {0} 已不再被扣留，也不在传输中：请用 &apos;raftariumctl cluster held&apos; 列出消息</translation>
+    </message>
+    <message>
+        <source>a remote cluster follows real time and cannot be paused</source>
+        <translation>远程集群按真实时间运行，无法暂停</translation>
+    </message>
+    <message>
+        <source>cluster {0} follows real time, because it was started with etcd nodes or by an older version of Raftarium</source>
+        <translation>集群 {0} 按真实时间运行，因为它启动时包含 etcd 节点，或者是由旧版 Raftarium 启动的</translation>
+    </message>
+    <message>
+        <source>the membership cannot change while the cluster is paused: run the cluster first</source>
+        <translation>集群暂停时不能变更成员：请先让集群继续运行</translation>
     </message>
 </context>
 <context>
@@ -4447,6 +4475,18 @@
         <source>A request to {0} timed out ({1}), so its outcome is unknown</source>
         <translation>发给 {0} 的请求超时（{1}），结果未知</translation>
     </message>
+    <message>
+        <source>{0} is still the leader, so it ignores {1}</source>
+        <translation>{0} 仍然是领导者，所以不理会 {1}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s election timer expires</source>
+        <translation>{0} 的选举计时器超时</translation>
+    </message>
+    <message>
+        <source>{0} is the leader, so it only checks whether it still hears from a majority</source>
+        <translation>{0} 是领导者，所以只检查自己是否还能联系上多数派</translation>
+    </message>
 </context>
 <context>
     <name>FieldPane</name>
@@ -6042,14 +6082,6 @@
         <translation>帮助</translation>
     </message>
     <message>
-        <source>Play or pause</source>
-        <translation>播放或暂停</translation>
-    </message>
-    <message>
-        <source>Previous or next caption</source>
-        <translation>上一条、下一条字幕</translation>
-    </message>
-    <message>
         <source>Replay slowly</source>
         <translation>慢放一遍</translation>
     </message>
@@ -6224,6 +6256,14 @@
     <message>
         <source>Backspace</source>
         <translation>退格键</translation>
+    </message>
+    <message>
+        <source>Pause or run</source>
+        <translation>暂停或继续</translation>
+    </message>
+    <message>
+        <source>Previous or next caption; → steps a paused cluster</source>
+        <translation>上一条、下一条字幕；集群暂停时 → 单步推进</translation>
     </message>
 </context>
 <context>
@@ -8969,10 +9009,6 @@
         <translation>为什么会这样？</translation>
     </message>
     <message>
-        <source>Start an election now</source>
-        <translation>立即发起选举</translation>
-    </message>
-    <message>
         <source>%1 is a learner, so it cannot vote or become leader.</source>
         <translation>%1 是学习者：没有投票权，也不能当领导者。</translation>
     </message>
@@ -9043,6 +9079,18 @@
     <message>
         <source>More</source>
         <translation>更多</translation>
+    </message>
+    <message>
+        <source>Time out now</source>
+        <translation>立即超时</translation>
+    </message>
+    <message>
+        <source>The leader checks now whether it still hears from a majority.</source>
+        <translation>领导者立即检查自己是否还能联系上多数派。</translation>
+    </message>
+    <message>
+        <source>The node starts an election. If the leader is down or cut off, the clock first skips the period in which the others ignore candidates.</source>
+        <translation>节点发起选举。如果领导者已宕机或被隔离，时钟会先跳过其他节点不理会候选人的那段时间。</translation>
     </message>
 </context>
 <context>
@@ -9312,10 +9360,6 @@
         <translation>视频…</translation>
     </message>
     <message>
-        <source>Play or pause</source>
-        <translation>播放或暂停</translation>
-    </message>
-    <message>
         <source>Add a bookmark</source>
         <translation>添加书签</translation>
     </message>
@@ -9398,6 +9442,18 @@
     <message>
         <source>Share with the class…</source>
         <translation>与全班共享…</translation>
+    </message>
+    <message>
+        <source>Pause or run</source>
+        <translation>暂停或继续</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Auto speed</source>
+        <translation>自动调速</translation>
     </message>
 </context>
 <context>
@@ -10528,17 +10584,6 @@
     </message>
 </context>
 <context>
-    <name>PlayButton</name>
-    <message>
-        <source>Play (Space)</source>
-        <translation>播放（空格）</translation>
-    </message>
-    <message>
-        <source>Pause (Space)</source>
-        <translation>暂停（空格）</translation>
-    </message>
-</context>
-<context>
     <name>PlayheadSign</name>
     <message>
         <source>Show the playhead</source>
@@ -11525,6 +11570,10 @@
     <message>
         <source>Press Ctrl+Enter to save.</source>
         <translation>Ctrl+回车写入。</translation>
+    </message>
+    <message>
+        <source>The cluster is paused, so a write waits until you run it.</source>
+        <translation>集群已暂停，写入要等到集群继续运行后才能完成。</translation>
     </message>
 </context>
 <context>
@@ -13977,12 +14026,12 @@
 <context>
     <name>SpeedDial</name>
     <message>
-        <source>Playback speed: %1</source>
-        <translation>播放速度：%1</translation>
+        <source>Cluster speed</source>
+        <translation>集群速度</translation>
     </message>
     <message>
-        <source>Playback speed. This does not change the cluster’s pace.</source>
-        <translation>播放速度。不会改变集群的节奏。</translation>
+        <source>Playback speed</source>
+        <translation>播放速度</translation>
     </message>
 </context>
 <context>
@@ -14014,6 +14063,30 @@
     <message>
         <source>Next event</source>
         <translation>到下一个事件</translation>
+    </message>
+    <message>
+        <source>Cluster speed</source>
+        <translation>集群速度</translation>
+    </message>
+    <message>
+        <source>Auto</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Slow down after each of your actions, and during the election that it causes</source>
+        <translation>在你的每次操作之后，以及它引发的选举期间放慢速度</translation>
+    </message>
+    <message>
+        <source>4 times faster</source>
+        <translation>快 4 倍</translation>
+    </message>
+    <message>
+        <source>2 times faster</source>
+        <translation>快 2 倍</translation>
+    </message>
+    <message>
+        <source>4 times slower</source>
+        <translation>慢 4 倍</translation>
     </message>
 </context>
 <context>
@@ -14578,6 +14651,10 @@
     <message>
         <source>members unknown</source>
         <translation>成员未知</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
     </message>
 </context>
 <context>
@@ -15357,6 +15434,18 @@
         <source>counts after goal %1</source>
         <translation>达成目标 %1 后才计分</translation>
     </message>
+    <message>
+        <source>campaign (also Time out now)</source>
+        <translation>campaign（包括“立即超时”）</translation>
+    </message>
+    <message>
+        <source>discard (dropping a message)</source>
+        <translation>discard（丢弃消息）</translation>
+    </message>
+    <message>
+        <source>clock (pausing the cluster or changing its speed)</source>
+        <translation>clock（暂停集群或改变速度）</translation>
+    </message>
 </context>
 <context>
     <name>TaskPanel</name>
@@ -15535,12 +15624,20 @@
         <translation>到上一个事件。Shift + ←：上一条消息</translation>
     </message>
     <message>
-        <source>Next event (Shift + → for the next message)</source>
-        <translation>到下一个事件。Shift + →：下一条消息</translation>
-    </message>
-    <message>
         <source>Give each committed entry the same width, regardless of how long it took to commit</source>
         <translation>每个已提交的条目占同样的宽度，无论花了多长时间。</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Advance the cluster to the next event. With Shift, stop at heartbeats too.</source>
+        <translation>把集群推进到下一个事件。按住 Shift 时，遇到心跳也会停下。</translation>
+    </message>
+    <message>
+        <source>Go to the next event. With Shift, go to the next message.</source>
+        <translation>跳到下一个事件。按住 Shift 则跳到下一条消息。</translation>
     </message>
 </context>
 <context>
@@ -18216,10 +18313,6 @@
         <translation>把 %1 提升为投票成员</translation>
     </message>
     <message>
-        <source>Start an election on %1</source>
-        <translation>让 %1 现在发起选举</translation>
-    </message>
-    <message>
         <source>Transfer leadership to %1</source>
         <translation>把领导权移交给 %1</translation>
     </message>
@@ -18266,6 +18359,10 @@
     <message>
         <source>Turn CheckQuorum on</source>
         <translation>打开 CheckQuorum</translation>
+    </message>
+    <message>
+        <source>Time out %1 now (start an election)</source>
+        <translation>让 %1 立即超时（发起选举）</translation>
     </message>
 </context>
 <context>
@@ -19881,6 +19978,69 @@
     <message>
         <source>snapshot %1</source>
         <translation>快照 %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::TimeControl</name>
+    <message>
+        <source>cluster paused</source>
+        <translation>集群已暂停</translation>
+    </message>
+    <message>
+        <source>Auto</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>playing</source>
+        <translation>播放中</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>in the past</source>
+        <translation>正在回看</translation>
+    </message>
+    <message>
+        <source>view paused</source>
+        <translation>画面已暂停</translation>
+    </message>
+    <message>
+        <source>Run the cluster (Space)</source>
+        <translation>让集群继续运行（空格）</translation>
+    </message>
+    <message>
+        <source>Pause the cluster (Space)</source>
+        <translation>暂停集群（空格）</translation>
+    </message>
+    <message>
+        <source>Play (Space)</source>
+        <translation>播放（空格）</translation>
+    </message>
+    <message>
+        <source>Pause (Space)</source>
+        <translation>暂停（空格）</translation>
+    </message>
+    <message>
+        <source>Pause the view. The cluster keeps running. (Space)</source>
+        <translation>只暂停画面，集群继续运行（空格）</translation>
+    </message>
+    <message>
+        <source>No event occurred, so the step ended at its time limit. Hold Shift to stop at heartbeats too.</source>
+        <translation>没有发生任何事件，这一步到达时间上限后结束。按住 Shift，遇到心跳也会停下。</translation>
+    </message>
+    <message>
+        <source>Another program’s request is waiting for the paused cluster. Programs such as etcdctl may time out.</source>
+        <translation>另一个程序的请求正在等待已暂停的集群。etcdctl 等程序可能会超时。</translation>
+    </message>
+    <message>
+        <source>Only the view is paused. This cluster follows real time, so it keeps running.</source>
+        <translation>只有画面暂停了。这个集群按真实时间运行，不会停下。</translation>
     </message>
 </context>
 <context>

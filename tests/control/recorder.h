@@ -79,7 +79,8 @@ private:
         }
         State setVoters(const std::vector<std::uint64_t>&) override { return client::ControlState{}; }
         State runOutTimer() override { return client::ControlState{}; }
-        State transferLeadership(std::uint64_t target) override {
+        State waitOutLeader(bool) override { return client::ControlState{}; }
+        State transferLeadership(std::uint64_t target, const clock::ClusterClock&) override {
             return write([&](Told& told) { told.transferTarget = target; });
         }
         State state() override { return client::ControlState{}; }

@@ -37,6 +37,10 @@ public:
     void share(const char*, const char*, double& field) {
         field = coin() ? static_cast<double>(below(101)) / 100 : std::uniform_real_distribution<>(0, 1)(m_random);
     }
+    void speed(const char*, const char*, double& field) {
+        field =
+            coin() ? 1.0 / static_cast<double>(1 + below(100)) : std::uniform_real_distribution<>(0.01, 4)(m_random);
+    }
     void groups(const char*, const char*, std::vector<std::vector<std::string>>& field) {
         field.resize(1 + below(3));
         for (auto& group : field)

@@ -26,7 +26,7 @@ class TestEventOrder : public QObject {
 
 private slots:
     void ofSeveralMembersByTime() {
-        EventOrder order;
+        EventOrder order(clock::ClusterClock::realTime());
         order.push({at(10, 1), at(30, 1)});
         order.push({at(20, 2), at(40, 2)});
         std::vector<observe::TimeNs> times;
@@ -37,7 +37,7 @@ private slots:
 
     // An event of this moment waits for earlier ones of others; the end waits for nobody.
     void whatIsFreshWaits() {
-        EventOrder order;
+        EventOrder order(clock::ClusterClock::realTime());
         const observe::TimeNs future = base::SystemClock().monotonicNow() + 3600 * base::kSecond;
         order.push({at(future, 1)});
         QVERIFY(order.take(std::chrono::milliseconds(0)).empty());
@@ -51,7 +51,7 @@ private slots:
 
     // A reader that does not read costs a bounded amount of memory, and loses no state.
     void aFullOrderLosesMessagesAndSaysSo() {
-        EventOrder order(10);
+        EventOrder order(clock::ClusterClock::realTime(), 10);
         std::vector<Event> many;
         for (int i = 0; i < 50; ++i) many.push_back({i, 1, 0, observe::MessageSent{}});
         many.push_back(at(50, 1));

@@ -386,6 +386,28 @@ private slots:
         VERIFY_DONE(ctl({"cluster", "wipe", "*", "--cluster", "demo"}));
     }
 
+    void theClockIsShownAndControlled() {
+        VERIFY_EMPTY(m_fixture->start(3));
+        QVERIFY(!m_fixture->awaitLeader(m_fixture->names()).empty());
+        const auto state = [] {
+            return QJsonDocument::fromJson(ctl({"cluster", "clock", "-w", "json"}).out.toUtf8()).object();
+        };
+        QCOMPARE(state()["running"], QJsonValue(true));
+        VERIFY_DONE(ctl({"cluster", "clock", "stop"}));
+        VERIFY_DONE(ctl({"cluster", "clock", "speed", "1/10"}));
+        const QJsonObject paused = state();
+        QCOMPARE(paused["running"], QJsonValue(false));
+        QCOMPARE(paused["speed"], QJsonValue(0.1));
+        QVERIFY(ctl({"cluster", "clock"}).out.startsWith("paused at "));
+        QCOMPARE(state(), paused);
+        VERIFY_DONE(ctl({"cluster", "clock", "step", "--messages"}));
+        QVERIFY(state()["seconds"].toDouble() > paused["seconds"].toDouble());
+        for (const char* speed : {"0", "5", "fast", "1/0", "nan"})
+            QVERIFY2(ctl({"cluster", "clock", "speed", speed}).error.contains("1/100 to 4"), speed);
+        VERIFY_DONE(ctl({"cluster", "clock", "run"}));
+        QCOMPARE(state()["running"], QJsonValue(true));
+    }
+
     void aKilledSupervisorLeavesNoProcess() {
         QProcess supervisor;
         supervisor.start(QString::fromStdString(e2e::ClusterFixture::binary("raftariumctl")),
@@ -395,12 +417,18 @@ private slots:
             out += supervisor.readAllStandardOutput();
         }
         VERIFY_DONE(ctl({"cluster", "pause", "n2"}));
+        VERIFY_DONE(ctl({"cluster", "clock", "stop"}));
         const QList<int> pids = pidsOf(ctl({"cluster", "status", "-w", "json"}).out);
         QCOMPARE(pids.size(), 3);
         supervisor.kill();
         QVERIFY(supervisor.waitForFinished(e2e::kWithinMs));
         for (const int pid : pids) QVERIFY(e2e::waitUntil([pid] { return gone(pid); }));
         QCOMPARE(ctl({"cluster", "status"}).code, 1);
+
+        // The pause has ended with its supervisor.
+        m_fixture->cluster = control::openCluster("demo", m_fixture->program).value();
+        VERIFY_OK(m_fixture->cluster->apply(control::StartAll{}));
+        QVERIFY(m_fixture->putSome("n1", 1));
     }
 
     void ctrlCStopsInGoodOrder() {

@@ -19,8 +19,9 @@ private slots:
         VERIFY_EMPTY(m_fixture->start(3));
         auto joined = control::joinCluster("demo");
         VERIFY_OK(joined);
+        m_order.emplace((*joined)->clock());
         control::LiveFeed::Observer observer;
-        observer.onEvents = [this](std::vector<observe::Event> events) { m_order.push(std::move(events)); };
+        observer.onEvents = [this](std::vector<observe::Event> events) { m_order->push(std::move(events)); };
         m_feed = std::make_unique<control::LiveFeed>(std::move(*joined), std::move(observer));
         m_leader = m_fixture->awaitLeader(m_fixture->names());
         QVERIFY(!m_leader.empty());
@@ -88,7 +89,7 @@ private:
     // What the nodes report, until it is so; `each` is called after every event.
     bool seen(const std::function<bool()>& condition, const std::function<void()>& each = {}) {
         return e2e::waitUntil([&] {
-            for (const observe::Event& event : m_order.take(std::chrono::milliseconds(10))) {
+            for (const observe::Event& event : m_order->take(std::chrono::milliseconds(10))) {
                 observe::reduce(m_state, event);
                 if (each) each();
             }
@@ -103,7 +104,7 @@ private:
     }
 
     std::unique_ptr<e2e::ClusterFixture> m_fixture;
-    control::EventOrder m_order;
+    std::optional<control::EventOrder> m_order;
     std::unique_ptr<control::LiveFeed> m_feed;
     observe::ClusterState m_state;
     std::string m_leader, m_follower;

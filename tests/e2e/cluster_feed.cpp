@@ -52,7 +52,7 @@ private slots:
         auto recording = std::make_shared<control::Recording>(
             std::move(*writer), [](const base::Error& error) { qWarning("%s", error.text.c_str()); });
 
-        control::EventOrder order;
+        control::EventOrder order(fixture.cluster->clock());
         std::atomic<std::size_t> members = 0;
         std::vector<Event> events;
         std::uint64_t added = 0, killed = 0;

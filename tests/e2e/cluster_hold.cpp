@@ -105,7 +105,7 @@ private slots:
         QVERIFY2(held.contains(id + " "), qPrintable(held));
         ctl({"cluster", "deliver", id});
         QVERIFY(e2e::waitUntil([&] { return lastIndexOf(m_follower) >= append.index + append.entryCount; }));
-        QVERIFY(ctl({"cluster", "discard", id}, 1).contains("there is no held message " + id));
+        QVERIFY(ctl({"cluster", "discard", id}, 1).contains("message " + id + " is not held or in flight"));
         ctl({"cluster", "discard", "all"});
         ctl({"cluster", "duplicate", "all"});
         ctl({"cluster", "heal"});

@@ -130,7 +130,6 @@ private:
         m_sound = program != e2e::ClusterFixture::binary("raftarium-node-mutant");
         m_checker = {};
         m_seen = 0;
-        m_order = std::make_unique<control::EventOrder>();
         qputenv("RAFTARIUM_MUTANT", QByteArray::number(mutant));
         m_fixture = std::make_unique<e2e::ClusterFixture>();
         // Without these two an election needs no patience, and a leader that was cut off does not notice.
@@ -140,6 +139,7 @@ private:
         auto joined = control::joinCluster("demo");
         QVERIFY(joined.ok());
         m_joined = std::move(*joined);
+        m_order = std::make_unique<control::EventOrder>(m_joined->clock());
         control::LiveFeed::Observer observer;
         observer.onEvents = [this](std::vector<observe::Event> batch) { m_order->push(std::move(batch)); };
         m_feed = std::make_unique<control::LiveFeed>(m_joined, std::move(observer));

@@ -25,7 +25,7 @@ private slots:
             {.name = "demo", .nodes = 1, .pace = control::PacePreset::etcd, .quotaBytes = kQuotaBytes}));
         auto joined = control::joinCluster("demo");
         VERIFY_OK(joined);
-        m_order.emplace();
+        m_order.emplace((*joined)->clock());
         control::LiveFeed::Observer observer;
         observer.onEvents = [this](std::vector<observe::Event> events) { m_order->push(std::move(events)); };
         m_feed = std::make_unique<control::LiveFeed>(std::move(*joined), std::move(observer));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These tests solve exercises on real processes with etcdctl and signals instead of Raftarium's own commands.
+// These tests solve exercises on real processes with etcdctl, signals and the cluster clock.
 #include "cluster/base/coding.h"
 #include "cluster/exercise/attempt.h"
 #include "cluster/exercise/exercise_file.h"
@@ -42,6 +42,15 @@ private slots:
         row("del", "revision > 2", R"(printf '\ndel x\n\n\n' | etcdctl txn)", "A client deleted a key");
         row("del, revoke", "revision > 3", "etcdctl put x 1 --lease $(etcdctl lease grant 2 | cut -d' ' -f2)",
             "All goals");
+        row("campaign", "term > 1000", "$CTL timeout $FOLLOWER", "timeout");
+        row("discard", "term > 1000",
+            "$CTL clock stop && $CTL clock step --messages && $CTL discard $($CTL held | grep -o 'n[0-9]:[0-9]*' | "
+            "head -1)",
+            "discard");
+        row("clock", "term > 1000", "$CTL clock stop", "clock");
+        row("kill", newLeader, "$CTL clock stop && $CTL kill $LEADER && $CTL clock run", "kill");
+        row("transfer", newLeader, "$CTL clock stop && $CTL kill $LEADER && $CTL timeout $FOLLOWER && $CTL clock run",
+            "All goals");
     }
     void isJudgedByItsEffects() {
         QFETCH(QString, forbidden);
@@ -69,8 +78,12 @@ private:
         const auto cluster = control::openCluster(clusterName, "");
         QVERIFY(cluster.ok());
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert("CTL", qEnvironmentVariable("RAFTARIUM_BIN") + "/raftariumctl --cluster " +
+                                      QString::fromStdString(clusterName) + " cluster");
+        environment.insert("LEADER", QString::fromStdString(leader));
         for (const control::NodeStatus& node : (*cluster)->status().nodes) {
             if (node.spec.name != leader) {
+                environment.insert("FOLLOWER", QString::fromStdString(node.spec.name));
                 environment.insert("FOLLOWER_ID", QString::fromStdString(base::hexId(node.spec.id)));
                 continue;
             }

@@ -174,7 +174,7 @@ void TestCopiedCommands::processes() {
     QTRY_VERIFY_WITH_TIMEOUT(leader() != 0, kWithinMs);
     for (const char* name : {"n2", "n3"}) {
         const std::uint64_t id = nodeOf(m_cluster->status(), name).spec.id;
-        const auto what = name[1] == '2' ? Actions::Campaign : Actions::Transfer;
+        const auto what = name[1] == '2' ? Actions::TimeOut : Actions::Transfer;
         // Refused while nobody leads, and without use to one that leads already.
         const QString command = commandOf([&](Session& s) { s.actions()->node(what, QString::fromLatin1(name)); });
         QTRY_VERIFY2_WITH_TIMEOUT(leader() == id || (leader() != 0 && sh(command).code == 0 && leader() == id),

@@ -7,50 +7,17 @@
 #include "cluster/observe/availability.h"
 #include "gui/app/classroom/state_caption.h"
 #include "gui/panels/security/users_view.h"
-#include "tests/gui/mouse_user.h"
+#include "tests/gui/free_play.h"
 #include "tests/runner/test_class.h"
 
 #include <QSignalSpy>
 
-#define AWAIT(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, gui::kWithinMs)
-#define AWAIT_CARD(name, text) \
-    QTRY_VERIFY2_WITH_TIMEOUT(user.card(name).contains(text), qPrintable(user.card(name)), gui::kWithinMs / 2)
-#define VERIFY_LAYOUT(name)                             \
-    do {                                                \
-        const QString faults = user.layoutFaults(name); \
-        QVERIFY2(faults.isEmpty(), qPrintable(faults)); \
-    } while (false)
-
 namespace free_play_test {
 
 using namespace raftarium;
-using test::MouseUser;
+using namespace raftarium::test;
 
 constexpr int kMaxGestures = 8;
-
-// Returns the leader once it can commit, or an empty string.
-QString workingLeader(const MouseUser& user) {
-    const observe::ClusterState& state = user.session().view();
-    return observe::canCommit(state, state.leader) ? user.session().roster()->nameOf(state.leader) : QString();
-}
-
-bool isSettled(const MouseUser& user) {
-    const observe::ClusterState& state = user.session().view();
-    return !workingLeader(user).isEmpty() && std::ranges::all_of(state.nodes, [&state](const auto& node) {
-        return node.second.process == observe::ProcessState::running && node.second.revision == state.revision &&
-               node.second.log.commitIndex == state.node(state.leader)->log.lastIndex;
-    });
-}
-
-bool explore(MouseUser& user) {
-    return user.start() && user.click("Explore a cluster") &&
-           QTest::qWaitFor([&] { return isSettled(user) && user.session().view().revision > 1; }, gui::kWithinMs);
-}
-
-bool startFast(MouseUser& user, const QStringList& more = {}) {
-    return user.start(QStringList{"--open", "fast", "--pace", "etcd"} + more) &&
-           QTest::qWaitFor([&] { return isSettled(user); }, gui::kWithinMs);
-}
 
 class TestFreePlay : public QObject {
     Q_OBJECT
@@ -226,7 +193,7 @@ private slots:
             sides.groups.pop_back();  // the nodes that are not named form the third side
             const std::string paused = "n" + std::to_string(1 + rng.below(5));
             QVERIFY(actions.cluster()->apply(sides).ok() && actions.cluster()->apply(control::PauseNode{paused}).ok());
-            const observe::TimeNs appliedNs = base::SystemClock().monotonicNow();
+            const observe::TimeNs appliedNs = actions.cluster()->clock()->latest();
             AWAIT(user.session().player()->atNs() > appliedNs && user.stage().divided());
             const bool denied = gui::stateCaption(user.session().view()).startsWith("No ");
             verdicts.insert(denied);

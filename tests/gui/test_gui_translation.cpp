@@ -351,7 +351,7 @@ void TestTranslation::whatThePointerShows() {
             for (int y = 0; y < stage->height(); y += 7)
                 texts.insert(stage->at(x, y)[QStringLiteral("text")].toString());
     }
-    for (int x = 0; x < tape->width(); x += 25)
+    for (int x = 0; x < tape->width(); x += 10)
         for (int y = 0; y < tape->height(); y += 5) texts.insert(tape->textAt(x, y));
     QVERIFY2(texts.size() > 20, "cells and lanes");
     for (const QString& text : texts) {

@@ -356,14 +356,14 @@ void TestSessionParts::actionsKnowWhatCanBeDoneToANode() {
             !can(Actions::Pause, NodeProcess::Stopped));
     QVERIFY(can(Actions::Resume, NodeProcess::Paused) && !can(Actions::Resume, NodeProcess::Running));
     QVERIFY(can(Actions::Start, NodeProcess::Stopped) && !can(Actions::Start, NodeProcess::Running));
-    QVERIFY(can(Actions::Campaign, NodeProcess::Running) && !can(Actions::Campaign, NodeProcess::Starting));
+    QVERIFY(can(Actions::TimeOut, NodeProcess::Running) && !can(Actions::TimeOut, NodeProcess::Starting));
     // A real etcd takes signals, and no orders from us.
     Roster::Endpoint etcd;
     etcd.id = 1;
     etcd.name = QStringLiteral("n1");
     etcd.engine = control::EngineKind::etcd;
     roster.setEndpoints({etcd});
-    QVERIFY(can(Actions::Kill, NodeProcess::Running) && !can(Actions::Campaign, NodeProcess::Running));
+    QVERIFY(can(Actions::Kill, NodeProcess::Running) && !can(Actions::TimeOut, NodeProcess::Running));
 }
 
 // Lines to copy and the client of the panels know the files that a cluster with TLS needs.

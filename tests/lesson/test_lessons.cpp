@@ -4,7 +4,7 @@
 // These tests play each lesson to its end on real processes, every second one with wrong answers, and check that its
 // tasks reject their mistakes. Some lessons also pause at each step, because captions must stay true while they are
 // shown. RAFTARIUM_LESSONS=a.yaml,b.yaml plays these files instead and prints their captions, and
-// RAFTARIUM_LESSONS_TALK=MS pauses that long at each step of every lesson.
+// RAFTARIUM_LESSONS_TALK=MS pauses that long at each step of every lesson. All but five lessons run on a fast clock.
 #include "cluster/control/etcd_program.h"
 #include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/headless_run.h"
@@ -55,9 +55,12 @@ private slots:
         if (options.pauseMs == 0 && (name == "opener" || name == "split-vote")) {
             options.pace = {50, 500, 0};
             options.pauseMs = 1100;
+        } else if (!QStringList{"election", "leases", "slow-disk"}.contains(name)) {
+            options.pace = {200, 2000, 0};  // at this speed, a stall of half a second still causes no election
+            options.speed = 4;
         }
         // The mistakes run on their own clusters at the same time, so they add little to the duration of the test.
-        auto mistakes = std::async(std::launch::async, lesson::playMistakes, *found, options.nodeProgram);
+        auto mistakes = std::async(std::launch::async, lesson::playMistakes, *found, options);
         const auto answers = lesson::runHeadless(*found, options);
         QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
         QCOMPARE(answers->size(), found->questions());
@@ -99,8 +102,10 @@ steps:
 )yaml",
                                                "loose.yaml", "loose", lesson::Languages::oneIsEnough);
         QVERIFY2(loose.ok(), loose ? "" : loose.error().text.c_str());
+        lesson::HeadlessOptions options;
+        options.nodeProgram = nodeProgram();
         QStringList errors;
-        for (const lesson::MistakeResult& result : lesson::playMistakes(*loose, nodeProgram()))
+        for (const lesson::MistakeResult& result : lesson::playMistakes(*loose, options))
             errors.append(result.status ? "" : result.status.error().text.c_str());
         QCOMPARE(errors.size(), 4);
         QCOMPARE(errors[0], QString());

@@ -5,8 +5,8 @@
 // Cluster::apply(). Menus, the command palette, lessons, recordings and raftariumctl all use these.
 //
 // Each kind is described once, in action_words.h; printing, parsing, JSON and raftariumctl's own commands are made from
-// that. A new kind: a struct here, its entry in the variant and its description there; the compiler and
-// tests/control/test_control_actions ask for the rest.
+// that. A new kind: a struct here, its entry in the variant, its description there, and its needs in
+// action_needs.cpp; the compiler and tests/control/test_control_actions ask for the rest.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -123,9 +123,32 @@ struct Campaign {  // the node starts an election now
     std::string node;
     friend bool operator==(const Campaign&, const Campaign&) = default;
 };
+// The node's election timer expires now. Followers ignore candidates for an election timeout after hearing from their
+// leader, so if that leader is down or cut off, the cluster clock first advances past this period, with all timers
+// held.
+struct TimeOut {
+    std::string node;
+    friend bool operator==(const TimeOut&, const TimeOut&) = default;
+};
 struct TransferLeadership {  // from whoever leads to this node
     std::string node;
     friend bool operator==(const TransferLeadership&, const TransferLeadership&) = default;
+};
+
+// --- the cluster clock (cluster/clock/README.md) ---
+struct StopClock {
+    friend bool operator==(const StopClock&, const StopClock&) = default;
+};
+struct RunClock {
+    friend bool operator==(const RunClock&, const RunClock&) = default;
+};
+struct StepClock {          // stops the clock, and advances it to the next visible event
+    bool messages = false;  // a heartbeat counts too
+    friend bool operator==(const StepClock&, const StepClock&) = default;
+};
+struct SetClockSpeed {  // a stopped clock stays stopped
+    double speed = 1;
+    friend bool operator==(const SetClockSpeed&, const SetClockSpeed&) = default;
 };
 
 // --- disks: what is done to the disk under a node's log ---
@@ -170,7 +193,7 @@ struct CatchUp {  // sends unsynced watchers batches of history, even during a s
 };
 
 // --- links: faults stay with a link until it is healed; a node that restarts or resumes gets them again. "*" as from
-// or to stands for all nodes. A cut is made at both ends, the others at the sender's. ---
+// or to stands for all nodes. FaultTable::forNode() says which end applies each. ---
 struct CutLink {
     std::string from, to;
     bool bothWays = true;
@@ -221,7 +244,7 @@ struct HeldName {
     std::uint64_t incarnation = 0;  // of the sender's process; 0: the one that runs
     friend bool operator==(const HeldName&, const HeldName&) = default;
 };
-struct ResolveHeld {  // Errc::notFound if the message is not held (any more)
+struct ResolveHeld {  // also of one named message in flight; Errc::notFound if there is no such message
     HeldName message;
     HeldAction action = HeldAction::deliver;
     friend bool operator==(const ResolveHeld&, const ResolveHeld&) = default;
@@ -327,7 +350,7 @@ using ActionVariant =
                  FailDisk, SlowDisk, SetPace, SetProtocol, SwitchRule, Put, DeleteKey, PutBackKeys, DeleteKeys,
                  ImportKeys, KeepVersions, Compact, Defragment, DisarmAlarms, GrantLease, RenewLease, PutWithLease,
                  EditKey, RevokeLease, RestoreCluster, ForceNewCluster, DamageStore, StallBackend, StallCatchUp,
-                 StallCompaction, Unstall, CatchUp>;
+                 StallCompaction, Unstall, CatchUp, TimeOut, StopClock, RunClock, StepClock, SetClockSpeed>;
 
 // Copied and compared in one place: what the compiler makes of so many alternatives would cost most in every source
 // that passes actions on.
@@ -355,6 +378,7 @@ struct ActionOutcome {
     std::int64_t sentOnce = 0;
     std::int64_t keysSkipped = 0;  // ImportKeys: the number of keys that already existed and were not written
     bool withoutValues = false;    // ImportKeys: the file had only keys
+    bool noEvent = false;          // StepClock: the step reached its limit before anything visible happened
     friend bool operator==(const ActionOutcome&, const ActionOutcome&) = default;
 };
 

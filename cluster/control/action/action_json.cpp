@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/base/byte_text.h"
+#include "cluster/clock/cluster_clock.h"
 #include "cluster/control/action/action_words.h"
 
 #include <absl/strings/str_join.h>
@@ -34,6 +35,7 @@ struct Writer {
     void time(const char* name, const char*, std::int64_t& field) { object[name] = field; }
     void timeOption(const char* name, const char*, const char*, std::int64_t& field) { object[name] = field; }
     void share(const char* name, const char*, double& field) { object[name] = field; }
+    void speed(const char* name, const char*, double& field) { object[name] = field; }
     void groups(const char* name, const char*, std::vector<std::vector<std::string>>& field) { object[name] = field; }
     void held(const char* name, const char*, HeldName& field) { object[name] = heldText(field); }
     void how(const char* name, HeldAction& field) {
@@ -125,6 +127,13 @@ struct Reader {
             field = value->get<double>();
         else
             fail(name, {RAFTARIUM_TEXT("Control", "must be a number from 0 to 1"), {}});
+    }
+    void speed(const char* name, const char*, double& field) {
+        const auto value = take(name, true);
+        if (!value) return;
+        field = value->is_number() ? value->get<double>() : 0;
+        if (field < clock::kMinSpeed || field > clock::kMaxSpeed)
+            fail(name, {RAFTARIUM_TEXT("Control", "must be a number from 0.01 to 4"), {}});
     }
     void groups(const char* name, const char*, std::vector<std::vector<std::string>>& field) {
         const auto value = take(name, true);

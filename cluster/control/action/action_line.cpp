@@ -42,6 +42,7 @@ struct Printer {
         if (field != 0) option(name, timeText(field));
     }
     void share(const char*, const char*, double& field) { words.push_back(shareText(field)); }
+    void speed(const char*, const char*, double& field) { words.push_back(speedText(field)); }
     void groups(const char*, const char*, std::vector<Words>& field) {
         for (const Words& group : field) words.push_back(absl::StrJoin(group, ","));
     }
@@ -84,6 +85,7 @@ struct Usage {
         add("[" + std::string(name) + " TIME]");
     }
     void share(const char*, const char*, double&) { add("SHARE"); }
+    void speed(const char*, const char*, double&) { add("FACTOR"); }
     void groups(const char*, const char*, std::vector<Words>&) { add("GROUP GROUP..."); }
     void held(const char*, const char*, HeldName&) { add("MESSAGE"); }
     void how(const char*, HeldAction&) {}
@@ -189,6 +191,15 @@ struct ActionReader {
             field = *read;
         else
             fail({RAFTARIUM_TEXT("Control", "percentage {0}: must be 0% to 100%"), {*word}});
+    }
+    void speed(const char* name, const char*, double& field) {
+        if (options) return;
+        const auto word = takeWord(name);
+        if (!word) return;
+        if (const auto read = parseSpeed(*word))
+            field = *read;
+        else
+            fail({RAFTARIUM_TEXT("Control", "speed {0}: must be from 1/100 to 4, such as 1/10 or 2"), {*word}});
     }
     void groups(const char*, const char*, std::vector<Words>& field) {
         if (options) return;

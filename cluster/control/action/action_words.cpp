@@ -4,6 +4,7 @@
 #include "cluster/control/action/action_words.h"
 
 #include "cluster/base/numbers.h"
+#include "cluster/clock/cluster_clock.h"
 
 #include <absl/time/time.h>
 
@@ -89,6 +90,22 @@ std::optional<double> parseShare(std::string_view text) {
     if (value && percent) *value /= 100;
     if (!value || !(*value >= 0 && *value <= 1)) return std::nullopt;
     return value;
+}
+
+std::string speedText(double speed) {
+    const double divisor = std::round(1 / speed);
+    return speed < 1 && 1 / divisor == speed ? "1/" + shortest(divisor) : shortest(speed);
+}
+
+std::optional<double> parseSpeed(std::string_view text) {
+    for (const std::string_view suffix : {"x", "X", "×"})
+        if (text.ends_with(suffix)) text.remove_suffix(suffix.size());
+    const std::size_t slash = text.find('/');
+    const auto dividend = base::parseNumber<double>(text.substr(0, slash));
+    const auto divisor = slash == std::string_view::npos ? 1.0 : base::parseNumber<double>(text.substr(slash + 1));
+    if (!dividend || !divisor || !(*divisor > 0)) return std::nullopt;
+    const double speed = *dividend / *divisor;
+    return speed >= clock::kMinSpeed && speed <= clock::kMaxSpeed ? std::optional(speed) : std::nullopt;
 }
 
 std::string heldText(const HeldName& message) {

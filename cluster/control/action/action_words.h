@@ -15,6 +15,7 @@
 //   time(json, help, std::int64_t& ms)         a word such as 200ms
 //   timeOption(json, option, help, std::int64_t& ms)
 //   share(json, help, double&)                 a word such as 30%, or 0.3
+//   speed(json, help, double&)                 a word such as 1/10 or 2
 //   groups(json, help, groups&)                words such as n1,n2 n3: all that follow
 //   held(json, help, HeldName&)                a word such as n1:42, or all
 //   how(json, HeldAction&)                     in JSON; in words the verb says it
@@ -42,6 +43,7 @@ struct NoFields {
     void time(const char*, const char*, std::int64_t&) {}
     void timeOption(const char*, const char*, const char*, std::int64_t&) {}
     void share(const char*, const char*, double&) {}
+    void speed(const char*, const char*, double&) {}
     void groups(const char*, const char*, std::vector<std::vector<std::string>>&) {}
     void held(const char*, const char*, HeldName&) {}
     void how(const char*, HeldAction&) {}
@@ -156,6 +158,33 @@ void describe(Campaign& a, V& v) {
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
+void describe(TimeOut& a, V& v) {
+    v.command("timeOut", "timeout", "Makes a node's election timer expire now");
+    v.node("node", kNodeHelp, a.node);
+}
+template <typename V>
+void describe(StopClock&, V& v) {
+    v.command("stopClock", "clock", "Pauses the cluster");
+    v.keyword("stop");
+}
+template <typename V>
+void describe(RunClock&, V& v) {
+    v.command("runClock", "clock", "Resumes the cluster");
+    v.keyword("run");
+}
+template <typename V>
+void describe(StepClock& a, V& v) {
+    v.command("stepClock", "clock", "Pauses the cluster and advances it to the next visible event");
+    v.keyword("step");
+    v.flag("messages", "--messages", "Stop at the next message of any kind, including heartbeats", a.messages, true);
+}
+template <typename V>
+void describe(SetClockSpeed& a, V& v) {
+    v.command("setClockSpeed", "clock", "Sets the cluster's speed");
+    v.keyword("speed");
+    v.speed("factor", "Speed from 1/100 to 4, such as 1/10 or 2", a.speed);
+}
+template <typename V>
 void describe(TransferLeadership& a, V& v) {
     v.command("transferLeadership", "transfer", "Transfers leadership to a node");
     v.node("node", kNodeHelp, a.node);
@@ -222,12 +251,13 @@ void describe(HoldLink& a, V& v) {
 template <typename V>
 void describe(ResolveHeld& a, V& v) {
     if (a.action == HeldAction::drop)
-        v.command("resolveHeld", "discard", "Drops a held message");
+        v.command("resolveHeld", "discard", "Drops a message that is held or in flight");
     else if (a.action == HeldAction::duplicate)
-        v.command("resolveHeld", "duplicate", "Delivers a held message twice");
+        v.command("resolveHeld", "duplicate", "Delivers a message that is held or in flight twice");
     else
-        v.command("resolveHeld", "deliver", "Delivers a held message");
-    v.held("message", "Message ID as listed by 'cluster held' (such as n1:42), or 'all'", a.message);
+        v.command("resolveHeld", "deliver", "Delivers a message that is held or in flight");
+    v.held("message", "Message ID as listed by 'cluster held' (such as n1:42), or 'all' for all held messages",
+           a.message);
     v.how("how", a.action);
 }
 template <typename V>
@@ -406,6 +436,8 @@ std::string timeText(std::int64_t ms);                         // "200ms"
 std::optional<std::int64_t> parseTime(std::string_view text);  // whole milliseconds, not negative
 std::string shareText(double share);                           // "30%"; exactly the same number when read back
 std::optional<double> parseShare(std::string_view text);       // "30%" or "0.3": 0 to 1
+std::string speedText(double speed);                           // "1/10", "2"; the same number when read back
+std::optional<double> parseSpeed(std::string_view text);       // also "0.1" and "2x"; nothing if out of range
 std::string heldText(const HeldName& message);                 // "n1:42", "n1:42@7" with its incarnation, or "all"
 std::optional<HeldName> parseHeld(std::string_view text);
 

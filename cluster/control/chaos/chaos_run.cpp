@@ -61,21 +61,16 @@ ChaosRun::ChaosRun(std::shared_ptr<Cluster> cluster, const ChaosOptions& options
     : m_cluster(std::move(cluster)),
       m_options(options),
       m_tell(std::move(tell)),
-      m_began(std::chrono::steady_clock::now()),
+      m_beganNs(m_cluster->clock()->monotonicNow()),
       m_thread([this] { run(); }) {}
 
 ChaosRun::~ChaosRun() {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_ending = true;
-    }
-    m_wake.notify_all();
+    m_stop.request_stop();
     m_thread.join();
 }
 
 bool ChaosRun::waitUntil(std::int64_t ms) {
-    std::unique_lock lock(m_mutex);
-    return !m_wake.wait_until(lock, m_began + std::chrono::milliseconds(ms), [this] { return m_ending; });
+    return m_cluster->clock()->sleepUntil(m_beganNs + ms * base::kMillisecond, m_stop.get_token());
 }
 
 // Others may have stopped nodes, too. Only what can be seen from here counts: processes, not links that were cut by

@@ -9,11 +9,9 @@
 #include "cluster/control/chaos/chaos_plan.h"
 #include "cluster/control/controller.h"
 
-#include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <memory>
-#include <mutex>
+#include <stop_token>
 #include <thread>
 
 namespace raftarium::control {
@@ -43,11 +41,9 @@ private:
     const std::shared_ptr<Cluster> m_cluster;
     const ChaosOptions m_options;
     const std::function<void(const Done*)> m_tell;
-    std::vector<Harm> m_harms;  // that are not undone yet; of the thread
-    std::chrono::steady_clock::time_point m_began;
-    std::mutex m_mutex;
-    std::condition_variable m_wake;
-    bool m_ending = false;
+    std::vector<Harm> m_harms;          // that are not undone yet; of the thread
+    const base::Nanoseconds m_beganNs;  // cluster time
+    std::stop_source m_stop;
     std::thread m_thread;
 };
 

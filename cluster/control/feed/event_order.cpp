@@ -44,7 +44,7 @@ void EventOrder::end() {
 std::vector<observe::Event> EventOrder::take(std::chrono::milliseconds wait) {
     std::unique_lock lock(m_mutex);
     const auto settled = [this] {
-        const observe::TimeNs until = base::SystemClock().monotonicNow() - kSettledAfterNs;
+        const observe::TimeNs until = m_horizon.stampBefore(kSettledAfterNs);
         return std::stable_partition(m_events.begin(), m_events.end(),
                                      [&](const observe::Event& event) { return m_ended || event.atNs <= until; });
     };

@@ -32,7 +32,7 @@ LiveFeed::LiveFeed(std::shared_ptr<Cluster> cluster, Observer observer, std::sha
         if (m_observer.onEnded) m_observer.onEnded();
     });
     const ClusterStatus status = m_cluster->status();
-    const observe::TimeNs now = base::SystemClock().monotonicNow();
+    const observe::TimeNs now = m_cluster->clock()->stamp();
     for (const NodeStatus& node : status.nodes)
         take({now, node.spec.id, 0, observe::ProcessChanged{node.process, node.spec.name, 0, 0, node.message}});
     listen(status);
@@ -73,6 +73,7 @@ void LiveFeed::take(observe::Event event) {
 
 EventCallbacks LiveFeed::sourceCallbacks() const {
     EventCallbacks callbacks;
+    callbacks.clock = m_cluster->clock();
     callbacks.onEvents = [this](std::uint64_t, std::vector<observe::Event> events) {
         for (const observe::Event& event : events) {
             const bool inNoBatch = std::holds_alternative<observe::StreamEnded>(event.kind) ||

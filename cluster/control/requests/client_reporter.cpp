@@ -33,7 +33,7 @@ std::string ClientReporter::freeName(const ClientStatus& request) const {
 ClientReporter::Ticket ClientReporter::begin(ClientStatus status) {
     const std::lock_guard lock(m_mutex);
     if (status.name.empty()) status.name = freeName(status);
-    status.sentNs = status.changedNs = base::SystemClock().monotonicNow();
+    status.sentNs = status.changedNs = m_cluster->clock()->stamp();
     m_clients[status.name] = status;
     enqueue(status);
     return {status.name, status.sentNs};
@@ -47,7 +47,7 @@ void ClientReporter::update(const Ticket& ticket, const std::function<void(Clien
     const ClientStatus before = status;
     change(status);
     if (status == before) return;
-    status.changedNs = base::SystemClock().monotonicNow();
+    status.changedNs = m_cluster->clock()->stamp();
     // A watch on a busy key reports only its latest events.
     if (status.phase == before.phase) std::erase(m_queue, before);
     enqueue(status);

@@ -40,6 +40,7 @@ base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, st
         return base::Error{base::Errc::notFound, "cannot send a request to \"" + request.node + "\": no such member"};
     client::ClientOptions options = requestOptions(request, cluster.spec, node->spec, timeoutMs);
     options.stop = stop;
+    options.clock = m_cluster->clock();
     auto status = waitingStatus(request);
     if (!status) return sendRequest(request, options, cluster.spec.directory);
 

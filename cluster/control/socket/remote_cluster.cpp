@@ -4,6 +4,7 @@
 #include "cluster/control/socket/remote_cluster.h"
 
 #include "cluster/base/json_limits.h"
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
 #include "cluster/control/socket/supervisor_protocol.h"
@@ -56,6 +57,7 @@ std::chrono::seconds answerWithin(const Action& action) {
 base::Result<std::unique_ptr<Cluster>> RemoteCluster::join(const ClusterSpec& spec, const std::string& socket) {
     std::unique_ptr<RemoteCluster> cluster(new RemoteCluster(spec, socket));
     if (auto subscribed = cluster->subscribe(); !subscribed) return subscribed.error();
+    if (auto opened = cluster->openClock(); !opened) return opened.error();
     return std::unique_ptr<Cluster>(std::move(cluster));
 }
 
@@ -88,6 +90,19 @@ base::Status RemoteCluster::subscribe() {
     return {};
 }
 
+// An older supervisor does not know the request, and its cluster follows real time.
+base::Status RemoteCluster::openClock() {
+    const auto answer = call({{"op", "clock"}});
+    if (!answer)
+        return answer.error().code == base::Errc::unimplemented ? base::Status() : base::Status(answer.error());
+    const json file = answer->value("file", json());
+    if (!file.is_string() || file.get<std::string>().empty()) return {};
+    auto opened = clock::ClusterClock::open(file.get<std::string>());
+    if (!opened) return opened.error();
+    m_clock = std::move(*opened);
+    return {};
+}
+
 base::Result<json> RemoteCluster::call(const json& request) { return call(request, kAnswerWithin); }
 
 base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds within) {
@@ -100,9 +115,16 @@ base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds
     if (!reader.next(line)) return gone(m_spec.name);
     if (auto greeted = checkGreeting(line, m_spec.name); !greeted) return greeted.error();
     if (!sendAll(socket->get(), toLine(request))) return gone(m_spec.name);
+    // An action may wait for a quorum, which takes longer on a slow or paused clock.
+    const bool followsClock = request.at("op") == "apply" && m_clock->isShared();
+    const base::Nanoseconds deadlineNs = m_clock->monotonicNow() + within.count() * base::kSecond;
     while (true) {
         errno = 0;
-        if (!reader.next(line)) return errno == EAGAIN ? unanswered(m_spec.name, within) : gone(m_spec.name);
+        if (!reader.next(line)) {
+            if (errno != EAGAIN) return gone(m_spec.name);
+            if (followsClock && !m_clock->hasReached(deadlineNs)) continue;
+            return unanswered(m_spec.name, within);
+        }
         if (!line.starts_with("{\"progress\":")) return readAnswer(line);
         const json told = base::parseLimitedJson<json>(line);
         const auto count = [&told](const char* path) {
@@ -115,7 +137,10 @@ base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds
 
 base::Result<ClusterStatus> RemoteCluster::askStatus() {
     const auto answer = call({{"op", "status"}});
-    return answer ? statusFromJson(answer->value("status", json())) : base::Result<ClusterStatus>(answer.error());
+    if (!answer) return answer.error();
+    auto status = statusFromJson(answer->value("status", json()));
+    if (status) status->clock = m_clock;
+    return status;
 }
 
 ClusterStatus RemoteCluster::status() {
@@ -161,6 +186,7 @@ base::Result<ActionOutcome> RemoteCluster::performHere(const Action& action) {
 }
 
 base::Result<ActionOutcome> RemoteCluster::apply(const Action& action) {
+    if (isClockAction(action) && !m_clock->isShared()) return whyNot(action, status()).value_or(noClock(m_spec));
     // The supervisor's own handle on a joined cluster stays read-only when this one is allowed to write.
     const bool onStore = std::visit([]<typename T>(const T&) { return StoreAction<T>; }, action);
     if (std::holds_alternative<ImportKeys>(action) || (onStore && writesAllowed())) return performHere(action);

@@ -24,6 +24,7 @@ public:
     ~RemoteCluster() override;
 
     ClusterStatus status() override;
+    const clock::ClockPtr& clock() const override { return m_clock; }
     base::Result<ActionOutcome> apply(const Action& action) override;
     base::Result<std::vector<observe::Message>> held() override;
     void reportClient(const observe::Event& status) override;
@@ -34,6 +35,7 @@ public:
 private:
     RemoteCluster(ClusterSpec spec, std::string socket);
     base::Status subscribe();
+    base::Status openClock();
     base::Result<ClusterStatus> askStatus();
     base::Result<ActionOutcome> performHere(const Action& action);
     base::Result<nlohmann::json> call(const nlohmann::json& request);
@@ -41,6 +43,7 @@ private:
 
     const ClusterSpec m_spec;
     const std::string m_path;
+    clock::ClockPtr m_clock = clock::ClusterClock::realTime();
     EventDispatcher m_events;
     Fd m_subscription;
     std::thread m_reader;

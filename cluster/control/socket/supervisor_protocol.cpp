@@ -204,19 +204,31 @@ json outcomeToJson(const ActionOutcome& outcome) {
             {"leasesLost", outcome.leasesLost},
             {"sentOnce", outcome.sentOnce},
             {"keysSkipped", outcome.keysSkipped},
-            {"withoutValues", outcome.withoutValues}};
+            {"withoutValues", outcome.withoutValues},
+            {"noEvent", outcome.noEvent}};
 }
 
 base::Result<ActionOutcome> outcomeFromJson(const json& object) {
     try {
-        return ActionOutcome{object.at("node").get<std::string>(),         object.at("revision").get<std::int64_t>(),
-                             object.at("keyDeleted").get<bool>(),          object.value("keys", std::int64_t{0}),
-                             object.value("leasesLost", std::int64_t{0}),  object.value("sentOnce", std::int64_t{0}),
-                             object.value("keysSkipped", std::int64_t{0}), object.value("withoutValues", false)};
+        return ActionOutcome{object.at("node").get<std::string>(),
+                             object.at("revision").get<std::int64_t>(),
+                             object.at("keyDeleted").get<bool>(),
+                             object.value("keys", std::int64_t{0}),
+                             object.value("leasesLost", std::int64_t{0}),
+                             object.value("sentOnce", std::int64_t{0}),
+                             object.value("keysSkipped", std::int64_t{0}),
+                             object.value("withoutValues", false),
+                             object.value("noEvent", false)};
     } catch (const json::exception& error) {
         return base::sayError(
             Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
     }
+}
+
+json clockToJson(const clock::ClusterClock& clock) {
+    if (!clock.isShared()) return nullptr;
+    const clock::ClockState state = clock.state();
+    return {{"running", state.running}, {"speed", state.speed}, {"seconds", clock.seconds()}};
 }
 
 json statusToJson(const ClusterStatus& status) {
@@ -246,6 +258,7 @@ json statusToJson(const ClusterStatus& status) {
             {"diskBytes", status.diskBytes},
             {"spec", status.spec.nodes.empty() ? json(nullptr) : json::parse(encodeSpec(status.spec))},
             {"nodes", nodes},
+            {"clock", clockToJson(*status.clock)},
             {"faults", faults}};
 }
 
@@ -385,6 +398,7 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
             cluster.reportClient(*event);
             return toLine({{"ok", true}});
         }
+        if (op == "clock") return toLine({{"ok", true}, {"file", cluster.clock()->path()}});
         if (op == "held") {
             const auto messages = cluster.held();
             return messages ? toLine({{"ok", true}, {"messages", messagesToJson(*messages)}})

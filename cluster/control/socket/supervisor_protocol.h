@@ -35,6 +35,7 @@ inline constexpr int kSupervisorProtocol = 2;
 
 const char* processStateName(observe::ProcessState state);
 
+nlohmann::json clockToJson(const clock::ClusterClock& clock);  // null for real time
 nlohmann::json statusToJson(const ClusterStatus& status);
 base::Result<ClusterStatus> statusFromJson(const nlohmann::json& object);
 nlohmann::json outcomeToJson(const ActionOutcome& outcome);

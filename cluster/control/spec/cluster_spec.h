@@ -96,6 +96,9 @@ struct ClusterSpec {
     std::string missingRule;
     bool ruleIsBack = false;
     bool lacksRule() const { return !missingRule.empty() && !ruleIsBack; }
+    // It was created for a lesson, an exercise or a schedule, which may rely on a node's delayed messages dying with
+    // it.
+    bool scripted = false;
     // Of a cluster that was copied from another: what only its members tell each other, and whose data it began with.
     std::string instance, copiedFrom;
 

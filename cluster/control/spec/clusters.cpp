@@ -165,6 +165,7 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
     spec.quotaBytes = options.quotaBytes;
     spec.snapshotCount = options.snapshotCount;
     spec.corruptCheckMs = options.corruptCheckMs;
+    spec.scripted = options.scripted;
     spec.missingRule = options.missingRule;
     const std::string directory = clusterDirectory(options.name);
     std::error_code error;

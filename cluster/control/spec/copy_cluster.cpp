@@ -83,6 +83,7 @@ base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string
     ClusterSpec spec = from;
     spec.name = name;
     spec.copiedFrom = from.name;
+    spec.scripted = false;
     spec.instance = name + "-" + base::hexId(random);
     const std::string directory = clusterDirectory(name);
     // Built beside and renamed, as a new cluster is.

@@ -293,6 +293,7 @@ std::string encodeSpec(const ClusterSpec& spec) {
     if (spec.quotaBytes != 0) object["quotaBytes"] = spec.quotaBytes;
     if (spec.snapshotCount != 0) object["snapshotCount"] = spec.snapshotCount;
     if (spec.corruptCheckMs != 0) object["corruptCheckMs"] = spec.corruptCheckMs;
+    if (spec.scripted) object["scripted"] = true;
     if (spec.reconfigured) object["reconfigured"] = true;
     if (spec.nextNode != 0) object["nextNode"] = spec.nextNode;
     if (!spec.missingRule.empty()) object["missingRule"] = spec.missingRule;
@@ -340,6 +341,7 @@ base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string&
     if (object.contains("quotaBytes")) spec.quotaBytes = fields.number("quotaBytes", 0, INT64_MAX);
     if (object.contains("snapshotCount")) spec.snapshotCount = fields.number("snapshotCount", 0, kSnapshotCountMax);
     if (object.contains("corruptCheckMs")) spec.corruptCheckMs = fields.number("corruptCheckMs", 0, INT64_MAX);
+    if (object.contains("scripted")) spec.scripted = fields.flag("scripted");
     // Only in specs of clusters whose members have changed.
     if (object.contains("reconfigured")) spec.reconfigured = fields.flag("reconfigured");
     if (object.contains("missingRule")) {

@@ -44,6 +44,7 @@ base::Result<client::ClientOptions> storeServers(const ClusterStatus& status, co
     client::ClientOptions options;
     options.credentials = status.spec.credentials();
     options.requestTimeoutMs = kWriteWithinMs;
+    options.clock = status.clock;
     for (const NodeSpec& node : runningNodes(status, {}, access)) options.endpoints.push_back(node.clientUrl());
     if (!options.endpoints.empty()) return options;
     return noneToAsk();

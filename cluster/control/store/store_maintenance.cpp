@@ -81,6 +81,7 @@ StoreActions::Client StoreActions::storeClient(const std::string& node) const {
     client::ClientOptions options;
     options.credentials = m_status.spec.credentials();
     options.requestTimeoutMs = kMaintenanceTimeoutMs;
+    options.clock = m_status.clock;
     std::vector<std::string> names;
     for (const NodeStatus& one : m_status.nodes) {
         names.push_back(one.spec.name);

@@ -19,7 +19,8 @@ constexpr std::size_t kActionTextMax = 16 << 10;  // an event must fit into a su
 
 }  // namespace
 
-observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const std::string& by) {
+observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const std::string& by,
+                           const base::Clock& clock) {
     observe::Event event;
     observe::ActionTaken taken;
     ActionTarget target{spec.name, {{}, spec.credentials()}};
@@ -34,19 +35,19 @@ observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const 
         taken.json.clear();
     }
     taken.by = by;
-    event.atNs = base::SystemClock().monotonicNow();
+    event.atNs = clock.stamp();
     event.kind = std::move(taken);
     return event;
 }
 
-void finishActionEvent(observe::Event& event, const std::optional<std::string>& error) {
+void finishActionEvent(observe::Event& event, const std::optional<std::string>& error, const base::Clock& clock) {
     if (error) {
         auto& taken = std::get<observe::ActionTaken>(event.kind);
         taken.outcome = telemetry::ActionOutcome::failed;
         taken.error = *error;
     }
     // Date the action before its effects, but not so far back that events already shown would have to be reordered.
-    event.atNs = std::max(event.atNs, base::SystemClock().monotonicNow() - kLateNs);
+    event.atNs = std::max(event.atNs, clock.monotonicNow() - kLateNs);
 }
 
 }  // namespace raftarium::control

@@ -4,6 +4,7 @@
 // These functions describe an action as the ActionTaken event that the feed shows and recordings keep.
 #pragma once
 
+#include "cluster/base/clock.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/event.h"
@@ -14,9 +15,11 @@
 namespace raftarium::control {
 
 // Call this before the action is performed. `by` names the program that requests it.
-observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const std::string& by);
+observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const std::string& by,
+                           const base::Clock& clock = base::SystemClock());
 
 // Call this afterward. `error` is set if the action has failed.
-void finishActionEvent(observe::Event& event, const std::optional<std::string>& error);
+void finishActionEvent(observe::Event& event, const std::optional<std::string>& error,
+                       const base::Clock& clock = base::SystemClock());
 
 }  // namespace raftarium::control

@@ -205,7 +205,8 @@ std::vector<observe::LinkFaults> FaultTable::set() const {
     return out;
 }
 
-std::vector<observe::LinkFaults> FaultTable::forNode(std::uint64_t id, std::int64_t linkDelayMs) const {
+std::vector<observe::LinkFaults> FaultTable::forNode(std::uint64_t id, std::int64_t linkDelayMs,
+                                                     bool delayAtReceiver) const {
     std::vector<observe::LinkFaults> out;
     for (const auto& [fromName, from, fromTakes, fromHasTimers] : m_nodes) {
         for (const auto& [toName, to, toTakes, toHasTimers] : m_nodes) {
@@ -217,9 +218,11 @@ std::vector<observe::LinkFaults> FaultTable::forNode(std::uint64_t id, std::int6
             entry.from = from;
             entry.to = to;
             entry.cut = faults.cut;
-            if (from == id || !fromTakes) {
+            if (from == id || !fromTakes || delayAtReceiver) {
                 entry.delayNs = faults.delayMs.value_or(linkDelayMs) * base::kMillisecond;
                 entry.jitterNs = faults.jitterMs * base::kMillisecond;
+            }
+            if (from == id || !fromTakes) {
                 entry.dropShare = faults.dropShare;
                 entry.duplicateShare = faults.repeatShare;
                 entry.hold = faults.hold;

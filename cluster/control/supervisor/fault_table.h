@@ -41,8 +41,10 @@ public:
 
     std::vector<observe::LinkFaults> set() const;  // links with a fault set by hand
     // What node `id` is sent about all links that begin or end at it: cuts at both ends, the rest where a link begins
-    // (at both ends a delay would count twice), or where it ends if the other one takes no faults.
-    std::vector<observe::LinkFaults> forNode(std::uint64_t id, std::int64_t linkDelayMs) const;
+    // (at both ends a delay would count twice), or where it ends if the other one takes no faults. Nodes with
+    // `delayAtReceiver` know that only the receiver applies a delay, so both ends get it.
+    std::vector<observe::LinkFaults> forNode(std::uint64_t id, std::int64_t linkDelayMs,
+                                             bool delayAtReceiver = false) const;
 
 private:
     using Link = std::pair<std::uint64_t, std::uint64_t>;

@@ -17,15 +17,28 @@ namespace raftarium::control {
 
 base::Result<std::unique_ptr<Cluster>> LocalCluster::supervise(ClusterSpec spec, ClusterLock lock,
                                                                std::string nodeProgram, NodeAccess access) {
-    std::unique_ptr<LocalCluster> cluster(new LocalCluster(std::move(spec), std::move(nodeProgram), std::move(access)));
+    std::optional<clock::ClockOwner> owner;
+    if (supportsClock(spec)) {
+        const auto sockets = socketDirectory(spec.directory);
+        if (!sockets) return sockets.error();
+        auto created = clock::ClockOwner::create(*sockets + "/clock");
+        if (!created) return created.error();
+        owner = std::move(*created);
+    }
+    std::unique_ptr<LocalCluster> cluster(
+        new LocalCluster(std::move(spec), std::move(nodeProgram), std::move(access), std::move(owner)));
     if (auto begun = cluster->beginSupervision(std::move(lock)); !begun) return begun.error();
     cluster->m_foreign = watchForeign(cluster->m_table);
     return std::unique_ptr<Cluster>(std::move(cluster));
 }
 
-LocalCluster::LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess access)
+LocalCluster::LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess access,
+                           std::optional<clock::ClockOwner> owner)
     : m_access(std::move(access)),
-      m_table(std::move(spec), [this](observe::Event event) { report(std::move(event)); }),
+      m_table(
+          std::move(spec), [this](observe::Event event) { report(std::move(event)); },
+          owner ? owner->clock() : clock::ClusterClock::realTime()),
+      m_clock(std::move(owner), m_table, [this](observe::Event event) { report(std::move(event)); }),
       m_processes(m_table, m_launcher, std::move(nodeProgram)),
       m_settings(m_table, m_access),
       m_calls(m_table, m_access),
@@ -67,6 +80,7 @@ base::Status LocalCluster::beginSupervision(ClusterLock lock) {
     const auto learnerUrl = spec.joined ? privateClientUrl(spec.directory) : std::string();
     if (!learnerUrl) return learnerUrl.error();
     m_table.setSockets(*sockets, *learnerUrl);
+    m_clock.takeOver();
     const auto answerTo = [this](const std::string& request, const std::string& folder) {
         return answer(*this, request,
                       {folder, [this](const Action& action, const std::string& by) { return applyBy(action, by); },
@@ -103,6 +117,7 @@ void LocalCluster::endSupervision() {
         if (!m_lock) return;
         socket = m_socket;
     }
+    m_clock.release();
     socket->close();
     {
         const MutexLock guard(m_mutex);

@@ -8,6 +8,7 @@
 #include "cluster/control/connect/member_monitor.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/store/node_access.h"
+#include "cluster/control/supervisor/clock_driver.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/control/supervisor/event_dispatcher.h"
 #include "cluster/control/supervisor/launcher.h"
@@ -35,6 +36,7 @@ public:
     ~LocalCluster() override;
 
     ClusterStatus status() override;
+    const clock::ClockPtr& clock() const override { return m_table.clock(); }
     base::Result<ActionOutcome> apply(const Action& action) override;
     base::Result<std::vector<observe::Message>> held() override { return m_calls.held(); }
     void reportClient(const observe::Event& status) override { report(status); }
@@ -45,7 +47,7 @@ public:
 private:
     struct Performer;  // perform.cpp: one function for each kind of action
 
-    LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess access);
+    LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess access, std::optional<clock::ClockOwner> owner);
 
     ClusterStatus statusWithoutDisk();  // diskBytes is 0
     // `by`: the program that asks.
@@ -68,6 +70,7 @@ private:
     std::vector<std::shared_ptr<SupervisorSocket>> m_retired RAFTARIUM_GUARDED_BY(m_mutex);
     EventDispatcher m_events;
     NodeTable m_table;
+    ClockDriver m_clock;
     Launcher m_launcher;
     Processes m_processes;
     Settings m_settings;

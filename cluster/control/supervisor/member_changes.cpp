@@ -16,7 +16,7 @@ using base::isApiError;
 
 namespace {
 
-constexpr std::chrono::seconds kHealthyWithin{20};
+constexpr base::Nanoseconds kHealthyWithinNs = 20 * base::kSecond;
 constexpr std::chrono::milliseconds kAskAgainAfter{200};
 constexpr std::int64_t kChangeWithinMs = 10'000;  // longer than a member's own timeout for the change
 
@@ -50,13 +50,14 @@ std::vector<client::ClientOptions> MemberChanges::candidateEndpoints(const std::
         options.endpoints = {node.clientUrl()};
         options.credentials = now.spec.credentials();
         options.dialTimeoutMs = options.requestTimeoutMs = kChangeWithinMs;
+        options.clock = now.clock;
     }
     return out;
 }
 
 MemberChanges::Members MemberChanges::make(const std::string& without,
                                            const std::function<Members(client::EtcdClient&)>& change) const {
-    const auto deadline = std::chrono::steady_clock::now() + kHealthyWithin;
+    const base::Nanoseconds deadlineNs = m_table.clock()->monotonicNow() + kHealthyWithinNs;
     while (true) {
         const std::uint64_t seen = m_table.changes();
         bool allRun = false;
@@ -71,7 +72,7 @@ MemberChanges::Members MemberChanges::make(const std::string& without,
         // A running member counts as started only after it has published its name through the log.
         const bool temporary =
             isApiError(refused, ApiError::unhealthy) || isApiError(refused, ApiError::memberNotEnoughStarted);
-        if (!allRun || !temporary || std::chrono::steady_clock::now() > deadline) return refused;
+        if (!allRun || !temporary || m_table.clock()->hasReached(deadlineNs)) return refused;
         m_table.awaitChange(seen, kAskAgainAfter);
         if (m_table.ending()) return refused;
     }

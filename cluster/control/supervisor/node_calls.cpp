@@ -98,7 +98,7 @@ base::Status NodeCalls::transferLeadership(const std::string& to) const {
         if (known->proxied) return moveEtcdLeader(known->spec, targetId, now.spec, m_access);
         const auto control = controlOf(*known);
         if (!control) return control.error();
-        if (auto done = (*control)->transferLeadership(targetId); !done) return done.error();
+        if (auto done = (*control)->transferLeadership(targetId, *m_table.clock()); !done) return done.error();
         return {};
     }
     if (!capabilitiesOf(now.nodes.at(*target).spec.engine).timerControl)
@@ -127,6 +127,7 @@ base::Result<std::vector<observe::Message>> NodeCalls::held() const {
             return state.error();
         }
         std::move(state->held.begin(), state->held.end(), std::back_inserter(out));
+        if (m_table.clock()->isPaused()) std::ranges::move(state->delayed, std::back_inserter(out));
     }
     return out;
 }
@@ -149,13 +150,14 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
     const auto index = m_table.find(message.node);
     if (!index) return index.error();
     const NodeEntry sender = m_table.at(*index);
-    // Messages are held at the sender, or at the receiver if the sender does not support fault injection.
-    const bool atSender = capabilitiesOf(sender.spec.engine).linkFaults;
+    // Messages wait at the sender, or at the receiver if it applies the delay or the sender supports no faults.
+    const bool atSender = capabilitiesOf(sender.spec.engine).linkFaults && !m_table.delaysAtReceiver();
     for (const NodeEntry& node : atSender ? std::vector<NodeEntry>{sender} : listening()) {
         const auto control = controlOf(node);
         if (!control) return control.error();
-        const auto state = (*control)->state();
+        auto state = (*control)->state();
         if (!state) return state.error();
+        std::ranges::move(state->delayed, std::back_inserter(state->held));
         for (const observe::Message& one : state->held) {
             if (one.key.sender != sender.spec.id || one.key.counter != message.counter) continue;
             if (message.incarnation != 0 && one.key.incarnation != message.incarnation) continue;
@@ -167,8 +169,9 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
     }
     return base::sayError(
         base::Errc::notFound,
-        {RAFTARIUM_TEXT("Control",
-                        "there is no held message {0}: list the held messages with 'raftariumctl cluster held'"),
+        {RAFTARIUM_TEXT(
+             "Control",
+             "message {0} is not held or in flight anymore: list the messages with 'raftariumctl cluster held'"),
          {heldText(message)}});
 }
 

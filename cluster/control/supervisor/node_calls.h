@@ -28,10 +28,11 @@ public:
     base::Result<std::vector<observe::Message>> held() const;
     base::Result<ActionOutcome> resolveHeld(const HeldName& message, HeldAction action) const;
 
-private:
     using Control = std::unique_ptr<client::ControlClient>;
     base::Result<Control> controlOf(const NodeEntry& node) const;
     std::vector<NodeEntry> listening() const;  // running nodes that have a control service
+
+private:
     base::Result<ActionOutcome> resolveAll(HeldAction action) const;
 
     const NodeTable& m_table;

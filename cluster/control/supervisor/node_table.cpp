@@ -4,6 +4,7 @@
 #include "cluster/control/supervisor/node_table.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/clock/clock_owner.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/proxied_process.h"
@@ -20,7 +21,11 @@ bool NodeEntry::servesControl() const {
     return proxied ? proxyReady && proxied->bothRun() : pid != 0 && state == ProcessState::running;
 }
 
-NodeTable::NodeTable(ClusterSpec spec, Report report) : m_report(std::move(report)), m_spec(std::move(spec)) {
+NodeTable::NodeTable(ClusterSpec spec, Report report, clock::ClockPtr clock)
+    : m_report(std::move(report)),
+      m_clock(std::move(clock)),
+      m_delaysAtReceiver(m_clock->isShared() && !spec.scripted),
+      m_spec(std::move(spec)) {
     for (const NodeSpec& node : m_spec.nodes) {
         NodeEntry& entry = m_nodes.emplace_back();
         entry.spec = node;
@@ -35,7 +40,7 @@ void NodeTable::changed() {
 
 void NodeTable::publish(const NodeEntry& node) {
     observe::Event event;
-    event.atNs = base::SystemClock().monotonicNow();
+    event.atNs = m_clock->stamp();
     event.node = node.spec.id;
     event.kind = observe::ProcessChanged{node.state, node.spec.name, node.exitCode, node.signal, node.message};
     m_report(std::move(event));
@@ -58,6 +63,7 @@ ClusterStatus NodeTable::status() const {
         out.nodes.back().version = node.version;
     }
     out.spec = std::move(now.spec);
+    out.clock = m_clock;
     return out;
 }
 
@@ -219,6 +225,7 @@ void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text t
     const MutexLock lock(m_mutex);
     NodeEntry& node = m_nodes.at(index);
     node.state = ProcessState::stopped;
+    clock::ClockOwner::releaseSlot(*m_clock, node.pid);
     node.pid = 0;
     node.proxied.reset();
     node.proxyReady = false;

@@ -51,7 +51,11 @@ public:
     // Receives each process state change. It is called with the table locked, so it must not call back into the table.
     using Report = std::function<void(observe::Event)>;
 
-    NodeTable(ClusterSpec spec, Report report);
+    NodeTable(ClusterSpec spec, Report report, clock::ClockPtr clock = clock::ClusterClock::realTime());
+
+    const clock::ClockPtr& clock() const { return m_clock; }
+    // Returns true if delayed messages wait at their receivers, so that they survive the death of their senders.
+    bool delaysAtReceiver() const { return m_delaysAtReceiver; }
 
     // --- Queries. A node's index never changes.
     struct View {
@@ -106,6 +110,8 @@ private:
     void takeSpec(ClusterSpec spec) RAFTARIUM_REQUIRES(m_mutex);
 
     const Report m_report;
+    const clock::ClockPtr m_clock;
+    const bool m_delaysAtReceiver;
     mutable Mutex m_mutex;
     std::condition_variable_any m_changed;
     ClusterSpec m_spec RAFTARIUM_GUARDED_BY(m_mutex);

@@ -3,9 +3,11 @@
 
 // This file dispatches each action to the component that performs it, and publishes the action as an event.
 #include "cluster/base/clock.h"
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/supervisor/action_event.h"
 #include "cluster/control/supervisor/local_cluster.h"
+#include "cluster/control/supervisor/time_out.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
@@ -65,8 +67,19 @@ struct LocalCluster::Performer {
 
     // --- Requests to a node's control service
     Outcome operator()(const Campaign& a) { return outcomeOf(on.m_calls.campaign(a.node)); }
+    Outcome operator()(const TimeOut& a) {
+        return outcomeOf(timeOutNode(a.node, on.m_table, on.m_calls, on.m_clock, on.m_settings.faults()));
+    }
     Outcome operator()(const TransferLeadership& a) { return outcomeOf(on.m_calls.transferLeadership(a.node)); }
-    Outcome operator()(const ResolveHeld& a) { return on.m_calls.resolveHeld(a.message, a.action); }
+    Outcome operator()(const ResolveHeld& a) {
+        Outcome outcome = on.m_calls.resolveHeld(a.message, a.action);
+        if (!outcome || a.message.node.empty() || a.action == HeldAction::drop || !on.clock()->isPaused())
+            return outcome;
+        // A held message still has its link's delay ahead, which would not pass during the pause.
+        (void)on.m_clock.whilePaused([](const ClockDriver::Advance& advance) { return advance(0); });
+        (void)on.m_calls.resolveHeld(a.message, HeldAction::deliver);
+        return outcome;
+    }
     Outcome operator()(const StallBackend& a) { return setHolds(a.node, {.backendCommit = a.stall}); }
     Outcome operator()(const StallCatchUp& a) { return setHolds(a.node, {.watchCatchUp = a.stall}); }
     Outcome operator()(const StallCompaction& a) { return setHolds(a.node, {.compaction = a.stall}); }
@@ -74,6 +87,18 @@ struct LocalCluster::Performer {
     Outcome operator()(const CatchUp& a) {
         const auto batches = static_cast<std::uint32_t>(std::clamp<std::int64_t>(a.batches, 1, UINT32_MAX));
         return setHolds(a.node, {.catchUpBatches = batches});
+    }
+
+    // --- The clock
+    Outcome operator()(const StopClock&) { return outcomeOf(on.m_clock.setRunning(false)); }
+    Outcome operator()(const RunClock&) { return outcomeOf(on.m_clock.setRunning(true)); }
+    Outcome operator()(const SetClockSpeed& a) { return outcomeOf(on.m_clock.setSpeed(a.speed)); }
+    Outcome operator()(const StepClock& a) {
+        const auto found = on.m_clock.step(a.messages);
+        if (!found) return found.error();
+        ActionOutcome outcome;
+        outcome.noEvent = !*found;
+        return outcome;
     }
 
     // --- Settings, links and disks
@@ -141,6 +166,12 @@ base::Result<ActionOutcome> LocalCluster::apply(const Action& action) {
 }
 
 base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const std::string& by) {
+    // A change of the clock has an event of its own. As an action, each change of Auto speed would fill the timeline.
+    if (isClockAction(action)) {
+        if (const auto refused = whyNot(action, statusWithoutDisk())) return *refused;
+        if (!statusWithoutDisk().running) return ActionOutcome{};  // the clock may belong to a new supervisor
+        return std::visit(Performer{*this}, action);
+    }
     observe::Event event = takenEvent(action, by);
     const auto refused = whyNot(action, statusWithoutDisk());
     const auto outcome = refused ? base::Result<ActionOutcome>(*refused) : std::visit(Performer{*this}, action);
@@ -150,11 +181,11 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
 }
 
 observe::Event LocalCluster::takenEvent(const Action& action, const std::string& by) const {
-    return actionEvent(action, m_table.spec(), by);
+    return actionEvent(action, m_table.spec(), by, *clock());
 }
 
 void LocalCluster::reportTaken(observe::Event event, const std::optional<std::string>& error) {
-    finishActionEvent(event, error);
+    finishActionEvent(event, error, *clock());
     report(std::move(event));
 }
 

@@ -82,6 +82,8 @@ base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& nod
     command.program = std::move(*program);
     command.arguments = engineOf(spec.engine).arguments(cluster, spec);
     if (m_timersHeld(spec.id)) command.arguments.emplace_back("--initial-election-tick-advance=false");
+    if (m_table.clock()->isShared()) command.arguments.push_back("--clock-file=" + m_table.clock()->path());
+    if (m_table.delaysAtReceiver()) command.arguments.emplace_back("--delay-at-receiver=true");
     if (hasProxiedNode(cluster) && !capabilitiesOf(spec.engine).proxied)
         if (auto added = addNotesDirectory(cluster, command); !added) return added.error();
     command.environment = nodeEnvironment();

@@ -152,7 +152,7 @@ base::Status Settings::sendInOrder(const NodeEntry& node) {
     {
         const MutexLock lock(m_mutex);
         m_faults.setNodes(spec.nodes);
-        links = m_faults.forNode(node.spec.id, spec.timing.linkDelayMs);
+        links = m_faults.forNode(node.spec.id, spec.timing.linkDelayMs, m_table.delaysAtReceiver());
         const SentSettings& sent = m_sent[node.spec.name];
         disk = diskNow(sent, node);
         knowsDisk = disk == (sent.knowsStarts == node.starts ? sent.knows : observe::DiskFaults());

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster kill|cut|pace|...: one command for each verb of the actions, made from their descriptions.
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/spec/paths.h"
@@ -114,6 +115,8 @@ std::string lineThatHelps(control::Cluster& cluster, const Action& action) {
     const control::ClusterStatus status = cluster.status();
     const control::ActionTarget target{status.spec.name, {}};
     const std::string name = control::actionNode(action);
+    if (control::needsOf(action).runningClock && status.clock->isPaused())
+        return printAction(control::RunClock{}, target);
     if (std::holds_alternative<control::WipeNode>(action) && name.empty())
         return printAction(control::StopAll{}, target);
     if (std::holds_alternative<control::RestoreCluster>(action) ||
@@ -181,6 +184,7 @@ base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, A
 base::Status run(Commands& commands, Action action) {
     auto cluster = clusterFor(commands, action);
     if (!cluster) return cluster.error();
+    if (control::needsOf(action).capability == nullptr) warnIfPaused(*(*cluster)->clock());
     const auto outcome = (*cluster)->apply(action);
     if (!outcome) return refused(**cluster, action, outcome.error());
     if (const auto* checkpoint = std::get_if<control::Checkpoint>(&action))
@@ -209,8 +213,8 @@ base::Status run(Commands& commands, Action action) {
 }  // namespace
 
 void addActionCommands(Commands& commands, CLI::App* cluster) {
-    // "start" also makes and supervises clusters; keys are raftariumctl's own commands.
-    const std::set<std::string> elsewhere{"start", "put", "del"};
+    // "start" also makes and supervises clusters; keys are raftariumctl's own commands; "clock" also shows the state.
+    const std::set<std::string> elsewhere{"start", "put", "del", "clock"};
     std::vector<Action> kinds = control::actionPrototypes();
     std::set<std::string> done = elsewhere;
     for (Action& first : kinds) {

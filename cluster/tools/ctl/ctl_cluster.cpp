@@ -126,6 +126,7 @@ std::string statusText(const ClusterStatus& status) {
     out += "directory  " + status.spec.directory + ", " + humanBytes(status.diskBytes) + "\n";
     out += "engine     " + enginesText(status) + "\n";
     out += "pace       " + paceText(status.spec) + "\n";
+    if (status.clock->isShared()) out += "clock      " + clockText(*status.clock) + "\n";
     if (!status.spec.copiedFrom.empty()) out += "copied     from " + status.spec.copiedFrom + "\n";
     if (status.spec.tls != control::ClientTls::off) {
         out += std::string("clients    TLS, ") +
@@ -261,6 +262,7 @@ void addClusterCommands(Commands& commands) {
     addActionCommands(commands, cluster);
     addChaosCommand(commands, cluster);
     addForkCommand(commands, cluster);
+    addClockCommand(commands, cluster);
     addHeldCommand(commands, cluster);
     addFeedCommand(commands, cluster);
     commands.onRun(cluster->add_subcommand("status", "Shows the nodes, faults and pace"),

@@ -201,6 +201,9 @@ base::Result<client::Servers> Commands::chooseServers() const {
     const auto cluster = control::joinCluster(*name);
     if (!cluster) return cluster.error();
     const control::ClusterStatus status = (*cluster)->status();
+    // A timeout that the user has chosen is in real time, as it is for etcdctl.
+    if (m_app.get_option("--command-timeout")->count() == 0) m_clock = status.clock;
+    warnIfPaused(*status.clock);
     control::ClusterSpec running = status.spec;
     running.nodes.clear();
     for (const auto& node : status.nodes)
@@ -266,6 +269,7 @@ base::Result<client::ClientOptions> Commands::connection(client::Servers servers
     options->endpoints = std::move(servers.endpoints);
     options->credentials = std::move(servers.credentials);
     options->credentials.readOnly = readOnlyRequested();
+    options->clock = m_clock;
     return options;
 }
 

@@ -98,8 +98,9 @@ private:
     std::map<const CLI::App*, std::string> m_needs;
     std::size_t m_wordsBehindFlags = 0;
     bool m_hasSeparator = false;
-    mutable std::optional<client::Servers> m_servers;  // once they are known
-    mutable std::optional<std::string> m_password;     // once it was asked for
+    mutable std::optional<client::Servers> m_servers;                   // once they are known
+    mutable clock::ClockPtr m_clock = clock::ClusterClock::realTime();  // of the local cluster that they belong to
+    mutable std::optional<std::string> m_password;                      // once it was asked for
 };
 
 // One or two words, as they are.
@@ -143,6 +144,9 @@ base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& n
 void addJoinCommands(Commands& commands, CLI::App* cluster);
 void addActionCommands(Commands& commands, CLI::App* cluster);
 void addChaosCommand(Commands& commands, CLI::App* cluster);
+void addClockCommand(Commands& commands, CLI::App* cluster);
+std::string clockText(const clock::ClusterClock& clock);  // "paused at 12.3000 s, speed 1/10"
+void warnIfPaused(const clock::ClusterClock& clock);      // on standard error
 void addForkCommand(Commands& commands, CLI::App* cluster);
 void addHeldCommand(Commands& commands, CLI::App* cluster);
 void addFeedCommand(Commands& commands, CLI::App* cluster);

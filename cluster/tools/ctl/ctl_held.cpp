@@ -48,7 +48,7 @@ std::string heldText(const std::vector<observe::Message>& messages, const std::v
 }  // namespace
 
 void addHeldCommand(Commands& commands, CLI::App* cluster) {
-    auto* held = cluster->add_subcommand("held", "Lists the held messages");
+    auto* held = cluster->add_subcommand("held", "Lists the held messages, and during a pause also those in flight");
     commands.onRun(held, [&commands]() -> base::Status {
         const auto format = commands.format();
         if (!format) return format.error();

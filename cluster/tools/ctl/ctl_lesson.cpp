@@ -90,7 +90,9 @@ std::string elapsedSince(base::Nanoseconds begin) {
 
 base::Status runMistakes(const Lesson& chosen, const LessonArguments& arguments) {
     const base::Nanoseconds begin = base::SystemClock().monotonicNow();
-    const std::vector<lesson::MistakeResult> results = lesson::playMistakes(chosen, arguments.nodeProgram);
+    lesson::HeadlessOptions options;
+    options.nodeProgram = arguments.nodeProgram;
+    const std::vector<lesson::MistakeResult> results = lesson::playMistakes(chosen, options);
     if (results.empty()) return print(chosen.name + ": no task lists any mistakes\n");
     std::string problems;
     for (const lesson::MistakeResult& result : results) {

@@ -102,8 +102,8 @@ base::Status feed(const Commands& commands) {
     if (!joined) return joined.error();
     const std::shared_ptr<control::Cluster> cluster = std::move(*joined);
     observe::ClusterState state = stateOf(cluster->status());
-    const observe::TimeNs beginNs = base::SystemClock().monotonicNow();
-    control::EventOrder order;
+    const observe::TimeNs beginNs = cluster->clock()->monotonicNow();
+    control::EventOrder order(cluster->clock());
     std::atomic<bool> ended = false;
     control::LiveFeed::Observer observer;
     observer.onEvents = [&](std::vector<observe::Event> events) { order.push(std::move(events)); };
@@ -141,7 +141,8 @@ base::Status record(const Commands& commands, const std::string& path, const std
     const std::shared_ptr<control::Cluster> cluster = std::move(*joined);
     const base::SystemClock clock;
     const observe::TimeNs beginNs = clock.monotonicNow();
-    auto writer = observe::TraceWriter::create(path, cluster->status().spec.name, clock.wallNow(), beginNs);
+    auto writer = observe::TraceWriter::create(path, cluster->status().spec.name, clock.wallNow(),
+                                               cluster->clock()->monotonicNow());
     if (!writer) return writer.error();
     std::mutex mutex;
     base::Status written;

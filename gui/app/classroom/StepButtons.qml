@@ -37,11 +37,13 @@ Row {
         else if (mode.sheet)
             paused = !paused
         else
-            session.player.togglePlay()
+            session.time.togglePause()
     }
     function goBack() { mode.inLesson ? lessons.goBack() : caption.goBack() }
     function goOn() {
-        if (!mode.inLesson)
+        if (!mode.inLesson && session.time.controlsCluster && session.time.paused)
+            session.time.step(false)
+        else if (!mode.inLesson)
             caption.goOn()
         else if (caption.slowly && lessons.state === LessonPlayer.Reading)
             session.player.follow()

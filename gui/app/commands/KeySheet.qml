@@ -29,8 +29,8 @@ T.Popup {
     // As it is printed, what it does, and the sequences themselves: a test compares them with those of the window.
     readonly property var groups: [
         {name: "Time", title: qsTr("Time"), keys: [
-            [qsTr("Space"), qsTr("Play or pause"), "Space"],
-            ["←  →", qsTr("Previous or next caption"), "Left", "Right"],
+            [qsTr("Space"), qsTr("Pause or run"), "Space"],
+            ["←  →", qsTr("Previous or next caption; → steps a paused cluster"), "Left", "Right"],
             ["S", qsTr("Replay slowly"), "S"],
             [qsTr("Shift + ←  →"), qsTr("Previous or next message"), "Shift+Left", "Shift+Right"],
             ["[  ]", qsTr("Slower or faster"), "[", "]"],

@@ -145,14 +145,16 @@ QtObject {
             {kind: qsTr("Export"), title: qsTr("Recording…"), words: qsTr("save film open replay"), run: () => exportAsked(ExportDialog.Recording)}]
     }
     function timeOffers(): var {
-        const part = qsTr("Time"), player = session.player
+        const part = qsTr("Time"), player = session.player, time = session.time
         return [
             offer(part, qsTr("Go live"), () => player.follow(), "L"),
-            offer(part, qsTr("Play or pause"), () => player.togglePlay(), qsTr("Space")),
-            offer(part, qsTr("Slower"), () => player.setSpeed(player.speed / 2), "["),
-            offer(part, qsTr("Faster"), () => player.setSpeed(player.speed * 2), "]"),
+            offer(part, qsTr("Pause or run"), () => time.togglePause(), qsTr("Space")),
+            offer(part, qsTr("Step"), () => time.step(false), ""),
+            offer(part, qsTr("Slower"), () => time.scaleSpeed(0.5), "["),
+            offer(part, qsTr("Faster"), () => time.scaleSpeed(2), "]"),
             offer(part, qsTr("Add a bookmark"), () => timeline.mark(), "M"),
             offer(part, qsTr("Explain the selection"), () => session.selection.any ? session.why.askSelection() : session.why.askNode(session.roster.selected), "W")]
+            .concat(time.autoAvailable ? [offer(part, qsTr("Auto speed"), () => time.useAutoSpeed(), "")] : [])
     }
     function answerTo(text: string): var {
         const time = session.player.timeOfDay(text)

@@ -53,9 +53,9 @@ Item {
     Shortcut { enabled: root.arrows && !root.guided; sequence: "Right"; onActivated: root.stepButtons.goOn() }
     Shortcut { enabled: root.letters; sequence: "S"; onActivated: root.stepButtons.repeat() }
     Shortcut { enabled: root.arrows; sequence: "Shift+Left"; onActivated: root.session.player.step(-1, true) }
-    Shortcut { enabled: root.arrows; sequence: "Shift+Right"; onActivated: root.session.player.step(1, true) }
-    Shortcut { enabled: root.letters; sequence: "["; onActivated: root.session.player.setSpeed(root.session.player.speed / 2) }
-    Shortcut { enabled: root.letters; sequence: "]"; onActivated: root.session.player.setSpeed(root.session.player.speed * 2) }
+    Shortcut { enabled: root.arrows; sequence: "Shift+Right"; onActivated: root.session.time.step(true) }
+    Shortcut { enabled: root.letters; sequence: "["; onActivated: root.session.time.scaleSpeed(0.5) }
+    Shortcut { enabled: root.letters; sequence: "]"; onActivated: root.session.time.scaleSpeed(2) }
     Shortcut { enabled: root.letters; sequence: "L"; onActivated: root.session.player.follow() }
     Shortcut { enabled: root.letters; sequence: "M"; onActivated: root.timeline.mark() }
     Shortcut { enabled: root.letters; sequence: "W"; onActivated: root.session.selection.any ? root.session.why.askSelection() : root.session.why.askNode(root.session.roster.selected) }

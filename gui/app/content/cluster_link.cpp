@@ -33,8 +33,10 @@ constexpr int kFirstWritePauseMs = 700;
 // Some first writes into a new cluster, so that a newcomer sees entries travel before doing anything.
 class FirstWrites {
 public:
-    explicit FirstWrites(const control::ClusterStatus& status) {
+    FirstWrites(const control::ClusterStatus& status, std::stop_token stop) {
         client::ClientOptions options;
+        options.clock = status.clock;
+        options.stop = std::move(stop);
         options.background = true;
         options.requestTimeoutMs = 8000;
         options.credentials = status.spec.credentials();
@@ -87,7 +89,9 @@ void ClusterLink::close() {
         m_ending = true;
     }
     m_wake.notify_all();
+    m_stop.request_stop();
     if (m_thread.joinable()) m_thread.join();
+    m_stop = {};
     ++m_closed;
     m_feed.reset();
     m_recording.reset();  // and what is left of it is written
@@ -129,7 +133,7 @@ void ClusterLink::tell(const QString& line) {
     observe::ActionTaken taken;
     taken.line = line.toStdString();
     taken.by = "app";
-    const observe::Event event{base::SystemClock().monotonicNow(), 0, 0, std::move(taken)};
+    const observe::Event event{m_session->time()->clock()->stamp(), 0, 0, std::move(taken)};
     if (m_recording) m_recording->add(event);
     m_session->post({event});
 }
@@ -164,7 +168,7 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
 
 base::Result<std::shared_ptr<control::Recording>> ClusterLink::record(const OpenRequest& request) {
     if (request.recordFile.isEmpty()) return std::shared_ptr<control::Recording>();
-    const base::SystemClock clock;
+    const base::Clock& clock = *m_cluster->clock();
     auto trace = observe::TraceWriter::create(request.recordFile.toStdString(), request.name, clock.wallNow(),
                                               clock.monotonicNow());
     if (!trace.ok()) return trace.error();
@@ -176,12 +180,14 @@ base::Result<std::shared_ptr<control::Recording>> ClusterLink::record(const Open
 }
 
 void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
-    FirstWrites writes(status);
+    FirstWrites writes(status, m_stop.get_token());
     std::unique_lock lock(m_mutex);
     const auto ending = [this] { return m_ending || m_userActed; };
     while (!m_wake.wait_for(lock, std::chrono::milliseconds(kFirstWritePauseMs), ending)) {
         lock.unlock();
+        m_session->setWritingSamples(true);
         const bool more = writes.goOn();
+        m_session->setWritingSamples(false);
         lock.lock();
         if (!more) return;
     }

@@ -17,6 +17,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <stop_token>
 #include <thread>
 #include <vector>
 
@@ -72,6 +73,7 @@ private:
     std::mutex m_mutex;
     std::condition_variable m_wake;
     bool m_ending = false;
+    std::stop_source m_stop;  // cancels a sample write, which may be waiting for a paused cluster
     // How often close() was called: what m_thread had to say before is no longer heeded. Changes while there is no
     // thread.
     std::uint64_t m_closed = 0;

@@ -17,6 +17,7 @@ OpenRequest requestForNewCluster(control::CreateOptions cluster) {
     OpenRequest request;
     request.name = cluster.name;
     request.create = std::move(cluster);
+    request.create.scripted = true;
     request.firstWrites = false;
     return request;
 }

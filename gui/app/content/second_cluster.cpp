@@ -35,7 +35,13 @@ void SecondCluster::openRequest(const OpenRequest& request) {
     connect(session->actions(), &Actions::toast, m_first.actions(), &Actions::toast);
     m_link = std::make_unique<ClusterLink>(session.get());
     connect(m_link.get(), &ClusterLink::opened, this, [this] {
-        m_shared = std::make_unique<SharedClock>(*m_first.player(), *m_session->player());
+        m_shared = std::make_unique<SharedClock>(*m_first.player(), *m_session->player(), [this] {
+            const auto aheadOfRealTime = [](const Session& session) {
+                const clock::ClockState state = session.time()->clock()->state();
+                return state.clusterNs - state.realNs;
+            };
+            return aheadOfRealTime(*m_session) - aheadOfRealTime(m_first);
+        });
         m_first.actions()->setBoth(true);
         emit opened();
     });

@@ -22,6 +22,7 @@ Rectangle {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool live: session.phase === Session.Live
     readonly property bool past: live && session.player.past
+    readonly property bool paused: session.time.controlsCluster && session.time.paused
     readonly property bool unreachable: live && nodes.count === 0 && nodes.unreachable > 0
     readonly property bool stale: live && workspace === "keys" && !session.summary.hasQuorum
     readonly property bool aboveStage: workspace === "cluster" && !offline
@@ -62,9 +63,9 @@ Rectangle {
             visible: root.parts.includes(phase)
             leftPadding: icon.width + Theme.gap
             text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past")
-                : root.unreachable ? qsTr("Unreachable") : !root.stale ? qsTr("Live")
+                : root.paused ? qsTr("Paused") : root.unreachable ? qsTr("Unreachable") : !root.stale ? qsTr("Live")
                 : root.session.summary.lacksQuorum ? qsTr("No quorum") : qsTr("Quorum unknown")
-            color: root.past || root.unreachable || root.stale ? Theme.color.warning
+            color: root.past || root.paused || root.unreachable || root.stale ? Theme.color.warning
                 : root.live ? Theme.color.accent : Theme.color.text
             font.weight: Font.Medium
 

@@ -106,6 +106,7 @@ Application::Application(Options options, Language& language)
     if (window() == nullptr) return;
     for (const auto& [name, value] : windowProperties()) window()->setProperty(name, value);
     if (!m_options.frameStats.isEmpty()) m_stats.emplace(window());
+    if (!isPicture && m_options.frameStats.isEmpty()) m_session.time()->allowAutoSpeed();
     if (isPicture) preparePicture();
 }
 

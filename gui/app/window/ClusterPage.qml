@@ -179,6 +179,18 @@ Item {
         session: root.session
         reserved: stepControls.width + Theme.gap
         liveShown: !root.mode.inLesson && free > 520 * Theme.u
+        stepShown: !root.mode.inLesson || (session.time.controlsCluster && session.time.paused)
+    }
+    Binding {
+        target: root.session.time
+        property: "viewOnly"
+        value: root.mode.breakRaft || root.mode.sheet || (root.second?.session ?? null) !== null
+               || (root.mode.inLesson && root.lessons.playsSchedule)
+    }
+    Binding {
+        target: root.session.time
+        property: "freePlay"
+        value: root.mode.current === WindowMode.Free
     }
     StepButtons {
         id: stepControls

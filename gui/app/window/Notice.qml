@@ -39,6 +39,17 @@ Rectangle {
             leave.restart()
         }
     }
+    // This stays until the cluster runs, because the teacher is probably looking at the other program.
+    QtObject {
+        readonly property string waitingText: root.session.time.waitingText
+
+        onWaitingTextChanged: {
+            root.text = waitingText
+            root.command = ""
+            root.bad = false
+            leave.stop()
+        }
+    }
     Timer {
         id: leave
         interval: root.bad ? 2 * Theme.toastMs : Theme.toastMs

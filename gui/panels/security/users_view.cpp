@@ -143,9 +143,7 @@ void UsersView::refresh() {
 
 void UsersView::readAgain() {
     if (m_cluster.isEmpty() || !session() || !session()->api()->writable()) return;  // etcd logs these reads
-    client::ClientOptions options;
-    options.credentials = session()->api()->credentials();
-    for (const QString& endpoint : session()->api()->endpoints()) options.endpoints.push_back(endpoint.toStdString());
+    client::ClientOptions options = session()->api()->clientOptions();
     m_reading = true;
     m_askedAt.start();
     emit changed();

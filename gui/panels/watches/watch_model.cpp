@@ -129,8 +129,8 @@ bool WatchModel::start(const QByteArray& key, int kind, const QByteArray& end, q
     // Both come on a thread of the client. A watch that was stopped meanwhile is not found any more.
     watch.handle = m_api->watch(
         watch.key, options,
-        [this, id = watch.id](client::WatchUpdate update) {
-            const observe::TimeNs now = base::SystemClock().monotonicNow();
+        [this, id = watch.id, clock = m_api->clock()](client::WatchUpdate update) {
+            const observe::TimeNs now = clock->stamp();
             QMetaObject::invokeMethod(this, [this, id, now, update = std::move(update)] {
                 if (find(id)) add(id, update, now);
             });

@@ -97,8 +97,7 @@ void ClusterApi::setEndpoints(const QStringList& endpoints, const client::Creden
     if (endpoints == m_endpoints && credentials == m_credentials) return;
     m_endpoints = endpoints;
     m_credentials = credentials;
-    m_shared =
-        endpoints.isEmpty() ? nullptr : std::make_shared<Shared>(backgroundClientOptions(endpoints, credentials));
+    m_shared = endpoints.isEmpty() ? nullptr : std::make_shared<Shared>(clientOptions());
     emit endpointsChanged();
 }
 
@@ -136,6 +135,10 @@ void ClusterApi::post(std::function<void()> call) {
     QMetaObject::invokeMethod(QCoreApplication::instance(), std::move(call), Qt::QueuedConnection);
 }
 
-client::ClientOptions ClusterApi::clientOptions() const { return backgroundClientOptions(m_endpoints, m_credentials); }
+client::ClientOptions ClusterApi::clientOptions() const {
+    client::ClientOptions options = backgroundClientOptions(m_endpoints, m_credentials);
+    options.clock = m_clock;
+    return options;
+}
 
 }  // namespace raftarium::gui

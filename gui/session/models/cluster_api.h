@@ -33,6 +33,8 @@ public:
     // Of the running members, as etcdctl takes them, the leader first: what it has is the newest. Work that is under
     // way goes on at the old ones.
     void setEndpoints(const QStringList& endpoints, const client::Credentials& credentials = {});
+    void setClock(clock::ClockPtr clock) { m_clock = std::move(clock); }  // call this before setEndpoints()
+    const clock::ClockPtr& clock() const { return m_clock; }
     const QStringList& endpoints() const { return m_endpoints; }
     const client::Credentials& credentials() const { return m_credentials; }
     client::ClientOptions clientOptions() const;  // for long work that needs a client of its own
@@ -80,6 +82,7 @@ private:
 
     QStringList m_endpoints;
     client::Credentials m_credentials;
+    clock::ClockPtr m_clock = clock::ClusterClock::realTime();
     std::shared_ptr<Shared> m_shared;
 };
 

@@ -17,7 +17,7 @@ namespace raftarium::gui {
 
 namespace {
 
-// The live edge is this far behind the clock, so that both ends of what just happened have arrived.
+// The live edge is this much real time behind the clock, so that both ends of what just happened have arrived.
 constexpr observe::TimeNs kEdgeLagNs = 100'000'000;
 
 constexpr std::size_t kEventsInFileMax = 100'000'000;  // some 2 GB on the disk: more than an hour under full load
@@ -29,6 +29,7 @@ constexpr std::size_t kBusyFrameEvents = 100;
 constexpr observe::TimeNs kBusyTextPeriodNs = 200'000'000;
 
 constexpr int kAsleepMs = 250;  // nothing is drawn
+constexpr int kPausedMs = 100;  // other programs can still act on a paused cluster
 constexpr int kSoonMs = 16;     // more waits to be taken in
 // What takes less than this on the screen is over before it is seen.
 constexpr qreal kSeenS = 0.06;
@@ -53,6 +54,8 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     connect(&m_player, &Player::jumped, this, [this] { advance(0); });
     const auto again = [this] { keepMoving(0); };
     connect(&m_player, &Player::changed, this, again);
+    connect(&m_time, &TimeControl::changed, this, again);
+    connect(&m_actions, &Actions::started, this, again);
     connect(&m_selection, &Selection::changed, this, again);
     connect(&m_marks, &Marks::changed, this, again);
     connect(&m_invariants, &Invariants::broke, this, [this](qint64 atNs, const QString& what) {
@@ -96,8 +99,10 @@ void Session::reset() {
     m_beginNs = m_edgeNs = 0;
     m_beginFixed = false;
     ++m_viewCount;
+    m_time.setCluster(nullptr);
     m_cluster.reset();
     m_api.setEndpoints({});
+    m_api.setClock(m_time.clock());
     m_offline.close();
     EntryOutcomes::clearAll(&m_offline);
     m_load.setCluster({});
@@ -131,6 +136,8 @@ void Session::opening(const QString& clusterName, const QString& text) {
 void Session::startLive(const QString& clusterName, std::shared_ptr<control::Cluster> cluster) {
     enter(Live, clusterName, {});
     m_cluster = std::move(cluster);
+    m_time.setCluster(m_cluster);
+    m_api.setClock(m_time.clock());
     m_actions.setCluster(clusterName, m_cluster);
     // A cluster of others is only looked at.
     const auto foreign = [](const control::NodeStatus& node) { return node.spec.isForeign(); };
@@ -139,11 +146,13 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     const bool remote = std::any_of(members.begin(), members.end(), foreign);
     m_load.setCluster(remote ? QString() : clusterName);
     m_chaos.setCluster(clusterName, m_cluster);
-    m_beginNs = m_clock();
+    m_beginNs = clusterNow();
     m_player.setDayOffset(base::SystemClock().wallNow() - m_beginNs);
     m_feed.setDayOffset(remote ? m_player.dayOffset() : std::nullopt);
     m_feed.setOrigin(m_beginNs);
     m_player.open(Player::Source::live, m_history.get(), m_beginNs);
+    if (const clock::ClusterClock& clock = *m_time.clock(); clock.isShared())
+        m_player.addClockChange(m_beginNs, {clock.wallNow(), clock.state().rate()});
     if (m_cluster) setEndpoints(Roster::endpointsOf(m_cluster->status()));
     emit phaseChanged();
 }
@@ -159,7 +168,7 @@ void Session::beginAt(observe::TimeNs timeNs) {
 void Session::release(const QObject* follower) {
     for (const QObject* part : std::initializer_list<const QObject*>{
              this, &m_player, &m_marks, &m_roster, &m_selection, &m_links, &m_why, &m_summary, &m_feed, &m_invariants,
-             &m_api, &m_offline, &m_actions, &m_clients, &m_faults, &m_load, &m_chaos, &m_views})
+             &m_api, &m_offline, &m_actions, &m_clients, &m_faults, &m_load, &m_chaos, &m_views, &m_time})
         part->disconnect(follower);
 }
 
@@ -256,6 +265,8 @@ void Session::take(std::vector<observe::Event> events) {
     if (events.empty()) return;
     emit eventsArriving(events);
     m_history->append(std::move(events), [&](const observe::Event& event, const observe::ClusterState& before) {
+        if (const auto* change = std::get_if<observe::ClockChanged>(&event.kind))
+            m_player.addClockChange(event.atNs, *change);
         m_timeline.add(event);
         m_invariants.add(event);
         m_links.add(event);
@@ -276,9 +287,11 @@ void Session::keepMoving(qreal seconds) {
 int Session::frameWaitMs() const {
     if (m_phase != Live && m_phase != Replay) return kAsleepMs;
     if (m_asked || m_movingS > 0 || m_player.catchingUp()) return 0;
-    if (m_queue.isBehind() || m_recording) return kSoonMs;
-    if (!m_player.moving()) return kAsleepMs;
-    const auto wall = [this](qreal seconds) { return static_cast<observe::TimeNs>(seconds * m_player.speed() * 1e9); };
+    if (m_queue.isBehind() || m_recording || m_awaitsEvents || m_time.needsFrequentRefresh()) return kSoonMs;
+    if (!m_player.moving()) return m_player.following() ? kPausedMs : kAsleepMs;
+    const auto wall = [this](qreal seconds) {
+        return static_cast<observe::TimeNs>(seconds * m_player.shownSpeed() * 1e9);
+    };
     const observe::TimeNs now = m_player.atNs();
     const FramePacing pacing = currentFramePacing();
     // Also what leaves before the next frame would come.
@@ -308,17 +321,33 @@ void Session::advance(qreal seconds) {
     }
     if (m_phase == Replay) eventsCame = takeRecorded();
     if (m_phase != Live && m_phase != Replay) return;
-    if (m_phase == Live) {
-        // While events wait to be taken in, the cluster is known up to the newest that was.
-        const bool behind = m_queue.isBehind();
-        if (!skipsText) m_feed.release(behind ? m_history->endNs() : m_clock(), m_history->live());
-        if (!behind) m_edgeNs = std::min(std::max(m_edgeNs, m_clock() - kEdgeLagNs), m_clock());
-    }
+    if (m_phase == Live) followLiveEdge(!skipsText);
     const bool changed = refresh(seconds, eventsCame);
     if (!skipsText)
         m_summary.refresh(*m_view, m_roster.nameOf(m_view->leader), m_history->live().revision, m_player.past());
     if (changed || moves) emit frameAdvanced();
     if (eventsCame) m_invariants.refresh(m_phase == Live);
+}
+
+observe::TimeNs Session::clusterNow() const {
+    return m_time.clock()->isShared() ? m_time.clock()->latest() : m_clock();
+}
+
+observe::TimeNs Session::stampBefore(observe::TimeNs delayNs) {
+    return m_time.clock()->isShared() ? m_time.stampBefore(delayNs) : m_clock() - delayNs;
+}
+
+void Session::followLiveEdge(bool releasesText) {
+    // While events wait to be taken in, the cluster is known up to the newest that was.
+    const bool behind = m_queue.isBehind();
+    // The feed holds its lines back for real time, which must also pass while the cluster is slow or paused.
+    constexpr observe::TimeNs kHoldNs = observe::FeedWriter::kHoldNs;
+    const observe::TimeNs completeNs = stampBefore(kHoldNs), nowNs = clusterNow();
+    if (releasesText) m_feed.release(behind ? m_history->endNs() : completeNs + kHoldNs + 1, m_history->live());
+    if (!behind) m_edgeNs = std::min(std::max(m_edgeNs, stampBefore(kEdgeLagNs)), nowNs);
+    m_awaitsEvents = m_time.clock()->isPaused() && completeNs < nowNs;
+    m_time.refresh(*m_history, {m_summary.pace() == QLatin1String("classroom"),
+                                m_writingSamples || m_actions.busy() || m_load.running()});
 }
 
 // True if what is shown may be another than before.
@@ -334,9 +363,10 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
     if (differs) ++m_viewCount;
     if (eventsCame || differs) refreshEndpoints();
     m_faults.refresh(*m_view);
+    const int captionRow = m_feed.currentRow();
     m_feed.showAt(m_player.atNs());
     if (eventsCame || moved || differs) m_invariants.showAt(m_player.atNs(), m_player.following());
-    return moved || differs || m_view != before;
+    return moved || differs || m_view != before || m_feed.currentRow() != captionRow;
 }
 
 // Of the members that run now, wherever the playhead is.
@@ -352,6 +382,7 @@ void Session::retranslate() {
     m_why.retranslate();
     m_links.retranslate();
     m_offline.retranslate();
+    emit m_time.changed();
     ++m_viewCount;
     m_feed.showAt(m_player.atNs());
     emit phaseChanged();

@@ -16,6 +16,7 @@
 #include "gui/session/models/control/fault_settings.h"
 #include "gui/session/models/control/load_control.h"
 #include "gui/session/models/control/stage_clients.h"
+#include "gui/session/models/control/time_control.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/event_queue.h"
 #include "gui/session/models/explanation.h"
@@ -35,6 +36,7 @@
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <string>
@@ -52,6 +54,7 @@ class Session : public QObject {
     Q_PROPERTY(bool controllable READ controllable NOTIFY phaseChanged)
     Q_PROPERTY(qreal readShare READ readShare NOTIFY readOn)  // of the recording, taken in until now: 0..1
     Q_PROPERTY(raftarium::gui::Player* player READ player CONSTANT)
+    Q_PROPERTY(raftarium::gui::TimeControl* time READ time CONSTANT)
     Q_PROPERTY(raftarium::gui::Marks* marks READ marks CONSTANT)
     Q_PROPERTY(raftarium::gui::Roster* roster READ roster CONSTANT)
     Q_PROPERTY(raftarium::gui::Selection* selection READ selection CONSTANT)
@@ -115,7 +118,11 @@ public:
     // Neither the session nor any of its parts signals to `follower` any more.
     void release(const QObject* follower);
 
+    // The app is writing its sample keys, which must not be reported as another program's requests. From any thread.
+    void setWritingSamples(bool on) { m_writingSamples = on; }
+
     // --- what there is to show ---
+    observe::TimeNs clusterNow() const;  // no event so far has a later stamp
     Phase phase() const { return m_phase; }
     QString phaseText() const { return m_phaseText; }
     QString clusterName() const { return m_clusterName; }
@@ -131,6 +138,8 @@ public:
 
     Player* player() { return &m_player; }
     const Player* player() const { return &m_player; }
+    TimeControl* time() { return &m_time; }
+    const TimeControl* time() const { return &m_time; }
     Marks* marks() { return &m_marks; }
     const Marks* marks() const { return &m_marks; }
     Roster* roster() { return &m_roster; }
@@ -171,6 +180,8 @@ private:
     bool takeRecorded();  // true if events came
     bool refresh(qreal seconds, bool eventsCame);
     void refreshEndpoints();
+    void followLiveEdge(bool releasesText);
+    observe::TimeNs stampBefore(observe::TimeNs delayNs);
 
     Clock m_clock;
     Settings m_ownSettings;
@@ -184,8 +195,10 @@ private:
     observe::TimeNs m_beginNs = 0, m_edgeNs = 0;
     std::uint64_t m_viewCount = 0;
     std::size_t m_viewPosition = 0;
-    qreal m_movingS = 0;        // see keepMoving()
-    bool m_asked = true;        // for a frame
+    qreal m_movingS = 0;          // see keepMoving()
+    bool m_asked = true;          // for a frame
+    bool m_awaitsEvents = false;  // something has happened on a paused cluster that is not all shown yet
+    std::atomic<bool> m_writingSamples = false;
     bool m_beginFixed = false;  // see beginAt()
     Phase m_phase = Empty;
     QString m_phaseText, m_clusterName;
@@ -210,6 +223,7 @@ private:
     FaultSettings m_faults;
     LoadControl m_load;
     ChaosControl m_chaos;
+    TimeControl m_time{m_player, m_actions};  // last, because the others may wait for a paused cluster when they end
 };
 
 }  // namespace raftarium::gui

@@ -15,7 +15,7 @@ ViewInput viewInputOf(Session& session, QSizeF size) {
 
     const Player& player = *session.player();
     input.now = player.atNs();
-    input.speed = player.exportsVideo() ? player.exportSpeed().value_or(1) : player.speed();
+    input.speed = player.exportsVideo() ? player.exportSpeed().value_or(1) : player.shownSpeed();
     input.playing = player.exportSpeed() ? player.exportsVideo() : player.moving();
 
     for (const Roster::Node& node : session.roster()->nodes()) input.nodes.push_back({node.id, node.name});

@@ -49,7 +49,7 @@ void ClusterActs::ofNode(const NodeState& node, const std::vector<const NodeStat
     if (node.role == Role::learner) {
         add(tr("Promote %1 to voter").arg(shown), control::PromoteNode{name}, name);
     } else if (node.role != Role::leader && node.process == ProcessState::running) {
-        add(tr("Start an election on %1").arg(shown), control::Campaign{name}, name);
+        add(tr("Time out %1 now (start an election)").arg(shown), control::TimeOut{name}, name);
         add(tr("Transfer leadership to %1").arg(shown), control::TransferLeadership{name}, name);
     }
     if (node.disk.none()) {

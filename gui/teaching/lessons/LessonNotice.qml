@@ -28,6 +28,16 @@ Item {
             leave.restart()
         }
     }
+    QtObject {
+        readonly property string waitingText: root.session.time.waitingText
+
+        onWaitingTextChanged: {
+            words.text = waitingText
+            line.command = ""
+            root.bad = false
+            leave.stop()
+        }
+    }
     Timer {
         id: leave
         interval: root.bad ? 2 * Theme.toastMs : Theme.toastMs

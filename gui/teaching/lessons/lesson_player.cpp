@@ -126,7 +126,7 @@ void LessonPlayer::saveProgress() {
 void LessonPlayer::poll() {
     if (!m_runner || !m_runner->connected()) return;
     m_runner->run().setStopsAtAnnouncements(m_stopsAtAnnouncements && !m_catalog.fewerStops());
-    m_runner->update(m_session.history().live(), m_clock(),
+    m_runner->update(m_session.history().live(), {m_clock(), m_session.clusterNow()},
                      m_playback.beside ? &m_playback.beside->history().live() : nullptr);
     followRun();
     publish();
@@ -146,10 +146,10 @@ void LessonPlayer::followRun() {
     if (!isBusy(previous.second) && (isBusy(run.phase()) || newStep)) m_playback.stepStartNs = edgeNs;
     if (!m_runner->settingUp() && !std::exchange(m_playback.setupEnded, true)) {
         m_session.beginAt(edgeNs);
-        if (m_playback.beside) m_playback.beside->beginAt(edgeNs);
+        if (m_playback.beside) m_playback.beside->beginAt(m_playback.beside->player()->edgeNs());
         m_playback.stepStartNs = run.phase() == Phase::caption ? 0 : edgeNs;
     }
-    if (auto recorded = m_playback.setupEnded ? m_playback.log.look(run, m_clock()) : std::nullopt) {
+    if (auto recorded = m_playback.setupEnded ? m_playback.log.look(run, m_session.clusterNow()) : std::nullopt) {
         m_playback.recorded.push_back(std::move(*recorded));
         m_session.views()->setCaptions(m_playback.recorded);
     }
@@ -207,6 +207,7 @@ void LessonPlayer::next() {
 }
 
 void LessonPlayer::startAnnouncedStep() {
+    m_session.time()->resume();
     m_session.player()->follow();
     m_playback.stepStartNs = m_session.player()->edgeNs();
     m_runner->run().skipReadingTime();
@@ -214,6 +215,7 @@ void LessonPlayer::startAnnouncedStep() {
 }
 
 void LessonPlayer::queueNext() {
+    m_session.time()->resume();
     m_playback.queue.push();
     m_runner->run().skipReadingTime();
     poll();
@@ -230,7 +232,10 @@ bool LessonPlayer::skipConfirmed() {
 void LessonPlayer::advance() {
     if (state() != Reading && state() != Reviewing) return;
     m_playback.queue.clear();
-    if (state() == Reading) m_runner->run().next();
+    if (state() == Reading) {
+        m_session.time()->resume();
+        m_runner->run().next();
+    }
     m_playback.captions.goForward();
     if (m_playback.captions.reviewing())
         m_session.player()->seek(m_playback.captions.shown()->endNs);
@@ -260,6 +265,7 @@ void LessonPlayer::reveal() {
         return;
     }
     m_session.player()->follow();
+    m_session.time()->resume();
     m_live.closeVoting(m_runner->run());
     m_question.settleAnswer();
     m_runner->run().revealAnyway();
@@ -268,6 +274,7 @@ void LessonPlayer::reveal() {
 
 void LessonPlayer::showSolution() {
     if (state() != Task) return;
+    m_session.time()->resume();
     m_playback.solving = true;
     m_playback.skipPromptNs.reset();
     m_runner->run().showSolution();

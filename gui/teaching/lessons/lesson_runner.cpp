@@ -68,11 +68,11 @@ base::Status LessonRunner::connectToCluster() {
     return {};
 }
 
-void LessonRunner::update(const observe::ClusterState& state, observe::TimeNs nowNs,
+void LessonRunner::update(const observe::ClusterState& state, lesson::RunTime now,
                           const observe::ClusterState* beside) {
-    if (m_startup == Startup::electing) awaitFirstLeader(state, nowNs);
-    if (m_startup != Startup::done || nowNs < m_settledNs) return;
-    m_run.update(state, nowNs, beside);
+    if (m_startup == Startup::electing) awaitFirstLeader(state, now.clusterNs);
+    if (m_startup != Startup::done || now.clusterNs < m_settledNs) return;
+    m_run.update(state, now, beside);
     if (showsText()) m_settingUp = false;
     if (resuming() && (m_run.step() >= m_resumeStep || m_run.phase() == lesson::Run::Phase::failed)) {
         m_resumeStep = 0;

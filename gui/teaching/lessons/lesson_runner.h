@@ -31,7 +31,7 @@ public:
     bool connected() const { return m_performer != nullptr; }
 
     // Shows the current state to the run (see Run::update), and starts the next command if one is due.
-    void update(const observe::ClusterState& state, observe::TimeNs nowNs, const observe::ClusterState* beside);
+    void update(const observe::ClusterState& state, lesson::RunTime now, const observe::ClusterState* beside);
     // While resuming, does what the student did at the current step.
     void replayStep();
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Tells of one message or log entry (stage_card.h). A held message is let go, dropped or doubled with one click.
+// Tells of one message or log entry (stage_card.h). A message that is held, or in flight on a paused
+// cluster, can be delivered or dropped with one click. A held one can also be duplicated.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -12,13 +13,14 @@ Rectangle {
 
     required property var card
     readonly property bool held: card.held ?? false
+    readonly property bool resolvable: card.resolvable ?? false
     readonly property bool flat: card.flat ?? false
     property bool canAct: true
     property bool inside: false
     signal resolved(string how)
 
     visible: card.heading !== undefined
-    onCardChanged: if (!held) inside = false
+    onCardChanged: if (!resolvable) inside = false
     height: column.height + 1.5 * Theme.gapLarge
     color: Theme.color.panel
     radius: Theme.radius
@@ -57,13 +59,13 @@ Rectangle {
         Item { width: 1; height: Theme.gapSmall; visible: buttons.visible && !root.flat }
         Grid {
             id: buttons
-            visible: root.held && root.canAct
+            visible: root.resolvable && root.canAct
             columns: root.flat ? 3 : 2
             spacing: Theme.gap * 0.75
             readonly property real half: (column.width - (columns - 1) * spacing) / columns
             PushButton { width: parent.half; text: qsTr("Deliver"); primary: true; onClicked: root.resolved("deliver") }
             PushButton { width: parent.half; text: qsTr("Drop"); onClicked: root.resolved("drop") }
-            PushButton { width: parent.half; text: qsTr("Duplicate"); onClicked: root.resolved("duplicate") }
+            PushButton { visible: root.held; width: parent.half; text: qsTr("Duplicate"); onClicked: root.resolved("duplicate") }
             PushButton { visible: !root.flat; width: parent.half; text: qsTr("Inspect"); checkable: true; checked: root.inside; onClicked: root.inside = !root.inside }
         }
         TextLabel {

@@ -64,6 +64,15 @@ PopupMenu {
     }
     MenuLine {}
     OptionalEntry {
+        offered: root.hasTimerControl
+        text: qsTr("Time out now")
+        hint: root.role === "leader" ? qsTr("The leader checks now whether it still hears from a majority.")
+                                     : qsTr("The node starts an election. If the leader is down or cut off, the clock first skips the period in which the others ignore candidates.")
+        why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
+                                     : root.whyNot(Actions.TimeOut)
+        onChosen: root.act(Actions.TimeOut)
+    }
+    OptionalEntry {
         offered: root.hasProcess
         text: qsTr("Kill (SIGKILL)")
         keys: "K"
@@ -118,13 +127,6 @@ PopupMenu {
             why: root.whyNot(Actions.Stop)
             onChosen: root.act(Actions.Stop)
         }
-        OptionalEntry {
-            offered: root.hasTimerControl
-            text: qsTr("Start an election now")
-            why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-               : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
-            onChosen: root.act(Actions.Campaign)
-        }
         MenuEntry {
             text: qsTr("Transfer leadership")
             why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
@@ -134,7 +136,7 @@ PopupMenu {
         }
         MenuEntry {
             text: qsTr("Promote to voter")
-            why: root.role === "learner" ? root.whyNot(root.hasTimerControl ? Actions.Campaign : Actions.Promote)
+            why: root.role === "learner" ? root.whyNot(root.hasTimerControl ? Actions.TimeOut : Actions.Promote)
                                          : qsTr("%1 is already a voter.").arg(root.node)
             onChosen: root.act(Actions.Promote)
         }

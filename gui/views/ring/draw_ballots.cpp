@@ -23,8 +23,11 @@ struct Ballot {
     observe::NodeId candidate = 0;
 };
 
-Ballot ballotOf(const observe::ClusterState& state, const NodeState& voter) {
+Ballot ballotOf(const StageFrame& frame, const NodeState& voter) {
+    const observe::ClusterState& state = *frame.state;
     if (voter.term == state.term && voter.votedFor != 0) return {Vote::cast, voter.votedFor};
+    if (const auto rejection = frame.rejections.find(voter.id); rejection != frame.rejections.end())
+        return {Vote::refused, rejection->second};
     for (const auto& [id, node] : state.nodes)
         if (node.tally && !node.tally->preVote && node.tally->term == state.term)
             if (const auto& refused = node.tally->refused;
@@ -108,7 +111,7 @@ std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame) {
             votes.push_back(
                 {"votes", drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor}), node->id});
         } else {
-            const Ballot ballot = ballotOf(*frame.state, *node);
+            const Ballot ballot = ballotOf(frame, *node);
             const QRectF rect = drawBallot(shapes, frame, at, room, ballot);
             if (ballot.vote != Vote::none) votes.push_back({"votes", rect, node->id});
         }

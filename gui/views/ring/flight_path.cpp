@@ -67,6 +67,12 @@ std::optional<FlightInstant> instantOf(const observe::Flight& flight, observe::T
                 instant.ending = static_cast<qreal>(now - flight.endNs) / 1e9;
                 break;
             }
+            if (flight.dropReason == observe::DropReason::byHand) {  // it ends where it was at that moment
+                instant.share = std::min(0.94, std::min(age, told) / expected);
+                instant.lost = age >= told;
+                if (instant.lost) instant.ending = (age - told) / 1e9;
+                break;
+            }
             const qreal reach = flight.droppedAtReceiver ? timing.receiverShare : timing.breakShare;
             const qreal way = told > expected * 0.3 ? told : expected * reach;
             instant.share = std::min(reach, reach * age / way);

@@ -38,6 +38,31 @@ std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input)
     return votes;
 }
 
+// The candidate's tally lacks the rejections that are still in flight, or that arrived after it had won.
+std::map<observe::NodeId, observe::NodeId> rejections(const ViewInput& input) {
+    std::map<observe::NodeId, observe::NodeId> found;
+    const auto kinds = observe::kindSet<observe::VoteCast, observe::ActionTaken>();
+    input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
+        const auto* vote = std::get_if<observe::VoteCast>(&event.kind);
+        if (vote && !vote->preVote && vote->term == input.state->term && vote->result != observe::VoteResult::granted)
+            found.emplace(event.node, vote->candidate);
+        return !observe::isClusterReset(event);
+    });
+    return found;
+}
+
+// Ballots stay for a moment after an election, unless they would hide what the new leader does to the logs.
+bool logsMatterMore(const StageFrame& frame) {
+    const observe::ClusterState& state = *frame.state;
+    const bool wasPaused = frame.pausedAtNs <= frame.now && frame.now - frame.pausedAtNs < kEmphasisNs;
+    return std::ranges::any_of(state.nodes, [&](const auto& entry) {
+        const observe::NodeState& node = entry.second;
+        const observe::LogEntry* last = node.log.find(node.log.lastIndex);
+        if (node.role == observe::Role::leader || last == nullptr || last->term != state.term) return false;
+        return wasPaused || (node.overwrittenNs != 0 && frame.now - node.overwrittenNs < kEmphasisNs);
+    });
+}
+
 ViewInput withNodes(ViewInput input, const std::vector<ViewNode>& nodes) {
     input.nodes = nodes;
     return input;
@@ -162,6 +187,8 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     if (input.options.pointsAt("entry") || input.options.pointsAt("log") || input.options.pointsAt("client"))
         m_frame.looks.ballots = false;
     if (input.options.pointsAt("votes")) m_frame.looks.ballots = true;
+    m_frame.rejections.clear();
+    if (m_frame.looks.ballots) m_frame.rejections = ring_scene::rejections(input);
     m_frame.heldPlaces = placeHeldMessages(m_frame);
     m_frame.watchClients = ringWatchClients(ring_scene::withNodes(input, m_nodes), shown);
     m_groups = groupsOf(*input.state, m_frame.ids);
@@ -191,7 +218,8 @@ void RingScene::updateElection(const ViewInput& input, const RingStyle& style) {
     m_frame.looks.quiet =
         style.looks.quiet && style.focus != MessageFocus::all && !isDown(input.state->node(input.state->leader));
     // Ballots are left out if the election is over before anyone could read them.
-    m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input);
+    m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input) &&
+                            (style.looks.lesson || !ring_scene::logsMatterMore(m_frame));
 }
 
 void RingScene::drawLinksAndWalls(ShapeList& shapes) const {

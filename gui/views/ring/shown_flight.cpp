@@ -46,6 +46,24 @@ QString capsuleLabel(const StageFrame& frame, const observe::Message& message) {
     return textWidthInEm(label) <= kMaxWidthEm ? label : QString();
 }
 
+// On a paused cluster, a message that has just been sent would cover its sender and the messages sent with it. It is
+// drawn a little way out, where it can be clicked, and continues from there.
+static qreal shareAfterPause(const StageFrame& frame, const Flight& flight, const FlightTiming& timing, qreal share) {
+    constexpr qreal kFirstShare = 0.34, kSpacing = 0.2;
+    if (frame.now < frame.pausedAtNs || flight.heldNs > 0) return share;
+    const auto atPause = instantOf(flight, frame.pausedAtNs, timing, 0.1);
+    if (!atPause) return share;
+    const auto isBehind = [&](const Flight& other) {
+        return other.message.from == flight.message.from && other.message.to == flight.message.to &&
+               other.sentNs > flight.sentNs && other.sentNs <= frame.pausedAtNs;
+    };
+    const auto behind = static_cast<qreal>(frame.crowded ? 0 : std::ranges::count_if(frame.flights, isBehind));
+    const bool breaks = flight.end == FlightEnd::dropped && flight.dropReason != DropReason::byHand;
+    const qreal end = !breaks ? 1 : flight.droppedAtReceiver ? timing.receiverShare : timing.breakShare;
+    const qreal start = std::min(kFirstShare + behind * kSpacing, 0.85 * end);
+    return atPause->share >= start ? share : start + (end - start) * (share - atPause->share) / (end - atPause->share);
+}
+
 std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& flight) {
     const auto path = flightPathOf(frame, flight.message);
     if (!path) return {};
@@ -73,6 +91,10 @@ std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& fl
     const auto instant = instantOf(flight, frame.now, timing, shown.lingerS);
     if (!instant || (instant->held && !hasPlace)) return {};
     shown.instant = *instant;
+    shown.instant.share = shareAfterPause(frame, flight, timing, instant->share);
+    // Without time passing, a message that was dropped by hand would still look whole.
+    if (instant->lost && flight.dropReason == DropReason::byHand && flight.endNs <= frame.pausedAtNs)
+        shown.instant.ending = std::max(instant->ending, 0.4 * shown.lingerS);
     shown.parked = instant->held && instant->share >= timing.holdShare;
     if (!instant->held || place->second.labeled) shown.label = capsuleLabel(frame, flight.message);
     // A store comes in pieces: it is as far as they are.

@@ -90,11 +90,13 @@ QVariantMap StageCard::ofMessage(const StageFrame& frame, const Flight& flight, 
     if (flight.end != observe::FlightEnd::flying && flight.endNs > frame.now) now.end = observe::FlightEnd::flying;
     now.held = held;
     if (!held) lines.append(endText(now, to));
+    const bool isStopped = frame.clusterPaused && flight.end == observe::FlightEnd::flying && flight.endNs != 0;
     return {{QStringLiteral("heading"), held ? text(QT_TRANSLATE_NOOP("StageCard", "Held · %1")).arg(what) : what},
             {QStringLiteral("lines"), lines},
             {QStringLiteral("entries"), entries},
             {QStringLiteral("inside"), insideLines(message)},
             {QStringLiteral("held"), held},
+            {QStringLiteral("resolvable"), held || isStopped},
             {QStringLiteral("more"), held ? static_cast<int>(frame.held.size()) - 1 : 0}};
 }
 
@@ -149,7 +151,7 @@ void StageCard::updatePlace(const StageFrame& frame, const QVariantMap& card, co
     if (m_place && m_measured == card && cardObstacles(frame, notes) == m_obstacles) return;
     m_measured = card;
     m_obstacles = cardObstacles(frame, notes);
-    const CardSizes sizes = measureCard(card, card.value(QStringLiteral("held")).toBool() && frame.canAct);
+    const CardSizes sizes = measureCard(card, card.value(QStringLiteral("resolvable")).toBool() && frame.canAct);
     const auto isUnderCard = [this](const QRectF& rect) { return rect.intersects(*m_place); };
     if (m_place && !m_place->isEmpty() && sizes == m_sizes &&
         std::none_of(m_obstacles.begin(), m_obstacles.end(), isUnderCard))
@@ -176,7 +178,7 @@ bool StageCard::refresh(const StageFrame& frame, Session& session, const std::ve
     QVariantMap now;
     if (subject.index() != 0) {
         now = entry ? ofEntry(frame, *entry, session) : ofMessage(frame, *m_flight, session);
-        const bool held = now.value(QStringLiteral("held")).toBool();
+        const bool resolvable = now.value(QStringLiteral("resolvable")).toBool();
         if (subject != m_subject || !m_place) {
             anchorAt(frame, entry);
             m_place.reset();
@@ -188,7 +190,7 @@ bool StageCard::refresh(const StageFrame& frame, Session& session, const std::ve
         now[QStringLiteral("y")] = m_place->y();
         now[QStringLiteral("width")] = m_place->width();
         now[QStringLiteral("flat")] = m_place->size() == m_sizes.flat;
-        if (held) now[QStringLiteral("anchor")] = m_anchor;
+        if (resolvable) now[QStringLiteral("anchor")] = m_anchor;
         if (m_place->isEmpty()) now.clear();
     }
     if (subject.index() == 0) m_place.reset();
@@ -205,7 +207,9 @@ void StageCard::resolve(const QString& how, Session& session) const {
     control::ResolveHeld action{{sender.toStdString(), key.counter, key.incarnation}, control::HeldAction::deliver};
     if (how == QLatin1String("drop")) action.action = control::HeldAction::drop;
     if (how == QLatin1String("duplicate")) action.action = control::HeldAction::duplicate;
+    const bool wasHeld = m_flight->held;
     session.actions()->act(std::move(action));
+    if (!wasHeld) session.selection()->clear();  // the card would cover the messages that are still in flight
 }
 
 }  // namespace raftarium::gui

@@ -19,10 +19,10 @@ class StageCard {
 public:
     // True if it differs from before.
     bool refresh(const StageFrame& frame, Session& session, const std::vector<QRectF>& taken);
-    // Empty if there is none, or {heading, lines, entries, inside, held, more, x, y, width, flat, anchor}: the first
-    // `entries` of the lines are data, `inside` are lines of what the message says, `more` is the number of other
-    // messages that are held, `anchor` the place of a held one. Where there is no room for all of it the card is flat:
-    // the heading, and what can be done.
+    // Empty if there is none, or {heading, lines, entries, inside, held, resolvable, more, x, y, width, flat, anchor}:
+    // the first `entries` of the lines are data, `inside` are lines of what the message says, `more` is the number of
+    // other messages that are held, `anchor` the place of a held one. Where there is no room for all of it the card is
+    // flat: the heading, and what can be done.
     const QVariantMap& shown() const { return m_shown; }
     QRectF place() const { return m_place.value_or(QRectF()); }
     // Of the held message: deliver, drop, duplicate.

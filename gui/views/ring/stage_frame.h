@@ -52,6 +52,7 @@ struct HeldPlace {
 struct StageFrame {
     StageLooks looks;
     std::map<observe::NodeId, observe::NodeId> firstVotes;  // of members that voted twice in their term
+    std::map<observe::NodeId, observe::NodeId> rejections;  // the candidate that a node last rejected in this term
     std::vector<ValueCell> cells;                           // with `values`
     std::set<observe::NodeId> fresh;                        // whose value has just changed
     const observe::ClusterState* state = nullptr;
@@ -73,9 +74,11 @@ struct StageFrame {
     observe::TimeNs typicalFlightNs = 1'000'000;
     bool crowded = false;  // so many writes are in flight that their labels would pile up
     bool reducedMotion = false;
-    bool canAct = true;       // on the cluster; not on a recording
-    int bodySize = 15;        // of texts
-    int questionColumn = -1;  // of the index that matters now; -1: none
+    bool canAct = true;  // on the cluster; not on a recording
+    bool clusterPaused = false;
+    observe::TimeNs pausedAtNs = 0;  // the latest moment at which the cluster was shown paused
+    int bodySize = 15;               // of texts
+    int questionColumn = -1;         // of the index that matters now; -1: none
     MessageFocus focus = MessageFocus::context;
     int selected = -1, hovered = -1;  // places
     std::pair<int, int> hoveredLink{-1, -1};

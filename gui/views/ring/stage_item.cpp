@@ -130,9 +130,11 @@ void StageItem::frame() {
     m_style.bottomReserve = m_bottomReserve;
     const bool wasDivided = divided();
     m_scene.frame().canAct = session()->controllable() && !m_bare;
+    m_scene.frame().clusterPaused = session()->time()->controlsCluster() && session()->time()->paused();
+    if (m_scene.frame().clusterPaused) m_scene.frame().pausedAtNs = session()->player()->atNs();
     updateScene(input);
     const StageFrame& current = m_scene.frame();
-    if (current.hasMovingWatchEvents() || current.hasMovingRequests()) session()->keepMoving(0.1);
+    if (input.playing && (current.hasMovingWatchEvents() || current.hasMovingRequests())) session()->keepMoving(0.1);
     updateSlowMotion();
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
@@ -188,7 +190,7 @@ void StageItem::draw(ShapeList& shapes) {
     if (!hasFrame()) return;
     const Palette& palette = *m_scene.frame().palette;
     m_scene.drawLinksAndWalls(shapes);
-    if (const QVariantMap& card = m_card.shown(); card.value(QStringLiteral("held")).toBool()) {
+    if (const QVariantMap& card = m_card.shown(); card.value(QStringLiteral("resolvable")).toBool()) {
         const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
         const QRectF place = m_card.place();
         // It ends under the card, which may be less high than its place.

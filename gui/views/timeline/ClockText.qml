@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Where the view stands, and how it moves: following the live edge, playing behind it, or paused. A click offers speeds and
-// steps. As wide as its longest text.
+// ClockText shows the time at the playhead, and whether the cluster or only the view is paused. A click opens the speed
+// menu. It is as wide as its longest text.
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Models
@@ -13,18 +13,21 @@ T.Button {
 
     required property Session session
     property bool dayShown: true  // the time of day beside the session's, where it is known
-    readonly property var names: [qsTr("following"), qsTr("playing"), qsTr("paused")]
     readonly property bool follows: session.player.mode === Player.Following
 
-    implicitWidth: Math.max(longestClock.width + (day.visible ? longestDay.width + Theme.gap : 0), longestMode.width) + 2 * Theme.gap
+    implicitWidth: Math.max(longestClock.width + (day.visible ? longestDay.width + Theme.gap : 0), longestMode.width, longestSpeed.width) + 2 * Theme.gap
     implicitHeight: clock.implicitHeight + mode.implicitHeight
     hoverEnabled: true
-    Accessible.name: qsTr("Playback speed: %1").arg(session.player.speedText)
+    focusPolicy: Qt.TabFocus  // after a click, Space must still pause
+    objectName: "speedButton"
+    Accessible.name: qsTr("Speed")
+    Accessible.description: `${session.time.stateText} ${session.time.speedText}`
     onClicked: menu.popup(root, 0, -menu.height)
 
     TextMetrics { id: longestClock; font: clock.font; text: "00:00.0000" }
     TextMetrics { id: longestDay; font: day.font; text: "00:00:00" }
-    TextMetrics { id: longestMode; font.family: Theme.sans; font.pixelSize: Theme.bodySize; text: root.names[2] + " 1/1000×" }
+    TextMetrics { id: longestMode; font.family: Theme.sans; font.pixelSize: Theme.bodySize; text: qsTr("cluster paused") + " ▾" }
+    TextMetrics { id: longestSpeed; font: longestMode.font; text: qsTr("running") + " 1/1000× ▾" }
     SpeedMenu { id: menu; session: root.session }
     Hint { text: qsTr("Speed and stepping"); shown: root.hovered && !menu.visible }
 
@@ -60,15 +63,21 @@ T.Button {
             x: Theme.gap
             spacing: Theme.gapSmall
             TextLabel {
-                text: root.names[root.session.player.mode]
-                color: root.follows ? Theme.color.accent : Theme.color.dim
+                text: root.session.time.stateText
+                color: !root.follows ? Theme.color.dim : root.session.time.paused ? Theme.color.warning : Theme.color.accent
                 font.pixelSize: Theme.bodySize
             }
             TextLabel {
-                visible: root.session.player.speed < 1
-                text: root.session.player.speedText
+                visible: text.length > 0
+                text: root.session.time.speedText
                 isData: true
                 color: Theme.color.accent
+                font.pixelSize: Theme.bodySize
+            }
+            TextLabel {
+                text: "▾"
+                isData: true
+                quiet: true
                 font.pixelSize: Theme.bodySize
             }
         }

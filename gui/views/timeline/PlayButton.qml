@@ -8,13 +8,14 @@ IconButton {
     id: button
 
     required property Session session
-    readonly property bool stands: session.player.mode === Player.Paused
+    readonly property bool stands: session.time.paused
 
     round: true
     filled: true
     size: Theme.controlHeight + 8 * Theme.u
-    hint: stands ? qsTr("Play (Space)") : qsTr("Pause (Space)")
-    onClicked: session.player.togglePlay()
+    objectName: "pauseButton"
+    hint: session.time.pauseHint
+    onClicked: session.time.togglePause()
     contentItem: Item {
         Row {
             anchors.centerIn: parent

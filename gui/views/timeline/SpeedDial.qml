@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Speed on a logarithmic scale, 1/1000 to 1.
+// SpeedDial sets the speed on a logarithmic scale: 1/100 to 4 for the cluster, and 1/1000 to 1 for the playback.
+pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Models
@@ -9,18 +10,18 @@ import Raftarium.Theme
 
 T.Slider {
     id: slider
-    focusPolicy: Qt.TabFocus
 
     required property Session session
 
     implicitWidth: 120 * Theme.u
     implicitHeight: Theme.controlHeight
-    from: -3
-    to: 0
-    value: Math.log(session.player.speed) / Math.LN10
+    from: session.time.controlsCluster ? -2 : -3
+    to: session.time.controlsCluster ? Math.log(4) / Math.LN10 : 0
+    value: Math.log(session.time.speed) / Math.LN10
     hoverEnabled: true
-    Accessible.name: qsTr("Playback speed: %1").arg(session.player.speedText)
-    onMoved: session.player.setSpeed(value > -0.05 ? 1 : Math.pow(10, value))
+    focusPolicy: Qt.TabFocus
+    Accessible.name: session.time.controlsCluster ? qsTr("Cluster speed") : qsTr("Playback speed")
+    onMoved: session.time.setSpeed(Math.abs(value) < 0.08 ? 1 : Math.pow(10, value))
 
     background: Rectangle {
         anchors.verticalCenter: parent.verticalCenter
@@ -29,10 +30,10 @@ T.Slider {
         radius: height / 2
         color: Theme.color.track
         Repeater {
-            model: 4
+            model: 1 - slider.from
             Rectangle {
                 required property int index
-                x: index / 3 * (parent.width - 1)
+                x: index / (slider.to - slider.from) * (parent.width - 1)
                 y: -3 * Theme.u
                 width: 1
                 height: 10 * Theme.u
@@ -51,7 +52,7 @@ T.Slider {
         border.color: Theme.color.accent
     }
     Hint {
-        text: qsTr("Playback speed. This does not change the cluster’s pace.")
+        text: slider.Accessible.name
         shown: slider.hovered && !slider.pressed
     }
 }

@@ -17,6 +17,7 @@ Card {
     property real room: Infinity  // the greatest height it may take
     property real reserved: 0     // kept free at the right end of the first row, for what the window puts there
     property bool liveShown: true
+    property bool stepShown: true
     readonly property real free: width - reserved
     readonly property bool flat: thin || room < fullLeast
     readonly property bool live: session.phase === Session.Live
@@ -45,11 +46,18 @@ Card {
     Row {
         id: steps
         anchors { left: clock.right; leftMargin: Theme.gap; verticalCenter: play.verticalCenter }
-        visible: !root.flat
         spacing: Theme.gapSmall
-        IconButton { text: "◂"; hint: qsTr("Previous event (Shift + ← for the previous message)"); onClicked: root.session.player.step(-1, false) }
-        IconButton { text: "▸"; hint: qsTr("Next event (Shift + → for the next message)"); onClicked: root.session.player.step(1, false) }
-        SpeedDial { visible: root.free > 640 * Theme.u; session: root.session }
+        IconButton { visible: !root.flat; text: "◂"; hint: qsTr("Previous event (Shift + ← for the previous message)"); onClicked: root.session.player.step(-1, false) }
+        PushButton {
+            objectName: "stepButton"
+            visible: !root.flat || (root.stepShown && root.free > 560 * Theme.u)
+            text: qsTr("Step")
+            hint: root.session.time.controlsCluster
+                  ? qsTr("Advance the cluster to the next event. With Shift, stop at heartbeats too.")
+                  : qsTr("Go to the next event. With Shift, go to the next message.")
+            onClicked: root.session.time.stepByClick()
+        }
+        SpeedDial { visible: !root.flat && root.free > 640 * Theme.u; session: root.session }
     }
     Row {
         anchors { right: goLive.left; rightMargin: Theme.gapLarge; verticalCenter: play.verticalCenter }
@@ -86,7 +94,7 @@ Card {
     }
     Tape {
         id: tape
-        x: root.flat ? clock.x + clock.width + Theme.gap : Theme.gapLarge
+        x: root.flat ? steps.x + (steps.width > 0 ? steps.width + Theme.gapLarge : 0) : Theme.gapLarge
         y: root.flat ? Theme.gap : root.head
         width: (root.flat ? (goLive.visible ? goLive.x : root.free) : root.width) - Theme.gapLarge - x
         height: root.flat ? root.thinHeight - 2 * Theme.gap : root.height - root.head - Theme.gap

@@ -38,10 +38,10 @@ Item {
         }
 
         function test_threeStates() {
-            verify(Find.label(timeline, "following") !== null)
-            mouseClick(hinted("Pause (Space)"))
+            verify(Find.label(timeline, "running") !== null)
+            mouseClick(hinted("Pause the view"))
             compare(bench.session.player.mode, Player.Paused)
-            verify(Find.label(timeline, "paused") !== null)
+            verify(Find.label(timeline, "view paused") !== null)
             bench.pass(2)
             verify(Find.label(timeline, "< 15 s") !== null, "the gap to live is said")
             mouseClick(hinted("Play (Space)"))
@@ -70,7 +70,7 @@ Item {
             mouseClick(hinted("Previous event"))
             const earlier = bench.session.player.clockText
             verify(earlier < before)
-            mouseClick(hinted("Next event"))
+            mouseClick(Find.button(timeline, "Step"))
             compare(bench.session.player.clockText, before)
         }
 

@@ -25,8 +25,9 @@ private slots:
             m_fixture->start({.name = "disk", .nodes = 1, .pace = control::PacePreset::etcd, .snapshotCount = 25}));
         auto joined = control::joinCluster("disk");
         QVERIFY(joined.ok());
+        m_order.emplace((*joined)->clock());
         control::LiveFeed::Observer observer;
-        observer.onEvents = [this](std::vector<observe::Event> batch) { m_order.push(std::move(batch)); };
+        observer.onEvents = [this](std::vector<observe::Event> batch) { m_order->push(std::move(batch)); };
         m_feed = std::make_unique<control::LiveFeed>(std::move(*joined), std::move(observer));
         m_spec = m_fixture->nodeOf("n1");
         QVERIFY(sees([this] { return node().ready && disk().reported; }));
@@ -99,7 +100,7 @@ private:
 
     bool sees(const std::function<bool()>& condition) {
         return e2e::waitUntil([&] {
-            for (const observe::Event& event : m_order.take(std::chrono::milliseconds(10)))
+            for (const observe::Event& event : m_order->take(std::chrono::milliseconds(10)))
                 observe::reduce(m_state, event);
             return condition();
         });
@@ -133,7 +134,7 @@ private:
     }
 
     std::unique_ptr<e2e::ClusterFixture> m_fixture;
-    control::EventOrder m_order;
+    std::optional<control::EventOrder> m_order;
     std::unique_ptr<control::LiveFeed> m_feed;
     control::NodeSpec m_spec;
     observe::ClusterState m_state;

@@ -7,6 +7,7 @@
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/pair.h"
 #include "cluster/control/requests/named_clients.h"
+#include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/why_not.h"
@@ -25,6 +26,7 @@ namespace raftarium::gui {
 namespace {
 
 constexpr std::size_t kValueTyped = 64 << 10;  // bytes
+constexpr int kMaxActionThreads = 64;          // each write during a pause blocks one, and must not delay a kill
 constexpr int kStemMax = 34;                   // a name has up to 40 characters
 
 // Of the value that it writes into a key.
@@ -61,7 +63,7 @@ Actions::Outcome applyTo(control::Cluster& cluster, const QString& copy, const c
 
 Actions::Actions(Player& player, Roster& roster, ClusterApi& api, QObject* parent)
     : QObject(parent), m_player(player), m_roster(roster), m_api(api) {
-    m_workers.setMaxThreadCount(2);
+    m_workers.setMaxThreadCount(kMaxActionThreads);
 }
 
 Actions::~Actions() { m_workers.waitForDone(); }
@@ -106,6 +108,7 @@ void Actions::confirmPast(bool goLive) {
 }
 
 void Actions::start(const control::Action& action, const Done& done) {
+    emit started(control::requestOf(action).has_value());
     ++m_running;
     if (m_running == 1) emit busyChanged();
     const bool isLong =
@@ -225,8 +228,8 @@ control::Action Actions::actionOf(NodeAct act, const QString& name) {
             return control::StopNode{node};
         case Kill:
             return control::KillNode{node};
-        case Campaign:
-            return control::Campaign{node};
+        case TimeOut:
+            return control::TimeOut{node};
         case Transfer:
             return control::TransferLeadership{node};
         case Promote:
@@ -243,6 +246,7 @@ QString Actions::whyNot(const control::Action& action, const QString& name, Node
     using observe::ProcessState;
     control::ClusterStatus status = m_roster.status(nullptr);
     status.spec.name = m_clusterName.toStdString();
+    if (m_cluster) status.clock = m_cluster->clock();
     status.spec.writesAllowed = m_cluster && m_cluster->writesAllowed();
     for (control::NodeStatus& node : status.nodes)
         if (node.spec.name == name.toStdString() && process != NodeProcess::Running)

@@ -71,7 +71,7 @@ public:
     void act(control::Action action, Done done);
     QString commandOf(const control::Action& action) const { return lineOf(action); }
     // What is done to one node. In QML: session.actions.node(Actions.Kill, "n2").
-    enum NodeAct { Start, Resume, Pause, Restart, Stop, Kill, Campaign, Transfer, Promote, Wipe, Remove };
+    enum NodeAct { Start, Resume, Pause, Restart, Stop, Kill, TimeOut, Transfer, Promote, Wipe, Remove };
     Q_ENUM(NodeAct)
     static control::Action actionOf(NodeAct act, const QString& name);
     Q_INVOKABLE void node(NodeAct act, const QString& name) { this->act(actionOf(act, name)); }
@@ -116,7 +116,8 @@ public:
     static QString runnable(const QString& command);
 
 signals:
-    void requested();  // the user wants to do something to the cluster
+    void requested();              // the user wants to do something to the cluster
+    void started(bool isRequest);  // an action or a client's request is about to reach the cluster
     void busyChanged();
     void copyChanged();
     void copied(const QString& cluster);

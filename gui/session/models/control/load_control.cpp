@@ -68,6 +68,7 @@ void LoadControl::start() {
     spec.keySpace = kKeys;
     spec.ratePerSecond = m_rate;
     spec.callTimeoutMs = kCallTimeoutMs;
+    spec.clock = m_api.clock();
     m_load = std::make_shared<load::SteeredLoad>(spec);
     m_look.start();
     emit began(line());

@@ -211,6 +211,7 @@ void StageClients::rememberWrite(const QString& key, qint64 revision) {
 }
 
 void StageClients::start(const Request& request) {
+    emit m_actions.started(true);
     cancel(request.client);
     const std::stop_token stop = m_inFlight[request.client].get_token();
     m_workers.start([this, request, stop, sent = build(request), clients = m_actions.namedClients()] {

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 namespace raftarium::gui {
 
@@ -32,6 +33,7 @@ void Player::open(Source source, const observe::History* history, observe::TimeN
     m_source = source;
     m_history = history;
     m_playhead = {};
+    if (source == Source::nothing) m_clockChanges.clear();
     m_beginNs = m_edgeNs = beginNs;
     ++m_jumps;
     emit changed();
@@ -42,7 +44,8 @@ bool Player::advance(qreal seconds, observe::TimeNs beginNs, observe::TimeNs edg
     const bool began = beginNs != m_beginNs;
     m_beginNs = beginNs;
     m_edgeNs = edgeNs;
-    m_playhead.advance(seconds, beginNs, edgeNs, m_source == Source::live);
+    m_playhead.advance(following() ? seconds * std::max(1.0, m_liveSpeed) : seconds, beginNs, edgeNs,
+                       m_source == Source::live);
     if (m_playhead.mode() != before) emit changed();
     const observe::TimeNs lag = lagShownNs();
     if (m_playhead.at() == m_shownAtNs && lag == m_shownLagNs && !began && m_playhead.mode() == before) return false;
@@ -58,21 +61,43 @@ observe::TimeNs Player::lagShownNs() const {
     return mode() == Paused && m_source == Source::live ? boundOf(lag) : lag;
 }
 
-QString Player::speedText() const {
-    const double speed = m_playhead.speed();
-    return speed >= 0.995 ? QStringLiteral("1×") : QStringLiteral("1/%1×").arg(std::lround(1 / speed));
+void Player::setLiveSpeed(qreal speed, bool running) {
+    if (speed == m_liveSpeed && running == m_liveRunning) return;
+    m_liveSpeed = speed;
+    m_liveRunning = running;
+    announce();
+}
+
+QString Player::textOfSpeed(qreal speed) {
+    if (speed > 0.55) return QStringLiteral("%1×").arg(speed, 0, 'g', 2);
+    return QStringLiteral("1/%1×").arg(std::lround(1 / speed));
+}
+
+// The values may come from a damaged recording.
+void Player::addClockChange(observe::TimeNs atNs, const observe::ClockChanged& change) {
+    const bool isPlausible =
+        change.wallNs > 0 && change.wallNs < INT64_MAX / 2 && (change.rate == 0 || change.rate >= Playhead::kSlowest);
+    if (isPlausible) m_clockChanges[atNs] = change;
+}
+
+observe::TimeNs Player::wallTimeAt(observe::TimeNs atNs) const {
+    const auto later = m_clockChanges.upper_bound(atNs);
+    if (later == m_clockChanges.begin()) return atNs + m_dayOffset.value_or(0);
+    const auto& [sinceNs, change] = *std::prev(later);
+    if (change.rate == 0) return change.wallNs;
+    const double elapsedNs = std::min(static_cast<double>(atNs - sinceNs) / change.rate, 1e18);
+    return change.wallNs + static_cast<observe::TimeNs>(elapsedNs);
 }
 
 QString Player::clockText() const {
     // Nobody reads a thousandth that runs.
-    const int decimals = moving() && speed() > 0.5 ? 1 : 3;
+    const int decimals = moving() && shownSpeed() > (following() ? 0.2 : 0.5) ? 1 : 3;
     return timeText(m_beginNs == 0 ? 0 : m_playhead.at() - m_beginNs, decimals);
 }
 
 QString Player::dayText() const {
     if (!m_dayOffset || m_beginNs == 0) return {};
-    return QDateTime::fromMSecsSinceEpoch((m_playhead.at() + *m_dayOffset) / 1'000'000)
-        .toString(QStringLiteral("HH:mm:ss"));
+    return QDateTime::fromMSecsSinceEpoch(wallTimeAt(m_playhead.at()) / 1'000'000).toString(QStringLiteral("HH:mm:ss"));
 }
 
 double Player::timeOfDay(const QString& typed) const {
@@ -80,13 +105,20 @@ double Player::timeOfDay(const QString& typed) const {
     QTime time = QTime::fromString(text, QStringLiteral("H:mm:ss"));
     if (!time.isValid()) time = QTime::fromString(text, QStringLiteral("H:mm"));
     if (!time.isValid() || !m_dayOffset || m_beginNs == 0) return -1;
-    const auto wall = [this](observe::TimeNs at) {
-        return QDateTime::fromMSecsSinceEpoch((at + *m_dayOffset) / 1'000'000);
-    };
+    const auto wall = [this](observe::TimeNs at) { return QDateTime::fromMSecsSinceEpoch(wallTimeAt(at) / 1'000'000); };
     // A session may go past midnight. A minute that has begun before the session is its beginning.
     for (QDate day = wall(m_beginNs).date(); day <= wall(m_edgeNs).date(); day = day.addDays(1)) {
-        const observe::TimeNs at = QDateTime(day, time).toMSecsSinceEpoch() * 1'000'000 - *m_dayOffset;
-        if (at > m_beginNs - kMinute && at <= m_edgeNs) return static_cast<double>(std::max(at, m_beginNs));
+        const observe::TimeNs wantedNs = QDateTime(day, time).toMSecsSinceEpoch() * 1'000'000;
+        if (wantedNs <= wallTimeAt(m_beginNs) - kMinute || wantedNs > wallTimeAt(m_edgeNs)) continue;
+        observe::TimeNs low = m_beginNs, high = m_edgeNs;
+        while (low < high) {
+            const observe::TimeNs middle = std::midpoint(low, high);
+            if (wallTimeAt(middle) < wantedNs)
+                low = middle + 1;
+            else
+                high = middle;
+        }
+        return static_cast<double>(low);
     }
     return -1;
 }

@@ -11,6 +11,7 @@
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
+#include <map>
 #include <optional>
 
 namespace raftarium::gui {
@@ -54,7 +55,14 @@ public:
     bool following() const { return m_source == Source::live && mode() == Following; }
     bool past() const { return m_source == Source::live && mode() != Following; }
     // The playhead moves by itself.
-    bool moving() const { return m_source != Source::nothing && (following() || mode() == Playing); }
+    bool moving() const {
+        if (following()) return m_liveRunning || m_playhead.lagNs() > 0;
+        return m_source != Source::nothing && mode() == Playing;
+    }
+    // The live edge moves at the speed of the cluster clock, or stands still with it.
+    void setLiveSpeed(qreal speed, bool running);
+    // The speed at which time passes on the screen while it does: the cluster's or the playhead's.
+    qreal shownSpeed() const { return following() ? m_liveSpeed : speed(); }
     // It hurries to the live edge.
     bool catchingUp() const { return following() && lagShownNs() > 0; }
     qreal speed() const { return m_playhead.speed(); }
@@ -63,11 +71,14 @@ public:
     void setExportSpeed(std::optional<qreal> speed);
     std::optional<qreal> exportSpeed() const { return m_exportSpeed; }
     bool exportsVideo() const { return m_exportSpeed.value_or(0) > 0; }
-    QString speedText() const;
-    QString clockText() const;  // since the beginning
-    QString dayText() const;    // the time of day, "14:03:27"; empty if it is not known
+    QString speedText() const { return textOfSpeed(speed()); }
+    static QString textOfSpeed(qreal speed);  // "1/10×"
+    QString clockText() const;                // since the beginning
+    QString dayText() const;                  // the time of day, "14:03:27"; empty if it is not known
     // What turns the time of events into that of the wall clock.
     void setDayOffset(std::optional<observe::TimeNs> offset) { m_dayOffset = offset; }
+    // From this event on, the time of day no longer differs by that offset.
+    void addClockChange(observe::TimeNs atNs, const observe::ClockChanged& change);
     std::optional<observe::TimeNs> dayOffset() const { return m_dayOffset; }
     // The instant that is meant by a time of day as people type it, "14:03" or "14:03:27", if it lies in what there is
     // to see; else -1.
@@ -94,6 +105,7 @@ private:
     void announce();
     void jump();
     observe::TimeNs lagShownNs() const;
+    observe::TimeNs wallTimeAt(observe::TimeNs atNs) const;
 
     Source m_source = Source::nothing;
     const observe::History* m_history = nullptr;
@@ -103,6 +115,9 @@ private:
     std::uint64_t m_jumps = 0;
     std::optional<qreal> m_exportSpeed;
     std::optional<observe::TimeNs> m_dayOffset;
+    std::map<observe::TimeNs, observe::ClockChanged> m_clockChanges;
+    qreal m_liveSpeed = 1;
+    bool m_liveRunning = true;
 };
 
 }  // namespace raftarium::gui

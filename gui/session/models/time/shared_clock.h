@@ -9,14 +9,17 @@
 
 #include <QObject>
 
+#include <functional>
+
 namespace raftarium::gui {
 
 class SharedClock : public QObject {
     Q_OBJECT
 
 public:
-    // Both must outlive this.
-    SharedClock(Player& first, Player& second, QObject* parent = nullptr);
+    // Both must outlive this. `offset` returns how far the second cluster's clock is ahead of the first one's.
+    SharedClock(
+        Player& first, Player& second, std::function<qint64()> offset = [] { return qint64{0}; });
 
 private:
     void follow();
@@ -24,6 +27,7 @@ private:
 
     Player& m_first;
     Player& m_second;
+    const std::function<qint64()> m_offset;
 };
 
 }  // namespace raftarium::gui

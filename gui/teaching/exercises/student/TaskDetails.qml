@@ -17,6 +17,9 @@ ScrollPane {
     property int attempts: 0  // since this panel was opened
     readonly property bool connectionChanged: attempts > 1
     readonly property var verbDescriptions: ({
+        "campaign": qsTr("campaign (also Time out now)"),
+        "discard": qsTr("discard (dropping a message)"),
+        "clock": qsTr("clock (pausing the cluster or changing its speed)"),
         "wipe": qsTr("wipe (deleting a node’s data)"),
         "restore": qsTr("restore (from a snapshot file)"),
         "force-new": qsTr("force-new (forcing a new cluster)")

@@ -154,7 +154,7 @@ void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::Lo
         if (round() == 0) readTally();
     }
     const Player& player = *m_session.player();
-    m_server->show(std::move(screen), {player.atNs(), player.following() ? 1 : player.moving() ? player.speed() : 0});
+    m_server->show(std::move(screen), {player.atNs(), player.moving() ? player.shownSpeed() : 0});
 }
 
 bool LiveClass::hasVotes() const { return m_ballots->tally(0).totals != classroom::Totals(); }

@@ -240,7 +240,9 @@ Item {
                     anchors.rightMargin: Theme.gap
                     anchors.verticalCenter: parent.verticalCenter
                     readonly property bool looked: draft.modRevision > 0
-                    text: !looked
+                    text: root.session.time.controlsCluster && root.session.time.paused
+                        ? qsTr("The cluster is paused, so a write waits until you run it.")
+                        : !looked
                         ? (root.large ? qsTr("Press Ctrl+Enter to save.")
                                       : qsTr("Press Enter to save, or Shift+Enter for a new line."))
                         : (root.large ? qsTr("The value is saved only if the key is unchanged since revision %1. "

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/supervisor/clock_driver.h"
+
+#include "cluster/control/why_not.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace raftarium::control {
+namespace {
+
+// Messages that left while the clock was running arrive a few microseconds apart, and still look simultaneous. A step
+// therefore includes the events that follow within this fraction of the link delay.
+constexpr std::int64_t kSimultaneousDivisor = 50;
+// At a very fast pace, the full length of a step has too many ticks to finish promptly.
+constexpr base::Nanoseconds kMaxRealStepNs = 2 * base::kSecond;
+
+}  // namespace
+
+void ClockDriver::takeOver() {
+    const std::lock_guard lock(m_mutex);
+    if (m_owner) m_owner->takeOver();
+}
+
+void ClockDriver::release() {
+    const std::lock_guard lock(m_mutex);
+    if (m_owner) m_owner->set(true, 1);
+}
+
+void ClockDriver::report(bool requested) const {
+    const clock::ClusterClock& clock = *m_table.clock();
+    m_report({clock.stamp(), 0, 0, observe::ClockChanged{clock.wallNow(), clock.state().rate(), requested}});
+}
+
+base::Status ClockDriver::setRunning(bool running) {
+    const std::lock_guard lock(m_mutex);
+    if (!m_owner) return noClock(m_table.spec());
+    const clock::ClockState state = m_table.clock()->state();
+    if (state.running == running) return {};
+    m_owner->set(running, state.speed);
+    report(true);
+    return {};
+}
+
+base::Status ClockDriver::setSpeed(double speed) {
+    const std::lock_guard lock(m_mutex);
+    if (!m_owner) return noClock(m_table.spec());
+    const clock::ClockState state = m_table.clock()->state();
+    if (state.speed == speed) return {};
+    m_owner->set(state.running, speed);
+    report(true);
+    return {};
+}
+
+const std::vector<int>& ClockDriver::runningPids() {
+    const std::uint64_t changes = m_table.changes();
+    if (m_pidsChanges == changes) return m_pids;
+    m_pidsChanges = changes;
+    m_pids.clear();
+    for (const NodeEntry& node : m_table.nodes())
+        if (node.listens()) m_pids.push_back(node.pid);
+    return m_pids;
+}
+
+// A node that is starting does not have its pace and link faults yet, so time must not pass for it.
+void ClockDriver::pause() {
+    if (const clock::ClockState state = m_table.clock()->state(); state.running) m_owner->set(false, state.speed);
+    const auto isStarting = [](const NodeEntry& node) { return node.state == observe::ProcessState::starting; };
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+    while (std::ranges::any_of(m_table.nodes(), isStarting) && std::chrono::steady_clock::now() < deadline)
+        m_table.awaitChange(m_table.changes(), std::chrono::milliseconds(10));
+}
+
+base::Result<clock::Settled> ClockDriver::settle() {
+    if (const auto settled = m_owner->settle([this]() -> const std::vector<int>& { return runningPids(); }))
+        return *settled;
+    return base::sayError(
+        base::Errc::timeout,
+        {RAFTARIUM_TEXT("Control",
+                        "cannot advance the clock, because a node has been busy or unresponsive for 2 seconds: try "
+                        "again, or run the cluster"),
+         {}});
+}
+
+// Returns true if `stop` ended the advance before the limit.
+base::Result<bool> ClockDriver::advanceUntil(base::Nanoseconds limitNs, const Stop& stop) {
+    while (true) {
+        const auto settled = settle();
+        if (!settled) return settled.error();
+        if (stop && stop(*settled)) return true;
+        if (m_table.clock()->state().clusterNs >= limitNs) return false;
+        m_owner->hopTo(std::min(settled->nextDueNs, limitNs));
+    }
+}
+
+base::Result<bool> ClockDriver::step(bool anyMessage) {
+    const std::lock_guard lock(m_mutex);
+    if (!m_owner) return noClock(m_table.spec());
+    const clock::ClusterClock& clock = *m_table.clock();
+    pause();
+    const auto advance = [&]() -> base::Result<bool> {
+        const auto before = settle();
+        if (!before) return before.error();
+        const base::Nanoseconds realLimitNs = clock.realNow() + kMaxRealStepNs;
+        bool found = false;
+        const auto stopped = advanceUntil(clock.monotonicNow() + kMaxStepNs, [&](const clock::Settled& now) {
+            found = now.visibleEvents != before->visibleEvents ||
+                    (anyMessage && now.messageEvents != before->messageEvents);
+            return found || clock.realNow() > realLimitNs;
+        });
+        if (!stopped) return stopped.error();
+        if (!found) return false;
+        const base::Nanoseconds endNs =
+            clock.monotonicNow() + m_table.spec().timing.linkDelayMs * base::kMillisecond / kSimultaneousDivisor;
+        const auto rest = advanceUntil(endNs, [endNs](const clock::Settled& now) { return now.nextDueNs > endNs; });
+        if (!rest) return rest.error();
+        return true;
+    };
+    auto found = advance();
+    report(true);
+    return found;
+}
+
+base::Status ClockDriver::whilePaused(const std::function<base::Status(const Advance&)>& work) {
+    const std::lock_guard lock(m_mutex);
+    if (!m_owner) return noClock(m_table.spec());
+    const clock::ClockState before = m_table.clock()->state();
+    pause();
+    base::Status done = work([this](base::Nanoseconds byNs) -> base::Status {
+        const auto advanced = advanceUntil(m_table.clock()->state().clusterNs + byNs, {});
+        return advanced ? base::Status() : base::Status(advanced.error());
+    });
+    if (before.running) m_owner->set(true, before.speed);
+    report(false);
+    return done;
+}
+
+}  // namespace raftarium::control

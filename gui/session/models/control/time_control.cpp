@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/session/models/control/time_control.h"
+
+#include "gui/session/models/control/actions.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/time/player.h"
+
+#include <QGuiApplication>
+
+#include <algorithm>
+
+namespace raftarium::gui {
+namespace {
+
+bool isOtherProgramWaiting(const observe::ClusterState& state, const clock::ClusterClock& clock) {
+    const auto isOwnRead = [](const observe::ClientStatus& client) {
+        return client.phase == observe::ClientPhase::waiting && client.verb == observe::ClientVerb::read;
+    };
+    const auto isOtherWrite = [](const auto& call) { return !call.second.named && call.second.answeredNs == 0; };
+    return clock.waitingReads() > std::ranges::count_if(state.clients, isOwnRead) ||
+           std::ranges::any_of(state.calls, isOtherWrite);
+}
+
+}  // namespace
+
+TimeControl::TimeControl(Player& player, Actions& actions) : m_player(player), m_actions(actions) {
+    m_worker.setMaxThreadCount(1);  // commands run in order
+    connect(&player, &Player::changed, this, &TimeControl::changed);
+    connect(&actions, &Actions::started, this, [this](bool isRequest) {
+        if (!autoSpeed()) return;
+        m_autoSpeed.noteAction(isRequest ? AutoSpeed::Cause::request : AutoSpeed::Cause::change, m_clock->latest());
+        if (isRequest) requestSpeed(AutoSpeed::kSlowSpeed);
+    });
+}
+
+TimeControl::~TimeControl() { release(); }
+
+// The app's own requests would wait forever on a paused clock, and keep it from closing. A cluster that another process
+// supervises is otherwise left as the user has set it.
+void TimeControl::release() {
+    m_worker.waitForDone();
+    if (!m_clock->isShared()) return;
+    if (m_auto && m_requestedSpeed != 1) (void)m_cluster->apply(control::SetClockSpeed{1});
+    if (m_clock->isPaused() && (m_actions.busy() || m_cluster->status().ownedHere))
+        (void)m_cluster->apply(control::RunClock{});
+}
+
+void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
+    release();
+    m_cluster = std::move(cluster);
+    m_clock = m_cluster ? m_cluster->clock() : clock::ClusterClock::realTime();
+    m_horizon = clock::EventHorizon(m_clock);
+    m_autoSpeed = {};
+    const clock::ClockState state = m_clock->state();
+    m_shown = {.running = state.running, .speed = state.speed};
+    m_wantedRunning.reset();
+    m_requestedSpeed = state.speed;
+    m_auto = state.speed == 1;
+    m_player.setLiveSpeed(state.speed, state.running);
+    emit changed();
+}
+
+void TimeControl::refresh(const observe::History& history, const Context& context) {
+    if (!m_clock->isShared()) return;
+    const clock::ClockState state = m_clock->state();
+    // Another program has chosen a speed, which Auto must not undo.
+    if (m_pending == 0 && state.speed != m_requestedSpeed) {
+        m_requestedSpeed = state.speed;
+        m_auto = false;
+    }
+    const bool othersWait = !state.running && !context.ownRequests && isOtherProgramWaiting(history.live(), *m_clock);
+    const Shown shown{state.running, context.classroomPace, othersWait, state.speed};
+    m_player.setLiveSpeed(state.speed, state.running);
+    if (std::exchange(m_shown, shown) != shown) emit changed();
+    followAutoSpeed(history);
+}
+
+void TimeControl::followAutoSpeed(const observe::History& history) {
+    if (m_auto) requestSpeed(autoAvailable() ? m_autoSpeed.update(history, m_clock->latest()) : 1);
+}
+
+bool TimeControl::needsFrequentRefresh() const {
+    return m_pending > 0 || (autoSpeed() && m_shown.running && m_autoSpeed.isWatching(m_clock->latest()));
+}
+
+void TimeControl::send(control::Action action) {
+    ++m_pending;
+    m_worker.start([this, cluster = m_cluster, action = std::move(action)] {
+        QMetaObject::invokeMethod(
+            this,
+            [this, outcome = cluster->apply(action)] {
+                if (--m_pending == 0) m_wantedRunning.reset();
+                m_shown.running = m_clock->state().running;
+                if (!outcome)
+                    m_actions.say(say(outcome.error()), {}, true);
+                else if (outcome->noEvent)
+                    m_actions.say(tr("No event occurred, so the step ended at its time limit. Hold Shift to stop at "
+                                     "heartbeats too."),
+                                  {}, false);
+                emit changed();
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void TimeControl::setRunning(bool running) {
+    m_wantedRunning = running;
+    send(running ? control::Action(control::RunClock{}) : control::Action(control::StopClock{}));
+    emit changed();
+}
+
+void TimeControl::requestSpeed(double speed) {
+    if (std::exchange(m_requestedSpeed, speed) != speed) send(control::SetClockSpeed{speed});
+}
+
+bool TimeControl::controlsCluster() const { return hasClock() && m_player.following(); }
+
+bool TimeControl::paused() const { return controlsCluster() ? clusterPaused() : m_player.mode() == Player::Paused; }
+
+qreal TimeControl::speed() const { return controlsCluster() ? m_requestedSpeed : m_player.speed(); }
+
+QString TimeControl::speedText() const { return paused() || speed() == 1 ? QString() : Player::textOfSpeed(speed()); }
+
+QString TimeControl::stateText() const {
+    if (m_player.following()) {
+        if (clusterPaused()) return tr("cluster paused");
+        return autoSpeed() ? tr("Auto") : tr("running");
+    }
+    if (m_player.mode() == Player::Playing) return tr("playing");
+    if (!m_player.past()) return tr("paused");
+    return hasClock() ? tr("in the past") : tr("view paused");
+}
+
+QString TimeControl::pauseHint() const {
+    if (controlsCluster()) return paused() ? tr("Run the cluster (Space)") : tr("Pause the cluster (Space)");
+    if (paused()) return tr("Play (Space)");
+    if (!m_player.following()) return tr("Pause (Space)");
+    return tr("Pause the view. The cluster keeps running. (Space)");
+}
+
+QString TimeControl::waitingText() const {
+    if (!m_shown.othersWait) return {};
+    return tr("Another program’s request is waiting for the paused cluster. Programs such as etcdctl may time out.");
+}
+
+void TimeControl::togglePause() {
+    if (m_cluster && !hasClock() && m_player.following())
+        m_actions.say(tr("Only the view is paused. This cluster follows real time, so it keeps running."), {}, false);
+    if (!controlsCluster()) return m_player.togglePlay();
+    emit m_actions.requested();
+    setRunning(clusterPaused());
+}
+
+void TimeControl::resume() {
+    if (m_clock->isShared() && clusterPaused()) setRunning(true);
+}
+
+void TimeControl::step(bool anyMessage) {
+    if (!controlsCluster()) {
+        const observe::TimeNs beforeNs = m_player.atNs();
+        m_player.step(1, anyMessage);
+        if (hasClock() && m_player.atNs() == beforeNs) m_player.follow();  // the next step is the cluster's
+        return;
+    }
+    constexpr int kMaxQueuedSteps = 3;  // a key that is held down must not keep the cluster stepping afterward
+    if (m_pending >= kMaxQueuedSteps) return;
+    emit m_actions.requested();
+    m_wantedRunning = false;
+    send(control::StepClock{anyMessage});
+    emit changed();
+}
+
+void TimeControl::stepByClick() { step(QGuiApplication::keyboardModifiers().testFlag(Qt::ShiftModifier)); }
+
+void TimeControl::setSpeed(qreal speed) {
+    if (!controlsCluster()) return m_player.setSpeed(speed);
+    m_auto = false;
+    requestSpeed(std::clamp(speed, clock::kMinSpeed, clock::kMaxSpeed));
+    emit changed();
+}
+
+void TimeControl::scaleSpeed(qreal factor) {
+    const qreal from = controlsCluster() && autoSpeed() ? 1 : speed();
+    // Normal speed is never skipped, whatever the speed was.
+    setSpeed((from - 1) * (from * factor - 1) < 0 ? 1 : from * factor);
+}
+
+void TimeControl::useAutoSpeed() {
+    m_auto = true;
+    m_autoSpeed = {};
+    if (m_clock->isShared()) requestSpeed(1);
+    emit changed();
+}
+
+void TimeControl::setViewOnly(bool on) {
+    if (std::exchange(m_viewOnly, on) == on) return;
+    if (on) {
+        useAutoSpeed();
+        resume();
+    }
+    emit changed();
+}
+
+void TimeControl::setFreePlay(bool on) {
+    if (std::exchange(m_freePlay, on) != on) emit changed();
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// TimeControl is behind Pause, Run, Step and the speed. At the present they control the cluster clock. In the past, in
+// a recording, and on a cluster without a clock, they move the playhead. It is used on the GUI thread.
+#pragma once
+
+#include "cluster/clock/event_horizon.h"
+#include "cluster/control/controller.h"
+#include "gui/session/models/time/auto_speed.h"
+
+#include <QObject>
+#include <QString>
+#include <QThreadPool>
+#include <QtQml/qqmlregistration.h>
+
+#include <memory>
+#include <optional>
+
+namespace raftarium::gui {
+
+class Actions;
+class Player;
+
+class TimeControl : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("belongs to the session")
+    Q_PROPERTY(bool controlsCluster READ controlsCluster NOTIFY changed)
+    Q_PROPERTY(bool paused READ paused NOTIFY changed)
+    Q_PROPERTY(qreal speed READ speed NOTIFY changed)
+    Q_PROPERTY(QString speedText READ speedText NOTIFY changed)
+    Q_PROPERTY(QString stateText READ stateText NOTIFY changed)
+    Q_PROPERTY(QString pauseHint READ pauseHint NOTIFY changed)
+    Q_PROPERTY(bool autoAvailable READ autoAvailable NOTIFY changed)
+    Q_PROPERTY(bool autoSpeed READ autoSpeed NOTIFY changed)
+    Q_PROPERTY(QString waitingText READ waitingText NOTIFY changed)
+    // A schedule or a second cluster needs this one to follow real time, so only the view can be paused.
+    Q_PROPERTY(bool viewOnly MEMBER m_viewOnly WRITE setViewOnly NOTIFY changed)
+    Q_PROPERTY(bool freePlay MEMBER m_freePlay WRITE setFreePlay NOTIFY changed)
+
+public:
+    // What the session knows in each frame.
+    struct Context {
+        bool classroomPace = false;
+        bool ownRequests = false;  // the app may be waiting for a request that no named client has sent
+    };
+
+    TimeControl(Player& player, Actions& actions);
+    ~TimeControl() override;
+
+    void setCluster(std::shared_ptr<control::Cluster> cluster);  // null if there is none
+    void refresh(const observe::History& history, const Context& context);
+
+    const clock::ClockPtr& clock() const { return m_clock; }
+    // See EventHorizon. It is only meaningful if the clock is shared.
+    observe::TimeNs stampBefore(observe::TimeNs delayNs) { return m_horizon.stampBefore(delayNs); }
+    // Auto speed must see each event soon after it has happened.
+    bool needsFrequentRefresh() const;
+
+    bool hasClock() const { return m_clock->isShared() && !m_viewOnly; }
+    bool controlsCluster() const;
+    bool clusterPaused() const { return !m_wantedRunning.value_or(m_shown.running); }
+    bool paused() const;
+    qreal speed() const;
+    QString speedText() const;  // empty at normal speed, and during a pause
+    QString stateText() const;
+    QString pauseHint() const;
+    bool autoAvailable() const { return hasClock() && m_autoAllowed && m_freePlay && m_shown.classroomPace; }
+    bool autoSpeed() const { return m_auto && autoAvailable(); }
+    QString waitingText() const;  // empty unless another program's request waits for the paused cluster
+
+    Q_INVOKABLE void togglePause();
+    Q_INVOKABLE void step(bool anyMessage);
+    Q_INVOKABLE void stepByClick();  // the Shift key selects any message
+    Q_INVOKABLE void setSpeed(qreal speed);
+    Q_INVOKABLE void scaleSpeed(qreal factor);
+    Q_INVOKABLE void useAutoSpeed();
+    void resume();  // runs the cluster if it is paused
+
+    void allowAutoSpeed() { m_autoAllowed = true; }
+    void setViewOnly(bool on);
+    void setFreePlay(bool on);
+
+signals:
+    void changed();
+
+private:
+    struct Shown {
+        bool running = true, classroomPace = false, othersWait = false;
+        double speed = 1;
+        friend bool operator==(const Shown&, const Shown&) = default;
+    };
+
+    void send(control::Action action);
+    void setRunning(bool running);
+    void requestSpeed(double speed);
+    void followAutoSpeed(const observe::History& history);
+    void release();
+
+    Player& m_player;
+    Actions& m_actions;
+    std::shared_ptr<control::Cluster> m_cluster;
+    clock::ClockPtr m_clock = clock::ClusterClock::realTime();
+    clock::EventHorizon m_horizon;
+    AutoSpeed m_autoSpeed;
+    Shown m_shown;
+    std::optional<bool> m_wantedRunning;  // until the pending commands have finished
+    double m_requestedSpeed = 1;
+    int m_pending = 0;
+    bool m_auto = true, m_autoAllowed = false, m_viewOnly = false, m_freePlay = true;
+    QThreadPool m_worker;  // its own, because other actions can block for the whole pause
+};
+
+}  // namespace raftarium::gui
