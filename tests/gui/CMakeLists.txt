@@ -17,6 +17,7 @@ target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplic
 set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   fake_cluster.h
+  free_play.h
   mouse_user.h
   scene.h
   test_app_start.cpp
@@ -55,6 +56,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_node_evidence.cpp
   test_opening.cpp
   test_panel_models.cpp
+  test_paused_cluster.cpp
   test_post_mortem_workspace.cpp
   test_recordings.cpp
   test_row_model.cpp
@@ -81,11 +83,11 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   text_walk.h
   window_test.h
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
-set_tests_properties(test_cluster_link test_cross_links test_free_play test_lesson_flow PROPERTIES TIMEOUT 600)
+set_tests_properties(test_cluster_link test_cross_links test_free_play test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player test_live_class PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
-raftarium_tests_wait(test_cluster_link test_copied_commands test_free_play test_lesson_flow test_recordings test_user_watch)
+raftarium_tests_wait(test_cluster_link test_copied_commands test_free_play test_lesson_flow test_paused_cluster test_recordings test_user_watch)
 set_tests_properties(test_gui_window PROPERTIES COST 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"

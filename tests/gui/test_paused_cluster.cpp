@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests pause a real cluster in the real window, and change what happens next with the mouse alone.
+#include "cluster/client/etcd_client.h"
+#include "gui/session/models/time/auto_speed.h"
+#include "gui/views/ring/shown_flight.h"
+#include "tests/gui/free_play.h"
+#include "tests/runner/test_class.h"
+
+#include <future>
+
+namespace paused_cluster_test {
+
+using namespace raftarium;
+using namespace raftarium::test;
+using observe::MessageKind;
+
+const clock::ClusterClock& clockOf(const MouseUser& user) { return *user.session().time()->clock(); }
+
+const observe::NodeState& nodeOf(const MouseUser& user, const QString& name) {
+    return *user.session().view().node(user.session().roster()->idOf(name));
+}
+
+QStringList followersOf(const MouseUser& user, const QString& leader) {
+    QStringList names = user.session().roster()->names();
+    names.removeAll(leader);
+    return names;
+}
+
+std::unique_ptr<client::EtcdClient> otherProgramAt(const MouseUser& user, const QString& name) {
+    client::ClientOptions options;
+    options.requestTimeoutMs = gui::kWithinMs;
+    for (const control::NodeStatus& node : user.session().actions()->cluster()->status().nodes)
+        if (node.spec.name == name.toStdString()) options.endpoints = {node.spec.clientUrl()};
+    return client::EtcdClient::create(options);
+}
+
+// Returns where the stage shows each message of this kind that is in flight, by the name of its receiver.
+// Appends without entries are left out.
+QMultiMap<QString, QPoint> inFlight(const MouseUser& user, MessageKind kind) {
+    QMultiMap<QString, QPoint> places;
+    user.window()->grabWindow();
+    const gui::StageFrame& frame = user.stage().scene().frame();
+    for (const observe::Flight& flight : frame.flights) {
+        const auto shown = gui::shownFlight(frame, flight);
+        if (kind == MessageKind::append && flight.message.entryCount == 0) continue;
+        if (shown && flight.message.kind == kind && flight.end == observe::FlightEnd::flying && flight.endNs != 0)
+            places.insert(user.session().roster()->nameOf(flight.message.to),
+                          user.stage().mapToScene(shown->at).toPoint());
+    }
+    return places;
+}
+
+bool pause(MouseUser& user) {
+    return user.click("pauseButton") && QTest::qWaitFor([&] { return clockOf(user).isPaused(); }, gui::kWithinMs);
+}
+
+// A new cluster makes some sample writes, so this steps until they have finished.
+bool exploreAndPause(MouseUser& user) {
+    if (!explore(user) || !pause(user)) return false;
+    const auto isShown = [&user] { return user.session().player()->atNs() >= clockOf(user).latest(); };
+    while (QTest::qWaitFor(isShown, gui::kWithinMs)) {
+        if (isSettled(user) && inFlight(user, MessageKind::append).isEmpty()) return true;
+        const double before = clockOf(user).seconds();
+        if (!user.click("stepButton")) return false;
+        if (!QTest::qWaitFor([&] { return clockOf(user).seconds() > before; }, gui::kWithinMs)) return false;
+    }
+    return false;
+}
+
+bool runFast(MouseUser& user) {
+    return user.click("speedButton") && user.click("4 times faster") && user.click("pauseButton");
+}
+
+class TestPausedCluster : public QObject {
+    Q_OBJECT
+
+private slots:
+    void theNodeThatTimesOutDecidesTheFateOfAnEntry_data() {
+        QTest::addColumn<int>("candidate");
+        QTest::addColumn<QString>("fate");
+        QTest::newRow("the follower with the entry") << 0 << "committed";
+        QTest::newRow("another follower") << 1 << "overwritten";
+    }
+    void theNodeThatTimesOutDecidesTheFateOfAnEntry() {
+        QFETCH(int, candidate);
+        QFETCH(QString, fate);
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        const QString leader = workingLeader(user);
+        const QStringList followers = followersOf(user, leader);
+        const std::uint64_t index = nodeOf(user, leader).log.lastIndex + 1;
+        const std::int64_t revision = user.session().view().revision;
+        QVERIFY(user.click("barWrite"));
+        AWAIT(inFlight(user, MessageKind::append).size() == 4);
+        if (candidate == 0) VERIFY_LAYOUT("paused-write");
+
+        for (const QString& follower : followers) {
+            user.clickAt(inFlight(user, MessageKind::append).value(follower));
+            QVERIFY(user.click(follower == followers[0] ? "Deliver" : "Drop"));
+            AWAIT(!inFlight(user, MessageKind::append).contains(follower));
+        }
+        AWAIT(nodeOf(user, followers[0]).log.durableIndex == index);
+        for (const QString& follower : followers.mid(1)) QCOMPARE(nodeOf(user, follower).log.lastIndex, index - 1);
+        QVERIFY(user.choose(leader, "Kill (SIGKILL)"));
+        AWAIT_CARD("Alice", "outcome unknown");
+
+        QVERIFY(user.choose(followers[candidate], "Time out now"));
+        AWAIT(inFlight(user, MessageKind::preVoteRequest).size() >= 3);
+        QVERIFY(clockOf(user).isPaused());
+        QVERIFY(runFast(user));
+        AWAIT(workingLeader(user) == followers[candidate]);
+        AWAIT(nodeOf(user, followers[0]).log.appliedIndex >= index);
+        QVERIFY(user.choose(leader, "Start"));
+        AWAIT_CARD("Alice", fate);
+        QCOMPARE(user.session().view().revision, revision + (fate == "committed" ? 1 : 0));
+    }
+
+    void aWriteOnAMajoritySurvivesWithoutItsAcknowledgments() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        const QString leader = workingLeader(user);
+        const std::uint64_t index = nodeOf(user, leader).log.lastIndex + 1;
+        QVERIFY(user.click("barWrite"));
+        AWAIT(inFlight(user, MessageKind::append).size() == 4);
+        QVERIFY(user.click("stepButton"));
+        AWAIT(inFlight(user, MessageKind::append).isEmpty() && inFlight(user, MessageKind::appendAck).size() >= 4);
+        for (const QString& follower : followersOf(user, leader))
+            AWAIT(nodeOf(user, follower).log.durableIndex == index);
+        QCOMPARE(nodeOf(user, leader).log.commitIndex, index - 1);
+
+        QVERIFY(user.choose(leader, "Kill (SIGKILL)"));
+        AWAIT_CARD("Alice", "write x = 1 | outcome unknown");
+        QVERIFY(runFast(user));
+        AWAIT(!workingLeader(user).isEmpty());
+        QVERIFY(user.choose(workingLeader(user), "Read here (linearizable)"));
+        AWAIT_CARD("Bob", "read x | x = 1");
+    }
+
+    void twoWritesAtTheSameInstantAreOrdered() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        const QString leader = workingLeader(user), follower = followersOf(user, leader).front();
+        const std::int64_t revision = user.session().view().revision;
+        const double seconds = clockOf(user).seconds();
+        QVERIFY(user.choose(follower, "Write here"));
+        AWAIT_CARD("Alice", "write x = 1 | waiting");
+        QVERIFY(user.choose(leader, "Write here"));
+        AWAIT_CARD("Bob", "write x = 2 | waiting");
+        AWAIT(inFlight(user, MessageKind::append).size() == 4);
+        QCOMPARE(inFlight(user, MessageKind::proposal).size(), 1);
+        QCOMPARE(clockOf(user).seconds(), seconds);
+
+        // The follower must forward its write, so the later click is earlier in the log.
+        QVERIFY(runFast(user));
+        AWAIT_CARD("Bob", "done | revision " + QString::number(revision + 1));
+        AWAIT_CARD("Alice", "done | revision " + QString::number(revision + 2));
+    }
+
+    // Without RAFTARIUM_LONG, the pause is only longer than the lease and the timeouts of elections and requests.
+    void aLongPauseChangesNothing() {
+        const int pauseMs = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 120'000 : 16'000;
+        MouseUser user;
+        QVERIFY(explore(user));
+        const QString leader = workingLeader(user);
+        const std::uint64_t term = nodeOf(user, leader).term;
+        const auto other = otherProgramAt(user, leader);
+        const auto lease = other->leaseGrant(10);
+        QVERIFY(lease.ok());
+        QVERIFY(pause(user));
+        QVERIFY(user.click("barWrite"));
+        AWAIT_CARD("Alice", "write x = 1 | waiting");
+        const std::int64_t ttl = other->leaseTimeToLive(lease->id, false)->ttl;
+        QVERIFY(ttl > 0);
+
+        QTest::qWait(pauseMs);
+        QVERIFY(user.card("Alice").contains("waiting"));
+        QCOMPARE(other->leaseTimeToLive(lease->id, false)->ttl, ttl);
+        const double pausedAt = clockOf(user).seconds();
+        QVERIFY(user.click("pauseButton"));
+        AWAIT_CARD("Alice", "write x = 1 | done");
+        QVERIFY(pause(user));
+        const double left = static_cast<double>(ttl) - (clockOf(user).seconds() - pausedAt);
+        QVERIFY(std::abs(static_cast<double>(other->leaseTimeToLive(lease->id, false)->ttl) - std::max(left, -1.0)) <=
+                1);
+        QCOMPARE(workingLeader(user), leader);
+        QCOMPARE(nodeOf(user, leader).term, term);
+    }
+
+    void autoSpeedSlowsDownOnlyForTheWindowsActions() {
+        MouseUser user;
+        QVERIFY(explore(user));
+        QVERIFY(user.session().time()->autoSpeed());
+        const auto other = otherProgramAt(user, workingLeader(user));
+        const std::int64_t revision = user.session().view().revision;
+        const clock::ClockState before = clockOf(user).state();
+        auto written = std::async(std::launch::async, [&other] { return other->put("other", "1").ok(); });
+        AWAIT(isSettled(user) && user.session().view().revision > revision);
+        QVERIFY(written.get());
+        QCOMPARE(clockOf(user).state().realNs, before.realNs);
+
+        QVERIFY(user.click("barWrite"));
+        AWAIT(clockOf(user).state().speed == gui::AutoSpeed::kSlowSpeed);
+        AWAIT_CARD("Alice", "write x = 1 | done");
+        AWAIT(clockOf(user).state().speed == 1);
+    }
+
+    void anotherProgramsWaitingRequestIsAnnounced() {
+        MouseUser user;
+        QVERIFY(startFast(user));
+        QVERIFY(pause(user));
+        const gui::TimeControl& time = *user.session().time();
+        const auto other = otherProgramAt(user, workingLeader(user));
+        QVERIFY(time.waitingText().isEmpty());
+        auto written = std::async(std::launch::async, [&other] { return other->put("other", "1").ok(); });
+        AWAIT(!time.waitingText().isEmpty() && user.control(time.waitingText()) != nullptr);
+        QVERIFY(user.click("pauseButton"));
+        QVERIFY(written.get());
+        AWAIT(time.waitingText().isEmpty());
+    }
+
+    void spaceStillPausesAfterTheSpeedMenu() {
+        MouseUser user;
+        QVERIFY(startFast(user));
+        QVERIFY(user.click("speedButton"));
+        QVERIFY(user.click("10 times slower"));
+        AWAIT(clockOf(user).state().rate() == 0.1 && user.control("10 times slower") == nullptr);
+        QTest::keyClick(user.window(), Qt::Key_Space);
+        AWAIT(clockOf(user).isPaused());
+    }
+
+    void inThePastTheControlsMoveOnlyThePlayhead() {
+        MouseUser user;
+        QVERIFY(startFast(user));
+        gui::Player& player = *user.session().player();
+        for (int event = 0; event < 2; ++event) player.step(-1, false);
+        const observe::TimeNs pastNs = player.atNs();
+        QVERIFY(user.click("stepButton"));
+        QVERIFY(player.atNs() > pastNs);
+        QCOMPARE(clockOf(user).state().rate(), 1.0);
+    }
+};
+
+}  // namespace paused_cluster_test
+
+using paused_cluster_test::TestPausedCluster;
+RAFTARIUM_TEST_CLASS(TestPausedCluster)
+#include "test_paused_cluster.moc"
