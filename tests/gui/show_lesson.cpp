@@ -54,6 +54,7 @@ public:
         if (!options.language.isEmpty())
             m_variants = {{options.language, {1280, 720}}, {options.language, {1920, 1080}}};
         m_driver.setRestMs(m_screenshots.restMs);
+        if (m_screenshots.folder.isEmpty()) m_driver.setSpeed(4);
         window.installEventFilter(&m_blocker);
         gui::Theme::instance()->setReducedMotion(true);
         window.property("session").value<gui::Session*>()->player()->setExportSpeed(0);  // finishes all animations

@@ -41,6 +41,8 @@ bool LessonDriver::runUntil(const std::function<bool()>& condition) {
     frame.start();
     for (int poll = 0; !condition(); ++poll) {
         if (deadline.hasExpired()) return false;
+        if (gui::TimeControl& time = *m_session.time(); time.controlsCluster() && time.speed() != m_speed)
+            time.setSpeed(m_speed);
         QThread::msleep(kPollMs);
         if (poll % kPollsPerFrame == 0) m_session.advance(static_cast<qreal>(frame.restart()) / 1000);
         QCoreApplication::processEvents();

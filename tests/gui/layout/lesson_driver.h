@@ -33,6 +33,8 @@ public:
     QString name() const;
     void setLanguage(const QString& language);
     void setRestMs(int restMs) { m_restMs = restMs; }  // the time that passes before a caption is checked
+    void setSpeed(double speed) { m_speed = speed; }   // of the cluster clock
+
     // Lets the cluster and the picture run without leaving the current stop.
     bool rest(int ms);
     // Returns why the lesson did not reach its end, or an empty string.
@@ -47,6 +49,7 @@ private:
     gui::LessonPlayer& m_lessons;
     gui::Session& m_session;
     int m_restMs = 0;
+    double m_speed = 1;
 };
 
 }  // namespace raftarium::test
