@@ -4,6 +4,7 @@
 // Our node, real etcd 3.4 and real etcd 3.5, in turn, under the same load; one table of ratios.
 // Usage: ./dev bench [--only put] ...
 #include "cluster/load/load.h"
+#include "tests/bench/clock_cost.h"
 #include "tests/bench/history_cost.h"
 #include "tests/bench/limits.h"
 #include "tests/bench/long_work.h"
@@ -329,6 +330,11 @@ int main(int argc, char** argv) {
         failures += compareProxied(peers.back(), node, filter, directory, scale, rounds);
     failures += compareLongWork(peers, filter, directory, scale, stallKeys);
     std::filesystem::remove_all(directory + "-tls");
+    if (const auto measured = isSelected("cluster clock", filter) ? bench::measureClock(node) : base::Status();
+        !measured) {
+        std::printf("cluster clock failed: %s\n", measured.error().text.c_str());
+        ++failures;
+    }
     if (isSelected("open 1M keys", filter))
         for (const int keysPerTxn : {100, 1}) failures += compareOpening(node, etcd, directory, alone, keysPerTxn);
     for (const std::uint64_t keys : {100'000U, 1'000'000U}) {
