@@ -36,8 +36,8 @@ void SecondCluster::openRequest(const OpenRequest& request) {
     m_link = std::make_unique<ClusterLink>(session.get());
     connect(m_link.get(), &ClusterLink::opened, this, [this] {
         m_shared = std::make_unique<SharedClock>(*m_first.player(), *m_session->player(), [this] {
-            const auto aheadOfRealTime = [](const Session& session) {
-                const clock::ClockState state = session.time()->clock()->state();
+            const auto aheadOfRealTime = [](const Session& of) {
+                const clock::ClockState state = of.time()->clock()->state();
                 return state.clusterNs - state.realNs;
             };
             return aheadOfRealTime(*m_session) - aheadOfRealTime(m_first);
