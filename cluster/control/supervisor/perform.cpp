@@ -168,8 +168,9 @@ base::Result<ActionOutcome> LocalCluster::apply(const Action& action) {
 base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const std::string& by) {
     // A change of the clock has an event of its own. As an action, each change of Auto speed would fill the timeline.
     if (isClockAction(action)) {
-        if (const auto refused = whyNot(action, statusWithoutDisk())) return *refused;
-        if (!statusWithoutDisk().running) return ActionOutcome{};  // the clock may belong to a new supervisor
+        const ClusterStatus now = statusWithoutDisk();
+        if (const auto refused = whyNot(action, now)) return *refused;
+        if (!now.running) return ActionOutcome{};  // the clock may belong to a new supervisor
         return std::visit(Performer{*this}, action);
     }
     observe::Event event = takenEvent(action, by);
