@@ -94,9 +94,9 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     return out;
 }
 
-// A cluster that is forced to continue from one node discards committed entries.
 bool LessonPlayer::playsSchedule() const { return m_runner && !m_runner->run().lesson().played.empty(); }
 
+// A cluster that is forced to continue from one node discards committed entries.
 bool LessonPlayer::violationExpected() const {
     const auto forcesNewCluster = [](const lesson::Step& one) {
         return std::ranges::any_of(one.commands, [](const lesson::Command& command) {
