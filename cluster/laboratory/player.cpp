@@ -4,10 +4,10 @@
 #include "cluster/laboratory/player.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/control/supervisor/wal_cut.h"
 #include "cluster/laboratory/clients.h"
 #include "cluster/laboratory/cluster_setup.h"
 #include "cluster/laboratory/member_control.h"
-#include "cluster/laboratory/power_cut.h"
 #include "cluster/laboratory/safety_monitor.h"
 #include "cluster/laboratory/step_summary.h"
 #include "cluster/observe/feed/message_names.h"
@@ -250,17 +250,22 @@ private:
     base::Result<Text> hang(const std::string& name) {
         const control::SlowDisk hangs{name, telemetry::kHangingNs / base::kMillisecond};
         if (auto set = m_cluster->apply(hangs); !set) return set.error();
-        if (auto noted = saveDurableLog(m_memberControl.specOf(name)->dataDir); !noted) return noted.error();
         m_hanging.insert(name);
         return done(m_memberControl.quiet(name));  // setting the disk fault also reset the pace
     }
 
     base::Result<Text> forget(const std::string& name) {
+        const control::NodeSpec spec = *m_memberControl.specOf(name);
+        const observe::NodeState* const node = m_state.node(spec.id);
+        const observe::DiskModel disk = node == nullptr ? observe::DiskModel() : *node->storage.disk;
         if (auto killed = kill(name); !killed) return killed.error();
         // If the disk was not frozen, everything is durable, because the members were idle.
         if (m_hanging.erase(name) == 0) return Text();
         if (auto healed = m_cluster->apply(control::HealDisk{name}); !healed) return healed.error();
-        if (auto cut = restoreDurableLog(m_memberControl.specOf(name)->dataDir); !cut) return cut.error();
+        const auto cut = control::cutWal(spec.dataDir, disk.synced, disk.written);
+        if (!cut) return cut.error();
+        if (!*cut)
+            return base::Error{base::Errc::ioError, "cannot discard " + name + "'s unsynced data: its WAL has changed"};
         return Text();
     }
 

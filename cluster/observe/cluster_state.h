@@ -49,11 +49,12 @@ struct NodeState {
     std::uint64_t incarnation = 0;
     int pid = 0;
     ProcessState process = ProcessState::stopped;
-    std::string processText;  // its own last words, if it ended by itself
-    int exitSignal = 0;       // that ended it
-    bool known = false;       // its stream is up: the rest is current, not remembered
-    Evidence evidence;        // which of the fields below mean anything; empty until the node's first report
-    std::string version;      // of its program; empty if unknown
+    std::string processText;    // its own last words, if it ended by itself
+    int exitSignal = 0;         // that ended it
+    bool powerFailure = false;  // is why it is down
+    bool known = false;         // its stream is up: the rest is current, not remembered
+    Evidence evidence;          // which of the fields below mean anything; empty until the node's first report
+    std::string version;        // of its program; empty if unknown
     Role role = Role::follower;
     std::uint64_t term = 0;
     NodeId votedFor = 0, leader = 0;
@@ -63,6 +64,7 @@ struct NodeState {
     LogView log;
     LogEntry overwritten;            // the newest write that a leader replaced in this log
     TimeNs overwrittenNs = 0;        // 0 if there is none
+    bool lostUnsynced = false;       // `overwritten` was not replaced, but lost in a power failure
     std::vector<Progress> progress;  // leader only
     Configuration configuration;
     std::int64_t revision = 0, compactRevision = 0;

@@ -22,6 +22,10 @@ enum class ClientVerb : std::uint8_t {
     renew,   // the operation has only the lease
     fill,    // the operation's key is a prefix, and its number counts the keys
     backup,  // the operation's name is the file
+    // The operation has the lock's key and the client's lease, and its number is the TTL. While the client waits, the
+    // result is the key with its holder's name. Afterward, the revision is the one at which the client got the lock,
+    // and the phase is that of the latest renewal.
+    lock,
 };
 
 enum class ClientPhase : std::uint8_t {
@@ -75,6 +79,8 @@ struct ClientStatus {
 
     // The request may or may not have taken effect.
     bool isUnanswered() const { return phase == ClientPhase::timedOut || phase == ClientPhase::disconnected; }
+    // The client got the lock and has not learned of losing it. Its lease may have expired all the same.
+    bool actsAsLockHolder() const { return verb == ClientVerb::lock && revision > 0 && phase != ClientPhase::rejected; }
     // The key had changed again before this read was sent.
     bool isStale() const {
         return verb == ClientVerb::read && phase == ClientPhase::answered && operation.revision == 0 &&

@@ -49,7 +49,7 @@ RAFTARIUM_SAME_ENUM(Source, watched, v1::Source)
 RAFTARIUM_SAME_ENUM(Facet, internals, v1::Facet)
 RAFTARIUM_SAME_ENUM(ProcessState, unreachable, trace::v1::ProcessState)
 RAFTARIUM_SAME_ENUM(ActionOutcome, failed, trace::v1::ActionOutcome)
-RAFTARIUM_SAME_ENUM(ClientVerb, backup, trace::v1::ClientVerb)
+RAFTARIUM_SAME_ENUM(ClientVerb, lock, trace::v1::ClientVerb)
 RAFTARIUM_SAME_ENUM(ClientPhase, disconnected, trace::v1::ClientPhase)
 RAFTARIUM_SAME_ENUM(EntryFate, overwritten, trace::v1::EntryFate)
 

@@ -143,6 +143,16 @@ inline bool changesKeys(OperationKind kind) {
     return kind == OperationKind::put || kind == OperationKind::deleteRange || kind == OperationKind::txn;
 }
 
+// Returns the put of a transaction that only puts one key with a lease, which is how a lock is acquired. Otherwise
+// null.
+inline const BasicOperation* lockPutOf(const Operation& operation) {
+    const Transaction& transaction = *operation.transaction;
+    const bool isOnlyPut = transaction.success.size() == 1 && transaction.failure.empty() &&
+                           transaction.success.front().kind == OperationKind::put &&
+                           transaction.success.front().lease != 0;
+    return isOnlyPut ? &transaction.success.front() : nullptr;
+}
+
 inline bool isMemberChange(OperationKind kind) {
     return kind >= OperationKind::addMember && kind <= OperationKind::updateMember;
 }

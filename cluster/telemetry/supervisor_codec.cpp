@@ -75,6 +75,8 @@ bool encodeSupervisorEvent(const Event& event, trace::v1::TraceRecord& out) {
         record.set_signal(process->signal);
         record.set_text(process->text);
         record.set_text_is_message(!process->text.empty());
+        record.set_power_failure(process->powerFailure);
+        record.set_synced_index(process->syncedIndex);
         return true;
     }
     if (const auto* ended = std::get_if<StreamEnded>(&event.kind)) {
@@ -112,7 +114,8 @@ bool decodeSupervisorEvent(const trace::v1::TraceRecord& in, Event& out) {
             out = {record.at_ns(), record.node_id(), 0,
                    ProcessChanged{fromProto(record.state(), ProcessState::stopped), record.name(), record.exit_code(),
                                   record.signal(),
-                                  record.text_is_message() ? record.text() : parseOldProcessMessage(record.text())}};
+                                  record.text_is_message() ? record.text() : parseOldProcessMessage(record.text()),
+                                  record.power_failure(), record.synced_index()}};
             return true;
         }
         case trace::v1::TraceRecord::kStreamEnded: {

@@ -15,6 +15,8 @@ struct ProcessChanged {
     std::string name;
     int exitCode = 0, signal = 0;
     std::string text;  // the process's own last message, or a problem that the other fields do not describe
+    bool powerFailure = false;
+    std::uint64_t syncedIndex = 0;  // the last entry that a power failure left in the WAL; 0 if the WAL was not cut
     friend bool operator==(const ProcessChanged&, const ProcessChanged&) = default;
 };
 // The stream of this node broke: from here on nothing is known of it until its next FullState.

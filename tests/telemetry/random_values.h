@@ -43,7 +43,7 @@ constexpr CompareTarget lastOf(CompareTarget) { return CompareTarget::lease; }
 constexpr CompareResult lastOf(CompareResult) { return CompareResult::notEqual; }
 constexpr ReadOutcome lastOf(ReadOutcome) { return ReadOutcome::future; }
 constexpr WalRecordType lastOf(WalRecordType) { return WalRecordType::snapshot; }
-constexpr ClientVerb lastOf(ClientVerb) { return ClientVerb::backup; }
+constexpr ClientVerb lastOf(ClientVerb) { return ClientVerb::lock; }
 constexpr ClientPhase lastOf(ClientPhase) { return ClientPhase::disconnected; }
 constexpr EntryFate lastOf(EntryFate) { return EntryFate::overwritten; }
 constexpr Rule lastOf(Rule) { return Rule::successorHasAll; }
@@ -213,8 +213,8 @@ private:
         all(reason);
     }
     void fill(ProcessChanged& value) {
-        auto& [state, name, exitCode, signal, text] = value;
-        all(state, name, exitCode, signal, text);
+        auto& [state, name, exitCode, signal, text, powerFailure, syncedIndex] = value;
+        all(state, name, exitCode, signal, text, powerFailure, syncedIndex);
     }
     void fill(ClockChanged& value) {
         auto& [wallNs, rate, requested] = value;

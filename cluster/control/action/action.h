@@ -45,6 +45,10 @@ struct KillNode {  // SIGKILL
     std::string node;
     friend bool operator==(const KillNode&, const KillNode&) = default;
 };
+// Kills all nodes at one instant. On a cluster with a clock, each WAL also loses what it has not synced.
+struct PowerOff {
+    friend bool operator==(const PowerOff&, const PowerOff&) = default;
+};
 struct PauseNode {  // SIGSTOP
     std::string node;
     friend bool operator==(const PauseNode&, const PauseNode&) = default;
@@ -350,7 +354,7 @@ using ActionVariant =
                  FailDisk, SlowDisk, SetPace, SetProtocol, SwitchRule, Put, DeleteKey, PutBackKeys, DeleteKeys,
                  ImportKeys, KeepVersions, Compact, Defragment, DisarmAlarms, GrantLease, RenewLease, PutWithLease,
                  EditKey, RevokeLease, RestoreCluster, ForceNewCluster, DamageStore, StallBackend, StallCatchUp,
-                 StallCompaction, Unstall, CatchUp, TimeOut, StopClock, RunClock, StepClock, SetClockSpeed>;
+                 StallCompaction, Unstall, CatchUp, TimeOut, StopClock, RunClock, StepClock, SetClockSpeed, PowerOff>;
 
 // Copied and compared in one place: what the compiler makes of so many alternatives would cost most in every source
 // that passes actions on.

@@ -31,7 +31,7 @@ struct NeedsVisitor {
     }
 
     template <OneOf<StartAll, StopAll, StartNode, StopNode, KillNode, PauseNode, ResumeNode, RestartNode, Checkpoint,
-                    RestoreCluster, ForceNewCluster>
+                    RestoreCluster, ForceNewCluster, PowerOff>
                   T>
     ActionNeeds operator()(const T&) const {
         return {&Capabilities::localProcess, kUnsupported};

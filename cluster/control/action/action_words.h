@@ -87,6 +87,10 @@ void describe(KillNode& a, V& v) {
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
+void describe(PowerOff&, V& v) {
+    v.command("powerOff", "power-off", "Kills all nodes at once and discards the WAL data that they have not synced");
+}
+template <typename V>
 void describe(PauseNode& a, V& v) {
     v.command("pauseNode", "pause", "Freezes a node (SIGSTOP)");
     v.node("node", kNodeHelp, a.node);

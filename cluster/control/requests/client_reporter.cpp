@@ -13,14 +13,17 @@ using telemetry::ClientPhase;
 using telemetry::ClientStatus;
 using telemetry::ClientVerb;
 
-ClientReporter::ClientReporter(std::shared_ptr<Cluster> cluster)
-    : m_cluster(std::move(cluster)), m_thread([this](const std::stop_token& stop) { run(stop); }) {}
+ClientReporter::ClientReporter(std::shared_ptr<Cluster> cluster, ClientRoles roles)
+    : m_cluster(std::move(cluster)), m_roles(roles), m_thread([this](const std::stop_token& stop) { run(stop); }) {}
 
 std::string ClientReporter::freeName(const ClientStatus& request) const {
     for (const char* name : kClientNames) {
         const auto found = m_clients.find(name);
         if (found == m_clients.end()) continue;
         const ClientStatus& client = found->second;
+        if (m_roles == ClientRoles::fixed &&
+            (client.verb != request.verb || client.operation.kind != request.operation.kind))
+            continue;
         const bool inDoubt =
             client.verb == ClientVerb::write && client.isUnanswered() && client.operation != request.operation;
         if (client.phase != ClientPhase::waiting && client.verb != ClientVerb::watch && !inDoubt) return name;

@@ -17,6 +17,9 @@ namespace raftarium::control {
 
 inline constexpr std::array kClientNames{"Alice", "Bob", "Carol", "Dave", "Erin", "Frank", "Grace", "Heidi"};
 
+// In a lesson, one client may write and then read. In free play, a client keeps its role until it is removed.
+enum class ClientRoles : std::uint8_t { changing, fixed };
+
 class ClientReporter {
 public:
     // Identifies one request of one client.
@@ -25,7 +28,7 @@ public:
         telemetry::TimeNs sentNs = 0;
     };
 
-    explicit ClientReporter(std::shared_ptr<Cluster> cluster);
+    explicit ClientReporter(std::shared_ptr<Cluster> cluster, ClientRoles roles = ClientRoles::changing);
 
     // Replaces the client's previous request. A status without a name goes to the first client that is not waiting,
     // watching or in doubt about another write.
@@ -41,6 +44,7 @@ private:
     void run(const std::stop_token& stop);
 
     const std::shared_ptr<Cluster> m_cluster;
+    const ClientRoles m_roles;
     mutable std::mutex m_mutex;
     std::condition_variable_any m_queued;
     std::map<std::string, telemetry::ClientStatus> m_clients;

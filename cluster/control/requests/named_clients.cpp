@@ -3,6 +3,7 @@
 
 #include "cluster/control/requests/named_clients.h"
 
+#include "cluster/control/requests/lock_client.h"
 #include "cluster/control/requests/request_status.h"
 
 #include <algorithm>
@@ -61,6 +62,26 @@ base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, st
             addFailure(client, response.error(), maybeSent);
     });
     return response;
+}
+
+void NamedClients::lock(const std::string& client, const std::string& node, std::int64_t timeoutMs,
+                        const std::stop_token& stop, const std::function<void()>& onSettled) {
+    const ClusterStatus cluster = m_cluster->status();
+    const auto member = std::ranges::find(cluster.nodes, node, [](const NodeStatus& one) { return one.spec.name; });
+    if (member == cluster.nodes.end()) return;
+    ClientRequest request;
+    request.useLogin = true;
+    client::ClientOptions options = requestOptions(request, cluster.spec, member->spec, timeoutMs);
+    options.stop = stop;
+    options.clock = m_cluster->clock();
+    telemetry::ClientStatus status;
+    status.name = client;
+    status.node = member->spec.id;
+    status.verb = telemetry::ClientVerb::lock;
+    status.operation.kind = telemetry::OperationKind::otherRequest;
+    status.operation.key = kLockKey;
+    status.operation.number = kLockTtlSeconds;
+    holdLock(std::move(options), m_reporter, m_reporter.begin(std::move(status)), onSettled);
 }
 
 base::Result<ActionOutcome> NamedClients::apply(const Action& action) {

@@ -13,11 +13,15 @@ namespace raftarium::control {
 
 class NamedClients {
 public:
-    explicit NamedClients(const std::shared_ptr<Cluster>& cluster) : m_cluster(cluster), m_reporter(cluster) {}
+    explicit NamedClients(const std::shared_ptr<Cluster>& cluster, ClientRoles roles = ClientRoles::changing)
+        : m_cluster(cluster), m_reporter(cluster, roles) {}
 
     // Blocks until the response. A watch returns at once, and runs under `request.name` until it is canceled.
     base::Result<ClientResponse> send(const ClientRequest& request, std::int64_t timeoutMs,
                                       const std::stop_token& stop = {});
+    // Blocks while the client waits for the lock and holds it. See lock_client.h.
+    void lock(const std::string& client, const std::string& node, std::int64_t timeoutMs, const std::stop_token& stop,
+              const std::function<void()>& onSettled);
     // Applies any action. If it is a simple request (see requestOf), a client is shown for it.
     base::Result<ActionOutcome> apply(const Action& action);
     // Takes the client off the stage, and cancels the watch that has its name.

@@ -42,7 +42,8 @@ void NodeTable::publish(const NodeEntry& node) {
     observe::Event event;
     event.atNs = m_clock->stamp();
     event.node = node.spec.id;
-    event.kind = observe::ProcessChanged{node.state, node.spec.name, node.exitCode, node.signal, node.message};
+    event.kind = observe::ProcessChanged{node.state,   node.spec.name,    node.exitCode,   node.signal,
+                                         node.message, node.powerFailure, node.syncedIndex};
     m_report(std::move(event));
     changed();
 }
@@ -234,6 +235,16 @@ void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text t
     node.text = std::move(text);
     node.message = std::move(message);
     publish(node);
+    node.powerFailure = false;
+    node.syncedIndex = 0;
+}
+
+void NodeTable::expectPowerFailure(std::size_t index, std::uint64_t syncedIndex) {
+    const MutexLock lock(m_mutex);
+    NodeEntry& node = m_nodes.at(index);
+    if (node.pid == 0) return;
+    node.powerFailure = true;
+    node.syncedIndex = syncedIndex;
 }
 
 void NodeTable::heard(std::uint64_t id, bool answers, base::Text why) {

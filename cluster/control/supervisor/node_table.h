@@ -34,6 +34,8 @@ struct NodeEntry {
     bool wasRunning = false;   // since the last start; if false, it resumes as "starting"
     bool removed = false;      // the entry is kept, so that indexes remain stable
     int exitCode = 0, signal = 0;
+    bool powerFailure = false;  // these two are for observe::ProcessChanged
+    std::uint64_t syncedIndex = 0;
     base::Text text;                          // the status for display
     std::string message;                      // the part of it that the other fields do not describe
     std::string version;                      // of the etcd program at the last start
@@ -89,6 +91,7 @@ public:
     bool paused(std::size_t index, std::uint64_t starts);
     bool resumed(std::size_t index, std::uint64_t starts);
     void exited(std::size_t index, int exitCode, int signal, base::Text text, std::string message);
+    void expectPowerFailure(std::size_t index, std::uint64_t syncedIndex);  // the next exit is reported as one
 
     // --- Remote members; `why` explains why one is unreachable
     void heard(std::uint64_t id, bool answers, base::Text why);

@@ -7,6 +7,7 @@
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/supervisor/action_event.h"
 #include "cluster/control/supervisor/local_cluster.h"
+#include "cluster/control/supervisor/power_off.h"
 #include "cluster/control/supervisor/time_out.h"
 #include "cluster/control/why_not.h"
 
@@ -41,6 +42,7 @@ struct LocalCluster::Performer {
     Outcome operator()(const StopAll&) { return outcomeOf(on.stopNodes()); }
     Outcome operator()(const StopNode& a) { return outcomeOf(on.m_processes.stop(a.node)); }
     Outcome operator()(const KillNode& a) { return outcomeOf(on.m_processes.kill(a.node)); }
+    Outcome operator()(const PowerOff&) { return outcomeOf(powerOff(on.m_table, on.m_processes, on.m_clock)); }
     Outcome operator()(const PauseNode& a) { return outcomeOf(on.m_processes.pause(a.node)); }
     Outcome operator()(const ResumeNode& a) { return outcomeOf(on.m_processes.resume(a.node)); }
 

@@ -198,6 +198,20 @@ base::Status Processes::kill(const std::string& name) {
     return awaitEnd(*node, false);
 }
 
+base::Status Processes::killAll(const std::function<void(std::size_t, bool)>& beforeKill) {
+    Running running;
+    const std::size_t count = m_table.nodes().size();
+    for (std::size_t index = 0; index < count; ++index)
+        if (NodeEntry node = m_table.settled(index); !node.isGone() && node.pid != 0)
+            running.emplace_back(index, std::move(node));
+    for (const auto& [index, node] : running) m_host.signal(node.pid, SIGSTOP);
+    // pause() waits until all threads have stopped.
+    for (const auto& [index, node] : running)
+        beforeKill(index, node.state != ProcessState::paused && m_host.pause(node.pid));
+    for (const auto& [index, node] : running) m_host.signal(node.pid, SIGKILL);
+    return awaitEnd(running, false);
+}
+
 base::Status Processes::pause(const std::string& name) {
     const auto node = runningOne(name);
     if (!node) return node.error();

@@ -41,6 +41,8 @@ public:
     base::Status stop(const std::string& node);
     base::Status stopAll(const std::string& except = {});
     base::Status kill(const std::string& node);
+    // Freezes all nodes, calls `beforeKill` for each, and then kills them all.
+    base::Status killAll(const std::function<void(std::size_t index, bool frozen)>& beforeKill);
     base::Status pause(const std::string& node);
     base::Status resume(const std::string& node);
     base::Status restart(const std::string& node, const std::vector<std::string>& flags = {});  // for this start only

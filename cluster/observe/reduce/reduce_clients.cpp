@@ -76,8 +76,16 @@ EntryFate fateOf(const ClusterState& state, const ClientFindings& write, const L
     return kept != nullptr && kept->term == write.entryTerm ? EntryFate::superseded : EntryFate::overwritten;
 }
 
+// A lock's client grants itself a lease, and then creates the key in a transaction.
+bool isStepOfLock(const ClientStatus& client, const Operation& operation) {
+    if (client.verb != ClientVerb::lock || client.operation.lease == 0) return false;
+    const std::vector<BasicOperation>& writes = operation.transaction->success;
+    return (writes.empty() ? operation.lease : writes.front().lease) == client.operation.lease;
+}
+
 void matchRequest(ClusterState& state, NodeId node, const ClientRequest& request) {
     for (ClientStatus& client : state.clients) {
+        if (isStepOfLock(client, *request.operation)) state.calls[request.requestId].named = true;
         if (client.phase != ClientPhase::waiting && !client.isUnanswered()) continue;
         if (client.findings.requestId != 0 || (client.node != 0 && client.node != node)) continue;
         if (!isOperationOf(client, *request.operation)) continue;

@@ -18,13 +18,14 @@ void dropFrom(LogView& log, std::uint64_t index) {
         log.entries.keepFirst(index - log.entries.front().index);
 }
 
-void rememberOverwritten(NodeState& node, std::uint64_t fromIndex, TimeNs atNs) {
+void rememberOverwritten(NodeState& node, std::uint64_t fromIndex, TimeNs atNs, bool unsynced) {
     for (std::uint64_t index = node.log.lastIndex; index >= fromIndex; --index) {
         const LogEntry* entry = node.log.find(index);
         if (entry == nullptr) return;
         if (!changesKeys(entry->operation->kind)) continue;
         node.overwritten = *entry;
         node.overwrittenNs = atNs;
+        node.lostUnsynced = unsynced;
         return;
     }
 }
@@ -68,12 +69,24 @@ void reducePart(ClusterState&, NodeState& node, const Event&, const LogAppended&
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event& event, const LogTruncated& cut) {
-    rememberOverwritten(node, cut.fromIndex, event.atNs);
+    rememberOverwritten(node, cut.fromIndex, event.atNs, false);
     LogView& log = node.log;
     dropFrom(log, cut.fromIndex);
     const std::uint64_t last = cut.fromIndex == 0 ? 0 : cut.fromIndex - 1;
     log.lastIndex = std::min(log.lastIndex, last);
     log.durableIndex = std::min(log.durableIndex, last);
+}
+
+void loseUnsyncedEntries(NodeState& node, std::uint64_t syncedIndex, TimeNs atNs) {
+    LogView& log = node.log;
+    if (syncedIndex < log.lastIndex) {
+        rememberOverwritten(node, syncedIndex + 1, atNs, true);
+        dropFrom(log, syncedIndex + 1);
+        log.lastIndex = syncedIndex;
+    }
+    log.durableIndex = log.lastIndex;
+    log.commitIndex = std::min(log.commitIndex, log.lastIndex);
+    log.appliedIndex = std::min(log.appliedIndex, log.lastIndex);
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const LogCompacted& compacted) {

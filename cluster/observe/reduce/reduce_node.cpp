@@ -100,11 +100,13 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const Stream
     findLeader(state);
 }
 
-void reducePart(ClusterState& state, NodeState& node, const Event&, const ProcessChanged& process) {
+void reducePart(ClusterState& state, NodeState& node, const Event& event, const ProcessChanged& process) {
     if (!process.name.empty()) node.name = process.name;
     node.process = process.state;
     node.processText = process.text;
     node.exitSignal = process.signal;
+    node.powerFailure = process.powerFailure;
+    if (process.syncedIndex != 0) loseUnsyncedEntries(node, process.syncedIndex, event.atNs);
     if (process.state == ProcessState::unreachable) node.known = false;  // it may well be running, so nothing is reset
     if (process.state == ProcessState::stopped || process.state == ProcessState::starting) {
         // Term, vote and log are on its disk; the rest was memory.

@@ -42,6 +42,7 @@ void reducePart(ClusterState&, NodeState&, const Event&, const CommitAdvanced&);
 void reducePart(ClusterState&, NodeState&, const Event&, const Applied&);
 void reducePart(ClusterState&, NodeState&, const Event&, const SnapshotProgress&);
 void restoreLog(LogView& log, const FullState& full);
+void loseUnsyncedEntries(NodeState& node, std::uint64_t syncedIndex, TimeNs atNs);
 
 // What somebody did to the cluster is no part of the state.
 inline void reducePart(ClusterState&, NodeState&, const Event&, const ActionTaken&) {}
