@@ -85,6 +85,14 @@ Said describe(const observe::VoteCast& cast, const std::string& self, const Clus
     return std::nullopt;
 }
 
+Said describe(const observe::VoteTally& tally, const std::string& self, const ClusterState&, const Event&) {
+    if (tally.result != observe::TallyResult::pending) return std::nullopt;  // the new role says more
+    return {{kMinor,
+             {tally.preVote ? RAFTARIUM_TEXT("Schedule", "{0} now has {1} of the {2} pre-votes that it needs")
+                            : RAFTARIUM_TEXT("Schedule", "{0} now has {1} of the {2} votes that it needs"),
+              {self, tally.granted.size(), tally.needed}}}};
+}
+
 Said describe(const observe::LogAppended& appended, const std::string& self, const ClusterState&, const Event&) {
     if (appended.entries.empty()) return std::nullopt;
     const observe::LogEntry& last = appended.entries.back();

@@ -5,17 +5,16 @@
 // detects such a reset, after which everything known about the old cluster is invalid.
 #pragma once
 
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/event.h"
 
 namespace raftarium::observe {
 
-// It matches the action names in recordings (control/action/action_words.h), which never change.
 inline bool isClusterReset(const Event& event) {
     const auto* const taken = std::get_if<ActionTaken>(&event.kind);
     if (taken == nullptr || taken->outcome != ActionOutcome::done) return false;
-    return taken->json == R"({"action":"wipeNode","node":"*"})" ||
-           taken->json.starts_with(R"({"action":"switchRule")") ||
-           taken->json.starts_with(R"({"action":"restoreCluster")");
+    return taken->json == R"({"action":"wipeNode","node":"*"})" || isAction(*taken, "switchRule") ||
+           isAction(*taken, "restoreCluster");
 }
 
 }  // namespace raftarium::observe

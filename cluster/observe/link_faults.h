@@ -8,7 +8,9 @@
 #include "cluster/observe/cluster_state.h"
 
 #include <map>
+#include <span>
 #include <utility>
+#include <vector>
 
 namespace raftarium::observe {
 
@@ -18,5 +20,8 @@ inline bool isCut(const ClusterState& state, NodeId from, NodeId to) { return fa
 // Only links with a fault, by sender and receiver.
 using Links = std::map<std::pair<NodeId, NodeId>, LinkFaults>;
 Links linksOf(const ClusterState& state);
+
+// Returns the sides of a partition, as positions in `ids`. No link between two sides works in either direction.
+std::vector<std::vector<std::size_t>> groupsOf(const ClusterState& state, std::span<const NodeId> ids);
 
 }  // namespace raftarium::observe

@@ -1,9 +1,12 @@
 # Real processes, driven as a user would.
 find_package(ZLIB REQUIRED)
 raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
+  caption_checker.cpp
   clocked_cluster.cpp
+  cluster_captions.cpp
   cluster_clock.cpp
   cluster_clock_random.cpp
+  cluster_power_off.cpp
   cluster_connect.cpp
   cluster_copies.cpp
   cluster_ctl.cpp
@@ -74,10 +77,10 @@ add_dependencies(test_e2e raftarium-node raftariumctl)
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
 add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
-set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_damaged_recovery PROPERTIES TIMEOUT 3600)
+set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_captions test_cluster_power_off test_damaged_recovery PROPERTIES TIMEOUT 3600)
 # These start some hundred short processes, or are the load themselves.
 set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
-set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
+set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_captions test_cluster_power_off test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
 
 # A sick disk under a node. A sanitizer's runtime wants to be the first library itself.
 if(NOT RAFTARIUM_SANITIZE)

@@ -30,7 +30,8 @@ enum class LightState : std::uint8_t {
 };
 struct Light {
     LightState state = LightState::unknown;
-    base::Text text;  // what was checked, or why nothing can be said now
+    base::Text text;         // what was checked, or why nothing can be said now
+    bool isVacuous = false;  // linearizability is unknown only because no request has completed
 };
 
 class Checker {

@@ -53,7 +53,7 @@ MaybeLine becameFollower(const Event& event, const ClusterState& before, const R
     const NodeState* was = before.node(event.node);
     const Role role = was ? was->role : Role::follower;
     const base::Text reason = textOf(change, before);
-    if (role == Role::leader) return feedLine(event, Say::leaderSteppedDown, {self, term, reason}, 1);
+    if (role == Role::leader) return feedLine(event, Say::leaderSteppedDown, {self, reason}, 1);
     // It may be in a later term already than the one it wanted to lead.
     if (role == Role::candidate || role == Role::preCandidate)
         return feedLine(event, Say::candidateGaveUp, {self, was->tally ? text(was->tally->term) : term, reason});
@@ -169,6 +169,13 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const CommitAd
     if (commit.index == node->log.commitIndex + 1 && entry && entry->operation->kind != OperationKind::none)
         return feedLine(event, Say::committedEntry,
                         {before.nameOf(event.node), text(commit.index), summaryOf(*entry->operation)});
+    for (std::uint64_t index = commit.index; index > node->log.commitIndex; --index) {
+        const LogEntry* const earlier = node->log.find(index);
+        if (earlier == nullptr) break;
+        if (changesKeys(earlier->operation->kind))
+            return feedLine(event, Say::committedSeveral,
+                            {before.nameOf(event.node), text(commit.index), summaryOf(*earlier->operation)});
+    }
     return feedLine(event, Say::committed, {before.nameOf(event.node), text(commit.index)});
 }
 

@@ -5,6 +5,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/base/lease_id.h"
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/feed/feed_links.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
@@ -60,6 +61,7 @@ base::TextValue orNone(const std::string& reason) {
 }
 
 MaybeLine ended(const Event& event, const std::string& self, const ProcessChanged& process) {
+    if (process.powerFailure) return feedLine(event, Say::lostPower, {self}, 2);
     if (process.signal == kSigKill) return feedLine(event, Say::killed, {self}, 2);
     if (process.signal != 0) return feedLine(event, Say::ended, {self, text(process.signal)}, 2);
     if (process.exitCode != 0)
@@ -226,9 +228,12 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const LeaseCha
     const std::string lease = base::leaseIdText(change.lease.id);
     if (change.kind == LeaseChange::granted)
         return feedLine(event, Say::leaseGranted, {lease, text(change.lease.ttlSeconds)});
-    if (change.kind == LeaseChange::revoked) return feedLine(event, Say::leaseRevoked, {lease});
+    if (change.kind == LeaseChange::revoked) {
+        if (change.lease.keys > 1) return feedLine(event, Say::leaseRevokedWithKeys, {lease, text(change.lease.keys)});
+        return feedLine(event, change.lease.keys == 1 ? Say::leaseRevokedWithKey : Say::leaseRevoked, {lease});
+    }
     if (change.kind == LeaseChange::expired)
-        return feedLine(event, Say::leaseExpired, {lease, text(change.lease.keys)}, 1);
+        return feedLine(event, Say::leaseExpired, {lease, before.nameOf(event.node)}, 1);
     return std::nullopt;
 }
 
@@ -309,8 +314,9 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ClientRe
 MaybeLine sayPart(const Event& event, const ClusterState& before, const ActionTaken& action) {
     if (action.outcome == ActionOutcome::failed)
         return feedLine(event, Say::actionFailed, {action.line, orNone(action.error)}, 2);
+    if (action.json == kReopenedJson) return feedLine(event, Say::reopened, {}, 1);
     // With PreVote, nothing else would be said until the other nodes respond.
-    if (action.json.starts_with(R"({"action":"timeOut")")) {
+    if (isAction(action, "timeOut")) {
         const NodeState* node = before.node(event.node);
         const bool leads = node != nullptr && node->role == Role::leader;
         return feedLine(event, leads ? Say::leaderChecksQuorum : Say::timerExpired, {before.nameOf(event.node)}, 1);

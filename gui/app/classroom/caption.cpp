@@ -4,11 +4,11 @@
 #include "gui/app/classroom/caption.h"
 
 #include "cluster/observe/availability.h"
-#include "gui/app/classroom/state_caption.h"
 #include "gui/app/header/leadership.h"
 #include "gui/session/models/quorum.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace raftarium::gui {
 
@@ -32,8 +32,11 @@ Voters votersOf(const observe::ClusterState& view) {
     return voters;
 }
 
-QString standingOf(const Session& session) {
+// Where the faults cannot be seen, as in a remote cluster, the state is described by what the members report.
+QString textOf(const Session& session) {
     const observe::ClusterState& view = session.view();
+    const observe::FrameCaption& caption = session.frameCaption();
+    if (caption.atNs != 0 || observe::areFaultsKnown(view)) return FeedModel::translated(caption.text);
     const Voters voters = votersOf(view);
     const Leadership who = leadershipOf(view);
     if (lacksMemberList(view))
@@ -43,7 +46,6 @@ QString standingOf(const Session& session) {
         return voters.unreachable > 0 ? Caption::tr("The leader is unknown because no member is reachable from here.")
                                       : Caption::tr("The leader is unknown because no node has reported its role.");
     const QString leader = session.roster()->nameOf(who.leader);
-    if (observe::areFaultsKnown(view)) return stateCaption(view);
     const QString text =
         leader.isEmpty()
             ? Caption::tr("No leader is known in term %1. Voters reachable from here: %2 of %3.").arg(who.term)
@@ -64,102 +66,45 @@ void Caption::followSession() {
     refresh();
 }
 
-observe::TimeNs Caption::here() const {
-    return m_replay.running() && m_toldNs != 0 ? m_toldNs : session()->player()->atNs();
-}
-
-// -1: none is shown, its moment is over.
-int Caption::shownRow() const {
-    const int row = session()->feed()->rowAt(here(), true);
-    if (row < 0) return -1;
-    const observe::TimeNs atNs = session()->feed()->timeOf(row);
-    return atNs >= session()->player()->beginNs() && here() - atNs <= kMomentNs ? row : -1;
-}
-
-int Caption::rowBefore() const {
-    const int row = shownRow();
-    return session()->feed()->rowAt(row < 0 ? here() : session()->feed()->timeOf(row) - 1, true);
-}
-
-void Caption::tellRow(int row, double speed) {
-    constexpr observe::TimeNs kStoryNs = 2'500'000'000;
-    const FeedModel* feed = session()->feed();
-    const observe::TimeNs end = feed->timeOf(row), before = feed->timeOf(feed->rowAt(end - 1, true));
-    m_toldNs = end;
-    m_replay.start(std::max(before + 1, end - kStoryNs), end, speed);
-    refresh();
-}
-
 void Caption::tell(double fromNs, double toNs) {
-    m_toldNs = 0;
     m_replay.start(static_cast<observe::TimeNs>(fromNs), static_cast<observe::TimeNs>(toNs), kSlowly);
 }
 
-// The first row after `time` that is worth a sentence here; -1: there is none.
-int Caption::rowAfter(observe::TimeNs time) const {
-    const FeedModel* feed = session()->feed();
-    for (int row = feed->rowAt(time) + 1; row < feed->count(); ++row)
-        if (feed->rowAt(feed->timeOf(row), true) >= row) return row;
-    return -1;
-}
-
 void Caption::goBack() {
-    const int row = session() ? rowBefore() : -1;
-    if (row < 0) return;
+    if (!session()) return;
+    const observe::TimeNs timeNs = session()->neighborCaption(-1).value_or(session()->player()->beginNs());
     session()->player()->pause();
-    session()->player()->seek(session()->feed()->timeOf(row));
+    session()->player()->seek(timeNs);
 }
 
 void Caption::goOn() {
     if (!session()) return;
-    if (const int row = rowAfter(here()); row >= 0 && !session()->player()->following())
-        tellRow(row, 1);
-    else
-        session()->player()->follow();
+    const auto timeNs = session()->player()->following() ? std::nullopt : session()->neighborCaption(1);
+    if (!timeNs) return session()->player()->follow();
+    session()->player()->pause();
+    session()->player()->seek(*timeNs);
 }
 
 void Caption::again() {
+    constexpr observe::TimeNs kLeadNs = 1'000'000'000;  // enough for a write's messages at the classroom pace
     if (!session()) return;
-    const int shown = shownRow(), row = shown < 0 ? rowBefore() : shown;
-    if (row >= 0) tellRow(row, kSlowly);
+    const observe::TimeNs shownNs = session()->frameCaption().atNs;
+    if (const auto endNs = shownNs != 0 ? shownNs : session()->neighborCaption(-1))
+        m_replay.start(*endNs - kLeadNs, *endNs, kSlowly);
 }
 
 void Caption::refresh() {
     if (!session()) return;
     const bool shown = session()->phase() == Session::Live || session()->phase() == Session::Replay;
-    const int row = shown ? shownRow() : -1;
-    const QString event = row < 0                                  ? QString()
-                          : row == session()->feed()->currentRow() ? session()->feed()->caption()
-                                                                   : session()->feed()->textOf(row);
-    QString standing = m_standing, leader = m_leader;
-    std::uint64_t term = m_term;
-    bool leaderKnown = m_leaderKnown;
-    if (!shown) {
-        standing.clear();
-        leader.clear();
-        term = 0;
-        m_seen = 0;
-    } else if (m_seen != session()->viewCount()) {
-        m_seen = session()->viewCount();
-        standing = standingOf(*session());
-        const Leadership who = leadershipOf(session()->view());
-        leader = session()->roster()->nameOf(who.leader);
-        term = who.term;
-        leaderKnown = who.known;
-    }
-    const Player* player = session()->player();
-    const bool canGoBack = shown && rowBefore() >= 0;
-    const bool canGoOn = shown && (player->past() || rowAfter(here()) >= 0);
-    if (event == m_event && standing == m_standing && leader == m_leader && term == m_term &&
-        leaderKnown == m_leaderKnown && canGoBack == m_canGoBack && canGoOn == m_canGoOn)
-        return;
-    m_event = event;
-    m_standing = standing;
-    m_leader = leader;
-    m_term = term;
-    m_leaderKnown = leaderKnown;
-    m_canGoBack = canGoBack;
-    m_canGoOn = canGoOn;
+    if (shown && m_seen == session()->viewCount() && m_caption == session()->frameCaption()) return;
+    m_seen = shown ? session()->viewCount() : 0;
+    m_caption = session()->frameCaption();
+    const Leadership who = shown ? leadershipOf(session()->view()) : Leadership();
+    const auto now = std::tuple(shown ? textOf(*session()) : QString(), shown && m_caption.atNs != 0,
+                                session()->roster()->nameOf(who.leader), who.term, who.known);
+    auto members = std::tie(m_text, m_isEvent, m_leader, m_term, m_leaderKnown);
+    if (members == now) return;
+    members = now;
     emit changed();
 }
 

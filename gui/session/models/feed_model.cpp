@@ -38,11 +38,11 @@ QString shortened(const QString& value) {
 
 }  // namespace
 
-QString FeedModel::translated(const observe::FeedLine& line) {
+QString FeedModel::translated(const base::Text& text) {
     // A command line is there to be read and typed again.
     for (const auto action : {observe::Say::actionTaken, observe::Say::actionFailed})
-        if (line.text.pattern == observe::templateOf(action)) return say(line.text);
-    return say(line.text, &shortened);
+        if (text.pattern == observe::templateOf(action)) return say(text);
+    return say(text, &shortened);
 }
 
 void FeedModel::retranslate() {
@@ -224,7 +224,6 @@ void FeedModel::clear() {
     m_writer.clear();
     endResetModel();
     m_currentRow = -1;
-    m_caption.clear();
     emit countChanged();
     emit quietChanged();
     emit currentChanged();
@@ -233,11 +232,7 @@ void FeedModel::clear() {
 void FeedModel::showAt(observe::TimeNs time) {
     int row = rowAt(time, true);
     if (row < 0) row = rowAt(time);
-    const QString text = textOf(row);
-    if (row == m_currentRow && text == m_caption) return;
-    m_currentRow = row;
-    m_caption = text;
-    emit currentChanged();
+    if (std::exchange(m_currentRow, row) != row) emit currentChanged();
 }
 
 int FeedModel::rowAt(qint64 time, bool meaningful) const {
@@ -252,7 +247,7 @@ int FeedModel::rowAt(qint64 time, bool meaningful) const {
 
 QString FeedModel::textOf(int row) const {
     if (row < 0 || row >= count()) return {};
-    return translated(m_rows[static_cast<std::size_t>(row)].line);
+    return translated(m_rows[static_cast<std::size_t>(row)].line.text);
 }
 
 observe::TimeNs FeedModel::timeOf(int row) const {

@@ -26,7 +26,6 @@ class FeedModel : public QAbstractListModel {
     Q_PROPERTY(int count READ count NOTIFY countChanged)
     // The row at the playhead: the latest that is worth a caption, or the latest of all; -1 if there is none.
     Q_PROPERTY(int currentRow READ currentRow NOTIFY currentChanged)
-    Q_PROPERTY(QString caption READ caption NOTIFY currentChanged)                       // its text
     Q_PROPERTY(bool everything READ everything WRITE setEverything NOTIFY quietChanged)  // quiet rows, too
     Q_PROPERTY(int quietCount READ quietCount NOTIFY quietChanged)
 
@@ -74,11 +73,10 @@ public:
     // Once a frame: where the playhead is.
     void showAt(observe::TimeNs time);
     int currentRow() const { return m_currentRow; }
-    QString caption() const { return m_caption; }
     observe::TimeNs timeOf(int row) const;
 
     // In the language of the app; long values (requests) are cut.
-    static QString translated(const observe::FeedLine& line);
+    static QString translated(const base::Text& text);
     // The language has changed.
     void retranslate();
 
@@ -118,7 +116,6 @@ private:
     observe::TimeNs m_origin = 0;
     std::optional<observe::TimeNs> m_dayOffset;
     int m_currentRow = -1;
-    QString m_caption;
 };
 
 }  // namespace raftarium::gui

@@ -32,7 +32,7 @@ void Invariants::showAt(observe::TimeNs time, bool isNow) {
     const observe::Lights lights = then ? *then : isNow ? observe::lightsOf(m_checker) : observe::Lights();
     bool differs = false;
     for (std::size_t row = 0; row < m_lights.size(); ++row) {
-        const bool state = lights[row].state != m_lights[row].state;
+        const bool state = lights[row].state != m_lights[row].state || lights[row].isVacuous != m_lights[row].isVacuous;
         const bool text = lights[row].text != m_lights[row].text;
         if (!state && !text) continue;
         m_lights[row] = lights[row];
@@ -113,17 +113,24 @@ QVariant Invariants::data(const QModelIndex& index, int role) const {
 
 bool Invariants::allKept() const {
     return std::all_of(m_lights.begin(), m_lights.end(),
-                       [](const observe::Light& light) { return light.state == LightState::kept; });
+                       [](const observe::Light& light) { return light.state == LightState::kept || light.isVacuous; });
 }
 
 QString Invariants::verdict() const {
     const auto count = [this](State state) {
         return std::ranges::count(m_lights, state, [](const auto& light) { return static_cast<State>(light.state); });
     };
-    if (isBroken()) return tr("violated");
-    if (allKept()) return tr("all pass");
-    if (count(NotChecked) == rowCount()) return tr("not checked");
-    return count(Unknown) > 0 ? tr("checking") : tr("no violations");
+    const auto nameOfFirst = [this](State state) {
+        const auto light =
+            std::ranges::find(m_lights, state, [](const auto& one) { return static_cast<State>(one.state); });
+        return index(static_cast<int>(light - m_lights.begin())).data(NameRole).toString();
+    };
+    if (isBroken()) return tr("Violated: %1").arg(nameOfFirst(Broken));
+    if (allKept()) return tr("Safe");
+    if (count(NotChecked) == rowCount()) return tr("Not checked");
+    const int doubts = static_cast<int>(count(Unknown) + count(NotChecked));
+    if (doubts > 1) return tr("%1 checks unknown").arg(doubts);
+    return tr("Unknown: %1").arg(nameOfFirst(count(Unknown) > 0 ? Unknown : NotChecked));
 }
 
 bool Invariants::isBroken() const {

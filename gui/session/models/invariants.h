@@ -24,7 +24,7 @@ class Invariants : public QAbstractListModel {
     Q_PROPERTY(bool broken READ broken NOTIFY changed)      // at any time
     Q_PROPERTY(bool isBroken READ isBroken NOTIFY changed)  // at the playhead
     Q_PROPERTY(bool allKept READ allKept NOTIFY changed)
-    Q_PROPERTY(QString verdict READ verdict NOTIFY changed)  // all checks in a word or two, such as "all pass"
+    Q_PROPERTY(QString verdict READ verdict NOTIFY changed)  // "Safe", or the check that fails or is unknown
     // Of the broken property: the rule, and the two facts that cannot both be.
     Q_PROPERTY(QString rule READ rule NOTIFY changed)
     Q_PROPERTY(QString earlier READ earlier NOTIFY changed)

@@ -94,6 +94,8 @@ void Session::reset() {
     const auto previous = std::exchange(m_history, std::make_unique<observe::History>(options));
     m_history->setExecutor([](std::function<void()> job) { backgroundPool()->start(std::move(job)); });
     m_timeline = {};
+    m_captions = {};
+    m_caption = {};
     m_marks.open({});
     m_feed.clear();
     m_beginNs = m_edgeNs = 0;
@@ -346,8 +348,7 @@ void Session::followLiveEdge(bool releasesText) {
     if (releasesText) m_feed.release(behind ? m_history->endNs() : completeNs + kHoldNs + 1, m_history->live());
     if (!behind) m_edgeNs = std::min(std::max(m_edgeNs, stampBefore(kEdgeLagNs)), nowNs);
     m_awaitsEvents = m_time.clock()->isPaused() && completeNs < nowNs;
-    m_time.refresh(*m_history, {m_summary.pace() == QLatin1String("classroom"),
-                                m_writingSamples || m_actions.busy() || m_load.running()});
+    m_time.refresh(*m_history, m_writingSamples || m_actions.busy() || m_load.running());
 }
 
 // True if what is shown may be another than before.
@@ -363,10 +364,12 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
     if (differs) ++m_viewCount;
     if (eventsCame || differs) refreshEndpoints();
     m_faults.refresh(*m_view);
-    const int captionRow = m_feed.currentRow();
+    if (moved || differs) m_caption = m_captions.at(*m_history, *m_view, m_player.atNs());
+    m_time.followPlayhead(*m_history, *m_view, m_summary.pace() == QLatin1String("classroom"));
+    const int feedRow = m_feed.currentRow();
     m_feed.showAt(m_player.atNs());
     if (eventsCame || moved || differs) m_invariants.showAt(m_player.atNs(), m_player.following());
-    return moved || differs || m_view != before || m_feed.currentRow() != captionRow;
+    return moved || differs || m_view != before || m_feed.currentRow() != feedRow;
 }
 
 // Of the members that run now, wherever the playhead is.
@@ -384,7 +387,6 @@ void Session::retranslate() {
     m_offline.retranslate();
     emit m_time.changed();
     ++m_viewCount;
-    m_feed.showAt(m_player.atNs());
     emit phaseChanged();
     emit frameAdvanced();
 }

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "cluster/control/controller.h"
+#include "cluster/observe/caption/frame_caption.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/timeline_view.h"
 #include "gui/session/models/cluster_api.h"
@@ -128,7 +129,12 @@ public:
     QString clusterName() const { return m_clusterName; }
     qreal readShare() const { return m_readShare; }
     bool controllable() const { return m_phase == Live && m_cluster != nullptr; }
-    const observe::ClusterState& view() const { return *m_view; }  // at the playhead
+    const observe::ClusterState& view() const { return *m_view; }            // at the playhead
+    const observe::FrameCaption& frameCaption() const { return m_caption; }  // of view()
+    // Returns the time of the next (1) or previous (-1) caption from the playhead.
+    std::optional<observe::TimeNs> neighborCaption(int direction) {
+        return m_captions.neighbor(*m_history, m_player.atNs(), direction);
+    }
     observe::History& history() { return *m_history; }
     const observe::History& history() const { return *m_history; }
     const observe::TimelineView& timeline() const { return m_timeline; }
@@ -190,6 +196,8 @@ private:
     std::string m_historyFolder;
     std::unique_ptr<observe::History> m_history;
     observe::TimelineView m_timeline;
+    observe::CaptionFinder m_captions;
+    observe::FrameCaption m_caption;
     observe::ClusterState m_nothing;
     const observe::ClusterState* m_view = &m_nothing;
     observe::TimeNs m_beginNs = 0, m_edgeNs = 0;

@@ -97,7 +97,7 @@ QByteArray stateJson(const Session& session, const QJsonObject& window) {
                       {QStringLiteral("commit"), static_cast<qint64>(session.summary()->commitIndex())},
                       {QStringLiteral("revision"), static_cast<qint64>(session.summary()->revision())},
                       {QStringLiteral("events"), static_cast<qint64>(session.history().size())},
-                      {QStringLiteral("caption"), session.feed()->caption()},
+                      {QStringLiteral("caption"), FeedModel::translated(session.frameCaption().text)},
                       {QStringLiteral("error"), session.phase() == Session::Failed ? session.phaseText() : QString()},
                       {QStringLiteral("nodes"), nodes}};
     if (session.phase() == Session::Offline) {

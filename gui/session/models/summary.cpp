@@ -86,6 +86,7 @@ void Summary::addFaults(Shown& shown, const observe::ClusterState& view) {
             if (faults.cut) ++shown.cuts;
     std::set<observe::TimeNs> delays;  // a delay that all links share is part of the pace
     for (const auto& [id, node] : view.nodes) {
+        if (!node.left && node.process == observe::ProcessState::stopped) ++shown.stoppedNodes;
         if (node.left || node.process != observe::ProcessState::running) continue;
         if (!node.disk.none()) shown.faultyDisks.append(QString::fromStdString(node.name));
         shown.healable |= node.storage.holds.any();

@@ -29,6 +29,7 @@ class Summary : public QObject {
     Q_PROPERTY(bool preVote READ preVote NOTIFY changed)
     Q_PROPERTY(bool checkQuorum READ checkQuorum NOTIFY changed)
     Q_PROPERTY(bool healable READ healable NOTIFY changed)
+    Q_PROPERTY(int stoppedNodes READ stoppedNodes NOTIFY changed)
     Q_PROPERTY(QStringList faultyDisks READ faultyDisks NOTIFY changed)
     Q_PROPERTY(int faultCount READ faultCount NOTIFY changed)
     Q_PROPERTY(bool hasTerm READ hasTerm NOTIFY changed)
@@ -59,7 +60,8 @@ public:
     QString paceText() const { return m_shown.paceText; }  // "heartbeat 1 s, election 3–6 s"
     bool preVote() const { return m_shown.preVote; }
     bool checkQuorum() const { return m_shown.checkQuorum; }
-    bool healable() const { return m_shown.healable; }               // a link is faulty, or background work is stalled
+    bool healable() const { return m_shown.healable; }  // a link is faulty, or background work is stalled
+    int stoppedNodes() const { return m_shown.stoppedNodes; }
     QStringList faultyDisks() const { return m_shown.faultyDisks; }  // the names of the nodes
     int faultCount() const { return m_shown.cuts; }                  // links cut; one way counts as one
     // Each of these is false if no node provides the facet. The value is then unknown, not zero.
@@ -87,6 +89,7 @@ private:
         bool preVote = true, checkQuorum = true;
         int cuts = 0;
         bool healable = false;
+        int stoppedNodes = 0;
         QStringList faultyDisks;
         bool hasTerm = false, hasCommitIndex = false, hasRevision = false, hasTimers = false, hasMessages = false;
         QuorumState quorum = QuorumState::unknown;

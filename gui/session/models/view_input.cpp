@@ -22,6 +22,7 @@ ViewInput viewInputOf(Session& session, QSizeF size) {
     input.selectedNode = session.roster()->selectedId();
     input.selection = session.links()->subjects();
 
+    input.captionEntry = session.frameCaption().entryIndex;
     const Theme& theme = *Theme::instance();
     input.reducedMotion = theme.reducedMotion();
     input.size = size;

@@ -6,6 +6,7 @@
 #include "gui/export/page/player/drawing_data.h"
 #include "gui/export/page/player/scene.h"
 #include "gui/export/page/standin/translations.h"
+#include "gui/session/models/text/say.h"
 
 #include <cstdlib>
 #include <emscripten.h>
@@ -64,7 +65,7 @@ EMSCRIPTEN_KEEPALIVE const char* views() { return kept(Scene::views()); }
 EMSCRIPTEN_KEEPALIVE void chooseView(const char* lines) { scene().choose(lines); }
 EMSCRIPTEN_KEEPALIVE const float* draw(double at, double width, double height, double cornerWidth, double cornerHeight,
                                        double unit, int textPixels, double speed, int playing, int dark,
-                                       int reducedMotion, int values) {
+                                       int reducedMotion, int values, int freePlay) {
     scene().draw(timeOf(at), {.size = {width, height},
                               .corner = {cornerWidth, cornerHeight},
                               .unit = unit,
@@ -73,7 +74,8 @@ EMSCRIPTEN_KEEPALIVE const float* draw(double at, double width, double height, d
                               .playing = playing != 0,
                               .dark = dark != 0,
                               .reducedMotion = reducedMotion != 0,
-                              .values = values != 0});
+                              .values = values != 0,
+                              .freePlay = freePlay != 0});
     raftarium::player::encodeShapes(scene().shapes(), shapeData());
     return shapeData().data();
 }
@@ -91,6 +93,10 @@ EMSCRIPTEN_KEEPALIVE int stepCount() { return static_cast<int>(session().steps()
 EMSCRIPTEN_KEEPALIVE double messageNs() { return static_cast<double>(scene().messageNs()); }
 EMSCRIPTEN_KEEPALIVE const char* stateAt(double at) { return kept(session().state(timeOf(at))); }
 EMSCRIPTEN_KEEPALIVE const char* happened() { return kept(session().happened()); }
+EMSCRIPTEN_KEEPALIVE const char* captionAt(double at) {
+    return kept(raftarium::gui::say(session().caption(timeOf(at)).text).toStdString());
+}
+EMSCRIPTEN_KEEPALIVE double autoSpeedAt(double at) { return session().autoSpeed(timeOf(at)); }
 EMSCRIPTEN_KEEPALIVE const char* keysAt(double at) { return kept(session().keys(timeOf(at))); }
 EMSCRIPTEN_KEEPALIVE const char* writeAt(double at, double index) {
     return kept(session().write(timeOf(at), static_cast<std::uint64_t>(index)));

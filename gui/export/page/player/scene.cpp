@@ -92,6 +92,8 @@ void Scene::draw(observe::TimeNs at, const Viewport& viewport) {
     if (!std::holds_alternative<std::monostate>(m_selection)) input.selection.push_back(m_selection);
     input.options = m_options;
     input.options.values = viewport.values;
+    input.options.freePlay = viewport.freePlay;
+    if (viewport.freePlay) input.captionEntry = m_session.caption(at).entryIndex;
     input.size = viewport.size;
     input.corner = viewport.corner;
     input.palette = viewport.dark ? &gui::Palette::night() : &gui::Palette::projector();

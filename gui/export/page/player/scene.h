@@ -24,6 +24,7 @@ struct Viewport {
     int textPixels = 15;
     double speed = 1;
     bool playing = false, dark = false, reducedMotion = false, values = false;
+    bool freePlay = false;  // the recording has no captions of its own
 };
 
 class Scene {

@@ -71,6 +71,14 @@ bool Session::append(std::string bytes) {
     return true;
 }
 
+observe::FrameCaption Session::caption(observe::TimeNs at) {
+    return m_captions.at(m_history, m_history.show(clock(at)), clock(at));
+}
+
+double Session::autoSpeed(observe::TimeNs at) {
+    return m_autoSpeed.updatePlayback(m_history, m_history.show(clock(at)), clock(at));
+}
+
 void Session::noteFirstMembers() {
     const observe::ClusterState& live = m_history.live();
     if (m_firstMembers.empty() && live.configurationIndex > 0)

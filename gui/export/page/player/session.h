@@ -6,6 +6,8 @@
 #pragma once
 
 #include "cluster/base/text.h"
+#include "cluster/observe/auto_speed.h"
+#include "cluster/observe/caption/frame_caption.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/feed/feed_writer.h"
 #include "cluster/observe/history.h"
@@ -44,6 +46,8 @@ public:
     // Returns the members at one moment in natural name order, so n2 comes before n10.
     std::vector<Member> members(const observe::ClusterState& state) const;
 
+    observe::FrameCaption caption(observe::TimeNs at);
+    double autoSpeed(observe::TimeNs at);                         // call it for each frame during playback
     std::string state(observe::TimeNs at);                        // tests compare this with the app's state
     std::string happened() const;                                 // the event feed, with times
     std::string keys(observe::TimeNs at);                         // the keys in the store of the leader at that time
@@ -64,6 +68,8 @@ private:
     std::unique_ptr<observe::TraceReader> m_reader;
     observe::History m_history{{.eventsMax = 1'500'000}};
     observe::TimelineView m_timeline;
+    observe::CaptionFinder m_captions;
+    observe::AutoSpeed m_autoSpeed;
     observe::FeedWriter m_feed;
     std::vector<observe::FeedLine> m_lines;
     observe::TraceMarks m_marks;

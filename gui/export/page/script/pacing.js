@@ -53,7 +53,9 @@ function playbackRange(session, recording, steps) {
 }
 
 class Pacer {
-  constructor() {
+  /** @param {boolean} waitsForReader the captions were written by someone, so playback waits while each is read */
+  constructor(waitsForReader) {
+    this.waitsForReader = waitsForReader
     /** @type {Caption | undefined} */
     this.caption = undefined
     this.readMs = 0  // how long the caption has been on screen during playback
@@ -70,7 +72,7 @@ class Pacer {
     const cue = timeline.cueAfter(from)
     let to = from + passedMs * 1e6 * speed
     this.holding = false
-    if (caption && this.readMs < readingMs(said(caption.text))) {
+    if (this.waitsForReader && caption && this.readMs < readingMs(said(caption.text))) {
       // The picture stays as the caption describes it. A sheet's caption describes what is about to happen.
       const change = isSheet(caption) ? cue : Math.min(cue, timeline.stepFrom(caption.at + 1e6, 1))
       const limit = from < change ? change - JUST_BEFORE_NS : cue - JUST_BEFORE_NS

@@ -7,6 +7,7 @@
 const LOADED_AHEAD_NS = 30e9  // the page appears once this much of the recording follows its first moment
 const MAX_KEYS = 500  // see player/answers.cpp
 const SLOW_MESSAGE_NS = 40e6
+const AUTO_SPEED = 0  // stands for Auto in a list of speeds
 
 const SIGNS = { play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" }
 
@@ -30,9 +31,13 @@ class Page {
     this.start = 0  // where the page opens without a link
     this.at = Math.min(this.linkedAt ?? 0, session.lasts)
     this.isReady = false  // enough has been loaded to draw
-    this.pacer = new Pacer()
+    this.pacer = new Pacer(session.captions.length > 0 || session.marks.length > 0)
     this.playing = false
     this.speed = 1
+    // Without captions of its own, a recording is described as in the app, and Auto speed gives time to read.
+    this.freePlay = session.captions.length === 0
+    this.auto = false
+    this.slowdown = 1
     this.lastFrame = 0
     this.frameRequest = 0
     this.tellsAt = 0
@@ -60,6 +65,7 @@ class Page {
     this.timeline = new Timeline(sentencesOf(this.session, this.recording.happened(), earliest), steps, this.session.lasts, earliest)
     this.start = start
     this.at = Math.max(earliest, this.isReady || this.linkedAt !== undefined ? this.at : start)
+    if (!this.isReady) this.auto = this.freePlay
     this.isReady = true
     this.notice("")
     this.list()
@@ -105,8 +111,9 @@ class Page {
   }
   /** @param {number} passedMs real time since the last frame */
   advance(passedMs) {
+    this.slowdown = this.auto ? this.recording?.player._autoSpeedAt(this.at) ?? 1 : 1
     if (!this.openQuiz())
-      this.at = this.pacer.advance(this.timeline, this.at, passedMs, this.speed, this.recording?.isMoving() ?? false)
+      this.at = this.pacer.advance(this.timeline, this.at, passedMs, this.speed * this.slowdown, this.recording?.isMoving() ?? false)
     if (this.openQuiz() || this.at >= this.timeline.lasts) this.play(false)
   }
   /** @param {number} now */
@@ -127,7 +134,8 @@ class Page {
   viewport(choice) {
     const box = this.canvas.getBoundingClientRect()
     return {
-      width: box.width, height: box.height, corner: this.views.corner(box), sharpness: devicePixelRatio, speed: this.speed,
+      width: box.width, height: box.height, corner: this.views.corner(box), sharpness: devicePixelRatio, speed: this.speed * this.slowdown,
+      freePlay: this.freePlay,
       playing: this.playing && !this.pacer.holding, dark: this.dark.matches, still: this.still.matches, values: this.showsValues(choice),
     }
   }
@@ -173,7 +181,8 @@ class Page {
     const element = part("sentence", HTMLElement), place = this.timeline.partAt(this.at)
     const question = this.timeline.quizAt(this.at)?.question, caption = open ? undefined : this.timeline.captionAt(this.at)
     const words = caption?.text ?? question?.text
-    const shown = !this.isReady ? "" : words ? said(words) : say("start")
+    const describesFrame = this.freePlay && this.session.marks.length === 0
+    const shown = !this.isReady ? "" : describesFrame ? this.recording?.captionAt(this.at) ?? "" : words ? said(words) : say("start")
     showQuestion(this.isReady ? question : undefined, !caption, this.answers, choice => this.answer(choice))
     if (element.textContent !== shown) {
       element.textContent = shown
@@ -252,17 +261,21 @@ class Page {
     this.place = -1
   }
   offerSpeeds() {
-    const speeds = (this.recording?.player._messageNs() ?? 1e9) < SLOW_MESSAGE_NS ? [0.01, 0.1, 1] : [0.1, 1, 2]
+    const isFast = (this.recording?.player._messageNs() ?? 1e9) < SLOW_MESSAGE_NS
+    this.auto &&= !isFast  // like the app's, it assumes the classroom pace
+    const speeds = isFast ? [0.01, 0.1, 1] : this.freePlay ? [AUTO_SPEED, 0.1, 1, 2] : [0.1, 1, 2]
     part("speeds", HTMLElement).replaceChildren(...speeds.map(speed => {
-      const button = made("button", speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}×`)
+      const button = made("button", speed === AUTO_SPEED ? say("auto") : speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}×`)
       button.type = "button"
-      button.setAttribute("aria-pressed", String(speed === this.speed))
+      button.setAttribute("aria-pressed", String(speed === (this.auto ? AUTO_SPEED : this.speed)))
       button.onclick = () => {
         // A phone shows only the current speed, so a tap on it selects the next one.
         const isAlone = part("speeds", HTMLElement).offsetWidth < 2 * button.offsetWidth
-        this.speed = isAlone ? speeds[(speeds.indexOf(speed) + 1) % speeds.length] : speed
+        const chosen = isAlone ? speeds[(speeds.indexOf(speed) + 1) % speeds.length] : speed
+        this.auto = chosen === AUTO_SPEED
+        this.speed = this.auto ? 1 : chosen
         this.offerSpeeds()
-        part("speeds", HTMLElement).querySelectorAll("button")[speeds.indexOf(this.speed)].focus()
+        part("speeds", HTMLElement).querySelectorAll("button")[speeds.indexOf(chosen)].focus()
       }
       return button
     }))

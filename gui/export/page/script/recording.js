@@ -115,7 +115,7 @@ class Recording {
     const width = view.width / this.scale, height = view.height / this.scale
     const unit = Math.min(1.25, Math.max(0.62, Math.min(width / 940, height / 552))), letters = Math.round(Math.max(13, 16 * unit))
     const first = this.player._draw(at, width, height, view.corner.width, view.corner.height, unit, letters, view.speed,
-      Number(view.playing), Number(view.dark), Number(view.still), Number(view.values)) / 4
+      Number(view.playing), Number(view.dark), Number(view.still), Number(view.values), Number(view.freePlay ?? false)) / 4
     const count = this.player._shapeNumbers()
     const texts = this.drawnTexts()
     // Read the memory last, because it may have moved.
@@ -136,6 +136,8 @@ class Recording {
   // --- queries about the session ---
   /** @param {number} at */
   stateAt(at) { return JSON.parse(this.player.UTF8ToString(this.player._stateAt(at))) }
+  /** @param {number} at */
+  captionAt(at) { return this.player.UTF8ToString(this.player._captionAt(at)) }
   /** @returns {Happened[]} */
   happened() { return JSON.parse(this.player.UTF8ToString(this.player._happened())) }
   /** @param {number} at @returns {KeysAnswer} */

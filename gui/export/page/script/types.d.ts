@@ -18,7 +18,7 @@ interface PlayerModule {
   _views(): number
   _chooseView(lines: number): void
   _draw(at: number, width: number, height: number, cornerWidth: number, cornerHeight: number, unit: number, textPixels: number,
-    speed: number, playing: number, dark: number, reducedMotion: number, values: number): number
+    speed: number, playing: number, dark: number, reducedMotion: number, values: number, freePlay: number): number
   _shapeNumbers(): number
   _drawnTexts(): number
   _description(): number
@@ -32,6 +32,8 @@ interface PlayerModule {
   _messageNs(): number
   _stateAt(at: number): number
   _happened(): number
+  _captionAt(at: number): number
+  _autoSpeedAt(at: number): number
   _keysAt(at: number): number
   _writeAt(at: number, index: number): number
   _whySelection(at: number): number
@@ -92,6 +94,7 @@ interface ViewChoice {
 
 /** See player/scene.h. `sharpness` is the number of device pixels per CSS pixel. */
 interface Viewport {
+  freePlay?: boolean
   width: number
   height: number
   corner: { width: number; height: number }

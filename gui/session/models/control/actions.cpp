@@ -71,7 +71,7 @@ Actions::~Actions() { m_workers.waitForDone(); }
 void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster) {
     m_clusterName = name;
     m_cluster = std::move(cluster);
-    m_clients = m_cluster ? std::make_shared<control::NamedClients>(m_cluster) : nullptr;
+    m_clients = m_cluster ? std::make_shared<control::NamedClients>(m_cluster, control::ClientRoles::fixed) : nullptr;
     m_pending = {};
     m_copy.clear();
     m_both = false;
@@ -270,6 +270,29 @@ void Actions::hold(const QString& from, const QString& to) {
 }
 
 void Actions::healAll() { act(control::HealAll{}); }
+
+void Actions::healEverything(bool startsNodes) {
+    whenAllowed(lineOf(control::HealAll{}), [this, startsNodes] {
+        const control::ClusterStatus status = m_cluster->status();
+        std::vector<control::Action> actions{control::HealAll{}};
+        for (const control::NodeStatus& node : status.nodes)
+            if (!node.disk.none()) actions.emplace_back(control::HealDisk{node.spec.name});
+        const auto isDown = [](const control::NodeStatus& node) {
+            return node.process == observe::ProcessState::stopped;
+        };
+        if (startsNodes && std::ranges::any_of(status.nodes, isDown)) actions.emplace_back(control::StartAll{});
+        startInOrder(std::move(actions));
+    });
+}
+
+void Actions::startInOrder(std::vector<control::Action> actions) {
+    if (actions.empty()) return;
+    const control::Action first = actions.front();
+    actions.erase(actions.begin());
+    start(first, [this, cluster = m_cluster.get(), rest = std::move(actions)](const Outcome&) {
+        if (m_cluster.get() == cluster) startInOrder(rest);
+    });
+}
 
 void Actions::partition(const QVariantList& groups) {
     control::Partition action;

@@ -89,6 +89,9 @@ public:
     Q_INVOKABLE void heal(const QString& from, const QString& to, bool bothWays);
     Q_INVOKABLE void hold(const QString& from, const QString& to);  // each message of this direction waits for a hand
     Q_INVOKABLE void healAll();
+    Q_INVOKABLE void healEverything(bool startsNodes);  // the links and the disks, and then the nodes that are down
+    Q_INVOKABLE void powerOff() { act(control::PowerOff{}); }
+    Q_INVOKABLE void powerOn() { act(control::StartAll{}); }
     Q_INVOKABLE void partition(const QVariantList& groups);  // of lists of names
     Q_INVOKABLE void isolate(const QString& name);           // it on one side, all others on the other
     Q_INVOKABLE void delay(const QString& from, const QString& to, int ms);
@@ -128,6 +131,7 @@ signals:
 
 private:
     void start(const control::Action& action, const Done& done);
+    void startInOrder(std::vector<control::Action> actions);
     void finish(const control::Action& action, const QString& command, const Outcome& outcome);
     void tell(const control::Action& action, const QString& command, const Outcome& outcome);
     QString keysText(const control::Action& action, const control::ActionOutcome& outcome) const;

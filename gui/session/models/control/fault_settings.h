@@ -68,6 +68,7 @@ public:
     Q_INVOKABLE void slowDisk(const QString& node, int ms);  // 0: it works as it should again
     // Of the disk of the selected node.
     Q_INVOKABLE void setDiskDelay(int ms);
+    Q_INVOKABLE void setAllDiskDelays(int ms);
     Q_INVOKABLE void failDisk();
 
 signals:

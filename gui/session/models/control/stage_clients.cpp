@@ -15,7 +15,11 @@ namespace {
 
 // This is longer than a node's own timeout at classroom pace, so that the node's error is the one shown.
 constexpr std::int64_t kStageRequestTimeoutMs = 15'000;
-constexpr std::size_t kMaxStageClients = 4;
+constexpr int kUsualClients = 4;  // beyond these, a client is added only for a role that has none
+
+StageClients::Kind roleOf(StageClients::Kind kind) {
+    return kind == StageClients::SerializableRead ? StageClients::Read : kind;
+}
 
 QString incremented(const QString& value) {
     bool isNumber = false;
@@ -45,6 +49,7 @@ void StageClients::reset(const observe::History* history) {
     m_value = QStringLiteral("1");
     m_lastRead.reset();
     m_writtenAt.clear();
+    m_roles.clear();
     emit defaultsChanged();
 }
 
@@ -83,6 +88,7 @@ std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& 
         request.key.toStdString() != operation.key)
         request.key = m_key;
     if (status->verb == observe::ClientVerb::read) request.kind = status->serializable ? SerializableRead : Read;
+    if (status->verb == observe::ClientVerb::lock) request.kind = Lock;
     if (status->verb == observe::ClientVerb::watch) {
         request.kind = Watch;
         request.fromRevision = status->revision > 0 ? status->revision + 1 : operation.revision;
@@ -91,7 +97,7 @@ std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& 
 }
 
 // A client whose card shows a fault stays, so that it can be compared with the next request. Returns an empty
-// string if all clients are waiting or watching.
+// string if all clients of this role are busy and no other can be added.
 QString StageClients::chooseClient(const Request& request, bool mayMove) const {
     const auto& shown = m_history->live().clients;
     for (const observe::ClientStatus& status : shown) {
@@ -103,18 +109,66 @@ QString StageClients::chooseClient(const Request& request, bool mayMove) const {
         if (request.kind == Write ? !inDoubt && (sameNode || mayMove) : sameNode && previous->key == request.key)
             return previous->client;
     }
-    const auto importance = [&](const char* name) {
-        const auto status = std::ranges::find(shown, name, &observe::ClientStatus::name);
-        const bool isShown = status != shown.end();
-        const bool busy = m_inFlight.contains(QLatin1String(name)) ||
-                          (isShown && status->verb == observe::ClientVerb::watch && status->error.empty());
-        return std::pair(busy, isShown ? status->changedNs : 0);
-    };
-    const char* const name = std::ranges::min(std::span(control::kClientNames).first(kMaxStageClients), {}, importance);
-    return importance(name).first ? QString() : QString::fromLatin1(name);
+    if (QString name = unusedName(request.kind); !name.isEmpty()) return name;
+    const observe::ClientStatus* oldest = nullptr;
+    for (const observe::ClientStatus& status : shown) {
+        const auto previous = nextRequestOf(QString::fromStdString(status.name));
+        const bool isWatching = status.verb == observe::ClientVerb::watch && status.error.empty();
+        if (!previous || roleOf(previous->kind) != roleOf(request.kind) || m_inFlight.contains(previous->client) ||
+            isWatching)
+            continue;
+        if (oldest == nullptr || status.changedNs < oldest->changedNs) oldest = &status;
+    }
+    return oldest == nullptr ? QString() : QString::fromStdString(oldest->name);
+}
+
+QString StageClients::unusedName(Kind kind) const {
+    const auto& own = m_actions.namedClients();
+    QStringList unused;
+    for (const char* name : control::kClientNames)
+        if (!m_roles.contains(QLatin1String(name)) && !(own && own->statusOf(name))) unused.append(QLatin1String(name));
+    const auto inRole =
+        std::ranges::count_if(m_roles, [kind](const auto& client) { return client.second == roleOf(kind); });
+    const bool hasRoom =
+        std::ssize(control::kClientNames) - unused.size() < kUsualClients || inRole < (kind == Lock ? 2 : 1);
+    return hasRoom ? unused.value(0) : QString();
+}
+
+void StageClients::sendLock(const QString& node, bool withRival) {
+    QString client;
+    for (const auto& [name, role] : m_roles)
+        if (role == Lock && !m_inFlight.contains(name)) client = name;  // it has lost the lock, and tries again
+    if (client.isEmpty()) client = unusedName(Lock);
+    if (client.isEmpty())
+        return m_actions.say(tr("There is no room for another client. Click a client to remove it."), {}, true);
+    emit m_actions.started(true);
+    m_roles[client] = Lock;
+    const std::stop_token stop = m_inFlight[client].get_token();
+    m_workers.start([this, client, node, withRival, stop, clients = m_actions.namedClients()] {
+        bool needsRival = withRival;
+        clients->lock(client.toStdString(), node.toStdString(), kStageRequestTimeoutMs, stop,
+                      [this, stop, &needsRival] {
+                          if (!std::exchange(needsRival, false)) return;
+                          QMetaObject::invokeMethod(this, [this, stop] {
+                              if (!stop.stop_requested()) sendLock(leader(), false);
+                          });
+                      });
+        QMetaObject::invokeMethod(this, [this, client, stop] {
+            if (!stop.stop_requested()) m_inFlight.erase(client);
+        });
+    });
 }
 
 void StageClients::send(Kind kind, const QString& node) {
+    if (kind == Lock) {
+        if (m_api.readOnly())
+            return m_actions.say(tr("This connection is read-only. You can allow writes from the cluster menu."), {},
+                                 true);
+        const bool isFirst = std::ranges::none_of(m_roles, [](const auto& client) { return client.second == Lock; });
+        return m_actions.whenAllowed({}, [this, node, isFirst] {
+            sendLock(node.isEmpty() ? (isFirst ? follower() : leader()) : node, isFirst && node.isEmpty());
+        });
+    }
     Request request{{}, node, kind, m_key, m_value};
     if (node.isEmpty()) request.node = kind == Watch ? follower() : leader();
     if (node.isEmpty() && kind == Read && m_lastRead &&
@@ -125,8 +179,7 @@ void StageClients::send(Kind kind, const QString& node) {
     request.client = chooseClient(request, node.isEmpty());
     if (request.client.isEmpty())
         return m_actions.say(
-            tr("Nothing was sent, because all four clients are waiting or watching. Click one to remove it."), {},
-            true);
+            tr("Nothing was sent, because the clients in this role are busy. Click a client to remove it."), {}, true);
     submit(request);
 }
 
@@ -145,6 +198,7 @@ void StageClients::change(const QString& client, Kind kind, const QString& key, 
 void StageClients::move(const QString& client, const QString& node) {
     auto request = nextRequestOf(client);
     if (!request) return;
+    if (request->kind == Lock) return m_actions.say(tr("A lock’s client stays with its node."), {}, false);
     request->node = node;
     submit(*request);
 }
@@ -158,6 +212,11 @@ void StageClients::remove(const QString& client) {
         if (clients) clients->remove(client.toStdString());
     cancel(client);
     if (m_lastRead && m_lastRead->client == client) m_lastRead.reset();
+    m_roles.erase(client);
+}
+
+void StageClients::clear() {
+    for (const char* name : control::kClientNames) remove(QLatin1String(name));
 }
 
 control::ClientRequest StageClients::build(const Request& request) const {
@@ -196,7 +255,7 @@ QString StageClients::commandOf(const Request& request) const {
 
 void StageClients::submit(const Request& request) {
     if (request.kind == Write && m_api.readOnly())
-        return m_actions.say(tr("This connection is read-only. You can allow writes from the menu."), {}, true);
+        return m_actions.say(tr("This connection is read-only. You can allow writes from the cluster menu."), {}, true);
     if (!request.node.isEmpty()) m_actions.whenAllowed(commandOf(request), [this, request] { start(request); });
 }
 
@@ -213,6 +272,7 @@ void StageClients::rememberWrite(const QString& key, qint64 revision) {
 void StageClients::start(const Request& request) {
     emit m_actions.started(true);
     cancel(request.client);
+    m_roles[request.client] = roleOf(request.kind);
     const std::stop_token stop = m_inFlight[request.client].get_token();
     m_workers.start([this, request, stop, sent = build(request), clients = m_actions.namedClients()] {
         const auto response = clients->send(sent, kStageRequestTimeoutMs, stop);

@@ -33,7 +33,7 @@ class StageClients : public QObject {
     Q_PROPERTY(QString value READ value NOTIFY defaultsChanged)  // of the next write
 
 public:
-    enum Kind { Write, Read, SerializableRead, Watch };
+    enum Kind { Write, Read, SerializableRead, Watch, Lock };
     Q_ENUM(Kind)
 
     StageClients(Actions& actions, const Roster& roster, const ClusterApi& api, const observe::History* history);
@@ -44,6 +44,7 @@ public:
     QString value() const { return m_value; }
 
     // Without a node, a write goes to the leader, a watch goes to a follower, and a read repeats the previous read.
+    // A lock then gets two clients: the holder at a follower, and another that waits at the leader.
     Q_INVOKABLE void send(raftarium::gui::StageClients::Kind kind, const QString& node = {});
     // Returns {kind, key, value}, or undefined for a client that the user cannot change, such as a lesson's.
     Q_INVOKABLE QVariant settingsOf(const QString& client) const;
@@ -53,6 +54,7 @@ public:
     // The client sends its next request to this node. A watch resumes after its last event.
     Q_INVOKABLE void move(const QString& client, const QString& node);
     Q_INVOKABLE void remove(const QString& client);
+    Q_INVOKABLE void clear();
 
     // Each returns a running node in this role if there is one, and otherwise any node.
     Q_INVOKABLE QString leader() const;
@@ -70,10 +72,12 @@ private:
     };
     std::optional<Request> nextRequestOf(const QString& client) const;
     QString chooseClient(const Request& request, bool mayMove) const;
+    QString unusedName(Kind kind) const;
     QString commandOf(const Request& request) const;
     control::ClientRequest build(const Request& request) const;
     void submit(const Request& request);
     void start(const Request& request);
+    void sendLock(const QString& node, bool withRival);
     void rememberWrite(const QString& key, qint64 revision);
     void cancel(const QString& client);
 
@@ -84,6 +88,7 @@ private:
     QString m_key, m_value;
     std::optional<Request> m_lastRead;
     std::map<QString, std::stop_source> m_inFlight;   // by client
+    std::map<QString, Kind> m_roles;                  // by client, from its first request until it is removed
     std::map<QString, qint64> m_writtenAt;            // the revision of our latest write to each key
     std::shared_ptr<control::NamedClients> m_mirror;  // of the fork that gets the same actions
     QThreadPool m_workers;

@@ -29,9 +29,10 @@ TimeControl::TimeControl(Player& player, Actions& actions) : m_player(player), m
     m_worker.setMaxThreadCount(1);  // commands run in order
     connect(&player, &Player::changed, this, &TimeControl::changed);
     connect(&actions, &Actions::started, this, [this](bool isRequest) {
-        if (!autoSpeed()) return;
-        m_autoSpeed.noteAction(isRequest ? AutoSpeed::Cause::request : AutoSpeed::Cause::change, m_clock->latest());
-        if (isRequest) requestSpeed(AutoSpeed::kSlowSpeed);
+        if (!controlsCluster() || !autoSpeed()) return;
+        m_autoSpeed.noteAction(isRequest ? observe::AutoSpeed::Cause::request : observe::AutoSpeed::Cause::change,
+                               m_clock->latest());
+        if (isRequest) requestSpeed(observe::AutoSpeed::kSlowSpeed);
     });
 }
 
@@ -52,7 +53,8 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     m_cluster = std::move(cluster);
     m_clock = m_cluster ? m_cluster->clock() : clock::ClusterClock::realTime();
     m_horizon = clock::EventHorizon(m_clock);
-    m_autoSpeed = {};
+    m_autoSpeed = m_playbackAutoSpeed = {};
+    m_playbackAuto = true;
     const clock::ClockState state = m_clock->state();
     m_shown = {.running = state.running, .speed = state.speed};
     m_wantedRunning.reset();
@@ -62,7 +64,7 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     emit changed();
 }
 
-void TimeControl::refresh(const observe::History& history, const Context& context) {
+void TimeControl::refresh(const observe::History& history, bool ownRequests) {
     if (!m_clock->isShared()) return;
     const clock::ClockState state = m_clock->state();
     // Another program has chosen a speed, which Auto must not undo.
@@ -70,19 +72,31 @@ void TimeControl::refresh(const observe::History& history, const Context& contex
         m_requestedSpeed = state.speed;
         m_auto = false;
     }
-    const bool othersWait = !state.running && !context.ownRequests && isOtherProgramWaiting(history.live(), *m_clock);
-    const Shown shown{state.running, context.classroomPace, othersWait, state.speed};
+    const bool othersWait = !state.running && !ownRequests && isOtherProgramWaiting(history.live(), *m_clock);
+    const Shown shown{state.running, othersWait, state.speed};
     m_player.setLiveSpeed(state.speed, state.running);
     if (std::exchange(m_shown, shown) != shown) emit changed();
     followAutoSpeed(history);
 }
 
 void TimeControl::followAutoSpeed(const observe::History& history) {
-    if (m_auto) requestSpeed(autoAvailable() ? m_autoSpeed.update(history, m_clock->latest()) : 1);
+    if (m_auto) requestSpeed(autoAvailable() ? m_autoSpeed.update(history, history.live(), m_clock->latest()) : 1);
+}
+
+void TimeControl::followPlayhead(const observe::History& history, const observe::ClusterState& view,
+                                 bool classroomPace) {
+    if (std::exchange(m_classroomPace, classroomPace) != classroomPace) emit changed();
+    const bool applies = !controlsCluster() && autoSpeed() && m_player.mode() != Player::Paused;
+    m_player.setSlowdown(applies ? m_playbackAutoSpeed.updatePlayback(history, view, m_player.atNs()) : 1);
+}
+
+bool TimeControl::autoSpeed() const {
+    return autoAvailable() && (controlsCluster() ? m_auto : m_playbackAuto && m_player.speed() == 1);
 }
 
 bool TimeControl::needsFrequentRefresh() const {
-    return m_pending > 0 || (autoSpeed() && m_shown.running && m_autoSpeed.isWatching(m_clock->latest()));
+    return m_pending > 0 ||
+           (hasClock() && m_auto && autoAvailable() && m_shown.running && m_autoSpeed.isWatching(m_clock->latest()));
 }
 
 void TimeControl::send(control::Action action) {
@@ -119,16 +133,18 @@ bool TimeControl::controlsCluster() const { return hasClock() && m_player.follow
 
 bool TimeControl::paused() const { return controlsCluster() ? clusterPaused() : m_player.mode() == Player::Paused; }
 
-qreal TimeControl::speed() const { return controlsCluster() ? m_requestedSpeed : m_player.speed(); }
+qreal TimeControl::speed() const {
+    return controlsCluster() ? m_requestedSpeed : m_player.speed() * m_player.slowdown();
+}
 
-QString TimeControl::speedText() const { return paused() || speed() == 1 ? QString() : Player::textOfSpeed(speed()); }
+QString TimeControl::speedText() const { return Player::textOfSpeed(speed()); }
 
 QString TimeControl::stateText() const {
     if (m_player.following()) {
         if (clusterPaused()) return tr("cluster paused");
-        return autoSpeed() ? tr("Auto") : tr("running");
+        return m_player.slowdown() < 1 ? tr("view slowed") : tr("running");
     }
-    if (m_player.mode() == Player::Playing) return tr("playing");
+    if (m_player.mode() == Player::Playing) return m_player.past() ? tr("in the past") : tr("playing");
     if (!m_player.past()) return tr("paused");
     return hasClock() ? tr("in the past") : tr("view paused");
 }
@@ -175,20 +191,24 @@ void TimeControl::step(bool anyMessage) {
 void TimeControl::stepByClick() { step(QGuiApplication::keyboardModifiers().testFlag(Qt::ShiftModifier)); }
 
 void TimeControl::setSpeed(qreal speed) {
-    if (!controlsCluster()) return m_player.setSpeed(speed);
+    if (!controlsCluster()) {
+        m_playbackAuto = false;
+        return m_player.setSpeed(speed);
+    }
     m_auto = false;
     requestSpeed(std::clamp(speed, clock::kMinSpeed, clock::kMaxSpeed));
     emit changed();
 }
 
 void TimeControl::scaleSpeed(qreal factor) {
-    const qreal from = controlsCluster() && autoSpeed() ? 1 : speed();
+    const qreal from = autoSpeed() ? 1 : speed();
     // Normal speed is never skipped, whatever the speed was.
     setSpeed((from - 1) * (from * factor - 1) < 0 ? 1 : from * factor);
 }
 
 void TimeControl::useAutoSpeed() {
-    m_auto = true;
+    m_auto = m_playbackAuto = true;
+    m_player.setSpeed(1);
     m_autoSpeed = {};
     if (m_clock->isShared()) requestSpeed(1);
     emit changed();

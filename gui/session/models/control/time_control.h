@@ -7,7 +7,7 @@
 
 #include "cluster/clock/event_horizon.h"
 #include "cluster/control/controller.h"
-#include "gui/session/models/time/auto_speed.h"
+#include "cluster/observe/auto_speed.h"
 
 #include <QObject>
 #include <QString>
@@ -28,6 +28,7 @@ class TimeControl : public QObject {
     QML_UNCREATABLE("belongs to the session")
     Q_PROPERTY(bool controlsCluster READ controlsCluster NOTIFY changed)
     Q_PROPERTY(bool paused READ paused NOTIFY changed)
+    Q_PROPERTY(bool showsPausedCluster READ showsPausedCluster NOTIFY changed)
     Q_PROPERTY(qreal speed READ speed NOTIFY changed)
     Q_PROPERTY(QString speedText READ speedText NOTIFY changed)
     Q_PROPERTY(QString stateText READ stateText NOTIFY changed)
@@ -40,17 +41,13 @@ class TimeControl : public QObject {
     Q_PROPERTY(bool freePlay MEMBER m_freePlay WRITE setFreePlay NOTIFY changed)
 
 public:
-    // What the session knows in each frame.
-    struct Context {
-        bool classroomPace = false;
-        bool ownRequests = false;  // the app may be waiting for a request that no named client has sent
-    };
-
     TimeControl(Player& player, Actions& actions);
     ~TimeControl() override;
 
     void setCluster(std::shared_ptr<control::Cluster> cluster);  // null if there is none
-    void refresh(const observe::History& history, const Context& context);
+    // `ownRequests` says that the app may be waiting for a request that no named client has sent.
+    void refresh(const observe::History& history, bool ownRequests);
+    void followPlayhead(const observe::History& history, const observe::ClusterState& view, bool classroomPace);
 
     const clock::ClockPtr& clock() const { return m_clock; }
     // See EventHorizon. It is only meaningful if the clock is shared.
@@ -62,12 +59,13 @@ public:
     bool controlsCluster() const;
     bool clusterPaused() const { return !m_wantedRunning.value_or(m_shown.running); }
     bool paused() const;
+    bool showsPausedCluster() const { return controlsCluster() && clusterPaused(); }
     qreal speed() const;
-    QString speedText() const;  // empty at normal speed, and during a pause
+    QString speedText() const;
     QString stateText() const;
     QString pauseHint() const;
-    bool autoAvailable() const { return hasClock() && m_autoAllowed && m_freePlay && m_shown.classroomPace; }
-    bool autoSpeed() const { return m_auto && autoAvailable(); }
+    bool autoAvailable() const { return m_autoAllowed && m_freePlay && !m_viewOnly && m_classroomPace; }
+    bool autoSpeed() const;
     QString waitingText() const;  // empty unless another program's request waits for the paused cluster
 
     Q_INVOKABLE void togglePause();
@@ -87,7 +85,7 @@ signals:
 
 private:
     struct Shown {
-        bool running = true, classroomPace = false, othersWait = false;
+        bool running = true, othersWait = false;
         double speed = 1;
         friend bool operator==(const Shown&, const Shown&) = default;
     };
@@ -103,12 +101,13 @@ private:
     std::shared_ptr<control::Cluster> m_cluster;
     clock::ClockPtr m_clock = clock::ClusterClock::realTime();
     clock::EventHorizon m_horizon;
-    AutoSpeed m_autoSpeed;
+    observe::AutoSpeed m_autoSpeed, m_playbackAutoSpeed;
     Shown m_shown;
     std::optional<bool> m_wantedRunning;  // until the pending commands have finished
     double m_requestedSpeed = 1;
     int m_pending = 0;
-    bool m_auto = true, m_autoAllowed = false, m_viewOnly = false, m_freePlay = true;
+    bool m_auto = true, m_playbackAuto = true;
+    bool m_classroomPace = false, m_autoAllowed = false, m_viewOnly = false, m_freePlay = true;
     QThreadPool m_worker;  // its own, because other actions can block for the whole pause
 };
 

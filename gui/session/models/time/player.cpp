@@ -68,6 +68,12 @@ void Player::setLiveSpeed(qreal speed, bool running) {
     announce();
 }
 
+void Player::setSlowdown(qreal factor) {
+    if (factor == slowdown()) return;
+    m_playhead.setSlowdown(factor);
+    announce();
+}
+
 QString Player::textOfSpeed(qreal speed) {
     if (speed > 0.55) return QStringLiteral("%1×").arg(speed, 0, 'g', 2);
     return QStringLiteral("1/%1×").arg(std::lround(1 / speed));

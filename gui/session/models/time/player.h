@@ -62,7 +62,9 @@ public:
     // The live edge moves at the speed of the cluster clock, or stands still with it.
     void setLiveSpeed(qreal speed, bool running);
     // The speed at which time passes on the screen while it does: the cluster's or the playhead's.
-    qreal shownSpeed() const { return following() ? m_liveSpeed : speed(); }
+    qreal shownSpeed() const { return (following() ? m_liveSpeed : speed()) * slowdown(); }
+    void setSlowdown(qreal factor);  // see Playhead
+    qreal slowdown() const { return m_playhead.slowdown(); }
     // It hurries to the live edge.
     bool catchingUp() const { return following() && lagShownNs() > 0; }
     qreal speed() const { return m_playhead.speed(); }

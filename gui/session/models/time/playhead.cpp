@@ -23,6 +23,10 @@ void Playhead::advance(double seconds, observe::TimeNs begin, observe::TimeNs ed
             m_at = m_edge;
             return;
         }
+        if (m_slowdown < 1) {
+            m_at = std::min(m_edge, m_at + static_cast<observe::TimeNs>(stepNs * m_slowdown));
+            return;
+        }
         const double gap = static_cast<double>(m_edge - m_at);
         const double move = std::max(stepNs, gap * (1 - std::exp(-kCatchUpRate * std::max(0.0, seconds))));
         m_at = gap <= static_cast<double>(kCaughtUpNs) ? m_edge
@@ -30,7 +34,7 @@ void Playhead::advance(double seconds, observe::TimeNs begin, observe::TimeNs ed
         return;
     }
     if (m_mode == Mode::playing) {
-        m_fraction += stepNs * m_speed;
+        m_fraction += stepNs * m_speed * m_slowdown;
         const double whole = std::floor(m_fraction);
         m_fraction -= whole;
         m_at += static_cast<observe::TimeNs>(whole);

@@ -27,12 +27,15 @@ public:
     void pause();
     void seek(observe::TimeNs time);  // following becomes paused; playing goes on from there
     void setSpeed(double speed);      // 1 .. kSlowest; below 1 following becomes playing
+    // Auto speed multiplies the speed by this. A playhead that follows falls behind, and catches up afterward.
+    void setSlowdown(double factor) { m_slowdown = factor; }
+    double slowdown() const { return m_slowdown; }
     // How far the view is behind the edge.
     observe::TimeNs lagNs() const { return m_edge > m_at ? m_edge - m_at : 0; }
 
 private:
     Mode m_mode = Mode::following;
-    double m_speed = 1;
+    double m_speed = 1, m_slowdown = 1;
     double m_fraction = 0;  // of a nanosecond, so that 1/1000 of a short frame is not lost
     observe::TimeNs m_at = 0, m_begin = 0, m_edge = 0;
     bool m_live = false;

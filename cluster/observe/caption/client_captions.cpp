@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These captions describe what clients send and what they are told. A write that succeeds is described by its commit.
+
+#include "cluster/base/byte_text.h"
+#include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/lock_holders.h"
+#include "cluster/telemetry/operation_text.h"
+
+#include <algorithm>
+
+namespace raftarium::observe::captions {
+namespace {
+
+MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
+    const std::string write = writeText(client.operation), node = context.state.nameOf(client.node);
+    const auto caption = [&](base::TextTemplate pattern, std::vector<base::TextValue> values) {
+        return context.caption(pattern, std::move(values), client.findings.entryIndex);
+    };
+    if (client.phase == ClientPhase::waiting)
+        return caption(RAFTARIUM_TEXT("Caption", "{0} sends {1} to {2}"), {client.name, write, node});
+    if (client.phase == ClientPhase::answered) {
+        if (!context.busy || !client.error.empty()) return std::nullopt;
+        return caption(RAFTARIUM_TEXT("Caption", "{0} confirms {1} to {2}"), {node, write, client.name});
+    }
+    if (client.findings.fate == EntryFate::committed)
+        return caption(RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, although {2} was committed"),
+                       {client.name, node, write});
+    if (!isRunning(context.state.node(client.node)))
+        return caption(RAFTARIUM_TEXT("Caption", "{1} is not running, so {0} does not know whether {2} was written"),
+                       {client.name, node, write});
+    return caption(
+        RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, and does not know whether {2} was written"),
+        {client.name, node, write});
+}
+
+MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
+    const std::string key = keyRangeText(client.operation), node = context.state.nameOf(client.node);
+    if (client.phase == ClientPhase::waiting)
+        return context.caption(
+            client.serializable
+                ? RAFTARIUM_TEXT("Caption", "{0} sends a serializable read of {1} to {2}")
+                : RAFTARIUM_TEXT("Caption", "{0}'s read of {1} waits until {2} is sure that its data is current"),
+            {client.name, key, node});
+    if (client.isUnanswered())
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} gets no response from {2} to the read of {1}"),
+                               {client.name, key, node});
+    const base::TextValue result =
+        client.results.empty() ? base::TextValue(base::Text{RAFTARIUM_TEXT("Caption", "no value for {0}"), {key}})
+                               : base::TextValue(assignmentText(client.results.front()));
+    if (client.isStale())
+        return context.caption(
+            RAFTARIUM_TEXT("Caption", "{0} reads {1} from {2}, which is stale because {2} had missed revision {3}"),
+            {client.name, result, node, client.findings.keyRevision});
+    return context.caption(
+        client.serializable
+            ? RAFTARIUM_TEXT("Caption", "{0} reads {1} from {2}, which does not check with the other nodes")
+            : RAFTARIUM_TEXT("Caption", "{0} reads {1} from {2}"),
+        {client.name, result, node});
+}
+
+MaybeCaption describeWatch(const Context& context, const ClientStatus& client) {
+    if (client.phase != ClientPhase::answered) return std::nullopt;
+    const std::string node = context.state.nameOf(client.node);
+    if (client.results.empty())
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} watches {1} on {2}"),
+                               {client.name, keyRangeText(client.operation), node});
+    if (context.busy) return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT("Caption", "{0} notifies {1} of {2} at revision {3}"),
+        {node, client.name, writeText(Operation(client.results.back())), client.results.back().revision});
+}
+
+MaybeCaption describeLock(const Context& context, const ClientStatus& client) {
+    const ClusterState& state = context.state;
+    const std::string node = state.nameOf(client.node);
+    const ClientStatus* const holder = lockHolder(state);
+    if (client.revision == 0) {
+        if (client.phase != ClientPhase::waiting) return std::nullopt;
+        if (holder != nullptr && !client.results.empty())
+            return context.caption(
+                RAFTARIUM_TEXT("Caption", "{0} waits for the lock, which {1} holds by renewing a lease"),
+                {client.name, holder->name});
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} requests the lock through {1}"), {client.name, node});
+    }
+    if (client.phase == ClientPhase::rejected)
+        return context.caption(
+            RAFTARIUM_TEXT("Caption", "{0} learns that the lease has expired, and stops acting as the lock's holder"),
+            {client.name});
+    if (client.phase != ClientPhase::answered)
+        return context.caption(
+            RAFTARIUM_TEXT("Caption", "{0} cannot renew the lease through {1}, but still acts as the lock's holder"),
+            {client.name, node});
+    if (holder != &client) return std::nullopt;
+    if (const ClientStatus* former = formerLockHolder(state))
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} holds the lock now, but {1} still acts as its holder"),
+                               {client.name, former->name});
+    return context.caption(RAFTARIUM_TEXT("Caption", "{0} holds the lock, and keeps it by renewing a {1} s lease"),
+                           {client.name, client.operation.number});
+}
+
+}  // namespace
+
+MaybeCaption describe(const Context& context, const Shared<ClientStatus>& reported) {
+    const ClusterState& state = context.state;
+    const auto client = std::ranges::find(state.clients, reported->name, &ClientStatus::name);
+    if (client == state.clients.end() || client->changedNs != reported->changedNs) return std::nullopt;
+    const NodeState* const node = state.node(client->node);
+    // The caption of a power failure says more than the connections that it breaks.
+    if (node == nullptr || (node->powerFailure && client->isUnanswered())) return std::nullopt;
+    if (client->verb == ClientVerb::lock) return describeLock(context, *client);
+    if (client->phase == ClientPhase::notSent)
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} could not connect to {1}, so nothing was sent"),
+                               {client->name, state.nameOf(client->node)});
+    if (client->phase == ClientPhase::rejected)
+        return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"),
+                               {client->name, state.nameOf(client->node)});
+    if (client->verb == ClientVerb::write) return describeWrite(context, *client);
+    if (client->verb == ClientVerb::read) return describeRead(context, *client);
+    if (client->verb == ClientVerb::watch) return describeWatch(context, *client);
+    return std::nullopt;
+}
+
+// This is for other programs, such as etcdctl. A named client reports its result a moment later.
+MaybeCaption describe(const Context& context, const KeyRead& read) {
+    constexpr std::size_t kMaxKeyLength = 40;
+    const bool succeeded = read.outcome == ReadOutcome::found || read.outcome == ReadOutcome::absent;
+    if (!succeeded || !read.rangeEnd.view().empty() || read.requestedRevision != 0) return std::nullopt;
+    return context.caption(read.serializable
+                               ? RAFTARIUM_TEXT("Caption", "{0} serves a serializable read of {1} at revision {2}")
+                               : RAFTARIUM_TEXT("Caption", "{0} serves a linearizable read of {1} at revision {2}"),
+                           {context.self(), base::byteTextEnds(read.key.view(), kMaxKeyLength), read.revision});
+}
+
+MaybeCaption describe(const Context& context, const LeaseChanged& change) {
+    if (change.kind != LeaseChange::expired && change.kind != LeaseChange::revoked) return std::nullopt;
+    for (const ClientStatus& client : context.state.clients)
+        if (client.actsAsLockHolder() && client.operation.lease == change.lease.id &&
+            context.event.node == context.state.leader)
+            return context.caption(
+                change.kind == LeaseChange::expired
+                    ? RAFTARIUM_TEXT("Caption", "{0}'s lease has expired, so {1} proposes to revoke it")
+                    : RAFTARIUM_TEXT("Caption", "{1} revokes {0}'s lease, which deletes the lock's key"),
+                {client.name, context.self()});
+    return std::nullopt;
+}
+
+}  // namespace raftarium::observe::captions

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These captions follow an election while its candidate is still waiting. The feed's sentences cover its start and end.
+
+#include "cluster/observe/availability.h"
+#include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/feed/feed.h"
+#include "cluster/observe/feed/sentences.h"
+
+namespace raftarium::observe::captions {
+namespace {
+
+// A pre-candidate campaigns for the term after its own.
+bool isCampaigning(const NodeState* node, std::uint64_t term, bool preVote) {
+    if (!isRunning(node)) return false;
+    return preVote ? node->role == Role::preCandidate && node->term + 1 == term
+                   : node->role == Role::candidate && node->term == term;
+}
+
+// A node that is cut off retries its pre-vote forever, which must not keep interrupting what the majority does.
+bool isHopeless(const ClusterState& state, NodeId candidate) {
+    return canCommit(state, state.leader) && !isQuorum(state.configuration, votersInReach(state, candidate));
+}
+
+}  // namespace
+
+MaybeCaption describe(const Context& context, const RoleChanged& change) {
+    if (change.role != Role::preCandidate || !isCampaigning(context.node(), change.term + 1, true) ||
+        isHopeless(context.state, context.event.node))
+        return std::nullopt;
+    return context.caption(
+        change.cause == RoleCause::electionTimeout && context.event.source == Source::reported
+            ? RAFTARIUM_TEXT("Caption", "{0}'s election timer expires, so it requests pre-votes for term {1}")
+            : RAFTARIUM_TEXT("Caption", "{0} requests pre-votes for term {1}"),
+        {context.self(), change.term + 1});
+}
+
+MaybeCaption describe(const Context& context, const VoteCast& vote) {
+    const ClusterState& state = context.state;
+    const NodeState* const voter = context.node();
+    const NodeState* const candidate = state.node(vote.candidate);
+    if (!isRunning(voter) || candidate == nullptr || voter == candidate) return std::nullopt;
+    // The reason for ignoring a candidate stays on screen after the candidate has given up at the next heartbeat.
+    if (vote.result == VoteResult::leaderLease) {
+        if (voter->leader == 0 || (voter->role == Role::leader && state.configuration.voters.size() > 2))
+            return std::nullopt;
+    } else if (!isCampaigning(candidate, vote.term, vote.preVote) || isHopeless(state, vote.candidate)) {
+        return std::nullopt;
+    }
+    if (vote.result == VoteResult::granted) {
+        if (!vote.preVote && (voter->term != vote.term || voter->votedFor != vote.candidate)) return std::nullopt;
+        return context.caption(vote.preVote ? RAFTARIUM_TEXT("Caption", "{0} grants {1} a pre-vote for term {2}")
+                                            : templateOf(Say::votedSeen),
+                               {context.self(), state.nameOf(vote.candidate), vote.term});
+    }
+    const bool logsHaveChanged =
+        voter->log.lastIndex != vote.ownLastIndex || candidate->log.lastIndex != vote.candidateLastIndex;
+    if (vote.result == VoteResult::logBehind && logsHaveChanged) return std::nullopt;
+    if (vote.result == VoteResult::alreadyVoted && (vote.preVote || voter->term != vote.term)) return std::nullopt;
+    if (vote.result == VoteResult::leaderKnown || vote.result == VoteResult::oldTerm) return std::nullopt;
+    const std::optional<FeedLine> line = observe::describe(context.event, state);
+    return line ? MaybeCaption(FrameCaption{line->text, context.event.atNs}) : std::nullopt;
+}
+
+MaybeCaption describe(const Context& context, const VoteTally& tally) {
+    const NodeState* const node = context.node();
+    if (!isCampaigning(node, tally.term, tally.preVote) || node->tally != tally || tally.granted.size() < 2 ||
+        tally.granted.size() >= tally.needed || isHopeless(context.state, node->id))
+        return std::nullopt;
+    return context.caption(
+        tally.preVote ? RAFTARIUM_TEXT("Caption", "{0} has {1} of the {2} pre-votes that it needs for term {3}")
+                      : RAFTARIUM_TEXT("Caption", "{0} has {1} of the {2} votes that it needs for term {3}"),
+        {context.self(), tally.granted.size(), tally.needed, tally.term});
+}
+
+}  // namespace raftarium::observe::captions

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These captions describe faults. An action reaches the nodes one by one, so its caption is made from the faults that
+// are in force at the playhead, not from what the action asked for.
+
+#include "cluster/observe/action_names.h"
+#include "cluster/observe/availability.h"
+#include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/caption/state_caption.h"
+#include "cluster/observe/feed/feed_parts.h"
+#include "cluster/observe/link_faults.h"
+#include "cluster/telemetry/hanging_disk.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::observe::captions {
+namespace {
+
+std::vector<NodeId> memberIds(const ClusterState& state) {
+    std::vector<NodeId> ids;
+    for (const auto& [id, node] : state.nodes)
+        if (!node.left) ids.push_back(id);
+    std::ranges::sort(ids, {}, [&state](NodeId id) { return state.nameOf(id); });
+    return ids;
+}
+
+// Neither end reports the link between two nodes that are down, so such links are left out.
+std::vector<LinkFaults> reportedLinks(const ClusterState& state) {
+    const std::vector<NodeId> ids = memberIds(state);
+    std::vector<LinkFaults> links;
+    for (const NodeId from : ids)
+        for (const NodeId to : ids) {
+            if (from == to || (!isRunning(state.node(from)) && !isRunning(state.node(to)))) continue;
+            LinkFaults& link = links.emplace_back(faultsOf(state, from, to));
+            link.from = from;
+            link.to = to;
+        }
+    return links;
+}
+
+MaybeCaption describeState(const Context& context) {
+    if (!areFaultsKnown(context.state)) return std::nullopt;
+    return FrameCaption{stateCaption(context.state), context.event.atNs};
+}
+
+MaybeCaption describePartition(const Context& context) {
+    const std::vector<NodeId> ids = memberIds(context.state);
+    const auto groups = groupsOf(context.state, ids);
+    if (groups.size() < 2) return describeState(context);
+    std::string sides;
+    for (const std::vector<std::size_t>& group : groups) {
+        std::vector<NodeId> side;
+        for (const std::size_t place : group) side.push_back(ids[place]);
+        sides += (sides.empty() ? "" : " | ") + namesOf(context.state, side);
+    }
+    return context.caption(templateOf(Say::divided), {sides});
+}
+
+// Describes a value that all links share, or else the link that has the highest.
+template <typename Value, typename Format>
+MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFaults>& links, Value LinkFaults::*value,
+                               Format format, Say one, Say all) {
+    const auto [best, worst] = std::ranges::minmax(links, {}, value);
+    if (worst.*value == 0) return describeState(context);
+    if (best.*value == worst.*value) return context.caption(templateOf(all), {format(worst.*value)});
+    return context.caption(templateOf(one),
+                           {context.state.nameOf(worst.from), context.state.nameOf(worst.to), format(worst.*value)});
+}
+
+}  // namespace
+
+MaybeCaption describe(const Context& context, const ActionTaken& action) {
+    const bool heals = isAction(action, "healAll") || isAction(action, "healLink");
+    const bool cuts = isAction(action, "partition") || isAction(action, "cutLink");
+    const bool drops = isAction(action, "dropOnLink"), delays = isAction(action, "delayLink");
+    if (!(heals || cuts || drops || delays || isAction(action, "holdLink")) || action.outcome != ActionOutcome::done ||
+        action.json.find(R"("timers")") != std::string::npos)
+        return std::nullopt;
+    const std::vector<LinkFaults> links = reportedLinks(context.state);
+    if (links.empty()) return std::nullopt;
+    const auto percent = [](double share) { return std::lround(share * 100); };
+    if (drops) return describeWorstLink(context, links, &LinkFaults::dropShare, percent, Say::lossy, Say::allLossy);
+    if (delays) return describeWorstLink(context, links, &LinkFaults::delayNs, milliseconds, Say::slow, Say::allSlow);
+    if (std::ranges::all_of(links, &LinkFaults::hold)) return context.caption(templateOf(Say::allHeld), {});
+    const bool isHealthy = std::ranges::all_of(links, [&links](const LinkFaults& link) {
+        return !link.cut && !link.hold && link.dropShare == 0 && link.delayNs == links.front().delayNs;
+    });
+    if (isHealthy)
+        return heals ? MaybeCaption(context.caption(templateOf(Say::allHealed), {})) : describeState(context);
+    return heals || cuts ? describePartition(context) : describeState(context);
+}
+
+MaybeCaption describe(const Context& context, const ProcessChanged& process) {
+    const auto& nodes = context.state.nodes;
+    const auto isUp = [](const auto& entry) {
+        return !entry.second.left && entry.second.process != ProcessState::stopped;
+    };
+    if (!process.powerFailure || std::ranges::any_of(nodes, isUp)) return std::nullopt;
+    for (const auto& [id, node] : nodes) {
+        const LogEntry& lost = node.overwritten;
+        const auto stillHasIt = [&lost](const auto& entry) {
+            const LogEntry* const kept = entry.second.log.find(lost.index);
+            return kept != nullptr && kept->term == lost.term;
+        };
+        const bool isOfThisFailure = node.lostUnsynced && context.event.atNs - node.overwrittenNs < 1'000'000'000;
+        if (isOfThisFailure && std::ranges::none_of(nodes, stillHasIt))
+            return context.caption(
+                RAFTARIUM_TEXT("Caption", "All nodes lose power. No disk had synced {0} (entry {1}), so it is lost"),
+                {writeText(*lost.operation), lost.index}, lost.index);
+    }
+    return context.caption(RAFTARIUM_TEXT("Caption", "All nodes lose power, but keep what they had synced to disk"),
+                           {});
+}
+
+MaybeCaption describe(const Context& context, const DiskChanged& change) {
+    const NodeState* const node = context.node();
+    if (!isRunning(node) || node->disk != change.faults || change.faults.syncDelayNs == 0) return std::nullopt;
+    if (hangs(change.faults))
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0}'s disk is frozen, so no fsync finishes"),
+                               {context.self()});
+    const std::vector<NodeId> ids = memberIds(context.state);
+    if (ids.size() < 2 ||
+        std::ranges::any_of(ids, [&](NodeId id) { return context.state.node(id)->disk != change.faults; }))
+        return std::nullopt;
+    return context.caption(RAFTARIUM_TEXT("Caption", "All disks are slow: each fsync takes {0} ms longer"),
+                           {milliseconds(change.faults.syncDelayNs)});
+}
+
+}  // namespace raftarium::observe::captions

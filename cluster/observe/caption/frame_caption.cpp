@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/observe/caption/frame_caption.h"
+
+#include "cluster/observe/action_names.h"
+#include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/caption/state_caption.h"
+#include "cluster/observe/cluster_reset.h"
+#include "cluster/observe/feed/feed.h"
+#include "cluster/observe/feed/feed_parts.h"
+
+#include <algorithm>
+
+namespace raftarium::observe {
+namespace frame_caption {
+namespace {
+
+using captions::kMaxEventsVisited;
+
+constexpr KindSet kRareKinds =
+    kindSet<RoleChanged, VoteCast, VoteTally, LogTruncated, ConfigurationChanged, SnapshotProgress, ProcessChanged,
+            StreamEnded, ActionTaken, PaceChanged, DiskChanged, Holds, AlarmChanged, Compacted, MessageDropped,
+            Shared<ClientStatus>>();
+// Under load, these come too often to be read.
+constexpr KindSet kTrafficKinds =
+    kindSet<LogAppended, WalSynced, ProgressChanged, CommitAdvanced, KeyRead, LeaseChanged, WatcherMoved>();
+
+bool isBusy(const History& history, const ClusterState& state, TimeNs nowNs) {
+    constexpr int kMaxRequests = 6;
+    constexpr TimeNs kWindowNs = 2'000'000'000;
+    if (std::ranges::count_if(state.calls, [](const auto& call) { return !call.second.named; }) > kMaxRequests)
+        return true;
+    // etcd does not report its requests, and reads are not listed among them.
+    int commits = 0, reads = 0;
+    history.visitBack(nowNs, kindSet<CommitAdvanced, KeyRead>(), kMaxEventsVisited, [&](const Event& event) {
+        if (nowNs - event.atNs > kWindowNs) return false;
+        if (std::holds_alternative<KeyRead>(event.kind))
+            ++reads;
+        else if (event.node == state.leader)
+            ++commits;
+        return std::max(commits, reads) <= kMaxRequests;
+    });
+    return std::max(commits, reads) > kMaxRequests;
+}
+
+// The first election must not replace this news, so it stays until someone acts.
+std::optional<FrameCaption> reopening(const History& history, TimeNs nowNs) {
+    std::optional<FrameCaption> found;
+    history.visitBack(nowNs, kindSet<ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited, [&](const Event& event) {
+        const auto* const action = std::get_if<ActionTaken>(&event.kind);
+        if (action != nullptr && action->json == kReopenedJson && nowNs - event.atNs <= CaptionFinder::kMaxAgeNs)
+            found = FrameCaption{{templateOf(Say::reopened), {}}, event.atNs};
+        return false;
+    });
+    return found;
+}
+
+// Returns the time of the nearest event of these kinds that is later (1) or earlier (-1) than `timeNs`.
+std::optional<TimeNs> nearest(const History& history, TimeNs timeNs, KindSet kinds, int direction) {
+    constexpr std::size_t kMaxDistance = 200'000;  // events
+    std::optional<TimeNs> found;
+    if (direction < 0) {
+        history.visitBack(timeNs - 1, kinds, kMaxDistance, [&found](const Event& event) {
+            found = event.atNs;
+            return false;
+        });
+        return found;
+    }
+    const std::size_t first = history.positionAt(timeNs), end = std::min(history.size(), first + kMaxDistance);
+    for (std::size_t position = first; position < end && !found; ++position)
+        if ((kindSetOf(history.at(position)) & kinds) != 0) found = history.at(position).atNs;
+    return found;
+}
+
+}  // namespace
+}  // namespace frame_caption
+
+std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, const ClusterState& state,
+                                                       const Event& event) {
+    constexpr std::size_t kMaxCached = 512;
+    if (!captions::isFeedLineTrue(state, event)) return std::nullopt;
+    if (m_feedLines.size() > kMaxCached) m_feedLines.clear();
+    const EventRef ref = refOf(event);
+    const auto [cached, isNew] = m_feedLines.try_emplace(ref);
+    if (isNew) {
+        std::size_t position = history.positionAt(ref.atNs) - 1;
+        while (refOf(history.at(position)) != ref) --position;
+        cached->second = describe(event, history.stateBefore(position));
+    }
+    const std::optional<FeedLine>& line = cached->second;
+    if (!line || line->quiet || !isHeadline(line->text)) return std::nullopt;
+    return FrameCaption{withNames(line->text, state), ref.atNs};
+}
+
+FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
+    using namespace frame_caption;
+    std::optional<FrameCaption> found = reopening(history, nowNs);
+    if (found) return *found;
+    const bool busy = isBusy(history, state, nowNs);
+    history.visitBack(
+        nowNs, busy ? kRareKinds : kRareKinds | kTrafficKinds, kMaxEventsVisited, [&](const Event& event) {
+            if (nowNs - event.atNs > kMaxAgeNs) return false;
+            const captions::Context context{history, state, event, busy};
+            found = std::visit([&context](const auto& kind) { return captions::describe(context, kind); }, event.kind);
+            if (!found) found = feedCaption(history, state, event);
+            return !found && !isClusterReset(event);
+        });
+    return found ? *found : FrameCaption{stateCaption(state)};
+}
+
+std::optional<TimeNs> CaptionFinder::neighbor(History& history, TimeNs fromNs, int direction) {
+    using namespace frame_caption;
+    constexpr TimeNs kSameMomentNs = 5'000'000;
+    constexpr int kMaxTries = 400;
+    const FrameCaption current = at(history, history.seek(fromNs), fromNs);
+    TimeNs timeNs = direction < 0 && current.atNs != 0 ? current.atNs - kSameMomentNs : fromNs;
+    for (int tries = 0; tries < kMaxTries; ++tries) {
+        const KindSet traffic = isBusy(history, history.seek(timeNs), timeNs) ? 0 : kTrafficKinds;
+        const KindSet kinds = (kRareKinds | traffic) & ~kindSet<MessageDropped>();
+        const std::optional<TimeNs> eventNs = nearest(history, timeNs, kinds, direction);
+        if (!eventNs) break;
+        timeNs = direction < 0 ? *eventNs : *eventNs + kSameMomentNs;
+        const FrameCaption caption = at(history, history.seek(timeNs), timeNs);
+        if (caption.atNs >= *eventNs && caption.text != current.text) return timeNs;
+    }
+    return std::nullopt;
+}
+
+}  // namespace raftarium::observe

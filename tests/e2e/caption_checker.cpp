@@ -1,0 +1,498 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "tests/e2e/caption_checker.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <functional>
+
+namespace raftarium::e2e {
+namespace caption_checker {
+namespace {
+
+using observe::ClientPhase;
+using observe::ClientStatus;
+using observe::NodeState;
+using observe::ProcessState;
+using observe::Role;
+using Nodes = std::vector<const NodeState*>;
+
+// Claim gives access to the parts of a sentence, and to the facts that they are about.
+struct Claim {
+    const observe::ClusterState& state;
+    QRegularExpressionMatch match;
+
+    QString text(int part) const { return match.captured(part); }
+    std::uint64_t number(int part) const { return text(part).toULongLong(); }
+    Nodes nodesIn(const QString& list) const {
+        static const NodeState kNobody;
+        static const QRegularExpression kName(R"(n\d+)");
+        Nodes found;
+        for (const auto& name : kName.globalMatch(list)) {
+            const auto node = std::ranges::find(state.nodes, name.captured().toStdString(),
+                                                [](const auto& one) { return one.second.name; });
+            found.push_back(node == state.nodes.end() ? &kNobody : &node->second);
+        }
+        return found;
+    }
+    const NodeState& node(int part) const { return *nodesIn(text(part)).at(0); }
+    bool all(int part, const std::function<bool(const NodeState&)>& test) const {
+        return std::ranges::all_of(nodesIn(text(part)), [&test](const NodeState* one) { return test(*one); });
+    }
+    std::uint64_t voters(const std::function<bool(const NodeState&)>& test) const {
+        return static_cast<std::uint64_t>(
+            std::ranges::count_if(state.configuration.voters, [&](auto id) { return test(*state.node(id)); }));
+    }
+    std::uint64_t majority() const { return state.configuration.voters.size() / 2 + 1; }
+    const ClientStatus& client(int part) const {
+        static const ClientStatus kNobody;
+        const auto found = std::ranges::find(state.clients, text(part).toStdString(), &ClientStatus::name);
+        return found == state.clients.end() ? kNobody : *found;
+    }
+    bool isAt(int clientPart, int nodePart) const { return client(clientPart).node == node(nodePart).id; }
+};
+
+bool runs(const NodeState& node) { return node.process == ProcessState::running; }
+bool isDown(const NodeState& node) { return node.process == ProcessState::stopped; }
+bool leads(const NodeState& node) { return runs(node) && node.role == Role::leader; }
+
+bool says(const observe::BasicOperation& put, const QString& write) {
+    return write.endsWith(QString::fromStdString(put.key + " = " + put.value));
+}
+
+bool says(const observe::Operation& operation, const QString& write) {
+    if (operation.kind == observe::OperationKind::deleteRange)
+        return write == QString::fromStdString("delete " + operation.key);
+    const auto& puts = operation.transaction->success;
+    return says(puts.empty() ? static_cast<const observe::BasicOperation&>(operation) : puts.front(), write);
+}
+
+bool has(const NodeState& node, const QString& write, std::uint64_t index) {
+    const observe::LogEntry* entry = node.log.find(index);
+    return entry != nullptr && says(*entry->operation, write);
+}
+
+// Tests the node's uncommitted entries that have this write.
+bool anyWaiting(const NodeState& node, const QString& write, const std::function<bool(std::uint64_t)>& test) {
+    for (std::uint64_t index = node.log.commitIndex + 1; index <= node.log.lastIndex; ++index)
+        if (has(node, write, index) && test(index)) return true;
+    return false;
+}
+
+bool hasAcknowledged(const NodeState& node, const NodeState& leader, std::uint64_t index) {
+    if (&node == &leader) return leader.log.durableIndex >= index;
+    return std::ranges::any_of(leader.progress,
+                               [&](const auto& one) { return one.peer == node.id && one.match >= index; });
+}
+
+// Either end may apply a link's faults.
+bool anyEnd(const NodeState& from, const NodeState& to, const std::function<bool(const observe::LinkFaults&)>& test) {
+    return (from.faults.contains(to.id) && test(from.faults.at(to.id))) ||
+           (to.inboundFaults.contains(from.id) && test(to.inboundFaults.at(from.id)));
+}
+
+bool isBlocked(const NodeState& from, const NodeState& to) {
+    return anyEnd(from, to, [](const auto& link) { return link.cut || link.hold || link.dropShare >= 1; });
+}
+
+bool allPairs(const Nodes& senders, const Nodes& receivers,
+              const std::function<bool(const NodeState&, const NodeState&)>& test) {
+    return std::ranges::all_of(senders, [&](const NodeState* from) {
+        return std::ranges::all_of(receivers, [&](const NodeState* to) {
+            return from == to || (!runs(*from) && !runs(*to)) || test(*from, *to);
+        });
+    });
+}
+
+Nodes everyone(const Claim& c) {
+    Nodes nodes;
+    for (const auto& [id, node] : c.state.nodes)
+        if (!node.left) nodes.push_back(&node);
+    return nodes;
+}
+
+bool reachesMajority(const Claim& c, const NodeState& node, bool inItsTerm) {
+    return runs(node) && c.voters([&](const NodeState& peer) {
+        return runs(peer) && (!inItsTerm || peer.term <= node.term) &&
+               (&peer == &node || (!isBlocked(node, peer) && !isBlocked(peer, node)));
+    }) >= c.majority();
+}
+
+bool anyReachesMajority(const Claim& c) {
+    return c.voters([&c](const NodeState& node) { return reachesMajority(c, node, false); }) > 0;
+}
+
+bool campaigns(const NodeState& node, bool preVote, std::uint64_t term) {
+    return runs(node) && node.role == (preVote ? Role::preCandidate : Role::candidate) &&
+           node.term + (preVote ? 1 : 0) == term;
+}
+
+bool believesInLock(const ClientStatus& client) {
+    return client.verb == observe::ClientVerb::lock && client.revision != 0 && client.phase != ClientPhase::rejected;
+}
+
+bool holdsLock(const Claim& c, int part) {
+    const ClientStatus& holder = c.client(part);
+    return believesInLock(holder) && std::ranges::none_of(c.state.clients, [&holder](const ClientStatus& other) {
+               return other.verb == observe::ClientVerb::lock && other.revision > holder.revision;
+           });
+}
+
+struct Rule {
+    // In the pattern, N is a node, L a list of nodes, C a client, W any text, and # a number. Each is a part.
+    Rule(QString pattern, std::function<bool(const Claim&)> test) : isTrue(std::move(test)) {
+        for (const auto& [mark, part] : {std::pair(R"(\bN\b)", R"((n\d+))"),
+                                         {R"(\bL\b)", R"((n\d+(?:(?:, | and )n\d+)*))"},
+                                         {R"(\bC\b)", R"((\w+))"},
+                                         {R"(\bW\b)", "(.+?)"},
+                                         {"#", R"((\d+))"}})
+            pattern.replace(QRegularExpression(mark), part);
+        expression.setPattern(QRegularExpression::anchoredPattern(pattern));
+    }
+    QRegularExpression expression;
+    std::function<bool(const Claim&)> isTrue;
+};
+
+using In = const Claim&;
+bool areClausesTrue(In c, int part);
+
+std::vector<Rule> logRules() {
+    return {
+        {"N appends W to its log as entry #(, but no majority can acknowledge it)?",
+         [](In c) {
+             return leads(c.node(1)) && has(c.node(1), c.text(2), c.number(3)) &&
+                    c.node(1).log.commitIndex < c.number(3) &&
+                    (c.text(4).isEmpty() || !reachesMajority(c, c.node(1), true));
+         }},
+        {"L ha(?:s|ve) stored W, but N has not heard back yet",
+         [](In c) {
+             return leads(c.node(3)) && anyWaiting(c.node(3), c.text(2), [&c](std::uint64_t index) {
+                        return c.all(1, [&](const NodeState& node) {
+                            return has(node, c.text(2), index) && node.log.durableIndex >= index &&
+                                   !hasAcknowledged(node, c.node(3), index);
+                        });
+                    });
+         }},
+        {"L ha(?:s|ve) received W, but ha(?:s|ve) not synced it to disk yet",
+         [](In c) {
+             return c.all(1, [&c](const NodeState& node) {
+                 return anyWaiting(node, c.text(2),
+                                   [&node](std::uint64_t index) { return node.log.durableIndex < index; });
+             });
+         }},
+        {"N has # of the # acknowledgments that it needs to commit W",
+         [](In c) {
+             return leads(c.node(1)) && c.number(3) == c.majority() &&
+                    anyWaiting(c.node(1), c.text(4), [&c](std::uint64_t index) {
+                        return c.number(2) ==
+                               c.voters([&](const NodeState& node) { return hasAcknowledged(node, c.node(1), index); });
+                    });
+         }},
+        {R"(N commits (?:several writes at once, including )?W \(entry #\)(, which a majority has stored)?)",
+         [](In c) {
+             const auto stores = [&c](const NodeState& node) {
+                 return has(node, c.text(2), c.number(3)) && node.log.durableIndex >= c.number(3);
+             };
+             return leads(c.node(1)) && has(c.node(1), c.text(2), c.number(3)) &&
+                    c.node(1).log.commitIndex >= c.number(3) &&
+                    (c.text(4).isEmpty() || c.voters(stores) >= c.majority());
+         }},
+        {R"(N catches up: it receives W \(entry #\), which was committed without it)",
+         [](In c) {
+             return runs(c.node(1)) && has(c.node(1), c.text(2), c.number(3)) && c.state.commitIndex >= c.number(3);
+         }},
+        {"N catches up: it receives entries # to #, which were committed without it",
+         [](In c) {
+             return c.number(2) < c.number(3) && c.node(1).log.lastIndex >= c.number(3) &&
+                    c.state.commitIndex >= c.number(3);
+         }},
+        {R"(N drops W \(entry #\), which conflicts with the leader's log)",
+         [](In c) { return !has(c.node(1), c.text(2), c.number(3)); }},
+        {R"(N drops entr(?:y|ies) #(?: to \d+)? of term #.* conflicts? with the leader's log)",
+         [](In c) { return !c.node(1).log.find(c.number(2)) || c.node(1).log.find(c.number(2))->term != c.number(3); }},
+        {"N (?:joins|is promoted|is removed from the cluster); the voters are now L",
+         [](In c) {
+             return c.nodesIn(c.text(2)).size() == c.state.configuration.voters.size() &&
+                    c.all(2, [&c](const NodeState& node) {
+                        return std::ranges::count(c.state.configuration.voters, node.id) == 1;
+                    });
+         }},
+        {"N joins as a learner, .*",
+         [](In c) { return std::ranges::count(c.state.configuration.learners, c.node(1).id) == 1; }},
+    };
+}
+
+std::vector<Rule> electionRules() {
+    return {
+        {"N(?:'s election timer expires, so it)? requests pre-votes for term #",
+         [](In c) { return campaigns(c.node(1), true, c.number(2)); }},
+        {"N grants N a pre-vote for term #",
+         [](In c) { return runs(c.node(1)) && campaigns(c.node(2), true, c.number(3)); }},
+        {"N votes for N in term #",
+         [](In c) {
+             return c.node(1).votedFor == c.node(2).id && c.node(1).term == c.number(3) &&
+                    campaigns(c.node(2), false, c.number(3));
+         }},
+        {"N has # of the # (pre-)?votes that it needs for term #",
+         [](In c) {
+             const NodeState& node = c.node(1);
+             return campaigns(node, !c.text(4).isEmpty(), c.number(5)) && node.tally &&
+                    node.tally->granted.size() == c.number(2) &&
+                    c.number(3) == node.configuration.voters.size() / 2 + 1;
+         }},
+        {"N starts an election for term #: N is handing over leadership",
+         [](In c) { return campaigns(c.node(1), false, c.number(2)) && c.text(1) != c.text(3); }},
+        {"N starts an election for term #(?:[: ].*)?", [](In c) { return campaigns(c.node(1), false, c.number(2)); }},
+        {"N becomes leader of term #(?: with # of # votes)?",
+         [](In c) {
+             return leads(c.node(1)) && c.node(1).term == c.number(2) &&
+                    (c.text(3).isEmpty() || 2 * c.number(3) > c.number(4));
+         }},
+        {"N steps down as leader: .*", [](In c) { return runs(c.node(1)) && !leads(c.node(1)); }},
+        {"N loses the election for term #, .*",
+         [](In c) { return !(leads(c.node(1)) && c.node(1).term == c.number(2)); }},
+        {"N has already voted for N in term #, so it rejects N",
+         [](In c) { return c.node(1).votedFor == c.node(2).id && c.node(1).term == c.number(3); }},
+        {R"(N (?:rejects|would reject) N because n\d+'s log ends at term \d+, index #, while n\d+'s log ends at term \d+, index #)",
+         [](In c) { return c.node(2).log.lastIndex == c.number(3) && c.node(1).log.lastIndex == c.number(4); }},
+        {"N heard from its leader within the election timeout, so it ignores N",
+         [](In c) { return c.node(1).leader != 0; }},
+        {"N is (?:still )?the leader, so it .*", [](In c) { return leads(c.node(1)); }},
+        {"N's election timer expires", [](In c) { return runs(c.node(1)); }},
+    };
+}
+
+std::vector<Rule> faultRules() {
+    return {
+        {"N (?:is killed|is stopped|loses power|exited with code .*|is down: .*)",
+         [](In c) { return isDown(c.node(1)); }},
+        {"N starts", [](In c) { return runs(c.node(1)) || c.node(1).process == ProcessState::starting; }},
+        {"N is paused, .*", [](In c) { return c.node(1).process == ProcessState::paused; }},
+        {"N resumes after a pause", [](In c) { return runs(c.node(1)); }},
+        {"N stopped sending telemetry, .*", [](In c) { return !c.node(1).known; }},
+        {R"((?:All nodes lose power, but .*|The power is off, so all nodes are down\.))",
+         [](In c) { return c.voters(std::not_fn(isDown)) == 0; }},
+        {R"(All nodes lose power\. No disk had synced W \(entry #\), so it is lost)",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) {
+                 return !isDown(node) || has(node, c.text(1), c.number(2));
+             }) == 0;
+         }},
+        {"Network partitioned: W",
+         [](In c) {
+             const QStringList sides = c.text(1).split('|');
+             for (const QString& one : sides)
+                 for (const QString& other : sides)
+                     if (one != other && !allPairs(c.nodesIn(one), c.nodesIn(other), isBlocked)) return false;
+             return sides.size() > 1 && c.nodesIn(c.text(1)).size() == everyone(c).size();
+         }},
+        {"All links are restored",
+         [](In c) {
+             return allPairs(everyone(c), everyone(c), [](const NodeState& from, const NodeState& to) {
+                 return !anyEnd(from, to, [](const auto& link) { return link.cut || link.hold || link.dropShare > 0; });
+             });
+         }},
+        {"All messages are held", [](In c) { return allPairs(everyone(c), everyone(c), isBlocked); }},
+        {"#% of the messages from N to N are lost",
+         [](In c) {
+             return anyEnd(c.node(2), c.node(3),
+                           [&c](const auto& link) { return qRound(100 * link.dropShare) == c.text(1).toInt(); });
+         }},
+        {"Messages from N to N are delayed by # ms",
+         [](In c) {
+             return anyEnd(c.node(1), c.node(2),
+                           [&c](const auto& link) { return link.delayNs / 1'000'000 == c.text(3).toInt(); });
+         }},
+        {"(?:All messages are delayed by # ms|#% of all messages are lost)",
+         [](In c) {
+             return allPairs(everyone(c), everyone(c), [&c](const NodeState& from, const NodeState& to) {
+                 return anyEnd(from, to, [&c](const auto& link) {
+                     return c.text(1).isEmpty() ? qRound(100 * link.dropShare) == c.text(2).toInt()
+                                                : link.delayNs / 1'000'000 == c.text(1).toInt();
+                 });
+             });
+         }},
+        {"N's disk is slow: each fsync takes # ms longer",
+         [](In c) { return c.node(1).disk.syncDelayNs / 1'000'000 == c.text(2).toInt(); }},
+        {"All disks are slow: each fsync takes # ms longer",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) {
+                 return node.disk.syncDelayNs / 1'000'000 != c.text(1).toInt();
+             }) == 0;
+         }},
+        {"N's disk is healthy again", [](In c) { return c.node(1).disk.none(); }},
+        {"The next fsync on N's disk will fail", [](In c) { return c.node(1).disk.failNext; }},
+        {"N's .* to N was dropped manually", [](In c) { return c.node(1).id != 0 && c.node(2).id != 0; }},
+        {"PreVote is now (on|off), .*",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) { return node.pace.preVote == (c.text(1) == "on"); }) > 0;
+         }},
+        {"New pace: heartbeat every # ms, .*",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) {
+                 return node.pace.tickNs * node.pace.heartbeatTicks / 1'000'000 == c.text(1).toInt();
+             }) > 0;
+         }},
+    };
+}
+
+std::vector<Rule> clientRules() {
+    const auto is = [](In c, int part, ClientPhase phase) { return c.client(part).phase == phase; };
+    return {
+        {"C sends a serializable read of W to N",
+         [is](In c) { return is(c, 1, ClientPhase::waiting) && c.client(1).serializable && c.isAt(1, 3); }},
+        {"C sends W to N",
+         [is](In c) {
+             return is(c, 1, ClientPhase::waiting) && says(c.client(1).operation, c.text(2)) && c.isAt(1, 3);
+         }},
+        {"N confirms W to C",
+         [is](In c) {
+             return is(c, 3, ClientPhase::answered) && says(c.client(3).operation, c.text(2)) && c.isAt(3, 1);
+         }},
+        {"C gets no response from N, although W was committed",
+         [](In c) { return c.client(1).isUnanswered() && c.state.commitIndex >= c.client(1).findings.entryIndex; }},
+        {"N is not running, so C does not know whether W was written",
+         [](In c) { return !runs(c.node(1)) && c.client(2).isUnanswered() && says(c.client(2).operation, c.text(3)); }},
+        {"C gets no response from N(?:, and does not know| to the read).*",
+         [](In c) { return c.client(1).isUnanswered() && c.isAt(1, 2); }},
+        {"C could not connect to N, so nothing was sent",
+         [is](In c) { return is(c, 1, ClientPhase::notSent) && c.isAt(1, 2); }},
+        {"N rejects C's request", [is](In c) { return is(c, 2, ClientPhase::rejected) && c.isAt(2, 1); }},
+        {"C's read of W waits until N is sure .*",
+         [is](In c) { return is(c, 1, ClientPhase::waiting) && c.isAt(1, 3); }},
+        {R"(C reads W from N(?:, which does not check .*|, which is stale because n\d+ had missed revision #)?)",
+         [is](In c) {
+             const ClientStatus& client = c.client(1);
+             const bool isResult =
+                 client.results.empty() ? c.text(2).startsWith("no value") : says(client.results.front(), c.text(2));
+             const auto missed = c.text(4).toLongLong();
+             return is(c, 1, ClientPhase::answered) && c.isAt(1, 3) && isResult &&
+                    (missed == 0 || (client.revision < missed && missed <= c.state.revision));
+         }},
+        {R"(N serves a \w+ read of W at revision #)", [](In c) { return c.text(3).toLongLong() <= c.state.revision; }},
+        {"C watches W on N", [](In c) { return c.client(1).verb == observe::ClientVerb::watch && c.isAt(1, 3); }},
+        {"N notifies C of W at revision #",
+         [](In c) { return c.isAt(2, 1) && c.client(2).revision == c.text(4).toLongLong(); }},
+        {"N's watcher for .*", [](In c) { return !c.node(1).watchers.empty(); }},
+        {"C (?:requests the lock through N|waits for the lock, which C holds .*)",
+         [](In c) { return !believesInLock(c.client(1)) && (c.text(3).isEmpty() ? c.isAt(1, 2) : holdsLock(c, 3)); }},
+        {"C holds the lock, and keeps it .*", [](In c) { return holdsLock(c, 1); }},
+        {R"(C holds the lock(?: now)?, but C still acts as its holder\.?)",
+         [](In c) { return holdsLock(c, 1) && believesInLock(c.client(2)); }},
+        {"C cannot renew the lease through N, .*",
+         [](In c) { return believesInLock(c.client(1)) && c.client(1).isUnanswered(); }},
+        {"C learns that the lease has expired, .*", [is](In c) { return is(c, 1, ClientPhase::rejected); }},
+        {"(?:C's lease has expired, so N proposes .*|N revokes C's lease, .*)",
+         [](In c) {
+             return believesInLock(c.client(c.text(1).isEmpty() ? 4 : 1)) && leads(c.node(c.text(1).isEmpty() ? 3 : 2));
+         }},
+        {R"(Lease (\w+) is granted for # s)",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) {
+                 return node.leases.contains(c.text(1).toLongLong(nullptr, 16));
+             }) > 0;
+         }},
+        {R"(Lease (\w+) (?:expired .*|is revoked.*))",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) {
+                 return !node.leases.contains(c.text(1).toLongLong(nullptr, 16));
+             }) > 0;
+         }},
+        {"Compaction: revisions before # will be removed",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) { return node.compactRevision >= c.text(1).toLongLong(); }) >
+                    0;
+         }},
+    };
+}
+
+std::vector<Rule> stateRules() {
+    return {
+        {R"(N is the leader in term #, with # of # voters up \(quorum: #\)\.)",
+         [](In c) {
+             return leads(c.node(1)) && c.node(1).term == c.number(2) && c.voters(runs) == c.number(3) &&
+                    c.state.configuration.voters.size() == c.number(4) && c.majority() == c.number(5);
+         }},
+        {R"(N is the leader in term #(?: and the only voter)?\.)",
+         [](In c) { return !isDown(c.node(1)) && c.state.term == c.number(2); }},
+        {R"(N leads term # with a majority, although W\.)",
+         [](In c) {
+             return leads(c.node(1)) && c.node(1).term == c.number(2) && reachesMajority(c, c.node(1), true) &&
+                    areClausesTrue(c, 3);
+         }},
+        {R"(No (?:majority is available|side has a majority): W\.)",
+         [](In c) { return !anyReachesMajority(c) && areClausesTrue(c, 1); }},
+        {R"(L form a majority, but have no working leader: W\.)",
+         [](In c) { return c.nodesIn(c.text(1)).size() >= c.majority() && c.all(1, runs) && areClausesTrue(c, 2); }},
+        {R"(All voters are connected, but they have no leader yet\.)",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) {
+                 return !runs(node) || (leads(node) && reachesMajority(c, node, true));
+             }) == 0;
+         }},
+        {R"(N still acts as leader, but cannot commit\.)",
+         [](In c) { return leads(c.node(1)) && !reachesMajority(c, c.node(1), true); }},
+        {R"(No leader is known\.)",
+         [](In c) {
+             return c.voters([&c](const NodeState& node) { return leads(node) && node.term == c.state.term; }) == 0;
+         }},
+    };
+}
+
+bool areClausesTrue(In c, int part) {
+    static const std::vector<Rule> kClauses{
+        {"L (?:is|are) down", [](In clause) { return clause.all(1, isDown); }},
+        {"L (?:is|are) (paused|starting)",
+         [](In clause) {
+             const ProcessState process = clause.text(2) == "paused" ? ProcessState::paused : ProcessState::starting;
+             return clause.all(1, [process](const NodeState& node) { return node.process == process; });
+         }},
+        {"L (?:has a slow disk|have slow disks)",
+         [](In clause) { return clause.all(1, [](const NodeState& node) { return node.disk.syncDelayNs > 0; }); }},
+        {"L(?: cannot reach | cannot send to |’s messages to )L(?: are held)?",
+         [](In clause) { return allPairs(clause.nodesIn(clause.text(1)), clause.nodesIn(clause.text(2)), isBlocked); }},
+        {"(?:several links are blocked|# sides cannot reach each other)",
+         [](In clause) { return !allPairs(everyone(clause), everyone(clause), std::not_fn(isBlocked)); }},
+    };
+    // A comma may separate names or clauses, so any split into true clauses counts.
+    const std::function<bool(const QString&)> isTrue = [&](const QString& clauses) {
+        const auto isTrueClause = [&c](const QString& clause) {
+            return std::ranges::any_of(kClauses, [&](const Rule& rule) {
+                const Claim claim{c.state, rule.expression.match(clause)};
+                return claim.match.hasMatch() && rule.isTrue(claim);
+            });
+        };
+        for (qsizetype comma = clauses.indexOf(", "); comma >= 0; comma = clauses.indexOf(", ", comma + 1))
+            if (isTrueClause(clauses.left(comma)) &&
+                isTrue(clauses.mid(comma + (clauses.mid(comma).startsWith(", and ") ? 6 : 2))))
+                return true;
+        return isTrueClause(clauses);
+    };
+    return isTrue(c.text(part));
+}
+
+}  // namespace
+}  // namespace caption_checker
+
+bool CaptionChecker::isTrue(const QString& caption, const observe::ClusterState& state) {
+    using namespace caption_checker;
+    static const std::vector<Rule> kRules = [] {
+        std::vector<Rule> rules;
+        for (const auto& group : {logRules(), electionRules(), faultRules(), clientRules(), stateRules()})
+            rules.insert(rules.end(), group.begin(), group.end());
+        return rules;
+    }();
+    // A caption about the state may have several sentences, each with its period.
+    static const QRegularExpression kBetweenSentences(R"((?<=\.) )");
+    for (const QString& sentence : caption.endsWith('.') ? caption.split(kBetweenSentences) : QStringList{caption}) {
+        const auto rule = std::ranges::find_if(
+            kRules, [&sentence](const Rule& one) { return one.expression.match(sentence).hasMatch(); });
+        if (rule == kRules.end() || !rule->isTrue({state, rule->expression.match(sentence)})) return false;
+        m_seen.insert(static_cast<std::size_t>(rule - kRules.begin()));
+    }
+    return true;
+}
+
+}  // namespace raftarium::e2e
