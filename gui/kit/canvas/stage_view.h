@@ -43,6 +43,7 @@ struct ViewOptions {
     std::string pendingRequest;              // such as "get x --rev=6"; it waits at the client while a question is open
     bool values = false;                     // show values instead of terms, as beginner lessons do
     std::vector<observe::Target> targets{};  // what the caption points at
+    bool freePlay = false;  // no lesson chooses the picture, so a wide stage also shows the logs and the clients
 
     bool names(std::string_view layer) const { return std::find(layers.begin(), layers.end(), layer) != layers.end(); }
     bool pointsAt(std::string_view kind) const {
@@ -75,6 +76,7 @@ struct ViewInput {
     observe::NodeId selectedNode = 0;  // 0 if none
     // The selection under each of its names, such as a log entry, its WAL record and its revision.
     std::vector<observe::Subject> selection;
+    std::uint64_t captionEntry = 0;  // the index of the log entry that the caption is about, or 0
     ViewOptions options;
     std::optional<ViewHost> host;  // nullopt in a document and in the HTML player
 

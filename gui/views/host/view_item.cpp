@@ -95,6 +95,7 @@ void ViewItem::draw(ShapeList& shapes) {
     input.corner = m_corner;
     input.options = session()->views()->optionsOf(m_name.toStdString());
     input.options.values = m_values;
+    input.options.freePlay = m_freePlay;
     m_output = m_view->draw(input, shapes);
     m_drawnCount = session()->viewCount();
     m_drawnNs = input.now;

@@ -24,6 +24,7 @@ class ViewItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(QString view READ view WRITE setView NOTIFY inputChanged)        // a name from the registry
     Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY optionsChanged)             // see ViewInput
     Q_PROPERTY(bool values MEMBER m_values NOTIFY optionsChanged)               // see ViewOptions
+    Q_PROPERTY(bool freePlay MEMBER m_freePlay NOTIFY optionsChanged)           // see ViewOptions
     Q_PROPERTY(qreal footerHeight MEMBER m_footerHeight NOTIFY optionsChanged)  // see ViewHost
     Q_PROPERTY(QStringList legend READ legend NOTIFY legendChanged)
     Q_PROPERTY(double legendTerm READ legendTerm NOTIFY outputChanged)
@@ -113,7 +114,7 @@ private:
 
     QString m_name;
     QSizeF m_corner{0, 0};
-    bool m_values = false;
+    bool m_values = false, m_freePlay = false;
     std::unique_ptr<StageView> m_view;
     ViewOutput m_output;
     std::uint64_t m_drawnCount = 0;  // Session::viewCount() of the latest frame

@@ -6,6 +6,7 @@
 #include "cluster/observe/view_names.h"
 #include "gui/views/disk/disk_view.h"
 #include "gui/views/logs/logs_view.h"
+#include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/draw_targets.h"
 #include "gui/views/ring/ring_view.h"
 #include "gui/views/spacetime/spacetime_view.h"
@@ -41,6 +42,30 @@ private:
     std::unique_ptr<StageView> m_view;
 };
 
+// In free play, this lists the clients beside a view if both fit.
+class ViewWithClients final : public StageView {
+public:
+    explicit ViewWithClients(std::unique_ptr<StageView> view) : m_view(std::move(view)) {}
+
+    ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
+        const QRectF column = clientColumn(input);
+        if (column.isNull()) return m_view->draw(input, shapes);
+        ViewInput inner = input;
+        inner.size = {column.left(), input.size.height()};
+        ViewOutput output = m_view->draw(inner, shapes);
+        drawClientColumn(shapes, input, column, output);
+        return output;
+    }
+
+private:
+    std::unique_ptr<StageView> m_view;
+};
+
+template <auto makeView>
+std::unique_ptr<StageView> withClients() {
+    return std::make_unique<ViewWithClients>(makeView());
+}
+
 template <auto makeView>
 std::unique_ptr<StageView> withTargets() {
     return std::make_unique<ViewWithTargets>(makeView());
@@ -50,9 +75,11 @@ constexpr std::array<ViewEntry, observe::kViewNames.size()> kRegisteredViews{{
     {"ring", [] { return QCoreApplication::translate("Views", "Ring"); }, makeRingView},
     {"logs", [] { return QCoreApplication::translate("Views", "Logs"); }, withTargets<makeLogsView>},
     {"space-time", [] { return QCoreApplication::translate("Views", "Space-time"); }, makeSpaceTimeView},
-    {"store", [] { return QCoreApplication::translate("Views", "Store"); }, withTargets<makeStoreView>, true},
-    {"watch", [] { return QCoreApplication::translate("Views", "Watch"); }, withTargets<makeWatchView>, true},
-    {"disk", [] { return QCoreApplication::translate("Views", "Disk"); }, withTargets<makeDiskView>, true},
+    {"store", [] { return QCoreApplication::translate("Views", "Store"); }, withTargets<withClients<makeStoreView>>,
+     true},
+    {"watch", [] { return QCoreApplication::translate("Views", "Watch"); }, withTargets<withClients<makeWatchView>>,
+     true},
+    {"disk", [] { return QCoreApplication::translate("Views", "Disk"); }, withTargets<withClients<makeDiskView>>, true},
 }};
 static_assert(std::equal(kRegisteredViews.begin(), kRegisteredViews.end(), observe::kViewNames.begin(),
                          [](const ViewEntry& entry, std::string_view name) { return entry.name == name; }));

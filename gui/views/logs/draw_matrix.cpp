@@ -18,7 +18,7 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr float kDownRowStrength = 0.55F;
+constexpr float kDownRowStrength = 0.55F, kFaintStrength = 0.2F;
 
 bool isSelectedEntry(const MatrixFrame& frame, const observe::LogEntry* entry) {
     return entry && entry->index == frame.selected.index && entry->term == frame.selected.term;
@@ -31,7 +31,9 @@ void drawMatrixCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t pl
     const Palette& palette = *frame.palette;
     const qreal u = frame.layout.unit;
     for (const MatrixColumn& column : frame.columns) {
-        const auto [look, seen] = frame.cuts.shown(*row.node, column.index);
+        auto [look, seen] = frame.cuts.shown(*row.node, column.index);
+        look.applied = look.applied && !frame.layout.metrics.calm;
+        if (frame.isFaint(column.index, look)) seen *= kFaintStrength;
         if (seen <= 0 || (look.state == EntryState::missing && !frame.view.isWanted(column.index))) continue;
         const QRectF cell = frame.cell(place, column);
         drawEntry(shapes, look, cell, palette, strength * seen);
@@ -40,8 +42,7 @@ void drawMatrixCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t pl
             // The number stands on a plain ground.
             const qreal side = cell.height() * 0.56;
             shapes.roundRect(
-                {cell.left() +
-                     ((column.index == frame.atHand ? frame.layout.termWidth : frame.layout.cellWidth) - side) / 2,
+                {cell.left() + ((column.index == frame.atHand ? frame.layout.termWidth : column.width) - side) / 2,
                  cell.center().y() - side / 2, side, side},
                 3 * u, palette.stage);
         }
@@ -142,6 +143,15 @@ void drawPolledHeader(ShapeList& shapes, const MatrixFrame& frame) {
 }
 
 }  // namespace
+
+void drawMatrixEntries(ShapeList& shapes, const MatrixFrame& frame) {
+    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) {
+        drawMatrixCells(shapes, frame, place);
+        drawRowWithoutLog(shapes, frame, place);
+    }
+    drawMatrixCommit(shapes, frame);
+    drawMatrixEntryLabels(shapes, frame);
+}
 
 void drawMatrix(ShapeList& shapes, const MatrixFrame& frame) {
     const MatrixLayout& layout = frame.layout;

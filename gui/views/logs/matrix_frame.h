@@ -38,10 +38,16 @@ struct MatrixFrame {
     qreal rowMiddle(std::size_t row) const;  // the y of the row's disc and labels
     // Right edge of a column, also of one just before or behind those in view. False: further away.
     bool edgeAfter(std::uint64_t index, qreal& x) const;
+    bool isFaint(std::uint64_t index, const EntryLook& look) const {
+        return layout.metrics.calm && index == view.foldedIndex && isFilled(look.state);
+    }
 };
 
 // Draws the shapes and the labels.
 void drawMatrix(ShapeList& shapes, const MatrixFrame& frame);
 void drawMatrixLabels(ShapeList& shapes, const MatrixFrame& frame);
+// These draw only what lies within the columns: the cells and the commit line. The ring shows that much beside it.
+void drawMatrixEntries(ShapeList& shapes, const MatrixFrame& frame);
+void drawMatrixEntryLabels(ShapeList& shapes, const MatrixFrame& frame);
 
 }  // namespace raftarium::gui

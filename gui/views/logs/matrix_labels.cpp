@@ -206,10 +206,11 @@ bool MatrixLabeler::write(const MatrixRow& row, const QRectF& cell, std::uint64_
 
 void MatrixLabeler::fold(const QRectF& cell, const EntryLook& look) {
     const QString name = QCoreApplication::translate("LogsView", "startup");
-    MatrixLabel& text = put(cell, strongWidth(name) < cell.width() ? name : QStringLiteral("…"), small,
-                            isFilled(look.state) ? frame.palette->termText(look.term) : frame.palette->text);
-    text.look.across = Qt::AlignHCenter;
-    text.look.isData = false;
+    const bool isOnColor = isFilled(look.state) && !frame.isFaint(frame.view.foldedIndex, look);
+    const Lettering style{.color = isOnColor ? frame.palette->termText(look.term) : frame.palette->text,
+                          .pixels = static_cast<int>(std::lround(std::min(small, body))),
+                          .isData = false};
+    out.push_back({cell, textWidth(name, style) < cell.width() ? name : QStringLiteral("…"), style});
 }
 
 void MatrixLabeler::cells(std::size_t place) {
@@ -315,6 +316,14 @@ QRectF backgroundOf(const MatrixLabel& label, qreal unit) {
     return {label.box.left(), label.box.center().y() - height / 2, width, height};
 }
 
+void drawLabelList(ShapeList& shapes, const MatrixLabeler& labeler) {
+    for (const MatrixLabel& label : labeler.out) {
+        if (label.back.alpha() > 0)
+            shapes.roundRect(backgroundOf(label, labeler.frame.layout.unit), 4 * labeler.frame.layout.unit, label.back);
+        shapes.text(label.box, label.text, label.look);
+    }
+}
+
 }  // namespace
 
 void drawMatrixLabels(ShapeList& shapes, const MatrixFrame& frame) {
@@ -326,11 +335,13 @@ void drawMatrixLabels(ShapeList& shapes, const MatrixFrame& frame) {
         labeler.conflict(place);
         labeler.progress(place);
     }
-    for (const MatrixLabel& label : labeler.out) {
-        if (label.back.alpha() > 0)
-            shapes.roundRect(backgroundOf(label, frame.layout.unit), 4 * frame.layout.unit, label.back);
-        shapes.text(label.box, label.text, label.look);
-    }
+    drawLabelList(shapes, labeler);
+}
+
+void drawMatrixEntryLabels(ShapeList& shapes, const MatrixFrame& frame) {
+    MatrixLabeler labeler{frame};
+    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) labeler.cells(place);
+    drawLabelList(shapes, labeler);
 }
 
 }  // namespace raftarium::gui

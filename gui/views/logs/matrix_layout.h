@@ -20,6 +20,7 @@ struct MatrixMetrics {
     qreal title = 17;             // a cell's term is at most a quarter larger
     qreal minText = 0;            // text in a low row shrinks down to this size
     bool compact = false;         // for phones: cells are small, so that more columns fit
+    bool calm = false;            // no dots below applied entries, and committed startup entries are faint
     qreal labelWidth = 0;         // of the writes that the cells show; 0 if they show only terms
 };
 

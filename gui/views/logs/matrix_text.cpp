@@ -70,6 +70,7 @@ QString indexRangeText(const MatrixView& view, const IndexRange& visible) {
 }
 
 QString entryLabel(const MatrixView& view, const observe::LogEntry& entry) {
+    if (const auto* put = lockPutOf(*entry.operation)) return QString::fromStdString(assignmentText(*put));
     if (entry.operation->kind != observe::OperationKind::put) return entrySummary(view, entry);
     return QString::fromStdString(assignmentText(*entry.operation));
 }

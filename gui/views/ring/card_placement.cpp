@@ -52,6 +52,8 @@ QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor
         if (const auto place = freePlace(*frame.layout, size, anchor, taken)) return {*place, size};
     if (!mayCover) return {};
     // It is better to cover text than a node.
+    if (frame.board != nullptr)
+        return {frame.board->clients.bottomLeft() - QPointF(0, sizes.flat.height()), sizes.flat};
     StageLayout fewer = *frame.layout;
     fewer.clients.clear();
     for (NodePlace& place : fewer.places) place.block = {};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// During an election, each node's vote is drawn as a ballot in the place of its log, where nothing can cover it.
+// During an election, each node's vote is drawn as a ballot next to it. In a lesson, it takes the place of the log.
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_shapes.h"
 #include "gui/kit/glyphs/node_disc.h"
@@ -37,7 +37,7 @@ Ballot ballotOf(const StageFrame& frame, const NodeState& voter) {
 }
 
 // Returns the full text and a short one.
-std::pair<QString, QString> ballotTexts(const StageFrame& frame, const Ballot& ballot) {
+std::pair<QString, QString> textsOf(const StageFrame& frame, const Ballot& ballot) {
     if (ballot.vote == Vote::none)
         return {QCoreApplication::translate("StageModel", "no request yet"), QStringLiteral("–")};
     const QString name = QString::fromStdString(frame.state->nameOf(ballot.candidate));
@@ -58,7 +58,7 @@ QRectF drawBallot(ShapeList& shapes, const StageFrame& frame, const NodePlace& p
                          .pixels = std::max(frame.bodySize, static_cast<int>(largest)),
                          .weight = cast ? QFont::DemiBold : QFont::Normal,
                          .isData = false};
-    const auto [full, brief] = ballotTexts(frame, ballot);
+    const auto [full, brief] = textsOf(frame, ballot);
     const qreal padding = 0.8 * look.pixels;
     const bool fits = textWidth(full, look) + padding <= room.width();
     QRectF rect = place.nearDisc(room, textWidth(fits ? full : brief, look) + 1.5 * padding);
@@ -72,6 +72,20 @@ QRectF drawBallot(ShapeList& shapes, const StageFrame& frame, const NodePlace& p
     briefLook.isData = true;
     shapes.text(rect, fits ? full : brief, fits ? look : briefLook);
     return rect;
+}
+
+// Returns a null rectangle if the node has no ballot to show.
+QRectF ballotRoom(const StageFrame& frame, std::size_t place) {
+    const NodeState* node = frame.node(place);
+    const auto& voters = frame.state->configuration.voters;
+    if (!frame.looks.ballots || frame.board != nullptr || isDown(node) || !isCurrent(node) ||
+        !node->has(observe::Facet::vote) || std::ranges::count(voters, node->id) == 0)
+        return {};
+    const NodePlace& at = frame.layout->places[place];
+    const qreal gap = 3 * frame.layout->unit;
+    if (frame.looks.ballotsHideLogs()) return at.log.isNull() ? at.words : at.log.adjusted(0, gap, 0, -gap);
+    if (node->role != observe::Role::follower || ballotOf(frame, *node).vote == Vote::none) return {};
+    return at.meter.isNull() ? at.words : at.meter;
 }
 
 // Two ballots are stacked if there is room, and otherwise lie side by side.
@@ -89,21 +103,23 @@ std::pair<QRectF, QRectF> halvesForBallots(const StageFrame& frame, const NodePl
 
 }  // namespace
 
-QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLooks& looks) {
-    const NodePlace& own = layout.places[place];
-    return looks.ballots && own.log.isNull() ? QRectF() : own.words;
+QRectF nodeLabelRect(const StageFrame& frame, std::size_t place) {
+    const QRectF& words = frame.layout->places[place].words;
+    return ballotRoom(frame, place) == words ? QRectF() : words;
+}
+
+std::pair<QString, QString> ballotTexts(const StageFrame& frame, const observe::NodeState& voter) {
+    const Ballot ballot = ballotOf(frame, voter);
+    if (ballot.vote == Vote::none || !isCurrent(&voter) || !voter.has(observe::Facet::vote)) return {};
+    return textsOf(frame, ballot);
 }
 
 std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame) {
     std::vector<Landmark> votes;
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const NodeState* node = frame.node(place);
-        const auto& voters = frame.state->configuration.voters;
-        if (isDown(node) || !isCurrent(node) || !node->has(observe::Facet::vote)) continue;
-        if (std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
         const NodePlace& at = frame.layout->places[place];
-        const qreal gap = 3 * frame.layout->unit;
-        const QRectF room = at.log.isNull() ? at.words : at.log.adjusted(0, gap, 0, -gap);
+        const QRectF room = ballotRoom(frame, place);
         if (room.isNull()) continue;
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
             const auto [earlier, later] = halvesForBallots(frame, at, room);

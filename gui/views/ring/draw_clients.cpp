@@ -19,11 +19,6 @@ qreal emWidth(const QString& text, int weight = QFont::Normal) {
     return textWidth(text, {.color = {}, .pixels = 100, .weight = weight}) / 100;
 }
 
-void drawIcon(ShapeList& shapes, const ShownClient& client, QPointF center, qreal radius, const Palette& palette) {
-    if (client.status.verb == observe::ClientVerb::watch) return drawEyeBadge(shapes, center, radius, false, palette);
-    drawPerson(shapes, center, radius, toneColor(client.outcome.tone, palette));
-}
-
 void drawLine(ShapeList& shapes, const StageFrame& frame, const ShownClient& client, std::vector<QPointF> line) {
     const qreal u = frame.layout->unit;
     const QColor ink = toneColor(client.outcome.tone, *frame.palette);
@@ -44,9 +39,11 @@ void drawCard(ShapeList& shapes, const StageFrame& frame, const ShownClient& cli
     const qreal em = frame.layout->text;
     const QColor ink = toneColor(client.outcome.tone, palette);
     const bool waiting = client.outcome.tone == ClientTone::waiting;
-    drawBox(shapes, place.card, {palette.stage, ink, 1.6 * frame.layout->unit, 0.45 * em, waiting});
+    drawBox(shapes, place.card,
+            {palette.stage, ink, 1.6 * frame.layout->unit,
+             place.detail == CardDetail::token ? place.card.height() / 2 : 0.45 * em, waiting});
     if (place.detail == CardDetail::icon)
-        return drawIcon(shapes, client, place.card.center(), kCardIcon * em / 2, palette);
+        return drawClientIcon(shapes, client, place.card.center(), kCardIcon * em / 2, palette);
 
     const QRectF inner = place.card.adjusted(kSidePadding * em, kCardPadding * em, -kSidePadding * em, 0);
     const auto write = [&](int row, qreal indent, const QString& text, const QColor& color, int weight) {
@@ -56,8 +53,10 @@ void drawCard(ShapeList& shapes, const StageFrame& frame, const ShownClient& cli
         if (!text.isEmpty() && box.width() > em)
             shapes.text(box, elidedLabel(text.toStdString(), look, box.width() + 1), look);
     };
-    drawIcon(shapes, client, inner.topLeft() + QPointF(kCardIcon, kCardLine) * em / 2, 0.45 * kCardIcon * em, palette);
+    drawClientIcon(shapes, client, inner.topLeft() + QPointF(kCardIcon, kCardLine) * em / 2, 0.45 * kCardIcon * em,
+                   palette);
     write(0, kCardIcon + kGap, client.name, palette.text, QFont::Bold);
+    if (place.detail == CardDetail::token) return;
     write(0, kCardIcon + 2 * kGap + emWidth(client.name, QFont::Bold), client.request, palette.text, QFont::Normal);
     write(1, 0, client.outcome.text, waiting ? palette.text : ink, QFont::Bold);
     // A long line is hard to follow from the back row, so the node is named too.
@@ -81,6 +80,8 @@ ClientNeeds measureClient(const ShownClient& client) {
         return std::min(std::ceil(width + 2 * client_cards::kSidePadding), client_cards::kMaxWidth);
     };
     ClientNeeds needs;
+    needs.tokenWidth =
+        kCardIcon + emWidth(client.name, QFont::Bold) + 2 * (client_cards::kGap + client_cards::kSidePadding);
     needs.briefWidth = padded(std::max(heading, emWidth(client.outcome.text, QFont::Bold)));
     needs.fullWidth = std::max({needs.briefWidth, padded(emWidth(client.outcome.detail)), client_cards::kMinWidth});
     needs.briefWidth = std::min(needs.briefWidth, client_cards::kMaxBriefWidth);
@@ -100,6 +101,12 @@ void drawClients(ShapeList& shapes, const StageFrame& frame) {
         }
     for (std::size_t i = 0; i < places.size(); ++i)
         if (!places[i].card.isNull()) client_cards::drawCard(shapes, frame, frame.clients[i], places[i]);
+}
+
+void drawClientIcon(ShapeList& shapes, const ShownClient& client, QPointF center, qreal radius,
+                    const Palette& palette) {
+    if (client.status.verb == observe::ClientVerb::watch) return drawEyeBadge(shapes, center, radius, false, palette);
+    drawPerson(shapes, center, radius, toneColor(client.outcome.tone, palette));
 }
 
 QColor toneColor(ClientTone tone, const Palette& palette) {

@@ -15,6 +15,7 @@ ClientNeeds measureClient(const ShownClient& client);
 void drawClients(ShapeList& shapes, const StageFrame& frame);
 
 QColor toneColor(ClientTone tone, const Palette& palette);
+void drawClientIcon(ShapeList& shapes, const ShownClient& client, QPointF center, qreal radius, const Palette& palette);
 void drawPerson(ShapeList& shapes, QPointF center, qreal radius, const QColor& ink);
 
 }  // namespace raftarium::gui

@@ -19,9 +19,11 @@ std::vector<QString> labelsOf(const Quorum& quorum, bool forBeginners) {
     const auto counted = [&quorum](const QString& text) { return text.arg(quorum.agreed).arg(quorum.voters); };
     if (quorum.counts == Quorum::Counts::reachable)
         return {counted(QCoreApplication::translate("StageModel", "%1 of %2 reachable"))};
+    if (quorum.counts == Quorum::Counts::preVotes)
+        return {counted(QCoreApplication::translate("StageModel", "%1 of %2 pre-votes"))};
     const QString plain =
         counted(quorum.counts == Quorum::Counts::votes ? QCoreApplication::translate("StageModel", "%1 of %2 votes")
-                                                       : QCoreApplication::translate("StageModel", "%1 of %2 disks"));
+                                                       : QCoreApplication::translate("StageModel", "%1 of %2 acks"));
     if (forBeginners) return {plain};
     return {counted(QCoreApplication::translate("StageModel", "%1 of %2 (need %3)")).arg(quorum.needed), plain};
 }
@@ -65,14 +67,33 @@ void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& plac
 
 }  // namespace draw_quorums
 
+qreal drawBoardMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& row, const Quorum& quorum,
+                     const QString& candidate, qreal left) {
+    QString label = QCoreApplication::translate("Board", "%1 of %2 acks needed");
+    if (quorum.counts == Quorum::Counts::votes)
+        label = QCoreApplication::translate("Board", "%3 has %1 of %2 votes needed");
+    if (quorum.counts == Quorum::Counts::preVotes)
+        label = QCoreApplication::translate("Board", "%3 has %1 of %2 pre-votes needed");
+    label = label.arg(quorum.agreed).arg(quorum.needed);
+    if (!candidate.isEmpty()) label = label.arg(candidate);
+    const Lettering look{
+        .color = frame.palette->text, .pixels = frame.board->smallText, .across = Qt::AlignLeft, .isData = false};
+    const qreal pitch = look.pixels, boxes = (quorum.voters + 0.8) * pitch;
+    left = std::max(row.left(), std::min(left, row.right() - boxes - textWidth(label, look)));
+    draw_quorums::drawBoxes(shapes, frame, {left, row.center().y()}, pitch, quorum, frame.palette->accent);
+    shapes.text({left + boxes, row.top(), row.right() - left - boxes, row.height()}, label, look);
+    return left;
+}
+
 void drawQuorums(ShapeList& shapes, const StageFrame& frame) {
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const observe::NodeState* node = frame.node(place);
         const NodePlace& at = frame.layout->places[place];
         if (!node || at.meter.isNull()) continue;
-        // Next to ballots, a leader's count of disks would be read as a count of votes.
+        // Next to ballots, a leader's count of acknowledgments would be read as a count of votes.
         if (frame.looks.ballots && (node->role == observe::Role::leader || frame.firstVotes.contains(node->id)))
             continue;
+        if (frame.looks.ballots && !frame.looks.ballotsHideLogs() && !node->tally) continue;  // its ballot is here
         if (const auto quorum = quorumOf(*node, *frame.state)) draw_quorums::drawMeter(shapes, frame, at, *quorum);
     }
 }

@@ -29,6 +29,7 @@ QPointF nearestIn(const QRectF& rect, QPointF point) {
 
 QSizeF cardSize(const ClientNeeds& client, CardDetail detail) {
     if (detail == CardDetail::icon) return {kCardIcon + 2 * kCardPadding, kCardIcon + 2 * kCardPadding};
+    if (detail == CardDetail::token) return {client.tokenWidth, kCardLine + 2 * kCardPadding};
     const bool full = detail == CardDetail::full;
     return {full ? client.fullWidth : client.briefWidth, (full ? 3 : 2) * kCardLine + 2 * kCardPadding};
 }
@@ -143,7 +144,8 @@ Rating placeCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
         const CardSearch search(layout, client.place);
         ClientPlace place;
         qreal cost = kNoPlaceCost;
-        for (const CardDetail detail : {CardDetail::full, CardDetail::brief, CardDetail::icon}) {
+        for (const CardDetail detail : {CardDetail::full, CardDetail::brief, CardDetail::token, CardDetail::icon}) {
+            if (detail == CardDetail::token && client.detail != detail) continue;
             if (detail < client.detail || !place.card.isNull()) continue;
             place.detail = detail;
             cost = search.find(cardSize(client, detail) * layout.text, place);

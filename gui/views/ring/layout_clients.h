@@ -18,7 +18,7 @@ inline constexpr qreal kCardLine = 1.25, kCardPadding = 0.35, kCardIcon = 1.2;
 
 struct ClientNeeds {
     std::size_t place = 0;  // of its node
-    qreal fullWidth = 0, briefWidth = 0;
+    qreal fullWidth = 0, briefWidth = 0, tokenWidth = 0;
     CardDetail detail = CardDetail::full;  // the most that it has to show
     bool mayShrinkRing = false, isNewest = false;
     friend bool operator==(const ClientNeeds&, const ClientNeeds&) = default;

@@ -17,7 +17,7 @@ constexpr qreal kFar = std::numeric_limits<qreal>::max();
 constexpr qreal kRoomMost = 30;  // what room between the nodes counts at most
 
 // Seen from the disc's centre; `out` is 1 for nodes on the right, -1 on the left.
-QRectF blockAt(BlockSide side, qreal out, const QSizeF& block, qreal reach, qreal crown) {
+QRectF blockAt(BlockSide side, qreal out, const QSizeF& block, qreal reach, qreal crown, qreal inset) {
     const qreal w = block.width(), h = block.height();
     const qreal beside = out > 0 ? reach : -reach - w;
     switch (side) {
@@ -30,7 +30,7 @@ QRectF blockAt(BlockSide side, qreal out, const QSizeF& block, qreal reach, qrea
         case BlockSide::below:
             return {-w / 2, reach, w, h};
         case BlockSide::belowOut:
-            return {out > 0 ? -reach * 0.35 : reach * 0.35 - w, reach, w, h};
+            return {out > 0 ? -inset : inset - w, reach, w, h};
         case BlockSide::above:
             return {-w / 2, -reach - crown - h, w, h};
     }
@@ -219,7 +219,8 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     std::vector<QRectF> blocks;
     std::vector<Span> across, down;
     for (const NodeDirection& way : ways) {
-        const QRectF own = blockAt(plan.sides[way.group], way.x >= -1e-6 ? 1 : -1, block, reach, crown);
+        const QRectF own = blockAt(plan.sides[way.group], way.x >= -1e-6 ? 1 : -1, block, reach, crown,
+                                   m.withoutLogs ? 0 : 0.35 * reach);
         const qreal ring = layout.ringRadius + 7 * u;
         const QRectF disc(-ring, -ring - crown, 2 * ring, 2 * ring + crown);
         const QRectF whole = plan.detail == NodeDetail::discOnly ? disc : disc.united(own);

@@ -61,7 +61,8 @@ std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirect
 std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const QSizeF& size,
                                   const std::vector<NodeDirection>& ways, const StageMetrics& m) {
     const std::size_t nodes = ways.size();
-    const qreal most = (nodes == 1 ? 130 : nodes == 2 ? 80 : 62) * m.unit;
+    const qreal roomy = nodes == 1 ? 130 : nodes == 2 ? 80 : 62;
+    const qreal most = (m.withoutLogs ? 0.62 : 1) * roomy * m.unit;  // half a stage needs its room for the messages
     std::vector<qreal> discs;
     for (int less = 0; most - less * m.unit > discLeast; less += 4) discs.push_back(most - less * m.unit);
     discs.push_back(discLeast);
@@ -100,6 +101,8 @@ StageLayout search(const QSizeF& size, int nodes, const StageMetrics& m, qreal d
     for (const Limits& limits : kLimits)
         if (limits.detail > detailLeast)
             return {};
+        else if (m.withoutLogs && limits.detail != NodeDetail::noLog)
+            continue;
         else if (auto found = best(limits, std::max(discLeast, limits.discLeast * m.unit), size, ways, m))
             return std::move(found->layout);
     LayoutPlan plan;
@@ -116,6 +119,7 @@ StageLayout search(const QSizeF& size, int nodes, const StageMetrics& m, qreal d
 
 StageLayout layOut(const QSizeF& size, int nodes, const StageMetrics& metrics) {
     nodes = std::max(nodes, 1);
+    if (metrics.withoutLogs) return search(size, nodes, metrics, 0);
     qreal discLeast = 0;
     if (metrics.unit > 1) {
         StageMetrics plain = metrics;

@@ -19,7 +19,9 @@ LogWindow logWindow(const observe::ClusterState& state, int columns) {
     return window;
 }
 
-std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::ClusterState& state) {
+std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::ClusterState& state,
+                               std::uint64_t index) {
+    if (index == 0) index = node.log.lastIndex;
     if (!node.known || node.process != observe::ProcessState::running) return std::nullopt;
     const observe::Configuration& configuration =
         node.configuration.voters.empty() ? state.configuration : node.configuration;
@@ -32,9 +34,9 @@ std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Cl
 
     const auto agrees = [&](observe::NodeId voter) {
         if (campaigning) return std::count(node.tally->granted.begin(), node.tally->granted.end(), voter) > 0;
-        if (voter == node.id) return node.log.durableIndex >= node.log.lastIndex;
+        if (voter == node.id) return node.log.durableIndex >= index;
         return std::any_of(node.progress.begin(), node.progress.end(), [&](const observe::Progress& progress) {
-            return progress.peer == voter && progress.match >= node.log.lastIndex;
+            return progress.peer == voter && progress.match >= index;
         });
     };
     const auto isReachable = [&](observe::NodeId voter) {
@@ -42,17 +44,18 @@ std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Cl
         return voter == node.id || (peer && peer->process == observe::ProcessState::running &&
                                     !observe::isCut(state, node.id, voter) && !observe::isCut(state, voter, node.id));
     };
-    const bool outdated = !campaigning && node.log.commitIndex >= node.log.lastIndex &&
+    const bool outdated = !campaigning && node.log.commitIndex >= index &&
                           std::any_of(configuration.voters.begin(), configuration.voters.end(),
                                       [&](observe::NodeId voter) { return agrees(voter) && !isReachable(voter); });
     using Counts = Quorum::Counts;
+    const Counts ofCandidate = campaigning && node.tally->preVote ? Counts::preVotes : Counts::votes;
     const auto among = [&](const std::vector<observe::NodeId>& voters) {
         const int all = static_cast<int>(voters.size());
         const auto count = std::count_if(voters.begin(), voters.end(), [&](observe::NodeId voter) {
             return outdated ? isReachable(voter) : agrees(voter);
         });
         return Quorum{static_cast<int>(count), all, all / 2 + 1,
-                      campaigning ? Counts::votes : (outdated ? Counts::reachable : Counts::disks)};
+                      campaigning ? ofCandidate : (outdated ? Counts::reachable : Counts::acks)};
     };
     const Quorum quorum = among(configuration.voters);
     return quorum.agreed < quorum.needed || configuration.votersOutgoing.empty() ? quorum

@@ -19,15 +19,17 @@ struct LogWindow {
 };
 LogWindow logWindow(const observe::ClusterState& state, int columns);
 
-// For a candidate, this counts the votes. For a leader, it counts the voters that have its newest entry on disk. Once
-// that entry is committed and one of those voters is down or cut off, it counts the voters that the leader can reach.
+// For a candidate, this counts the votes or pre-votes. For a leader, it counts the acknowledgments of its newest entry,
+// including its own. Once that entry is committed and one of those voters is down or cut off, it counts the voters that
+// the leader can reach.
 struct Quorum {
-    enum class Counts { votes, disks, reachable };
+    enum class Counts { votes, preVotes, acks, reachable };
     int agreed = 0, voters = 0, needed = 0;
-    Counts counts = Counts::disks;
+    Counts counts = Counts::acks;
 };
 // Uses the node's own configuration if it has reported one. In a joint configuration, the count switches to the old
-// voters once the new voters have a quorum.
-std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::ClusterState& state);
+// voters once the new voters have a quorum. `index` names another entry than the newest.
+std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::ClusterState& state,
+                               std::uint64_t index = 0);
 
 }  // namespace raftarium::gui

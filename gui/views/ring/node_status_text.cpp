@@ -68,6 +68,8 @@ bool isReceivingSnapshot(const NodeState& node, const observe::ClusterState& sta
 }  // namespace
 
 StatusTexts nodeStatusTexts(const NodeState& node, const observe::ClusterState& state, bool detailed) {
+    if (node.process == ProcessState::stopped && node.powerFailure)
+        return {QCoreApplication::translate("StageModel", "No power")};
     if (node.process == ProcessState::stopped) return {exitTitle(node.exitSignal)};
     if (node.process == ProcessState::starting) return {QCoreApplication::translate("StageModel", "Starting")};
     if (node.process == ProcessState::paused) return {QCoreApplication::translate("StageModel", "Paused")};

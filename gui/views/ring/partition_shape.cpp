@@ -14,37 +14,6 @@
 
 namespace raftarium::gui {
 
-std::vector<std::vector<std::size_t>> groupsOf(const observe::ClusterState& state,
-                                               std::span<const observe::NodeId> ids) {
-    std::vector<std::size_t> group(ids.size());
-    std::iota(group.begin(), group.end(), std::size_t{0});
-    const auto isSilent = [&](std::size_t place) {
-        const observe::NodeState* node = state.node(ids[place]);
-        return node == nullptr || node->process != observe::ProcessState::running;
-    };
-    const auto hasRunningNode = [&](std::size_t place) {
-        for (std::size_t other = 0; other < ids.size(); ++other)
-            if (group[other] == group[place] && !isSilent(other)) return true;
-        return false;
-    };
-    // Neither end reports the link between two nodes that are down, so that link must not join two sides.
-    for (const bool unreported : {false, true})
-        for (std::size_t a = 0; a < ids.size(); ++a)
-            for (std::size_t b = a + 1; b < ids.size(); ++b) {
-                if (unreported != (isSilent(a) && isSilent(b)) ||
-                    (unreported && hasRunningNode(a) && hasRunningNode(b)))
-                    continue;
-                if (isCut(state, ids[a], ids[b]) && isCut(state, ids[b], ids[a])) continue;
-                const std::size_t from = group[b], to = group[a];
-                std::replace(group.begin(), group.end(), from, to);
-            }
-    std::map<std::size_t, std::vector<std::size_t>> byName;
-    for (std::size_t i = 0; i < ids.size(); ++i) byName[group[i]].push_back(i);
-    std::vector<std::vector<std::size_t>> groups;
-    for (auto& [name, members] : byName) groups.push_back(std::move(members));
-    return groups;
-}
-
 std::vector<std::size_t> placesBySide(const std::vector<std::vector<std::size_t>>& groups) {
     std::vector<std::vector<std::size_t>> sorted = groups;
     std::sort(sorted.begin(), sorted.end());

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/link_faults.h"
 #include "gui/views/ring/stage_layout.h"
 
 #include <QPointF>
@@ -15,9 +16,7 @@
 
 namespace raftarium::gui {
 
-// Groups of places (by number) joined by at least one uncut direction. One group = no partition.
-std::vector<std::vector<std::size_t>> groupsOf(const observe::ClusterState& state,
-                                               std::span<const observe::NodeId> ids);
+using observe::groupsOf;
 
 // Returns the order of places in which each group is one arc of the ring, with as few nodes moved as it can find. Two
 // sides would otherwise look like three islands.

@@ -6,6 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/link_faults.h"
+#include "cluster/observe/lock_holders.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "cluster/telemetry/operation_text.h"
 #include "gui/views/ring/ring_watchers.h"
@@ -190,6 +191,8 @@ QString clientRequestText(const observe::ClientStatus& client) {
             return QCoreApplication::translate("Ring", "renew the lease");
         case observe::ClientVerb::fill:
             return QCoreApplication::translate("Ring", "write %1* (%2×)").arg(keys, QString::number(operation.number));
+        case observe::ClientVerb::lock:
+            return QCoreApplication::translate("Ring", "lock");
         case observe::ClientVerb::backup:
             return QCoreApplication::translate("Ring", "save a backup");
         default:
@@ -222,6 +225,31 @@ ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::
                 QCoreApplication::translate("Ring", "nothing was sent"), ClientTone::bad};
     if (client.isUnanswered()) return client_text::noResponse(client, state);
     return {QCoreApplication::translate("Ring", "waiting"), client_text::waitReason(client, state)};
+}
+
+ClientOutcome lockOutcome(const observe::ClientStatus& client, const observe::ClusterState& state,
+                          observe::TimeNs now) {
+    using observe::ClientPhase;
+    const QString expired = QCoreApplication::translate("Ring", "lease expired");
+    if (client.revision == 0 && client.phase == ClientPhase::rejected) return clientOutcome(client, state);
+    if (client.revision == 0) {
+        QString reason = client_text::quorumProblem(state, client.node);
+        if (reason.isEmpty() && !client.results.empty())
+            reason =
+                QCoreApplication::translate("Ring", "for %1").arg(QString::fromStdString(client.results.front().value));
+        return {QCoreApplication::translate("Ring", "waiting"), reason};
+    }
+    if (!client.actsAsLockHolder())
+        return {QCoreApplication::translate("Ring", "lost the lock"), expired, ClientTone::bad};
+    const QString believes = QCoreApplication::translate("Ring", "still acts as holder");
+    if (hasLostLock(state, client)) return {believes, expired, ClientTone::bad};
+    QString left;
+    if (const auto deadline = leaseDeadline(state, client))
+        left = QCoreApplication::translate("Ring", "lease: %1 s")
+                   .arg(std::max<observe::TimeNs>(*deadline - now + 999'999'999, 0) / 1'000'000'000);
+    if (client.phase == ClientPhase::answered)
+        return {QCoreApplication::translate("Ring", "holds the lock"), left, ClientTone::good};
+    return {QCoreApplication::translate("Ring", "cannot renew"), left, ClientTone::doubtful};
 }
 
 }  // namespace raftarium::gui

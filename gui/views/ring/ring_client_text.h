@@ -19,5 +19,6 @@ struct ClientOutcome {
 
 QString clientRequestText(const observe::ClientStatus& client);
 ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::ClusterState& state);
+ClientOutcome lockOutcome(const observe::ClientStatus& client, const observe::ClusterState& state, observe::TimeNs now);
 
 }  // namespace raftarium::gui

@@ -6,6 +6,7 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/glyphs/node_disc.h"
+#include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/log_window.h"
 #include "gui/views/ring/ring_labels.h"
 #include "gui/views/ring/shown_flight.h"
@@ -46,10 +47,29 @@ HitArea entryArea(const QRectF& rect, const observe::NodeState& node, std::uint6
     return area;
 }
 
+void addBoardCellAreas(const StageFrame& frame, ViewOutput& output) {
+    const MatrixFrame& matrix = *frame.matrix;
+    for (std::size_t place = 0; place < frame.ids.size(); ++place) {
+        const observe::NodeState* node = frame.node(place);
+        if (!hasFacet(node, observe::Facet::log)) continue;
+        for (const MatrixColumn& column : matrix.columns) {
+            const QRectF cell = matrix.cell(place, column);
+            if (column.index != matrix.view.foldedIndex)
+                output.hitAreas.push_back(entryArea(cell, *node, column.index, nameAt(frame, place)));
+            else
+                output.hitAreas.push_back({.rect = cell,
+                                           .node = node->id,
+                                           .tooltip = QCoreApplication::translate(
+                                               "Board", "The cluster wrote these entries when it started.")});
+        }
+    }
+}
+
 }  // namespace ring_hit_areas
 
 void addRingCellAreas(const StageFrame& frame, ViewOutput& output) {
     const StageLayout& layout = *frame.layout;
+    if (frame.board != nullptr) return ring_hit_areas::addBoardCellAreas(frame, output);
     if (layout.columns == 0) return;
     const LogWindow window = logWindow(*frame.state, layout.columns);
     // An area includes the ruler above its cell and the gap after it.
@@ -67,8 +87,11 @@ void addRingCellAreas(const StageFrame& frame, ViewOutput& output) {
                 output.hitAreas.push_back(
                     {.rect = rect,
                      .node = node->id,
-                     .tooltip = QCoreApplication::translate("Ring", "Entry %1 was overwritten by a newer leader.")
-                                    .arg(cell.last)});
+                     .tooltip =
+                         (node->lostUnsynced
+                              ? QCoreApplication::translate("Ring", "Entry %1 was lost in a power failure.")
+                              : QCoreApplication::translate("Ring", "Entry %1 was overwritten by a newer leader."))
+                             .arg(cell.last)});
             else if (cell.folded)
                 output.hitAreas.push_back({.rect = rect,
                                            .tooltip = QCoreApplication::translate(
@@ -89,6 +112,10 @@ void addRingClientAreas(const StageFrame& frame, ViewOutput& output) {
     for (std::size_t i = 0; i < frame.layout->clients.size(); ++i)
         output.hitAreas.push_back(
             {.rect = frame.layout->clients[i].card, .tooltip = frame.clients[i].description(*frame.state)});
+    if (frame.board == nullptr) return;
+    const std::vector<QRectF> rows = clientRowsOf(*frame.board, frame.clients.size()).rows;
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        output.hitAreas.push_back({.rect = rows[i], .tooltip = frame.clients[i].description(*frame.state)});
 }
 
 void addRingWatcherAreas(const StageFrame& frame, ViewOutput& output) {

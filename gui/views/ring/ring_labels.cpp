@@ -112,7 +112,7 @@ void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
         if (movesTerm && !label.termText.isEmpty() && !label.status.isEmpty())
             label.status = fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText, label.termText},
                                              *frame.layout);
-        const QRectF box = nodeLabelRect(*frame.layout, place, frame.looks);
+        const QRectF box = nodeLabelRect(frame, place);
         if (box.width() <= 0) continue;
         Lettering look = ringStatusLettering(*frame.layout);
         look.color = label.dim ? palette.dim : (label.alarmed ? palette.danger : palette.text);

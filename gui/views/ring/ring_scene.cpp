@@ -51,16 +51,11 @@ std::map<observe::NodeId, observe::NodeId> rejections(const ViewInput& input) {
     return found;
 }
 
-// Ballots stay for a moment after an election, unless they would hide what the new leader does to the logs.
-bool logsMatterMore(const StageFrame& frame) {
-    const observe::ClusterState& state = *frame.state;
-    const bool wasPaused = frame.pausedAtNs <= frame.now && frame.now - frame.pausedAtNs < kEmphasisNs;
-    return std::ranges::any_of(state.nodes, [&](const auto& entry) {
-        const observe::NodeState& node = entry.second;
-        const observe::LogEntry* last = node.log.find(node.log.lastIndex);
-        if (node.role == observe::Role::leader || last == nullptr || last->term != state.term) return false;
-        return wasPaused || (node.overwrittenNs != 0 && frame.now - node.overwrittenNs < kEmphasisNs);
-    });
+bool hasRoomForBoard(const ViewInput& input, const RingStyle& style) {
+    constexpr qreal kMinHeightShare = 0.38;  // of the minimum width
+    return style.minBoardWidth > 0 && input.size.width() >= style.minBoardWidth &&
+           input.size.height() >= kMinHeightShare * style.minBoardWidth && input.options.targets.empty() &&
+           !isPolledCluster(*input.state) && !enlargesWatchers(input);
 }
 
 ViewInput withNodes(ViewInput input, const std::vector<ViewNode>& nodes) {
@@ -115,7 +110,8 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
         for (std::size_t place = 0; place < m_nodes.size(); ++place)
             if (m_nodes[place].id == node) needs.place = place;
         if (looks.sheet || looks.scripted) needs.detail = CardDetail::brief;
-        needs.mayShrinkRing = client.isNamed();
+        if (m_board) needs = {.place = needs.place, .tokenWidth = needs.tokenWidth, .detail = CardDetail::token};
+        needs.mayShrinkRing = client.isNamed() && !m_board;
         needs.isNewest = client.isNamed() &&
                          std::none_of(input.state->clients.begin(), input.state->clients.end(),
                                       [&client](const auto& other) { return other.sentNs > client.status.sentNs; });
@@ -136,6 +132,17 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
                    style.bottomReserve + m_overlay.height(), looks.values && !isPolledCluster(*input.state),
                    looks.scripted ? 1.3 : 2, looks.sheet}};
     if (enlargesWatchers(input)) key.metrics.right = (1 - ring_scene::kWidthBesideWatchers) * input.size.width();
+    m_board.reset();
+    if (ring_scene::hasRoomForBoard(input, style)) {
+        m_board = layOutBoard(input, style.bottomReserve);
+        key.size = {m_board->ringWidth, input.size.height()};
+        key.metrics = {.unit = m_board->scale,
+                       .text = qreal(std::max(input.textPixels, m_board->smallText)),
+                       .corner = input.corner,
+                       .bottom = style.bottomReserve,
+                       .values = key.metrics.values,
+                       .withoutLogs = true};
+    }
     const bool isNew = m_layoutKey != key;
     if (isNew || !m_clientLayout) m_clientLayout.emplace(key.size, static_cast<int>(key.nodes), key.metrics);
     m_layoutKey = key;
@@ -175,6 +182,11 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
         m_frame.ids.push_back(m_nodes[place].id);
         m_frame.names.append(m_nodes[place].name);
     }
+    m_frame.board = m_board && !m_frame.ids.empty() ? &*m_board : nullptr;
+    m_frame.matrix =
+        m_frame.board == nullptr
+            ? nullptr
+            : std::make_shared<const MatrixFrame>(boardMatrix(input, m_nodes, *m_board, m_frame.looks.values));
     m_frame.transfers.clear();
     if (input.timeline) m_frame.transfers = input.timeline->transfers().at(input.now);
     m_frame.links = stageLinks(*input.state, m_frame.ids, m_frame.names);
@@ -183,7 +195,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_frame.takeFlights(*input.history);
     updateValues(input);
     updateElection(input, style);
-    // Ballots take the place of the logs, so the caption's targets decide between them.
+    // In a lesson, ballots take the place of the logs, so the caption's targets decide between them.
     if (input.options.pointsAt("entry") || input.options.pointsAt("log") || input.options.pointsAt("client"))
         m_frame.looks.ballots = false;
     if (input.options.pointsAt("votes")) m_frame.looks.ballots = true;
@@ -196,7 +208,8 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
 }
 
 void RingScene::updateValues(const ViewInput& input) {
-    m_frame.cells = m_frame.looks.values ? valueCells(*input.state, *m_frame.layout) : std::vector<ValueCell>();
+    m_frame.cells =
+        m_frame.looks.values && !m_board ? valueCells(*input.state, *m_frame.layout) : std::vector<ValueCell>();
     m_frame.fresh.clear();
     if (!m_frame.looks.discValue) return;
     for (const auto& [id, earlier] : input.history->seek(input.now - ring_scene::kEmphasisNs).nodes) {
@@ -218,8 +231,7 @@ void RingScene::updateElection(const ViewInput& input, const RingStyle& style) {
     m_frame.looks.quiet =
         style.looks.quiet && style.focus != MessageFocus::all && !isDown(input.state->node(input.state->leader));
     // Ballots are left out if the election is over before anyone could read them.
-    m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input) &&
-                            (style.looks.lesson || !ring_scene::logsMatterMore(m_frame));
+    m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input);
 }
 
 void RingScene::drawLinksAndWalls(ShapeList& shapes) const {
@@ -236,9 +248,10 @@ ViewOutput RingScene::drawForeground(ShapeList& shapes) const {
     drawNodes(shapes, m_frame);
     drawEtcdBadges(shapes, m_frame);
     shapes.beginPart();
-    if (m_frame.looks.ballots)
-        output.landmarks = drawBallots(shapes, m_frame);
-    else
+    if (m_frame.looks.ballots) output.landmarks = drawBallots(shapes, m_frame);
+    if (m_frame.board != nullptr)
+        drawBoard(shapes, m_frame);
+    else if (!m_frame.looks.ballots || !m_frame.looks.ballotsHideLogs())
         drawLogs(shapes, m_frame);
     drawQuorums(shapes, m_frame);
     shapes.beginPart();

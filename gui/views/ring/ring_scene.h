@@ -23,6 +23,7 @@ struct RingStyle {
     MessageFocus focus = MessageFocus::context;
     bool showsHolds = true;   // marks the links that hold messages
     qreal bottomReserve = 0;  // kept free for the legend
+    qreal minBoardWidth = 0;  // a stage at least this wide has the board (ring_board.h); 0 if it never has
 };
 
 class RingScene {
@@ -62,6 +63,7 @@ private:
     std::vector<ClientNeeds> m_clientNeeds;
     std::vector<std::size_t> m_watchSlotCounts;
     StageLayout m_layout;
+    std::optional<BoardLayout> m_board;
     LastCall m_lastCall;
     StageFrame m_frame;
     ViewInput m_input;  // of the frame

@@ -47,6 +47,12 @@ private:
     // With values, a node shows its value instead of its term and timer, except during an election.
     static RingStyle styleOf(const ViewInput& input) {
         RingStyle style;
+        if (input.options.freePlay) {
+            constexpr qreal kMinBoardWidth = 1000;  // a page's stage is narrower than its window
+            style.looks.values = input.options.values;
+            style.minBoardWidth = kMinBoardWidth;
+            return style;
+        }
         style.looks.values = style.looks.lesson = input.options.names(observe::kLookCells);
         if (!input.options.values) return style;
         style.looks.values = true;

@@ -16,7 +16,7 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr qint64 kExplainedMs = 8000;
+constexpr qint64 kExplainedMs = 20'000;
 
 // In the legend's order.
 constexpr std::string_view kNames[] = {
@@ -117,7 +117,9 @@ void SeenSigns::lookAtMessages(const StageFrame& frame, bool blurred) {
 void SeenSigns::lookAtLogs(const StageFrame& frame) {
     std::array<bool, 6> states{};  // by EntryState
     bool applied = false;
-    const LogWindow window = logWindow(*frame.state, frame.layout->columns);
+    LogWindow window = frame.layout->columns > 0 ? logWindow(*frame.state, frame.layout->columns) : LogWindow();
+    if (frame.board != nullptr && !frame.matrix->columns.empty())
+        window = {frame.matrix->columns.front().index, frame.matrix->columns.back().index};
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const observe::NodeState* node = frame.node(place);
         if (!node) continue;
@@ -127,8 +129,8 @@ void SeenSigns::lookAtLogs(const StageFrame& frame) {
         if (!node->alarms.empty()) see("alarm");
         if (isUnreachable(node)) see("unreachable");
         if (hasOnlyLogPosition(node) && frame.layout->columns > 0) see("position");
-        if (!node->has(observe::Facet::log) || frame.looks.ballots) continue;
-        for (std::uint64_t index = window.first; index <= window.highest && frame.layout->columns > 0; ++index) {
+        if (!node->has(observe::Facet::log) || (frame.looks.ballots && frame.looks.ballotsHideLogs())) continue;
+        for (std::uint64_t index = window.first; index <= window.highest; ++index) {
             const EntryLook look = entryLook(*node, index);
             states[static_cast<std::size_t>(look.state)] = true;
             applied |= look.applied;
@@ -138,7 +140,7 @@ void SeenSigns::lookAtLogs(const StageFrame& frame) {
                                               "onDisk",  "committed", "committedElsewhere"};
     for (std::size_t state = 0; state < states.size(); ++state)
         if (states[state]) see(kStates[state]);
-    if (applied && !frame.looks.values) see("applied");
+    if (applied && !frame.looks.values && frame.board == nullptr) see("applied");
 }
 
 bool SeenSigns::look(const StageFrame& frame, bool blurred) {

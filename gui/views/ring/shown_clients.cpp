@@ -4,6 +4,7 @@
 #include "gui/views/ring/shown_clients.h"
 
 #include "cluster/observe/client_watchers.h"
+#include "cluster/observe/lock_holders.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/ring/ring_watchers.h"
@@ -76,7 +77,10 @@ ClientStatus statusOf(const observe::Event& event) {
 std::vector<ClientStatus> readsAndRenewals(const ViewInput& input) {
     std::set<ClientVerb> skipped{ClientVerb::other};
     for (const ClientStatus& client : input.state->clients)
-        if (client.phase == ClientPhase::waiting) skipped.insert(client.verb);
+        if (client.verb == ClientVerb::lock)
+            skipped.insert(ClientVerb::renew);
+        else if (client.phase == ClientPhase::waiting)
+            skipped.insert(client.verb);
     std::vector<ClientStatus> found;
     const auto kinds = observe::kindSet<observe::KeyRead, observe::LeaseChanged, observe::Shared<ClientStatus>>();
     input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
@@ -97,7 +101,12 @@ ShownClient single(const ViewInput& input, const ClientStatus& status) {
     client.name =
         client.isNamed() ? QString::fromStdString(status.name) : QCoreApplication::translate("Ring", "Client");
     client.request = clientRequestText(status);
-    client.outcome = clientOutcome(status, *input.state);
+    client.outcome = status.verb == ClientVerb::lock ? lockOutcome(status, *input.state, input.now)
+                                                     : clientOutcome(status, *input.state);
+    if (const auto deadline = status.actsAsLockHolder() ? leaseDeadline(*input.state, status) : std::nullopt)
+        client.leaseShare = std::clamp(static_cast<qreal>(*deadline - input.now) / 1e9 /
+                                           static_cast<qreal>(std::max<std::int64_t>(status.operation.number, 1)),
+                                       0.0, 1.0);
     if (!status.isUnanswered() && status.phase != ClientPhase::notSent)
         client.travel = animationProgress(input, status.changedNs, kTravelMs);
     return client;

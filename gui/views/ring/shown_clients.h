@@ -17,6 +17,8 @@ struct ShownClient {
     ClientOutcome outcome;
     qreal travel = 1;  // of the request while the client waits, and then of the response; 1 once it has arrived
 
+    qreal leaseShare = 0;  // of a lock's lease, the part that is left; 0 if there is none or it is unknown
+
     bool isNamed() const { return !status.name.empty(); }
     QString description(const observe::ClusterState& state) const;
 };

@@ -78,19 +78,23 @@ bool StageFrame::servesRead(const observe::Message& message) const {
     });
 }
 
-std::vector<ValueCell> StageFrame::cellsOf(const observe::NodeState& node) const {
+bool StageFrame::showsOverwritten(const observe::NodeState& node) const {
     constexpr observe::TimeNs kOverwrittenShownNs = 30'000'000'000;
-    std::vector<ValueCell> own = cellsOfLog(cells, node.log);
     // A class may discuss a lesson's step for any length of time, so there the entry stays with its client.
     const bool stays =
         looks.lesson && std::any_of(state->clients.begin(), state->clients.end(), [](const auto& client) {
             return client.findings.fate == observe::EntryFate::overwritten;
         });
     const auto isLater = [&node](const observe::ClientStatus& client) { return client.sentNs > node.overwrittenNs; };
-    if (own.empty() || node.overwrittenNs == 0 || (!stays && now - node.overwrittenNs > kOverwrittenShownNs) ||
-        std::any_of(state->clients.begin(), state->clients.end(), isLater))
-        return own;
-    return withOverwritten(std::move(own), node.overwritten, *layout);
+    const observe::LogEntry* const again = node.log.find(node.overwritten.index);
+    return node.overwrittenNs != 0 && (stays || now - node.overwrittenNs <= kOverwrittenShownNs) &&
+           (again == nullptr || again->term != node.overwritten.term) &&
+           std::none_of(state->clients.begin(), state->clients.end(), isLater);
+}
+
+std::vector<ValueCell> StageFrame::cellsOf(const observe::NodeState& node) const {
+    std::vector<ValueCell> own = cellsOfLog(cells, node.log);
+    return own.empty() || !showsOverwritten(node) ? own : withOverwritten(std::move(own), node.overwritten, *layout);
 }
 
 int StageFrame::placeOf(observe::NodeId id) const {

@@ -10,6 +10,8 @@
 #include "gui/kit/theme/shape_list.h"
 #include "gui/views/ring/glide.h"
 #include "gui/views/ring/link_state.h"
+#include "gui/views/ring/log_window.h"
+#include "gui/views/ring/ring_board.h"
 #include "gui/views/ring/ring_watchers.h"
 #include "gui/views/ring/shown_clients.h"
 #include "gui/views/ring/stage_layout.h"
@@ -18,6 +20,7 @@
 #include <QStringList>
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <span>
@@ -39,6 +42,7 @@ struct StageLooks {
     bool scripted = false;   // a schedule holds all links and timers, which is no news
     bool arranged = false;   // a lesson lets held messages go, so no card offers to
     bool lesson = false;     // a client stays after its response, because a caption may be about it
+    bool ballotsHideLogs() const { return lesson || scripted; }  // there, the caption is about the votes alone
     friend bool operator==(const StageLooks&, const StageLooks&) = default;
 };
 
@@ -70,6 +74,8 @@ struct StageFrame {
     std::vector<RingWatchClient> watchClients;
     std::vector<std::vector<QPointF>> walls;
     const StageLayout* layout = nullptr;
+    const BoardLayout* board = nullptr;         // null unless the stage is wide
+    std::shared_ptr<const MatrixFrame> matrix;  // the board's logs
     const Palette* palette = nullptr;
     observe::TimeNs typicalFlightNs = 1'000'000;
     bool crowded = false;  // so many writes are in flight that their labels would pile up
@@ -96,6 +102,8 @@ struct StageFrame {
     bool hasMovingRequests() const;
     // The message is part of the ReadIndex round for a read that a client on the stage is waiting for.
     bool servesRead(const observe::Message& message) const;
+    // The write that the node last lost from its log is still worth showing.
+    bool showsOverwritten(const observe::NodeState& node) const;
     std::vector<ValueCell> cellsOf(const observe::NodeState& node) const;
     // For `state`, `now`, `ids` and `layout`, which are set before.
     void takeFlights(const observe::History& history);
@@ -108,7 +116,7 @@ observe::TimeNs typicalFlightAt(const observe::History& history, observe::TimeNs
 std::vector<QRectF> transferPlaces(const StageFrame& frame);
 
 // Where a node's role is written. It is null if there is no room, or if the node's ballot needs the room.
-QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLooks& looks);
+QRectF nodeLabelRect(const StageFrame& frame, std::size_t place);
 
 // From back to front; what changes with every frame stands apart from what does not.
 void drawLinks(ShapeList& shapes, const StageFrame& frame);
@@ -117,10 +125,16 @@ void drawRingWatchers(ShapeList& shapes, const StageFrame& frame);
 void drawNodes(ShapeList& shapes, const StageFrame& frame);
 void drawEtcdBadges(ShapeList& shapes, const StageFrame& frame);
 void drawLogs(ShapeList& shapes, const StageFrame& frame);
+void drawBoard(ShapeList& shapes, const StageFrame& frame);
 void drawQuorums(ShapeList& shapes, const StageFrame& frame);
+// Draws a meter in `row`, as close to `left` as it fits, and returns its left edge. `candidate` is empty for a leader.
+qreal drawBoardMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& row, const Quorum& quorum,
+                     const QString& candidate, qreal left);
 void drawDeadlines(ShapeList& shapes, const StageFrame& frame);  // until an election
 void drawAlarms(ShapeList& shapes, const StageFrame& frame);     // of stores
 std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame);
+// Returns the full and the short text of a node's vote. Both are empty if it has not voted or rejected anyone.
+std::pair<QString, QString> ballotTexts(const StageFrame& frame, const observe::NodeState& voter);
 void drawFlights(ShapeList& shapes, const StageFrame& frame);
 
 }  // namespace raftarium::gui

@@ -93,7 +93,7 @@ void StageItem::itemChange(ItemChange change, const ItemChangeData& data) {
 void StageItem::updateScene(const ViewInput& input) {
     const std::vector<observe::NodeId>& idsBefore = m_scene.frame().ids;
     std::vector<observe::NodeId> ids;
-    const bool sameRoom = layout().size == size();
+    const bool sameRoom = std::exchange(m_laidOutSize, size()) == size();
     const RingScene::LayoutChange change = m_scene.updateLayout(input, m_style);
     for (const ViewNode& node : m_scene.nodes()) ids.push_back(node.id);
     ids.resize(std::min(ids.size(), layout().places.size()));
@@ -128,9 +128,12 @@ void StageItem::frame() {
     input.corner = m_corner;
     input.options = session()->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
+    constexpr qreal kMinBoardWidth = 1100;
+    const bool isGuided = m_style.looks.lesson || m_style.looks.scripted || m_style.looks.sheet;
+    m_style.minBoardWidth = isGuided ? 0 : kMinBoardWidth * input.unit;
     const bool wasDivided = divided();
     m_scene.frame().canAct = session()->controllable() && !m_bare;
-    m_scene.frame().clusterPaused = session()->time()->controlsCluster() && session()->time()->paused();
+    m_scene.frame().clusterPaused = session()->time()->showsPausedCluster();
     if (m_scene.frame().clusterPaused) m_scene.frame().pausedAtNs = session()->player()->atNs();
     updateScene(input);
     const StageFrame& current = m_scene.frame();
@@ -139,6 +142,9 @@ void StageItem::frame() {
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
     describeNodes();
+    const bool canClear = current.board != nullptr && current.canAct && !input.state->clients.empty();
+    const QRectF heading = canClear ? clientRowsOf(*current.board, 0).heading : QRectF();
+    if (std::exchange(m_clientsHeading, heading) != heading) emit clientsHeadingChanged();
     if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
     if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
     redraw();

@@ -36,6 +36,8 @@ class StageItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(int messageFocus READ messageFocus WRITE setMessageFocus NOTIFY messageFocusChanged)  // a MessageFocus
     Q_PROPERTY(int looks READ looks WRITE setLooks NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
+    // The line above the board's clients. It is empty unless there are clients that the user can clear.
+    Q_PROPERTY(QRectF clientsHeading MEMBER m_clientsHeading NOTIFY clientsHeadingChanged)
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
     // The cluster is only polled, so neither messages nor log entries are visible.
     Q_PROPERTY(bool polled READ polled NOTIFY polledChanged)
@@ -46,7 +48,7 @@ class StageItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(qreal slowMotion READ slowMotion NOTIFY slowMotionChanged)
 
 public:
-    enum Capability { LocalProcess, LinkFaults, TimerControl, DiskFaults };  // see control::Capabilities
+    enum Capability { LinkFaults, DiskFaults };  // see control::Capabilities
     Q_ENUM(Capability)
 
     explicit StageItem(QQuickItem* parent = nullptr);
@@ -78,6 +80,8 @@ public:
     Q_INVOKABLE void stroke(qreal x, qreal y);  // one more point of the wall being drawn
     Q_INVOKABLE QVariantList endStroke();       // groups of names; empty if it separates nothing
     Q_INVOKABLE QPointF centreOf(const QString& name);
+    // Returns the top left corner for a menu of this size: near the node, and over no node if that is possible.
+    Q_INVOKABLE QPointF menuPosition(const QString& name, QSizeF menu);
     // {cutOff: no message from or to it passes, faulty: something is done to one of its links}
     Q_INVOKABLE QVariant linksOf(const QString& name) const;
     Q_INVOKABLE QVariant statusOf(const QString& name) const;  // {process, role, line}, for its menu
@@ -90,6 +94,7 @@ signals:
     void messageFocusChanged();
     void looksChanged();
     void sceneChanged();
+    void clientsHeadingChanged();
     void polledChanged();
     void notesChanged();
     void cardChanged();
@@ -128,7 +133,8 @@ private:
     StageCard m_card;
     std::vector<QPointF> m_stroke;
     Looks m_looks = 0;
-    QSizeF m_corner{0, 0};
+    QSizeF m_corner{0, 0}, m_laidOutSize;
+    QRectF m_clientsHeading;
     qreal m_bottomReserve = 0, m_slowMotion = 0;
     bool m_bare = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;

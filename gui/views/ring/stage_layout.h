@@ -27,8 +27,9 @@ struct WatchSlot {
     std::array<QRectF, 3> areas() const { return {icon, label, tagPath()}; }
 };
 
-// A card shows less as room gets scarce: three lines, two lines, or only its icon.
-enum class CardDetail { full, brief, icon };
+// A card shows less as room gets scarce: three lines, two lines, or only its icon. Beside the board, which has the
+// rest, it is a token with the client's name.
+enum class CardDetail { full, brief, token, icon };
 
 struct ClientPlace {
     QRectF card;  // null if there is no room at all
@@ -63,6 +64,7 @@ struct StageMetrics {
     qreal enlargedMost = 2;                // in a large stage; less leaves messages a longer way
     bool cellNotes = false;                // there is a line of text below the log
     qreal left = 0, right = 0, below = 0;  // kept free for clients
+    bool withoutLogs = false;              // the board shows them
     qreal line() const { return text * 1.3; }
     friend bool operator==(const StageMetrics&, const StageMetrics&) = default;
 };

@@ -7,6 +7,8 @@
 #include "gui/kit/theme/distance.h"
 #include "gui/session/models/node_process.h"
 #include "gui/session/models/text/role_text.h"
+#include "gui/views/ring/draw_client_rows.h"
+#include "gui/views/ring/layout_plan.h"
 #include "gui/views/ring/partition_shape.h"
 #include "gui/views/ring/ring_hit_areas.h"
 #include "gui/views/ring/ring_labels.h"
@@ -16,6 +18,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 namespace raftarium::gui {
 
@@ -67,8 +70,12 @@ QVariantMap StageItem::at(qreal x, qreal y) {
     if (m_frameRequested) frame();
     if (!hasFrame()) return {};
     const QPointF point(x, y);
+    const StageFrame& current = m_scene.frame();
+    const auto rows =
+        current.board == nullptr ? std::vector<QRectF>() : clientRowsOf(*current.board, current.clients.size()).rows;
     for (std::size_t i = 0; i < m_shown.clients.size(); ++i)
-        if (const ShownClient& client = m_scene.frame().clients[i]; m_shown.clients[i].card.contains(point))
+        if (const ShownClient& client = current.clients[i];
+            m_shown.clients[i].card.contains(point) || (i < rows.size() && rows[i].contains(point)))
             return {{QStringLiteral("kind"), QStringLiteral("client")},
                     {QStringLiteral("name"), QString::fromStdString(client.status.name)},
                     {QStringLiteral("text"), client.description(*m_scene.frame().state)}};
@@ -163,12 +170,8 @@ bool StageItem::can(const QString& name, Capability capability) const {
     if (!session()) return false;
     const control::Capabilities& capabilities = session()->roster()->capabilitiesOf(name);
     switch (capability) {
-        case LocalProcess:
-            return capabilities.localProcess;
         case LinkFaults:
             return capabilities.linkFaults;
-        case TimerControl:
-            return capabilities.timerControl;
         case DiskFaults:
             return capabilities.diskFaults;
     }
@@ -178,6 +181,23 @@ bool StageItem::can(const QString& name, Capability capability) const {
 bool StageItem::canPartition() const {
     const QStringList& names = m_scene.frame().names;
     return std::any_of(names.begin(), names.end(), [this](const QString& name) { return can(name, LinkFaults); });
+}
+
+QPointF StageItem::menuPosition(const QString& name, QSizeF menu) {
+    const QPointF node = centreOf(name);
+    const qreal step = 8 * m_shown.unit, reach = m_shown.ringRadius + step;
+    QPointF best = node + QPointF(reach, -reach);
+    qreal bestCost = std::numeric_limits<qreal>::max();
+    for (int row = 0; row * step <= height() - menu.height(); ++row)
+        for (int column = 0; column * step <= width() - menu.width(); ++column) {
+            const QRectF place(QPointF(column * step, row * step), menu);
+            const qreal cost = QLineF(place.center(), node).length();
+            const auto isCovered = [&](const NodePlace& other) { return discTouches(other.centre, reach, place); };
+            if (cost >= bestCost || std::ranges::any_of(m_shown.places, isCovered)) continue;
+            bestCost = cost;
+            best = place.topLeft();
+        }
+    return best;
 }
 
 QPointF StageItem::centreOf(const QString& name) {

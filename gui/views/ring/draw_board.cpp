@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions draw the board's logs (ring_board.h): the Logs view's cells, with names, notes and the quorum meter.
+
+#include "cluster/observe/availability.h"
+#include "gui/kit/canvas/short_names.h"
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/kit/canvas/view_shapes.h"
+#include "gui/kit/glyphs/node_knowledge.h"
+#include "gui/views/logs/matrix_text.h"
+#include "gui/views/ring/draw_client_rows.h"
+#include "gui/views/ring/log_window.h"
+#include "gui/views/ring/stage_frame.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace raftarium::gui {
+namespace draw_board {
+namespace {
+
+using observe::NodeState;
+using observe::Role;
+
+struct Note {
+    QString text, shortText;
+    bool isLoss = false;
+};
+
+// Returns the leader's oldest uncommitted entry among the columns, or null.
+const observe::LogEntry* waitingEntry(const MatrixFrame& matrix) {
+    const NodeState* const leader = matrix.view.leader;
+    if (leader == nullptr || leader->role != Role::leader || isDown(leader)) return nullptr;
+    for (const MatrixColumn& column : matrix.columns)
+        if (column.index > leader->log.commitIndex) return leader->log.find(column.index);
+    return nullptr;
+}
+
+QString replicationNote(const MatrixRow& row, const observe::LogEntry& waiting) {
+    const observe::LogEntry* const own = row.node->log.find(waiting.index);
+    if (own == nullptr || own->term != waiting.term || !row.node->has(observe::Facet::durableIndex)) return {};
+    if (row.node->log.durableIndex < waiting.index) return QCoreApplication::translate("Board", "not synced");
+    if (row.progress == nullptr) return QCoreApplication::translate("Board", "on disk");
+    return row.progress->match >= waiting.index ? QCoreApplication::translate("Board", "ack received")
+                                                : QCoreApplication::translate("Board", "ack sent");
+}
+
+Note noteOf(const StageFrame& frame, const MatrixRow& row, const observe::LogEntry* waiting) {
+    if (row.node == nullptr) return {};
+    const NodeState& node = *row.node;
+    if (frame.showsOverwritten(node)) {
+        const QString label = entryLabel(frame.matrix->view, node.overwritten);
+        const QString pattern = node.lostUnsynced ? QCoreApplication::translate("Board", "lost %1")
+                                                  : QCoreApplication::translate("Board", "dropped %1");
+        return {pattern.arg(label), pattern.arg(QStringLiteral("#%1").arg(node.overwritten.index)), true};
+    }
+    if (isDown(&node)) return {QCoreApplication::translate("Board", "down"), {}};
+    if (waiting != nullptr && (!frame.looks.ballots || changesKeys(waiting->operation->kind)))
+        if (QString note = replicationNote(row, *waiting); !note.isEmpty()) return {note, {}};
+    if (frame.looks.ballots)
+        if (const auto [text, shortText] = ballotTexts(frame, node); !text.isEmpty()) return {text, shortText};
+    const std::uint64_t commitIndex = frame.matrix->view.commitIndex;
+    if (!node.has(observe::Facet::log) || node.log.lastIndex >= commitIndex) return {};
+    const QString count = QString::number(commitIndex - node.log.lastIndex);
+    return {QCoreApplication::translate("Ring", "%1 behind").arg(count), QStringLiteral("−") + count};
+}
+
+void drawRowLabels(ShapeList& shapes, const StageFrame& frame) {
+    const MatrixFrame& matrix = *frame.matrix;
+    const MatrixLayout& layout = matrix.layout;
+    const Palette& palette = *frame.palette;
+    const QRectF& area = frame.board->logs;
+    Lettering name{
+        .color = {}, .pixels = static_cast<int>(layout.metrics.small), .weight = QFont::Bold, .across = Qt::AlignLeft};
+    const qreal namesWidth = layout.columns.left() - area.left() - layout.gap;
+    const std::vector<QString> names =
+        shortNames(std::vector<QString>(frame.names.begin(), frame.names.end()), name, namesWidth);
+    const qreal notesLeft =
+        (matrix.columns.empty() ? layout.columns.right() : matrix.columns.back().right()) + 1.5 * layout.gap;
+    const observe::LogEntry* const waiting = waitingEntry(matrix);
+    for (std::size_t place = 0; place < names.size(); ++place) {
+        const MatrixRow& row = matrix.view.rows[place];
+        name.color = isDown(row.node) ? palette.dim : palette.text;
+        shapes.text({area.left(), matrix.rowTops[place], namesWidth, layout.rowHeight}, names[place], name);
+        const Note note = hasFacet(row.node, observe::Facet::log) ? noteOf(frame, row, waiting) : Note();
+        const Lettering look{.color = note.isLoss ? palette.danger : palette.dim,
+                             .pixels = static_cast<int>(layout.metrics.body),
+                             .across = Qt::AlignLeft,
+                             .isData = false};
+        if (!note.text.isEmpty())
+            drawFirstFittingText(shapes, {notesLeft, matrix.rowTops[place], area.right() - notesLeft, layout.rowHeight},
+                                 {note.text, note.shortText}, look, look.pixels);
+    }
+}
+
+void drawIndexes(ShapeList& shapes, const StageFrame& frame) {
+    const MatrixFrame& matrix = *frame.matrix;
+    const MatrixLayout& layout = matrix.layout;
+    const Lettering look{.color = frame.palette->dim, .pixels = static_cast<int>(layout.metrics.body)};
+    for (const MatrixColumn& column : matrix.columns)
+        shapes.text({column.left, layout.header, column.width, layout.headerHeight},
+                    (column.index == matrix.view.foldedIndex ? QStringLiteral("1–") : QString()) +
+                        QString::number(column.index),
+                    look);
+    const QRectF corner(frame.board->logs.left(), layout.header, layout.columns.left() - frame.board->logs.left(),
+                        layout.headerHeight);
+    drawFirstFittingText(shapes, corner, {QCoreApplication::translate("Views", "Logs")},
+                         {.color = look.color, .pixels = look.pixels, .across = Qt::AlignLeft, .isData = false},
+                         look.pixels);
+}
+
+// Returns the candidate that has come furthest. One that is cut off from a working majority does not count.
+const NodeState* leadingCandidate(const observe::ClusterState& state) {
+    const NodeState* best = nullptr;
+    const auto rank = [](const NodeState& node) {
+        return std::tuple(node.tally->term, !node.tally->preVote, node.tally->granted.size());
+    };
+    for (const auto& [id, node] : state.nodes) {
+        if (isDown(&node) || !node.tally || (node.role != Role::candidate && node.role != Role::preCandidate)) continue;
+        if (canCommit(state, state.leader) && !observe::isQuorum(state.configuration, votersInReach(state, id)))
+            continue;
+        if (best == nullptr || rank(node) > rank(*best)) best = &node;
+    }
+    return best;
+}
+
+void drawMeterRow(ShapeList& shapes, const StageFrame& frame) {
+    const MatrixFrame& matrix = *frame.matrix;
+    const BoardLayout& board = *frame.board;
+    const QRectF row(board.logs.left(), matrix.layout.bottom(), board.logs.width(), board.meterHeight());
+    const observe::LogEntry* const waiting = waitingEntry(matrix);
+    const NodeState* const candidate = leadingCandidate(*frame.state);
+    qreal meterLeft = row.right();
+    if (const auto votes = candidate == nullptr ? std::nullopt : quorumOf(*candidate, *frame.state)) {
+        meterLeft = drawBoardMeter(shapes, frame, row, *votes,
+                                   QString::fromStdString(frame.state->nameOf(candidate->id)), row.left());
+    } else if (const auto acks =
+                   waiting == nullptr ? std::nullopt : quorumOf(*matrix.view.leader, *frame.state, waiting->index)) {
+        meterLeft =
+            drawBoardMeter(shapes, frame, row, *acks, {}, matrix.column(waiting->index)->left + matrix.layout.gap);
+    }
+    const MatrixColumn* const committed = matrix.column(matrix.view.commitIndex);
+    if (committed == nullptr) return;
+    const qreal x = committed->right() + matrix.layout.gap / 2, gap = matrix.layout.gap;
+    const Lettering look{
+        .color = frame.palette->dim, .pixels = board.smallText, .across = Qt::AlignRight, .isData = false};
+    if (x < meterLeft) shapes.line({x, row.top()}, {x, row.bottom() - gap / 2}, 2.6 * board.scale, frame.palette->text);
+    if (const qreal right = std::min(x, meterLeft) - gap; right > row.left() && x < meterLeft)
+        drawFirstFittingText(shapes, {row.left(), row.top(), right - row.left(), row.height()},
+                             {QCoreApplication::translate("Legend", "committed")}, look, look.pixels);
+}
+
+}  // namespace
+}  // namespace draw_board
+
+void drawBoard(ShapeList& shapes, const StageFrame& frame) {
+    const BoardLayout& board = *frame.board;
+    shapes.line({board.ringWidth, board.logs.top() + board.smallText / 2.0}, {board.ringWidth, board.clients.bottom()},
+                1, frame.palette->line);
+    drawMatrixEntries(shapes, *frame.matrix);
+    draw_board::drawIndexes(shapes, frame);
+    draw_board::drawRowLabels(shapes, frame);
+    draw_board::drawMeterRow(shapes, frame);
+    shapes.beginPart();
+    drawClientRows(shapes, frame.clients, clientRowsOf(board, frame.clients.size()), *frame.palette);
+}
+
+}  // namespace raftarium::gui

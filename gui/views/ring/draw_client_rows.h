@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions list the clients, one row each, with the request on the left and the outcome on the right.
+
+#pragma once
+
+#include "gui/views/ring/ring_board.h"
+#include "gui/views/ring/shown_clients.h"
+
+#include <span>
+
+namespace raftarium::gui {
+
+struct ClientRows {
+    QRectF heading;
+    std::vector<QRectF> rows;  // fewer than the clients if not all fit
+    int text = 20, smallText = 16;
+    bool stacked = false;  // the outcome is below the request
+};
+
+ClientRows clientRowsOf(const BoardLayout& board, std::size_t clients);
+void drawClientRows(ShapeList& shapes, std::span<const ShownClient> clients, const ClientRows& rows,
+                    const Palette& palette);
+
+// Returns the room for the rows beside the Store, Watch or Disk view. It is null if there are no clients or no room.
+QRectF clientColumn(const ViewInput& input);
+void drawClientColumn(ShapeList& shapes, const ViewInput& input, const QRectF& column, ViewOutput& output);
+
+}  // namespace raftarium::gui

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/ring_board.h"
+
+#include "gui/kit/canvas/view_metrics.h"
+#include "gui/views/logs/matrix_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace raftarium::gui {
+namespace ring_board {
+namespace {
+
+constexpr qreal kReferenceWidth = 1300, kReferenceHeight = 490;  // of the stage at scale 1
+constexpr qreal kRingShare = 0.52;
+constexpr qreal kClientRows = 4;    // always have room
+constexpr qreal kCellShare = 0.86;  // of a row's height
+constexpr int kMinText = 15;
+
+MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>& nodes, bool showsWrites) {
+    MatrixLayout layout;
+    layout.unit = board.scale;
+    layout.rows = layout.voters = nodes.size();
+    layout.rowHeight = board.logRowHeight;
+    layout.cellHeight = std::round(kCellShare * layout.rowHeight);
+    layout.cellTop = std::floor((layout.rowHeight - layout.cellHeight) / 2);
+    layout.gap = std::round(7 * board.scale);
+    layout.header = board.logs.top();
+    layout.headerHeight = board.headingHeight();
+    layout.rowsTop = layout.header + layout.headerHeight;
+    const qreal text = std::clamp(std::floor(0.75 * layout.cellHeight), qreal(kMinText), qreal(board.text));
+    layout.metrics = {.unit = board.scale,
+                      .body = std::min<qreal>(board.smallText, text),
+                      .small = text,
+                      .title = text,
+                      .minText = text,
+                      .calm = true,
+                      .labelWidth = showsWrites ? 1.0 : 0.0};
+    qreal names = 2;
+    for (const ViewNode& node : nodes) names = std::max(names, textWidthInEm(node.name));
+    const qreal left = board.logs.left() + (std::min(names, 5.0) + 0.6) * text;
+    layout.columns = {left, layout.header, board.logs.right() - board.notesWidth() - left,
+                      layout.bottom() - layout.header};
+    return layout;
+}
+
+// A column is as wide as its longest label, within limits. The cluster's own entries get room for two words.
+qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
+    const MatrixMetrics& metrics = frame.layout.metrics;
+    if (index == frame.view.foldedIndex) return std::round(4.6 * metrics.body);
+    qreal ems = 1.2;
+    for (const observe::NodeState& node : frame.view.nodes) {
+        const observe::LogEntry* const entry = node.log.find(index);
+        if (entry == nullptr || metrics.labelWidth == 0) continue;
+        std::string label = entryLabel(frame.view, *entry).toStdString();
+        if (const std::size_t space = label.find(' ');
+            space != std::string::npos && !changesKeys(entry->operation->kind))
+            label = label.substr(0, label.find(' ', space + 1));
+        ems = std::max(ems, textWidthInEm(QString::fromStdString(label)));
+    }
+    const qreal indexWidth = textWidthInEm(QString::number(index)) * metrics.body;
+    return std::ceil(std::max((std::min(ems, 7.5) + 0.8) * metrics.small, indexWidth));
+}
+
+std::vector<MatrixColumn> columnsFrom(const MatrixFrame& frame, std::uint64_t first) {
+    std::vector<MatrixColumn> columns;
+    qreal left = frame.layout.columns.left();
+    for (std::uint64_t index = first; index <= frame.view.lastIndex; ++index) {
+        const qreal width = columnWidth(frame, index);
+        if (!columns.empty() && left + width > frame.layout.columns.right() + 0.5) break;
+        columns.push_back({index, left, width});
+        left += width + frame.layout.gap;
+    }
+    return columns;
+}
+
+// Returns the first index of the most columns that fit if `last` is the last one.
+std::uint64_t firstIndexBefore(const MatrixFrame& frame, std::uint64_t last) {
+    qreal room = frame.layout.columns.width() - columnWidth(frame, last);
+    std::uint64_t first = last;
+    for (; first > frame.view.firstIndex; --first) {
+        room -= columnWidth(frame, first - 1) + frame.layout.gap;
+        if (room < 0) break;
+    }
+    return first;
+}
+
+}  // namespace
+}  // namespace ring_board
+
+BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve) {
+    using namespace ring_board;
+    BoardLayout board;
+    board.scale = std::min(input.size.width() / kReferenceWidth, input.size.height() / kReferenceHeight);
+    board.text = std::max(input.textPixels, static_cast<int>(std::lround(20 * board.scale)));
+    board.smallText = std::max(kMinText, static_cast<int>(std::lround(16 * board.scale)));
+    board.ringWidth = std::round(kRingShare * input.size.width());
+    const qreal margin = std::round(16 * board.scale), top = margin / 2, left = board.ringWidth + margin;
+    const qreal width = input.size.width() - margin - left, bottom = input.size.height() - std::max(bottomReserve, top);
+    const auto rows = static_cast<qreal>(std::max<std::size_t>(input.nodes.size(), 1));
+    const qreal clients = board.headingHeight() + kClientRows * (rows <= 5 ? 2.25 : 1.6) * board.text;
+    const qreal aroundRows = board.headingHeight() + board.meterHeight();
+    board.logRowHeight = std::floor(std::min((bottom - top - clients - aroundRows) / rows, 2.3 * board.text));
+    board.logs = {left, top, width, aroundRows + rows * board.logRowHeight};
+    board.clients = {left, board.logs.bottom(), width, bottom - board.logs.bottom()};
+    return board;
+}
+
+MatrixFrame boardMatrix(const ViewInput& input, const std::vector<ViewNode>& nodes, const BoardLayout& board,
+                        bool showsWrites) {
+    MatrixFrame frame;
+    frame.palette = input.palette;
+    frame.layout = ring_board::matrixLayout(board, nodes, showsWrites);
+    MatrixView& view = frame.view = matrixView(*input.state, nodes);
+    std::ranges::sort(view.rows, {},
+                      [&nodes](const MatrixRow& row) { return std::ranges::find(nodes, row.id, &ViewNode::id); });
+    if (view.leader != nullptr) view.commitIndex = view.leader->log.commitIndex;
+    if (const std::uint64_t bootstrap = lastBootstrapIndex(view); bootstrap > 1)
+        view.firstIndex = view.foldedIndex = bootstrap;
+    for (std::size_t row = 0; row < view.rows.size(); ++row) frame.rowTops.push_back(frame.layout.rowTop(row));
+    for (const observe::Subject& subject : input.selection)
+        if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) frame.selected = *entry;
+    if (view.lastIndex == 0) return frame;
+    std::uint64_t first = ring_board::firstIndexBefore(frame, view.lastIndex);
+    if (input.captionEntry >= view.firstIndex) first = std::min(first, input.captionEntry);
+    frame.columns = ring_board::columnsFrom(frame, first);
+    return frame;
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// On a wide stage, the board stands beside the ring. It shows each node's log, aligned by index, and below them what
+// each client was told. Its layout depends only on the stage's size and the number of nodes.
+
+#pragma once
+
+#include "gui/kit/canvas/stage_view.h"
+#include "gui/views/logs/matrix_frame.h"
+
+#include <QRectF>
+
+namespace raftarium::gui {
+
+struct BoardLayout {
+    QRectF logs;     // the indexes, the rows and the quorum meter
+    QRectF clients;  // the heading and the rows
+    qreal ringWidth = 0;
+    qreal scale = 1;                // 1 in a window of 1366×768
+    int text = 20, smallText = 16;  // pixels
+    qreal logRowHeight = 0;
+
+    qreal headingHeight() const { return 1.5 * smallText; }
+    qreal meterHeight() const { return 1.6 * smallText; }
+    qreal notesWidth() const { return 7.2 * smallText; }
+};
+
+BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve);
+
+// Returns the logs of `nodes`, in that order. It has as many of the newest entries as fit, and always the caption's.
+MatrixFrame boardMatrix(const ViewInput& input, const std::vector<ViewNode>& nodes, const BoardLayout& board,
+                        bool showsWrites);
+
+}  // namespace raftarium::gui
