@@ -38,7 +38,7 @@ T.ApplicationWindow {
     property bool presenting: false  // the class has a window of its own
     readonly property real space: Theme.gap * (low ? 1 : 1.5)  // between two parts
     readonly property bool narrow: width - (sidebar.visible ? sidebar.fullWidth : 0) < 1240 * Theme.u
-    readonly property bool low: height < 760 * Theme.u
+    readonly property bool low: height < 800 * Theme.u
     property alias picture: page.picture
     property alias tab: page.tab
     property alias tabBeside: page.tabBeside
@@ -103,15 +103,13 @@ T.ApplicationWindow {
         laboratory: window.laboratory
         controlsShown: panes.controlsShown
         inspectorShown: panes.inspectorShown
-        feedShown: panes.feedShown
         inspecting: panes.inspecting
         onMenuAsked: beside => menu.popup(beside, 0, beside.height)
         onSheetAsked: sheet.open()
         onSaveAsked: exportDialog.ask(ExportDialog.Recording)
         onControlsAsked: panes.toggleControls()
         onInspectorAsked: panes.toggleInspector()
-        onFeedAsked: panes.toggleFeed()
-        onInspectAsked: panes.toggleInspecting()
+        onClusterMenuRequested: beside => clusterMenu.popup(beside, 0, beside.height)
     }
 
     Loader {
@@ -184,23 +182,31 @@ T.ApplicationWindow {
     MainMenu {
         id: menu
         session: window.session
-        opener: window.opener
         panes: panes
         workspaces: workspaces
-        rights: openHost.rights
+        pictures: page.pictures
         exercises: window.exercises
         onSheetAsked: sheet.open()
         onLessonsAsked: lists.openLessons()
         onLaboratoryAsked: lists.openSchedules()
         onGuidanceAsked: what => guidance.show(what)
         onExportAsked: kind => exportDialog.ask(kind)
-        onOpenAsked: dialogPage => openHost.show(dialogPage)
-        onSnapshotAsked: openHost.saveSnapshot()
-        onWritingAsked: openHost.askToWrite()
         onAboutRequested: about.open()
         onExerciseRequested: name => window.openExercise(name)
         onExerciseFileRequested: window.openExerciseFile()
         onSubmissionsRequested: window.openSubmissions()
+    }
+    ClusterMenu {
+        id: clusterMenu
+        session: window.session
+        opener: window.opener
+        rights: openHost.rights
+        freePlay: window.mode.current === WindowMode.Free
+        onOpenAsked: dialogPage => openHost.show(dialogPage)
+        onSnapshotAsked: openHost.saveSnapshot()
+        onWritingAsked: openHost.askToWrite()
+        onResetRequested: questions.askReset()
+        onDeleteRequested: questions.askDelete()
     }
     OpenHost {
         id: openHost
@@ -214,6 +220,7 @@ T.ApplicationWindow {
         session: window.session
         picture: page.pictures
         scene: page.scene
+        onRecordingSaved: file => window.opener.recordingSaved(file)
     }
     KeySheet { id: sheet }
     AboutDialog { id: about }
@@ -268,6 +275,7 @@ T.ApplicationWindow {
         panes: panes
         pictures: page.pictures
         timeline: page.timeline
+        stepButtons: page.stepButtons
         inspector: page.inspector
         focused: window.activeFocusItem
         header: header
@@ -284,10 +292,13 @@ T.ApplicationWindow {
         onSubmissionsRequested: window.openSubmissions()
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
+        onResetRequested: questions.askReset()
+        onDeleteRequested: questions.askDelete()
         onPresentationAsked: window.presenting = !window.presenting
     }
     Questions {
         id: questions
+        opener: window.opener
         session: window.session
     }
     WindowKeys {

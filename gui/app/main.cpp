@@ -55,6 +55,13 @@ bool displayIsMissing(int argc, char** argv) {
     return std::none_of(argv, argv + argc, [](const char* word) { return std::string_view(word) == "-platform"; });
 }
 
+// These options need no display, even if DISPLAY names a server that is gone.
+bool onlyPrintsText(int argc, char** argv) {
+    return std::any_of(argv + 1, argv + argc, [](std::string_view word) {
+        return word == "--help" || word == "-h" || word == "--version" || word == "-v";
+    });
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -63,7 +70,7 @@ int main(int argc, char** argv) {
     gui::chooseRenderer();
     // Without a display Qt ends the process with its own error. Pictures and help need none.
     const bool noDisplay = displayIsMissing(argc, argv);
-    if (noDisplay) qputenv("QT_QPA_PLATFORM", "offscreen");
+    if (noDisplay || onlyPrintsText(argc, argv)) qputenv("QT_QPA_PLATFORM", "offscreen");
     std::optional<gui::DisplaySearch> search(std::in_place);
     QGuiApplication app(argc, argv);
     search.reset();

@@ -90,26 +90,6 @@
     </message>
 </context>
 <context>
-    <name>ClusterGroup</name>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Controls</name>
-    <message numerus="yes">
-        <source>Heal all (%n cut)</source>
-        <translation>
-            <numerusform>Heal all (%n cut)</numerusform>
-            <numerusform>Heal all (%n cut)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>CourseDetails</name>
     <message numerus="yes">
         <source>%n question(s)</source>

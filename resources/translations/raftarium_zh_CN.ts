@@ -98,10 +98,6 @@
         <translation>隔离一个跟随者</translation>
     </message>
     <message>
-        <source>Heal</source>
-        <translation>修复</translation>
-    </message>
-    <message>
         <source>Remove all network and disk faults</source>
         <translation>清除所有网络和磁盘故障</translation>
     </message>
@@ -112,6 +108,26 @@
     <message>
         <source>Watch %1 (Shift+T). To choose the node, use its menu.</source>
         <translation>监听 %1（Shift+T）。要指定节点，请使用节点的菜单。</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>加锁</translation>
+    </message>
+    <message>
+        <source>One client holds a lock by renewing a lease, while a second client waits for it</source>
+        <translation>一个客户端通过续租持有锁，另一个客户端等待这把锁</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>杀死领导者</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>全部修复</translation>
+    </message>
+    <message>
+        <source>Remove all network and disk faults, and start the nodes that are down</source>
+        <translation>清除所有网络和磁盘故障，并启动宕机的节点</translation>
     </message>
 </context>
 <context>
@@ -388,6 +404,65 @@
     </message>
 </context>
 <context>
+    <name>Board</name>
+    <message>
+        <source>not synced</source>
+        <translation>未落盘</translation>
+    </message>
+    <message>
+        <source>on disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>ack received</source>
+        <translation>已收到确认</translation>
+    </message>
+    <message>
+        <source>ack sent</source>
+        <translation>已发出确认</translation>
+    </message>
+    <message>
+        <source>lost %1</source>
+        <translation>丢失 %1</translation>
+    </message>
+    <message>
+        <source>dropped %1</source>
+        <translation>丢弃 %1</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>No clients yet</source>
+        <translation>还没有客户端</translation>
+    </message>
+    <message>
+        <source>Clients (%1 of %2)</source>
+        <translation>客户端（%1/%2）</translation>
+    </message>
+    <message>
+        <source>%1 of %2 acks needed</source>
+        <translation>已有 %1 个确认，需要 %2 个</translation>
+    </message>
+    <message>
+        <source>%3 has %1 of %2 votes needed</source>
+        <translation>%3 已得 %1 票，需要 %2 票</translation>
+    </message>
+    <message>
+        <source>%3 has %1 of %2 pre-votes needed</source>
+        <translation>%3 已得 %1 张预投票，需要 %2 张</translation>
+    </message>
+    <message>
+        <source>The cluster wrote these entries when it started.</source>
+        <translation>这些日志条目是集群启动时写入的。</translation>
+    </message>
+</context>
+<context>
     <name>BrowserFooter</name>
     <message>
         <source>Open lesson file…</source>
@@ -473,6 +548,201 @@
     <message>
         <source>Record bytes</source>
         <translation>记录的字节</translation>
+    </message>
+</context>
+<context>
+    <name>Caption</name>
+    <message>
+        <source>{0} sends {1} to {2}</source>
+        <translation>{0} 向 {2} 发送 {1}</translation>
+    </message>
+    <message>
+        <source>{0} confirms {1} to {2}</source>
+        <translation>{0} 向 {2} 确认 {1} 已写入</translation>
+    </message>
+    <message>
+        <source>{0} gets no response from {1}, although {2} was committed</source>
+        <translation>{2} 已经提交，但 {0} 没有收到 {1} 的响应</translation>
+    </message>
+    <message>
+        <source>{1} is not running, so {0} does not know whether {2} was written</source>
+        <translation>{1} 没有在运行，所以 {0} 不知道 {2} 是否已写入</translation>
+    </message>
+    <message>
+        <source>{0} gets no response from {1}, and does not know whether {2} was written</source>
+        <translation>{0} 没有收到 {1} 的响应，不知道 {2} 是否已写入</translation>
+    </message>
+    <message>
+        <source>{0} sends a serializable read of {1} to {2}</source>
+        <translation>{0} 向 {2} 发送对 {1} 的可串行化读</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s read of {1} waits until {2} is sure that its data is current</source>
+        <translation>{0} 对 {1} 的读取要等 {2} 确认自己的数据是最新的</translation>
+    </message>
+    <message>
+        <source>{0} gets no response from {2} to the read of {1}</source>
+        <translation>{0} 读取 {1}，但没有收到 {2} 的响应</translation>
+    </message>
+    <message>
+        <source>no value for {0}</source>
+        <translation>{0} 不存在</translation>
+    </message>
+    <message>
+        <source>{0} reads {1} from {2}, which is stale because {2} had missed revision {3}</source>
+        <translation>{0} 从 {2} 读到 {1}，这是过期数据，因为 {2} 错过了修订版本 {3}</translation>
+    </message>
+    <message>
+        <source>{0} reads {1} from {2}, which does not check with the other nodes</source>
+        <translation>{0} 从 {2} 读到 {1}，{2} 没有向其他节点核实</translation>
+    </message>
+    <message>
+        <source>{0} reads {1} from {2}</source>
+        <translation>{0} 从 {2} 读到 {1}</translation>
+    </message>
+    <message>
+        <source>{0} watches {1} on {2}</source>
+        <translation>{0} 在 {2} 上监听 {1}</translation>
+    </message>
+    <message>
+        <source>{0} notifies {1} of {2} at revision {3}</source>
+        <translation>{0} 通知 {1}：{2}（修订版本 {3}）</translation>
+    </message>
+    <message>
+        <source>{0} waits for the lock, which {1} holds by renewing a lease</source>
+        <translation>{0} 在等待锁，{1} 通过续租持有这把锁</translation>
+    </message>
+    <message>
+        <source>{0} requests the lock through {1}</source>
+        <translation>{0} 通过 {1} 申请锁</translation>
+    </message>
+    <message>
+        <source>{0} learns that the lease has expired, and stops acting as the lock&apos;s holder</source>
+        <translation>{0} 得知租约已过期，不再以锁的持有者自居</translation>
+    </message>
+    <message>
+        <source>{0} cannot renew the lease through {1}, but still acts as the lock&apos;s holder</source>
+        <translation>{0} 无法通过 {1} 续租，却仍以为自己持有锁</translation>
+    </message>
+    <message>
+        <source>{0} holds the lock now, but {1} still acts as its holder</source>
+        <translation>锁现在归 {0} 所有，但 {1} 仍以为自己持有锁</translation>
+    </message>
+    <message>
+        <source>{0} holds the lock, and keeps it by renewing a {1} s lease</source>
+        <translation>{0} 持有锁，并靠续租 {1} 秒的租约保持持有</translation>
+    </message>
+    <message>
+        <source>{0} could not connect to {1}, so nothing was sent</source>
+        <translation>{0} 连不上 {1}，所以请求没有发出</translation>
+    </message>
+    <message>
+        <source>{1} rejects {0}&apos;s request</source>
+        <translation>{1} 拒绝了 {0} 的请求</translation>
+    </message>
+    <message>
+        <source>{0} serves a serializable read of {1} at revision {2}</source>
+        <translation>{0} 在修订版本 {2} 上处理对 {1} 的可串行化读</translation>
+    </message>
+    <message>
+        <source>{0} serves a linearizable read of {1} at revision {2}</source>
+        <translation>{0} 在修订版本 {2} 上处理对 {1} 的线性一致读</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s lease has expired, so {1} proposes to revoke it</source>
+        <translation>{0} 的租约已过期，所以 {1} 提议撤销它</translation>
+    </message>
+    <message>
+        <source>{1} revokes {0}&apos;s lease, which deletes the lock&apos;s key</source>
+        <translation>{1} 撤销 {0} 的租约，锁的键随之删除</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s election timer expires, so it requests pre-votes for term {1}</source>
+        <translation>{0} 的选举计时器超时，于是为任期 {1} 请求预投票</translation>
+    </message>
+    <message>
+        <source>{0} requests pre-votes for term {1}</source>
+        <translation>{0} 为任期 {1} 请求预投票</translation>
+    </message>
+    <message>
+        <source>{0} grants {1} a pre-vote for term {2}</source>
+        <translation>{0} 把任期 {2} 的预投票投给 {1}</translation>
+    </message>
+    <message>
+        <source>{0} has {1} of the {2} pre-votes that it needs for term {3}</source>
+        <translation>{0} 在任期 {3} 已得 {1} 张预投票，需要 {2} 张</translation>
+    </message>
+    <message>
+        <source>{0} has {1} of the {2} votes that it needs for term {3}</source>
+        <translation>{0} 在任期 {3} 已得 {1} 票，需要 {2} 票</translation>
+    </message>
+    <message>
+        <source>All nodes lose power. No disk had synced {0} (entry {1}), so it is lost</source>
+        <translation>所有节点断电。{0}（条目 {1}）还没有在任何节点落盘，所以丢失了</translation>
+    </message>
+    <message>
+        <source>All nodes lose power, but keep what they had synced to disk</source>
+        <translation>所有节点断电，但已落盘的数据都还在</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk is frozen, so no fsync finishes</source>
+        <translation>{0} 的磁盘卡住了，fsync 无法完成</translation>
+    </message>
+    <message>
+        <source>All disks are slow: each fsync takes {0} ms longer</source>
+        <translation>所有磁盘都变慢了：每次 fsync 多花 {0} 毫秒</translation>
+    </message>
+    <message>
+        <source>{0} has stored {1}, but {2} has not heard back yet</source>
+        <translation>{0} 已保存 {1}，但 {2} 还没有收到确认</translation>
+    </message>
+    <message>
+        <source>{0} have stored {1}, but {2} has not heard back yet</source>
+        <translation>{0} 已保存 {1}，但 {2} 还没有收到确认</translation>
+    </message>
+    <message>
+        <source>{0} has {1} of the {2} acknowledgments that it needs to commit {3}</source>
+        <translation>{0} 已有 {1} 个确认，提交 {3} 需要 {2} 个</translation>
+    </message>
+    <message>
+        <source>{0} has received {1}, but has not synced it to disk yet</source>
+        <translation>{0} 已收到 {1}，但还没有落盘</translation>
+    </message>
+    <message>
+        <source>{0} have received {1}, but have not synced it to disk yet</source>
+        <translation>{0} 已收到 {1}，但还没有落盘</translation>
+    </message>
+    <message>
+        <source>{0} appends {1} to its log as entry {2}, but no majority can acknowledge it</source>
+        <translation>{0} 把 {1} 追加为日志条目 {2}，但得不到多数派的确认</translation>
+    </message>
+    <message>
+        <source>{0} appends {1} to its log as entry {2}</source>
+        <translation>{0} 把 {1} 追加为日志条目 {2}</translation>
+    </message>
+    <message>
+        <source>{0} catches up: it receives {1} (entry {2}), which was committed without it</source>
+        <translation>{0} 正在追赶：它收到了缺席期间提交的 {1}（条目 {2}）</translation>
+    </message>
+    <message>
+        <source>{0} catches up: it receives entries {1} to {2}, which were committed without it</source>
+        <translation>{0} 正在追赶：它收到了缺席期间提交的条目 {1} 到 {2}</translation>
+    </message>
+    <message>
+        <source>{0} commits {1} (entry {2})</source>
+        <translation>{0} 提交 {1}（条目 {2}）</translation>
+    </message>
+    <message>
+        <source>{0} commits several writes at once, including {1} (entry {2})</source>
+        <translation>{0} 一次提交多个写入，其中包括 {1}（条目 {2}）</translation>
+    </message>
+    <message>
+        <source>{0} commits {1} (entry {2}), which a majority has stored</source>
+        <translation>多数派已保存 {1}（条目 {2}），{0} 将它提交</translation>
+    </message>
+    <message>
+        <source>{0} drops {1} (entry {2}), which conflicts with the leader&apos;s log</source>
+        <translation>{0} 丢弃 {1}（条目 {2}），因为它与领导者的日志冲突</translation>
     </message>
 </context>
 <context>
@@ -1296,49 +1566,47 @@
         <source>To use another node, drag the client there.</source>
         <translation>要换一个节点，把客户端拖过去即可。</translation>
     </message>
+    <message>
+        <source>A removed client stops renewing its lease, as if it had crashed.</source>
+        <translation>客户端被移除后不再续租，就像崩溃了一样。</translation>
+    </message>
 </context>
 <context>
     <name>ClockText</name>
     <message>
-        <source>Speed and stepping</source>
-        <translation>速度与单步</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
         <source>cluster paused</source>
         <translation>集群已暂停</translation>
     </message>
-    <message>
-        <source>running</source>
-        <translation>运行中</translation>
-    </message>
 </context>
 <context>
-    <name>ClusterGroup</name>
+    <name>ClusterMenu</name>
     <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n&#xa0;个节点</numerusform>
-        </translation>
+        <source>Reset</source>
+        <translation>重置</translation>
     </message>
     <message>
-        <source>+ Voter</source>
-        <translation>+ 投票成员</translation>
+        <source>Start again with empty nodes, under the same name</source>
+        <translation>保留名称，用空节点重新开始</translation>
     </message>
     <message>
-        <source>+ Learner</source>
-        <translation>+ 学习者</translation>
+        <source>Power off</source>
+        <translation>断电</translation>
     </message>
     <message>
-        <source>Add a voting member</source>
-        <translation>添加一个有投票权的节点</translation>
+        <source>Kill all nodes at once. Unless the cluster has etcd nodes, whatever is not synced to disk is lost.</source>
+        <translation>同时杀死所有节点。未落盘的数据会丢失（含 etcd 节点的集群除外）。</translation>
+    </message>
+    <message>
+        <source>Power on</source>
+        <translation>通电</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>Add learner</source>
+        <translation>添加学习者</translation>
     </message>
     <message>
         <source>Add a member that receives the log but cannot vote yet</source>
@@ -1349,12 +1617,48 @@
         <translation>克隆这个集群</translation>
     </message>
     <message>
+        <source>Copy the current data into a second cluster and show both clusters side by side</source>
+        <translation>把此刻的全部数据复制到第二个集群，并在旁边打开</translation>
+    </message>
+    <message>
         <source>Mirror actions to %1</source>
         <translation>把操作同步到 %1</translation>
     </message>
     <message>
-        <source>Copy the current data into a second cluster and show both clusters side by side</source>
-        <translation>把此刻的全部数据复制到第二个集群，并在旁边打开</translation>
+        <source>New cluster…</source>
+        <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>Connect to a running etcd…</source>
+        <translation>连接正在运行的 etcd…</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>Save a snapshot…</source>
+        <translation>保存快照…</translation>
+    </message>
+    <message>
+        <source>Allow writes to this cluster</source>
+        <translation>允许写入这个集群</translation>
+    </message>
+    <message>
+        <source>A remote cluster is read-only until you allow writes</source>
+        <translation>在你允许写入之前，远程集群是只读的</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
     </message>
 </context>
 <context>
@@ -2369,28 +2673,6 @@
 <context>
     <name>Controls</name>
     <message>
-        <source>Draw a partition</source>
-        <translation>划出网络分区</translation>
-    </message>
-    <message>
-        <source>Drag a line between nodes (P)</source>
-        <translation>在节点之间拖出一条线（P）</translation>
-    </message>
-    <message numerus="yes">
-        <source>Heal all (%n cut)</source>
-        <translation>
-            <numerusform>全部修复（%n&#xa0;条已切断）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
-        <source>Restore all links</source>
-        <translation>恢复所有链路</translation>
-    </message>
-    <message>
         <source>This cluster runs elsewhere, so faults can affect only your own learner.</source>
         <translation>这个集群在别处运行，因此只能对你自己的学习者注入故障。</translation>
     </message>
@@ -3083,6 +3365,22 @@
     <message>
         <source>Disk faults need a local Raftarium node.</source>
         <translation>只有本地的 Raftarium 节点支持磁盘故障。</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>mixed</source>
+        <translation>各不相同</translation>
+    </message>
+    <message>
+        <source>All disks</source>
+        <translation>所有磁盘</translation>
+    </message>
+    <message>
+        <source>One disk</source>
+        <translation>单个磁盘</translation>
     </message>
 </context>
 <context>
@@ -3785,10 +4083,6 @@
         <translation>正在保存：%1%</translation>
     </message>
     <message>
-        <source>Scale, relative to the window</source>
-        <translation>相对于窗口的缩放倍数</translation>
-    </message>
-    <message>
         <source>Include the caption</source>
         <translation>包含字幕</translation>
     </message>
@@ -3807,10 +4101,6 @@
     <message>
         <source>The video starts at the playhead. Use .webp for an animation that plays in browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4.</source>
         <translation>视频从播放头处开始。.webp 生成可在浏览器和幻灯片中播放的动图，没有扩展名则生成图片文件夹。安装 ffmpeg 后可以导出 .mp4。</translation>
-    </message>
-    <message>
-        <source>Duration, in seconds of cluster time</source>
-        <translation>时长（集群时间的秒数）</translation>
     </message>
     <message>
         <source>An SVG image stays sharp at any size, and you can edit its text.</source>
@@ -3839,6 +4129,14 @@
     <message>
         <source>Include objects that a controller owns</source>
         <translation>包含归控制器所有的对象</translation>
+    </message>
+    <message>
+        <source>Cluster time (seconds)</source>
+        <translation>集群时间（秒）</translation>
+    </message>
+    <message>
+        <source>Scale (1 = window)</source>
+        <translation>倍率（1 = 窗口）</translation>
     </message>
 </context>
 <context>
@@ -3986,10 +4284,6 @@
         <translation>{0} 发起任期&#xa0;{1} 的选举：{2}</translation>
     </message>
     <message>
-        <source>{0} steps down as leader in term {1}: {2}</source>
-        <translation>{0} 在任期&#xa0;{1} 不再担任领导者：{2}</translation>
-    </message>
-    <message>
         <source>{0} gives up its candidacy in term {1}: {2}</source>
         <translation>{0} 在任期&#xa0;{1} 放弃竞选：{2}</translation>
     </message>
@@ -4044,10 +4338,6 @@
     <message>
         <source>Lease {0} is granted for {1} s</source>
         <translation>授予租约 {0}，时长 {1}&#xa0;秒</translation>
-    </message>
-    <message>
-        <source>Lease {0} is revoked, and its keys are deleted</source>
-        <translation>租约 {0} 已撤销，它的键也已删除</translation>
     </message>
     <message>
         <source>Compaction: revisions before {0} will be removed</source>
@@ -4356,10 +4646,6 @@
         <translation>{1} 忽略了 {0} 的“{2}”</translation>
     </message>
     <message>
-        <source>Lease {0} expired without being renewed, so its {1} keys are deleted</source>
-        <translation>租约 {0} 因未续约而到期，关联的 {1}&#xa0;个键已删除</translation>
-    </message>
-    <message>
         <source>Compaction up to revision {0} removed {1} rows</source>
         <translation>到修订版本&#xa0;{0} 的压缩已完成：删除了 {1}&#xa0;行</translation>
     </message>
@@ -4486,6 +4772,38 @@
     <message>
         <source>{0} is the leader, so it only checks whether it still hears from a majority</source>
         <translation>{0} 是领导者，所以只检查自己是否还能联系上多数派</translation>
+    </message>
+    <message>
+        <source>{0} steps down as leader: {1}</source>
+        <translation>{0} 卸任领导者：{1}</translation>
+    </message>
+    <message>
+        <source>{0} commits up to entry {1}, including {2}</source>
+        <translation>{0} 提交到条目 {1}，其中包括 {2}</translation>
+    </message>
+    <message>
+        <source>{0} loses power</source>
+        <translation>{0} 断电</translation>
+    </message>
+    <message>
+        <source>Lease {0} is revoked</source>
+        <translation>租约 {0} 被撤销</translation>
+    </message>
+    <message>
+        <source>Lease {0} is revoked, so its key is deleted</source>
+        <translation>租约 {0} 被撤销，它的键随之删除</translation>
+    </message>
+    <message>
+        <source>Lease {0} is revoked, so its {1} keys are deleted</source>
+        <translation>租约 {0} 被撤销，它的 {1} 个键随之删除</translation>
+    </message>
+    <message>
+        <source>Lease {0} expired without being renewed, so {1} proposes to revoke it</source>
+        <translation>租约 {0} 没有续租，已经过期，所以 {1} 提议撤销它</translation>
+    </message>
+    <message>
+        <source>The cluster was reopened, which healed its faults and started all of its nodes</source>
+        <translation>集群已重新打开，原有的故障都已修复，所有节点都已启动</translation>
     </message>
 </context>
 <context>
@@ -4662,21 +4980,6 @@
     <message>
         <source>Open the lesson that demonstrates this concept</source>
         <translation>打开演示这一概念的课程</translation>
-    </message>
-</context>
-<context>
-    <name>GoLive</name>
-    <message>
-        <source>Go live</source>
-        <translation>回到实时</translation>
-    </message>
-    <message>
-        <source>Live</source>
-        <translation>实时</translation>
-    </message>
-    <message>
-        <source>Go live (L)</source>
-        <translation>回到实时（L）</translation>
     </message>
 </context>
 <context>
@@ -4864,24 +5167,12 @@
         <translation>时间轴</translation>
     </message>
     <message>
-        <source>Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.</source>
-        <translation>整个过程都会录制下来。在这里拖动即可回看，集群仍照常运行。按 L 回到实时。</translation>
-    </message>
-    <message>
         <source>The header</source>
         <translation>顶部</translation>
     </message>
     <message>
-        <source>The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.</source>
-        <translation>安全检查显示 Raft 的各项保证是否成立。右侧的按钮打开控制、检查器和“发生了什么”。课程在 ☰ 菜单里。</translation>
-    </message>
-    <message>
         <source>Each circle is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.</source>
         <translation>每个圆都是一个真实的进程，颜色表示任期。领导者带有双环和皇冠。消息在节点之间传递。点击节点或链路可查看可用的操作。</translation>
-    </message>
-    <message>
-        <source>Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.</source>
-        <translation>每个事件都会先在这里说明，再播放动画。上课时，课程的文字显示在这里。</translation>
     </message>
     <message>
         <source>Views</source>
@@ -4890,6 +5181,18 @@
     <message>
         <source>Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command or lesson, and F1 explains the term under the pointer.</source>
         <translation>按 V 切换视图。环形、日志和时空展示整个集群的 Raft；存储、监听和磁盘展示单个节点的内部。按 Ctrl+K 查找任何命令或课程，按 F1 解释指针下的术语。</translation>
+    </message>
+    <message>
+        <source>The caption describes what the stage shows right now. During a lesson, the lesson’s text appears here.</source>
+        <translation>解说描述舞台此刻的画面。上课时，这里显示课程内容。</translation>
+    </message>
+    <message>
+        <source>Pause the cluster, step it, or change its speed. Everything is recorded, so you can also drag here to go back in time.</source>
+        <translation>可以暂停集群、单步推进或调整速度。一切都有记录，所以也可以在这里拖动，回看过去。</translation>
+    </message>
+    <message>
+        <source>The cluster’s name opens its menu, and “Safe” means that Raft’s guarantees hold. Faults and Inspect open side panels. Lessons are in the ☰ menu.</source>
+        <translation>点击集群名称可打开集群菜单；“安全”表示 Raft 的各项保证都成立。“故障”和“检查”打开侧边面板。课程在 ☰ 菜单里。</translation>
     </message>
 </context>
 <context>
@@ -4920,18 +5223,6 @@
         <translation>菜单</translation>
     </message>
     <message>
-        <source>Controls (C)</source>
-        <translation>控制（C）</translation>
-    </message>
-    <message>
-        <source>Inspector (I)</source>
-        <translation>检查器（I）</translation>
-    </message>
-    <message>
-        <source>What happened (E)</source>
-        <translation>发生了什么（E）</translation>
-    </message>
-    <message>
         <source>Inspect</source>
         <translation>检查</translation>
     </message>
@@ -4942,10 +5233,6 @@
     <message>
         <source>Clients connect to the nodes over TLS. Connections between nodes are not encrypted.</source>
         <translation>客户端通过 TLS 访问节点。节点之间不使用 TLS。</translation>
-    </message>
-    <message>
-        <source>Expand the inspector to show up to two tabs side by side (X)</source>
-        <translation>放大检查器，最多并排两个标签页（X）</translation>
     </message>
     <message>
         <source>Keyboard shortcuts (?)</source>
@@ -4984,6 +5271,26 @@
     <message>
         <source>%1 · remote cluster</source>
         <translation>%1 · 远程集群</translation>
+    </message>
+    <message>
+        <source>No cluster</source>
+        <translation>没有集群</translation>
+    </message>
+    <message>
+        <source>Cluster menu</source>
+        <translation>集群菜单</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Set the faults of links and disks, the pace and the load (C)</source>
+        <translation>设置链路和磁盘故障、节奏和负载（C）</translation>
+    </message>
+    <message>
+        <source>Open the inspector (I), or expand it to two tabs (X)</source>
+        <translation>打开检查器（I），或展开为两个标签页（X）</translation>
     </message>
 </context>
 <context>
@@ -6094,10 +6401,6 @@
         <translation>更慢、更快</translation>
     </message>
     <message>
-        <source>Go live</source>
-        <translation>回到实时</translation>
-    </message>
-    <message>
         <source>Add a named bookmark</source>
         <translation>添加命名书签</translation>
     </message>
@@ -6136,10 +6439,6 @@
     <message>
         <source>Hide panels</source>
         <translation>隐藏面板</translation>
-    </message>
-    <message>
-        <source>Controls</source>
-        <translation>控制</translation>
     </message>
     <message>
         <source>Inspector</source>
@@ -6265,6 +6564,14 @@
         <source>Previous or next caption; → steps a paused cluster</source>
         <translation>上一条、下一条字幕；集群暂停时 → 单步推进</translation>
     </message>
+    <message>
+        <source>Go to now</source>
+        <translation>回到现在</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
 </context>
 <context>
     <name>KeysPanel</name>
@@ -6369,6 +6676,10 @@
     <message>
         <source>Real processes, one rule disabled</source>
         <translation>真实进程，关掉了一条规则</translation>
+    </message>
+    <message>
+        <source>Real processes, all rules enabled</source>
+        <translation>真实进程，所有规则都已启用</translation>
     </message>
 </context>
 <context>
@@ -7197,16 +7508,8 @@
 <context>
     <name>Lights</name>
     <message>
-        <source>checking</source>
-        <translation>检查中</translation>
-    </message>
-    <message>
         <source>Safety checks: %1</source>
         <translation>安全检查：%1</translation>
-    </message>
-    <message>
-        <source>%1 (not checked)</source>
-        <translation>%1（未检查）</translation>
     </message>
 </context>
 <context>
@@ -7712,14 +8015,6 @@
         <translation>录像…</translation>
     </message>
     <message>
-        <source>Theme: Projector</source>
-        <translation>主题：投影</translation>
-    </message>
-    <message>
-        <source>Theme: Night</source>
-        <translation>主题：夜间</translation>
-    </message>
-    <message>
         <source>Lessons…</source>
         <translation>课程……</translation>
     </message>
@@ -7728,36 +8023,8 @@
         <translation>术语表</translation>
     </message>
     <message>
-        <source>New cluster…</source>
-        <translation>新建集群…</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>打开…</translation>
-    </message>
-    <message>
-        <source>Save a snapshot…</source>
-        <translation>保存快照…</translation>
-    </message>
-    <message>
         <source>Break Raft…</source>
         <translation>破坏 Raft…</translation>
-    </message>
-    <message>
-        <source>Open recent</source>
-        <translation>最近打开</translation>
-    </message>
-    <message>
-        <source>No cluster is running.</source>
-        <translation>没有运行中的集群。</translation>
-    </message>
-    <message>
-        <source>Allow writes to this cluster</source>
-        <translation>允许写入这个集群</translation>
-    </message>
-    <message>
-        <source>A remote cluster is read-only until you allow writes</source>
-        <translation>在你允许写入之前，远程集群是只读的</translation>
     </message>
     <message>
         <source>Export handout…</source>
@@ -7778,18 +8045,6 @@
     <message>
         <source>Video…</source>
         <translation>视频…</translation>
-    </message>
-    <message>
-        <source>Hide panels</source>
-        <translation>隐藏面板</translation>
-    </message>
-    <message>
-        <source>Timeline lanes</source>
-        <translation>时间轴的泳道</translation>
-    </message>
-    <message>
-        <source>Reduce motion</source>
-        <translation>减少动画</translation>
     </message>
     <message>
         <source>Search commands…</source>
@@ -7830,14 +8085,6 @@
     <message>
         <source>Grade submissions…</source>
         <translation>批改作业…</translation>
-    </message>
-    <message>
-        <source>Connect to a running etcd…</source>
-        <translation>连接正在运行的 etcd…</translation>
-    </message>
-    <message>
-        <source>Disconnect</source>
-        <translation>断开连接</translation>
     </message>
     <message>
         <source>Share with the class…</source>
@@ -8586,6 +8833,17 @@
     </message>
 </context>
 <context>
+    <name>NameList</name>
+    <message>
+        <source>{0}, {1}</source>
+        <translation>{0}、{1}</translation>
+    </message>
+    <message>
+        <source>{0} and {1}</source>
+        <translation>{0} 和 {1}</translation>
+    </message>
+</context>
+<context>
     <name>NewClusterPage</name>
     <message>
         <source>Name</source>
@@ -9001,20 +9259,8 @@
         <translation>移出集群…</translation>
     </message>
     <message>
-        <source>Heal all its links</source>
-        <translation>修复它的所有链路</translation>
-    </message>
-    <message>
         <source>Explain this state</source>
         <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>%1 is a learner, so it cannot vote or become leader.</source>
-        <translation>%1 是学习者：没有投票权，也不能当领导者。</translation>
-    </message>
-    <message>
-        <source>%1 is already the leader.</source>
-        <translation>%1 已经是领导者。</translation>
     </message>
     <message>
         <source>Transfer leadership</source>
@@ -9025,20 +9271,8 @@
         <translation>提升为投票成员</translation>
     </message>
     <message>
-        <source>%1 is already a voter.</source>
-        <translation>%1 已经是投票成员。</translation>
-    </message>
-    <message>
         <source>Isolate</source>
         <translation>隔离</translation>
-    </message>
-    <message>
-        <source>%1 is already isolated.</source>
-        <translation>%1 已被隔离。</translation>
-    </message>
-    <message>
-        <source>All of %1’s links are healthy.</source>
-        <translation>%1 的所有链路都正常。</translation>
     </message>
     <message>
         <source>Slow its disk by 0.5 s</source>
@@ -9051,14 +9285,6 @@
     <message>
         <source>Wipe data…</source>
         <translation>清空数据…</translation>
-    </message>
-    <message>
-        <source>This is a recording, so there is no cluster to control.</source>
-        <translation>这是一段录制，没有可控制的集群。</translation>
-    </message>
-    <message>
-        <source>This connection is read-only.</source>
-        <translation>此连接是只读的。</translation>
     </message>
     <message>
         <source>Write here</source>
@@ -9091,6 +9317,26 @@
     <message>
         <source>The node starts an election. If the leader is down or cut off, the clock first skips the period in which the others ignore candidates.</source>
         <translation>节点发起选举。如果领导者已宕机或被隔离，时钟会先跳过其他节点不理会候选人的那段时间。</translation>
+    </message>
+    <message>
+        <source>Transfer leadership to %1</source>
+        <translation>把领导权移交给 %1</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>重新连通</translation>
+    </message>
+    <message>
+        <source>Remove the faults from all of this node’s links</source>
+        <translation>清除这个节点所有链路上的故障</translation>
+    </message>
+    <message>
+        <source>Send request</source>
+        <translation>发送请求</translation>
+    </message>
+    <message>
+        <source>Lock here</source>
+        <translation>在此加锁</translation>
     </message>
 </context>
 <context>
@@ -9164,10 +9410,6 @@
         <translation>窗口</translation>
     </message>
     <message>
-        <source>Controls</source>
-        <translation>控制</translation>
-    </message>
-    <message>
         <source>Inspector</source>
         <translation>检查器</translation>
     </message>
@@ -9192,10 +9434,6 @@
         <translation>时间</translation>
     </message>
     <message>
-        <source>Go live</source>
-        <translation>回到实时</translation>
-    </message>
-    <message>
         <source>Space</source>
         <translation>空格</translation>
     </message>
@@ -9206,14 +9444,6 @@
     <message>
         <source>Faster</source>
         <translation>更快</translation>
-    </message>
-    <message>
-        <source>Theme: Projector</source>
-        <translation>主题：投影</translation>
-    </message>
-    <message>
-        <source>Theme: Night</source>
-        <translation>主题：夜间</translation>
     </message>
     <message>
         <source>Full motion</source>
@@ -9454,6 +9684,122 @@
     <message>
         <source>Auto speed</source>
         <translation>自动调速</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>加锁</translation>
+    </message>
+    <message>
+        <source>Clear all clients</source>
+        <translation>移除所有客户端</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>杀死领导者</translation>
+    </message>
+    <message>
+        <source>Heal all, and start the nodes that are down</source>
+        <translation>全部修复，并启动宕机的节点</translation>
+    </message>
+    <message>
+        <source>Power off</source>
+        <translation>断电</translation>
+    </message>
+    <message>
+        <source>Power on</source>
+        <translation>通电</translation>
+    </message>
+    <message>
+        <source>Reset the cluster</source>
+        <translation>重置集群</translation>
+    </message>
+    <message>
+        <source>Delete the cluster…</source>
+        <translation>删除集群…</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>controls pace links disks load chaos</source>
+        <translation>控制 节奏 链路 磁盘 负载 混沌</translation>
+    </message>
+    <message>
+        <source>Show commands</source>
+        <translation>显示命令</translation>
+    </message>
+    <message>
+        <source>Messages: only votes, entries and rejections</source>
+        <translation>消息：只显示投票、日志条目和拒绝</translation>
+    </message>
+    <message>
+        <source>Messages: dim heartbeats and responses</source>
+        <translation>消息：淡化心跳和响应</translation>
+    </message>
+    <message>
+        <source>Messages: all</source>
+        <translation>消息：全部</translation>
+    </message>
+    <message>
+        <source>Labels: writes</source>
+        <translation>标签：写入</translation>
+    </message>
+    <message>
+        <source>Labels: terms</source>
+        <translation>标签：任期</translation>
+    </message>
+    <message>
+        <source>Labels: values</source>
+        <translation>标签：值</translation>
+    </message>
+    <message>
+        <source>Go to now</source>
+        <translation>回到现在</translation>
+    </message>
+    <message>
+        <source>live present</source>
+        <translation>实时 现在</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Next caption</source>
+        <translation>下一条解说</translation>
+    </message>
+    <message>
+        <source>Replay slowly</source>
+        <translation>慢放</translation>
+    </message>
+    <message>
+        <source>Previous event</source>
+        <translation>到上一个事件</translation>
+    </message>
+    <message>
+        <source>Switch to the Projector theme</source>
+        <translation>切换到投影主题</translation>
+    </message>
+    <message>
+        <source>Switch to the Night theme</source>
+        <translation>切换到夜间主题</translation>
     </message>
 </context>
 <context>
@@ -10584,6 +10930,21 @@
     </message>
 </context>
 <context>
+    <name>PlayButton</name>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+</context>
+<context>
     <name>PlayheadSign</name>
     <message>
         <source>Show the playhead</source>
@@ -11617,16 +11978,40 @@
 <context>
     <name>Questions</name>
     <message>
-        <source>Return to live first?</source>
-        <translation>先回到实时？</translation>
-    </message>
-    <message>
-        <source>Go live and continue</source>
-        <translation>回到实时并执行</translation>
-    </message>
-    <message>
         <source>You are viewing the past, which cannot be changed. This action will apply to the live cluster.</source>
         <translation>你正在查看过去的状态，它无法更改。此操作将作用于实时集群。</translation>
+    </message>
+    <message>
+        <source>Return to the present first?</source>
+        <translation>先回到现在吗？</translation>
+    </message>
+    <message>
+        <source>Go to now and continue</source>
+        <translation>回到现在并继续</translation>
+    </message>
+    <message>
+        <source>Reset %1?</source>
+        <translation>重置 %1？</translation>
+    </message>
+    <message>
+        <source>All keys and logs will be deleted, and the nodes will start again empty. This cannot be undone.</source>
+        <translation>所有键和日志都会被删除，节点将以空数据重新启动。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Reset the cluster</source>
+        <translation>重置集群</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>删除 %1？</translation>
+    </message>
+    <message>
+        <source>The nodes will stop, and all of the cluster’s files will be deleted. This cannot be undone.</source>
+        <translation>节点将停止，集群的所有文件都会被删除。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Delete the cluster</source>
+        <translation>删除集群</translation>
     </message>
 </context>
 <context>
@@ -12669,6 +13054,42 @@
         <source>Flags of %1</source>
         <translation>%1 的启动参数</translation>
     </message>
+    <message>
+        <source>lock</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>lease expired</source>
+        <translation>租约已过期</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <translation>等 %1</translation>
+    </message>
+    <message>
+        <source>lost the lock</source>
+        <translation>失去了锁</translation>
+    </message>
+    <message>
+        <source>still acts as holder</source>
+        <translation>仍以为持有锁</translation>
+    </message>
+    <message>
+        <source>lease: %1 s</source>
+        <translation>租约：%1 秒</translation>
+    </message>
+    <message>
+        <source>holds the lock</source>
+        <translation>持有锁</translation>
+    </message>
+    <message>
+        <source>cannot renew</source>
+        <translation>无法续租</translation>
+    </message>
+    <message>
+        <source>Entry %1 was lost in a power failure.</source>
+        <translation>条目 %1 在断电时丢失。</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -13504,6 +13925,14 @@
         <source>A client sends the write {1} = {2} to {0}</source>
         <translation>客户端在 {0} 写入 {1} = {2}</translation>
     </message>
+    <message>
+        <source>{0} now has {1} of the {2} pre-votes that it needs</source>
+        <translation>{0} 现在已得 {1} 张预投票，需要 {2} 张</translation>
+    </message>
+    <message>
+        <source>{0} now has {1} of the {2} votes that it needs</source>
+        <translation>{0} 现在已得 {1} 票，需要 {2} 票</translation>
+    </message>
 </context>
 <context>
     <name>ScrollPane</name>
@@ -14033,40 +14462,9 @@
         <source>Playback speed</source>
         <translation>播放速度</translation>
     </message>
-</context>
-<context>
-    <name>SpeedMenu</name>
     <message>
-        <source>10 times slower</source>
-        <translation>慢 10 倍</translation>
-    </message>
-    <message>
-        <source>100 times slower</source>
-        <translation>慢 100 倍</translation>
-    </message>
-    <message>
-        <source>1000 times slower</source>
-        <translation>慢 1000 倍</translation>
-    </message>
-    <message>
-        <source>Playback speed</source>
-        <translation>播放速度</translation>
-    </message>
-    <message>
-        <source>Real time</source>
-        <translation>原速</translation>
-    </message>
-    <message>
-        <source>Previous event</source>
-        <translation>到上一个事件</translation>
-    </message>
-    <message>
-        <source>Next event</source>
-        <translation>到下一个事件</translation>
-    </message>
-    <message>
-        <source>Cluster speed</source>
-        <translation>集群速度</translation>
+        <source>Speed</source>
+        <translation>速度</translation>
     </message>
     <message>
         <source>Auto</source>
@@ -14075,18 +14473,6 @@
     <message>
         <source>Slow down after each of your actions, and during the election that it causes</source>
         <translation>在你的每次操作之后，以及它引发的选举期间放慢速度</translation>
-    </message>
-    <message>
-        <source>4 times faster</source>
-        <translation>快 4 倍</translation>
-    </message>
-    <message>
-        <source>2 times faster</source>
-        <translation>快 2 倍</translation>
-    </message>
-    <message>
-        <source>4 times slower</source>
-        <translation>慢 4 倍</translation>
     </message>
 </context>
 <context>
@@ -14104,44 +14490,24 @@
         <translation>慢动作观看</translation>
     </message>
     <message>
-        <source>Messages: focus</source>
-        <translation>消息：仅重点</translation>
-    </message>
-    <message>
-        <source>Messages: all</source>
-        <translation>消息：全部</translation>
-    </message>
-    <message>
-        <source>Messages: dimmed</source>
-        <translation>消息：淡化次要</translation>
-    </message>
-    <message>
         <source>Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.</source>
         <translation>当前节奏下消息快得看不清。可以慢速回放，集群照常运行。</translation>
-    </message>
-    <message>
-        <source>Focus shows only votes, entries and rejections. Dimmed also shows the other messages, faded. All shows every message in full. (G)</source>
-        <translation>仅重点：只显示投票、条目和拒绝。淡化次要：其他消息也显示，但颜色变淡。全部：完整显示所有消息。（G）</translation>
     </message>
     <message>
         <source>Polled: messages are not visible</source>
         <translation>轮询模式：看不到消息</translation>
     </message>
     <message>
-        <source>Labels: values</source>
-        <translation>标签：值</translation>
+        <source>Clear</source>
+        <translation>清除</translation>
     </message>
     <message>
-        <source>Labels: writes</source>
-        <translation>标签：写入</translation>
+        <source>Remove all clients</source>
+        <translation>移除所有客户端</translation>
     </message>
     <message>
-        <source>Labels: terms</source>
-        <translation>标签：任期</translation>
-    </message>
-    <message>
-        <source>Log cells show each entry’s write or its term. “Values” also shows each node’s latest value.</source>
-        <translation>日志格显示每个条目的写入内容或任期。“值”还会显示每个节点的最新值。</translation>
+        <source>Click a node, a link or a message to act on it.</source>
+        <translation>点击节点、链路或消息即可操作。</translation>
     </message>
 </context>
 <context>
@@ -14277,10 +14643,6 @@
         <translation>已得 %1/%2 票</translation>
     </message>
     <message>
-        <source>%1 of %2 disks</source>
-        <translation>已落盘 %1/%2</translation>
-    </message>
-    <message>
         <source>no %1</source>
         <translation>没有 %1</translation>
     </message>
@@ -14396,6 +14758,18 @@
         <source>Polled: messages are not visible</source>
         <translation>轮询模式：看不到消息</translation>
     </message>
+    <message>
+        <source>%1 of %2 pre-votes</source>
+        <translation>%1/%2 预投票</translation>
+    </message>
+    <message>
+        <source>%1 of %2 acks</source>
+        <translation>%1/%2 确认</translation>
+    </message>
+    <message>
+        <source>No power</source>
+        <translation>已断电</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>
@@ -14429,130 +14803,136 @@
 <context>
     <name>StateCaption</name>
     <message>
-        <source>, </source>
-        <comment>between names</comment>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach %2</source>
-        <translation>%1 无法联系 %2</translation>
-    </message>
-    <message>
-        <source>%1 cannot send to %2</source>
-        <translation>%1 发不到 %2</translation>
-    </message>
-    <message>
-        <source>%1’s messages to %2 are held</source>
-        <translation>%1 发给 %2 的消息被暂扣</translation>
-    </message>
-    <message>
         <source>several links are blocked</source>
         <translation>多条链路不通</translation>
-    </message>
-    <message>
-        <source>%1 sides cannot reach each other</source>
-        <translation>%1 个分区互不相通</translation>
-    </message>
-    <message>
-        <source>%1 is down</source>
-        <translation>%1 已宕机</translation>
-    </message>
-    <message>
-        <source>%1 are down</source>
-        <translation>%1 已宕机</translation>
-    </message>
-    <message>
-        <source>%1 is paused</source>
-        <translation>%1 已暂停</translation>
-    </message>
-    <message>
-        <source>%1 are paused</source>
-        <translation>%1 已暂停</translation>
-    </message>
-    <message>
-        <source>%1 is starting</source>
-        <translation>%1 正在启动</translation>
-    </message>
-    <message>
-        <source>%1 are starting</source>
-        <translation>%1 正在启动</translation>
-    </message>
-    <message>
-        <source>%1 has a frozen disk</source>
-        <translation>%1 的磁盘卡住了</translation>
-    </message>
-    <message>
-        <source>%1 have frozen disks</source>
-        <translation>%1 的磁盘卡住了</translation>
-    </message>
-    <message>
-        <source>%1 has a slow disk</source>
-        <translation>%1 的磁盘很慢</translation>
-    </message>
-    <message>
-        <source>%1 have slow disks</source>
-        <translation>%1 的磁盘很慢</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>between clauses</comment>
-        <translation>，</translation>
-    </message>
-    <message>
-        <source>%1, and %2</source>
-        <translation>%1，而且 %2</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 with a majority, although %3.</source>
-        <translation>%1 是任期 %2 的领导者，仍有多数派，尽管 %3。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader in term %2.</source>
-        <translation>%1 是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader in term %2 and the only voter.</source>
-        <translation>%1 是任期 %2 的领导者，也是唯一的投票成员。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader in term %2, with %3 of %3 voters up (quorum: %4).</source>
-        <translation>%1 是任期 %2 的领导者，%3 个投票成员中有 %3 个在线（多数派：%4）。</translation>
-    </message>
-    <message>
-        <source>No side has a majority: %1.</source>
-        <translation>没有哪一方能凑齐多数派：%1。</translation>
     </message>
     <message>
         <source>All voters are connected, but they have no leader yet.</source>
         <translation>所有投票成员都连通，但还没有选出领导者。</translation>
     </message>
     <message>
-        <source>%1 form a majority, but have no working leader: %2.</source>
-        <translation>%1 构成多数派，但没有可用的领导者：%2。</translation>
+        <source>{0} cannot reach {1}</source>
+        <translation>{0} 无法联系 {1}</translation>
     </message>
     <message>
-        <source>%1 still acts as leader, but cannot commit.</source>
-        <translation>%1 仍以领导者自居，但无法提交。</translation>
+        <source>{0} cannot send to {1}</source>
+        <translation>{0} 发不到 {1}</translation>
     </message>
     <message>
-        <source>The joint configuration needs majorities of both (%1) and (%2).</source>
-        <translation>联合配置需要同时得到（%1）和（%2）的多数派。</translation>
+        <source>{0}’s messages to {1} are held</source>
+        <translation>{0} 发给 {1} 的消息被暂扣</translation>
     </message>
     <message>
-        <source>Puts are rejected because %1 raised a NOSPACE alarm.</source>
-        <translation>%1 触发了 NOSPACE 告警，写入会被拒绝。</translation>
+        <source>{0} sides cannot reach each other</source>
+        <translation>{0} 个分区互不相通</translation>
     </message>
     <message>
-        <source>Writes are rejected because of a CORRUPT alarm for %1.</source>
-        <translation>%1 有 CORRUPT 告警，写入会被拒绝。</translation>
+        <source>{0} is down</source>
+        <translation>{0} 已宕机</translation>
     </message>
     <message>
-        <source>No majority is available: %1.</source>
-        <translation>凑不齐多数派：%1。</translation>
+        <source>{0} are down</source>
+        <translation>{0} 已宕机</translation>
+    </message>
+    <message>
+        <source>{0} is paused</source>
+        <translation>{0} 已暂停</translation>
+    </message>
+    <message>
+        <source>{0} are paused</source>
+        <translation>{0} 已暂停</translation>
+    </message>
+    <message>
+        <source>{0} is starting</source>
+        <translation>{0} 正在启动</translation>
+    </message>
+    <message>
+        <source>{0} are starting</source>
+        <translation>{0} 正在启动</translation>
+    </message>
+    <message>
+        <source>{0} has a frozen disk</source>
+        <translation>{0} 的磁盘卡住了</translation>
+    </message>
+    <message>
+        <source>{0} have frozen disks</source>
+        <translation>{0} 的磁盘卡住了</translation>
+    </message>
+    <message>
+        <source>{0} has a slow disk</source>
+        <translation>{0} 的磁盘很慢</translation>
+    </message>
+    <message>
+        <source>{0} have slow disks</source>
+        <translation>{0} 的磁盘很慢</translation>
+    </message>
+    <message>
+        <source>{0}, {1}</source>
+        <translation>{0}，{1}</translation>
+    </message>
+    <message>
+        <source>{0}, and {1}</source>
+        <translation>{0}，而且 {1}</translation>
+    </message>
+    <message>
+        <source>{0} leads term {1} with a majority, although {2}.</source>
+        <translation>{0} 是任期 {1} 的领导者，仍有多数派，尽管 {2}。</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1}.</source>
+        <translation>{0} 是任期 {1} 的领导者。</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1} and the only voter.</source>
+        <translation>{0} 是任期 {1} 的领导者，也是唯一的投票成员。</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1}, with {2} of {2} voters up (quorum: {3}).</source>
+        <translation>{0} 是任期 {1} 的领导者，{2} 个投票成员中有 {2} 个在线（多数派：{3}）。</translation>
+    </message>
+    <message>
+        <source>{0} form a majority, but have no working leader: {1}.</source>
+        <translation>{0} 构成多数派，但没有可用的领导者：{1}。</translation>
+    </message>
+    <message>
+        <source>No majority is available: {0}.</source>
+        <translation>凑不齐多数派：{0}。</translation>
+    </message>
+    <message>
+        <source>No side has a majority: {0}.</source>
+        <translation>没有哪一方能凑齐多数派：{0}。</translation>
+    </message>
+    <message>
+        <source>{0} still acts as leader, but cannot commit.</source>
+        <translation>{0} 仍以领导者自居，但无法提交。</translation>
+    </message>
+    <message>
+        <source>Puts are rejected because {0} raised a NOSPACE alarm.</source>
+        <translation>{0} 触发了 NOSPACE 告警，写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Writes are rejected because of a CORRUPT alarm for {0}.</source>
+        <translation>{0} 有 CORRUPT 告警，写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>No leader is known.</source>
+        <translation>还不知道谁是领导者。</translation>
+    </message>
+    <message>
+        <source>The power is off, so all nodes are down.</source>
+        <translation>已断电，所有节点都已宕机。</translation>
+    </message>
+    <message>
+        <source>{0} holds the lock, but {1} still acts as its holder.</source>
+        <translation>锁归 {0} 所有，但 {1} 仍以为自己持有锁。</translation>
+    </message>
+    <message>
+        <source>The joint configuration needs majorities of both ({0}) and ({1}).</source>
+        <translation>联合配置需要同时得到（{0}）和（{1}）的多数派。</translation>
+    </message>
+    <message>
+        <source>{0} {1}</source>
+        <translation>{0}{1}</translation>
     </message>
 </context>
 <context>
@@ -14709,14 +15089,6 @@
     <message>
         <source>Go back one step and rewind the cluster view to that moment (← or Page Up)</source>
         <translation>后退一步，集群视图也回到那一刻（← 或 Page ↑）</translation>
-    </message>
-    <message>
-        <source>Go back one caption and rewind the cluster view to that moment (←)</source>
-        <translation>回到上一条字幕，集群视图也回到那一刻（←）</translation>
-    </message>
-    <message>
-        <source>Go to the next caption, or return to live if this is the last caption (→)</source>
-        <translation>转到下一条字幕；已是最后一条则回到实时（→）</translation>
     </message>
     <message>
         <source>Queued</source>
@@ -15306,6 +15678,10 @@
         <source>Show two tabs side by side (B)</source>
         <translation>在旁边打开第二个标签页（B）</translation>
     </message>
+    <message>
+        <source>%1 ▾</source>
+        <translation>%1 ▾</translation>
+    </message>
 </context>
 <context>
     <name>Tape</name>
@@ -15620,10 +15996,6 @@
         <translation>显示整段录像（滚轮：缩放，Shift+滚轮：移动）</translation>
     </message>
     <message>
-        <source>Previous event (Shift + ← for the previous message)</source>
-        <translation>到上一个事件。Shift + ←：上一条消息</translation>
-    </message>
-    <message>
         <source>Give each committed entry the same width, regardless of how long it took to commit</source>
         <translation>每个已提交的条目占同样的宽度，无论花了多长时间。</translation>
     </message>
@@ -15638,6 +16010,46 @@
     <message>
         <source>Go to the next event. With Shift, go to the next message.</source>
         <translation>跳到下一个事件。按住 Shift 则跳到下一条消息。</translation>
+    </message>
+    <message>
+        <source>‹ Back</source>
+        <translation>‹ 后退</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Go back to the previous caption (←)</source>
+        <translation>回到上一条解说（←）</translation>
+    </message>
+    <message>
+        <source>Step ›</source>
+        <translation>单步 ›</translation>
+    </message>
+    <message>
+        <source>Go to now</source>
+        <translation>回到现在</translation>
+    </message>
+    <message>
+        <source>Return to the present (L)</source>
+        <translation>回到现在（L）</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>What happened (E)</source>
+        <translation>发生了什么（E）</translation>
+    </message>
+    <message>
+        <source>Lanes</source>
+        <translation>泳道</translation>
+    </message>
+    <message>
+        <source>Show a lane for each node (D)</source>
+        <translation>为每个节点显示一条泳道（D）</translation>
     </message>
 </context>
 <context>
@@ -16502,6 +16914,69 @@
     <message>
         <source>Compacted at %1</source>
         <translation>已压缩至 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ViewMenu</name>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Only votes, entries and rejections</source>
+        <translation>只显示投票、日志条目和拒绝</translation>
+    </message>
+    <message>
+        <source>Dim heartbeats and responses</source>
+        <translation>淡化心跳和响应</translation>
+    </message>
+    <message>
+        <source>All messages</source>
+        <translation>所有消息</translation>
+    </message>
+    <message>
+        <source>Log labels</source>
+        <translation>日志标签</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Writes, and each node’s latest value</source>
+        <translation>写入，以及各节点的最新值</translation>
+    </message>
+    <message>
+        <source>Show commands</source>
+        <translation>显示命令</translation>
+    </message>
+    <message>
+        <source>Show the equivalent command beside the caption after each action</source>
+        <translation>每次操作后，在解说旁显示等效的命令</translation>
+    </message>
+    <message>
+        <source>Hide panels</source>
+        <translation>隐藏面板</translation>
+    </message>
+    <message>
+        <source>Night theme</source>
+        <translation>夜间主题</translation>
+    </message>
+    <message>
+        <source>Projector theme</source>
+        <translation>投影主题</translation>
+    </message>
+    <message>
+        <source>Reduce motion</source>
+        <translation>减少动画</translation>
     </message>
 </context>
 <context>
@@ -18907,24 +19382,24 @@
         <translation>在客户端看来，集群就像单个存储：每个请求都能看到在它开始之前已完成的所有请求的效果。</translation>
     </message>
     <message>
-        <source>violated</source>
-        <translation>被破坏</translation>
+        <source>Violated: %1</source>
+        <translation>已违反：%1</translation>
     </message>
     <message>
-        <source>all pass</source>
-        <translation>全部通过</translation>
+        <source>Safe</source>
+        <translation>安全</translation>
     </message>
     <message>
-        <source>not checked</source>
+        <source>Not checked</source>
         <translation>未检查</translation>
     </message>
     <message>
-        <source>checking</source>
-        <translation>检查中</translation>
+        <source>%1 checks unknown</source>
+        <translation>%1 项检查结果未知</translation>
     </message>
     <message>
-        <source>no violations</source>
-        <translation>未发现违规</translation>
+        <source>Unknown: %1</source>
+        <translation>未知：%1</translation>
     </message>
 </context>
 <context>
@@ -19040,6 +19515,14 @@
     <message>
         <source>One rule is disabled on these nodes. %1</source>
         <translation>这些节点关掉了一条规则。%1</translation>
+    </message>
+    <message>
+        <source>Starting the nodes.</source>
+        <translation>正在启动节点。</translation>
+    </message>
+    <message>
+        <source>These nodes follow all of Raft’s rules.</source>
+        <translation>这些节点遵守 Raft 的全部规则。</translation>
     </message>
 </context>
 <context>
@@ -19843,16 +20326,24 @@
 <context>
     <name>raftarium::gui::StageClients</name>
     <message>
-        <source>This connection is read-only. You can allow writes from the menu.</source>
-        <translation>此连接是只读的。可以在菜单中允许写入。</translation>
-    </message>
-    <message>
-        <source>Nothing was sent, because all four clients are waiting or watching. Click one to remove it.</source>
-        <translation>四个客户端都在等待或监听，所以没有发送请求。点击其中一个即可移除。</translation>
-    </message>
-    <message>
         <source>%1 was not written, because another program has changed it. Click the client to choose another key.</source>
         <translation>%1 被其他程序修改过，所以没有写入。点击客户端可以换一个键。</translation>
+    </message>
+    <message>
+        <source>There is no room for another client. Click a client to remove it.</source>
+        <translation>放不下更多客户端了。点击一个客户端可以移除它。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. You can allow writes from the cluster menu.</source>
+        <translation>这个连接是只读的。可以在集群菜单里允许写入。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because the clients in this role are busy. Click a client to remove it.</source>
+        <translation>请求没有发出，因为这类客户端都在忙。点击一个客户端可以移除它。</translation>
+    </message>
+    <message>
+        <source>A lock’s client stays with its node.</source>
+        <translation>锁的客户端不能换节点。</translation>
     </message>
 </context>
 <context>
@@ -19987,10 +20478,6 @@
         <translation>集群已暂停</translation>
     </message>
     <message>
-        <source>Auto</source>
-        <translation>自动</translation>
-    </message>
-    <message>
         <source>running</source>
         <translation>运行中</translation>
     </message>
@@ -20041,6 +20528,10 @@
     <message>
         <source>Only the view is paused. This cluster follows real time, so it keeps running.</source>
         <translation>只有画面暂停了。这个集群按真实时间运行，不会停下。</translation>
+    </message>
+    <message>
+        <source>view slowed</source>
+        <translation>画面已放慢</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,8 @@
 #define AWAIT(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, gui::kWithinMs)
 #define AWAIT_CARD(name, text) \
     QTRY_VERIFY2_WITH_TIMEOUT(user.card(name).contains(text), qPrintable(user.card(name)), gui::kWithinMs / 2)
+#define AWAIT_CAPTION(text) \
+    QTRY_VERIFY2_WITH_TIMEOUT(user.caption().contains(text), qPrintable(user.caption()), gui::kWithinMs / 2)
 #define VERIFY_LAYOUT(name)                             \
     do {                                                \
         const QString faults = user.layoutFaults(name); \
@@ -34,7 +36,7 @@ inline bool isSettled(const MouseUser& user) {
 
 inline bool explore(MouseUser& user) {
     return user.start() && user.click("Explore a cluster") &&
-           QTest::qWaitFor([&] { return isSettled(user) && user.session().view().revision > 1; }, gui::kWithinMs);
+           QTest::qWaitFor([&] { return isSettled(user) && user.session().view().revision == 1; }, gui::kWithinMs);
 }
 
 inline bool startFast(MouseUser& user, const QStringList& more = {}) {

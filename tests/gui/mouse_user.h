@@ -6,6 +6,7 @@
 
 #include "gui/app/startup/application.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/stage_item.h"
 #include "tests/gui/layout/window_faults.h"
 #include "tests/gui/scene.h"
@@ -55,13 +56,33 @@ public:
     bool click(const QString& label) {
         if (!QTest::qWaitFor([&] { return control(label) != nullptr; }, gui::kWithinMs)) return false;
         window()->grabWindow();  // finishes the layout
-        const QQuickItem* item = control(label);
-        clickAt(item->mapToScene(item->boundingRect().center()).toPoint());
+        clickAt(centerOf(*control(label)));
         return true;
     }
     bool choose(const QString& node, const QString& entry) {
         clickAt(nodeAt(node));
+        // A submenu opens when the pointer rests on it.
+        for (const char* submenu : {"Send request", "More"}) {
+            if (!QTest::qWaitFor([&] { return control("More") != nullptr; }, gui::kWithinMs) || control(entry)) break;
+            window()->grabWindow();
+            if (control(submenu) == nullptr || entry.contains(" here") != (QLatin1String(submenu) != "More")) continue;
+            QTest::mouseMove(window(), centerOf(*control(submenu)));
+            break;
+        }
         return click(entry);
+    }
+    // Clicks a slider at this share of its length.
+    bool slide(const QString& name, qreal share) {
+        if (!QTest::qWaitFor([&] { return control(name) != nullptr; }, gui::kWithinMs)) return false;
+        window()->grabWindow();
+        const QQuickItem* item = control(name);
+        clickAt(item->mapToScene({1 + share * (item->width() - 2), item->height() - 10}).toPoint());
+        return true;
+    }
+    static QPoint centerOf(const QQuickItem& item) { return item.mapToScene(item.boundingRect().center()).toPoint(); }
+    QString caption() const { return control("caption")->property("text").toString(); }
+    bool stageShows(const QString& text) const {
+        return std::ranges::count(stage().shapes().texts(), text, &gui::LetteredText::text) > 0;
     }
     void drag(QPoint from, QPoint to) {
         ++m_gestures;
@@ -89,11 +110,14 @@ public:
     QPoint clientAt(std::size_t index) const {
         return stage().mapToScene(stage().layout().clients.at(index).card.center()).toPoint();
     }
-    // Returns the lines of a client's card, as far as the card has room for them.
+    // Returns the lines of a client's row or card, as far as there is room for them.
     QString card(const QString& name) const {
-        const auto& clients = stage().scene().frame().clients;
+        const gui::StageFrame& frame = stage().scene().frame();
+        const auto& clients = frame.clients;
+        const std::size_t rows =
+            frame.board == nullptr ? 0 : gui::clientRowsOf(*frame.board, clients.size()).rows.size();
         for (std::size_t i = 0; i < stage().layout().clients.size(); ++i)
-            if (clients[i].name == name && stage().layout().clients[i].detail == gui::CardDetail::full)
+            if (clients[i].name == name && (i < rows || stage().layout().clients[i].detail == gui::CardDetail::full))
                 return QStringList{clients[i].request, clients[i].outcome.text, clients[i].outcome.detail}.join(" | ");
         return {};
     }

@@ -5,8 +5,9 @@
 #include "cluster/base/rng.h"
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/observe/availability.h"
-#include "gui/app/classroom/state_caption.h"
+#include "cluster/observe/caption/state_caption.h"
 #include "gui/panels/security/users_view.h"
+#include "gui/session/models/text/say.h"
 #include "tests/gui/free_play.h"
 #include "tests/runner/test_class.h"
 
@@ -39,9 +40,7 @@ private slots:
         VERIFY_LAYOUT("unknown");
         QVERIFY(user.click("barHeal"));
         AWAIT_CARD("Alice", "write x = 1 | overwritten");
-        const auto cells =
-            user.stage().scene().frame().cellsOf(*user.session().view().node(user.session().roster()->idOf(old)));
-        QVERIFY(std::ranges::any_of(cells, &gui::ValueCell::overwritten));
+        AWAIT(user.stageShows("dropped x = 1"));
         QVERIFY(user.gestures() <= kMaxGestures);
         VERIFY_LAYOUT("overwritten");
     }
@@ -195,12 +194,12 @@ private slots:
             QVERIFY(actions.cluster()->apply(sides).ok() && actions.cluster()->apply(control::PauseNode{paused}).ok());
             const observe::TimeNs appliedNs = actions.cluster()->clock()->latest();
             AWAIT(user.session().player()->atNs() > appliedNs && user.stage().divided());
-            const bool denied = gui::stateCaption(user.session().view()).startsWith("No ");
+            const bool denied = observe::stateCaption(user.session().view()).english().starts_with("No ");
             verdicts.insert(denied);
             if (denied) {
                 for (const QString& node : user.session().roster()->names()) QVERIFY(!succeeds(node, 200));
             } else {
-                AWAIT(gui::stateCaption(user.session().view()).contains("with a majority"));
+                AWAIT(gui::say(observe::stateCaption(user.session().view())).contains("with a majority"));
                 QVERIFY(succeeds(user.session().clients()->leader(), gui::kWithinMs));
             }
             QVERIFY(actions.cluster()->apply(control::ResumeNode{paused}).ok() &&

@@ -265,7 +265,7 @@ void TestModels::replaySeeksAndSteps() {
     const TimeNs meaningful = session.player()->atNs();
     session.player()->step(-1, true);
     QVERIFY(session.player()->atNs() < meaningful);
-    QVERIFY(!session.feed()->caption().isEmpty());
+    QVERIFY(!session.frameCaption().text.english().empty());
     session.player()->seek(model.startNs + 5 * kSecond);
     QCOMPARE(session.summary()->leaderName(), first);
     const auto json = QJsonDocument::fromJson(gui::stateJson(session)).object();

@@ -245,16 +245,16 @@ void TestTranslation::textsWithValues() {
 void TestTranslation::languagesChangeWhileRunning() {
     show(10.5);
     verifyTranslated("made-up");
-    const QString caption = m_session->feed()->caption();
+    const QString caption = FeedModel::translated(m_session->frameCaption().text);
     m_language->use(QStringLiteral("en"));
     awaitFrame();
     QVERIFY2(bad().size() > 30, "all of it is in English again");
-    QVERIFY(m_session->feed()->caption() != caption);
+    QVERIFY(FeedModel::translated(m_session->frameCaption().text) != caption);
     QVERIFY(m_language->useFile(m_pseudo.qmFile));
     m_session->advance(0.016);
     awaitFrame();
     verifyTranslated("made-up again");
-    QCOMPARE(m_session->feed()->caption(), caption);
+    QCOMPARE(FeedModel::translated(m_session->frameCaption().text), caption);
     QVERIFY(!m_language->useFile(QStringLiteral("/nowhere.qm")));
 }
 

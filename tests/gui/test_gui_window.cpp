@@ -295,7 +295,7 @@ void TestWindow::nothingMovesWhenTextsChange() {
     for (double seconds = 0; seconds < 10; seconds += 0.5) {
         m_session->player()->seek(m_model.startNs + static_cast<TimeNs>(seconds * kSecond));
         frame();
-        captions.insert(m_session->feed()->caption());
+        captions.insert(gui::FeedModel::translated(m_session->frameCaption().text));
         QCOMPARE(inScene(stage), stageBefore);
         QCOMPARE(inScene(tape), tapeBefore);
     }

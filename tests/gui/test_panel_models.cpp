@@ -154,18 +154,18 @@ private slots:
     void keysInTheFeed() {
         const observe::FeedLine line{
             0, 1, {{"Feed", "{0} responds to {1} at revision {2}"}, {"n1", "put {2} = %1 {0}", "7"}}, 0};
-        QCOMPARE(FeedModel::translated(line), QString("n1 responds to put {2} = %1 {0} at revision 7"));
+        QCOMPARE(FeedModel::translated(line.text), QString("n1 responds to put {2} = %1 {0} at revision 7"));
         const std::string prefix(60, 'p');
         const observe::FeedLine one{0, 1, {{"Feed", "{0}"}, {prefix + "1"}}, 0},
             two{0, 1, {{"Feed", "{0}"}, {prefix + "2"}}, 0};
-        QVERIFY(FeedModel::translated(one) != FeedModel::translated(two));
+        QVERIFY(FeedModel::translated(one.text) != FeedModel::translated(two.text));
         observe::ClusterState state;
         const auto watched = [&](const std::string& key) {
             observe::WatcherMoved moved;
             moved.watcher.key = key;
             moved.watcher.group = observe::WatcherGroup::synced;
             moved.from = observe::WatcherGroup::none;
-            return FeedModel::translated(*observe::describe({0, 1, 0, moved}, state));
+            return FeedModel::translated(observe::describe({0, 1, 0, moved}, state)->text);
         };
         QVERIFY(watched("a\\x41") != watched("aA"));
         QVERIFY(watched("a ") != watched("a"));

@@ -56,7 +56,7 @@ bool pause(MouseUser& user) {
     return user.click("pauseButton") && QTest::qWaitFor([&] { return clockOf(user).isPaused(); }, gui::kWithinMs);
 }
 
-// A new cluster makes some sample writes, so this steps until they have finished.
+// Steps until the messages of the cluster's start have arrived.
 bool exploreAndPause(MouseUser& user) {
     if (!explore(user) || !pause(user)) return false;
     const auto isShown = [&user] { return user.session().player()->atNs() >= clockOf(user).latest(); };
@@ -69,9 +69,7 @@ bool exploreAndPause(MouseUser& user) {
     return false;
 }
 
-bool runFast(MouseUser& user) {
-    return user.click("speedButton") && user.click("4 times faster") && user.click("pauseButton");
-}
+bool runFast(MouseUser& user) { return user.slide("speedSlider", 1) && user.click("pauseButton"); }
 
 class TestPausedCluster : public QObject {
     Q_OBJECT
@@ -201,7 +199,7 @@ private slots:
         QCOMPARE(clockOf(user).state().realNs, before.realNs);
 
         QVERIFY(user.click("barWrite"));
-        AWAIT(clockOf(user).state().speed == gui::AutoSpeed::kSlowSpeed);
+        AWAIT(clockOf(user).state().speed == observe::AutoSpeed::kSlowSpeed);
         AWAIT_CARD("Alice", "write x = 1 | done");
         AWAIT(clockOf(user).state().speed == 1);
     }
@@ -220,12 +218,11 @@ private slots:
         AWAIT(time.waitingText().isEmpty());
     }
 
-    void spaceStillPausesAfterTheSpeedMenu() {
+    void spaceStillPausesAfterTheSpeedSlider() {
         MouseUser user;
         QVERIFY(startFast(user));
-        QVERIFY(user.click("speedButton"));
-        QVERIFY(user.click("10 times slower"));
-        AWAIT(clockOf(user).state().rate() == 0.1 && user.control("10 times slower") == nullptr);
+        QVERIFY(user.slide("speedSlider", 2.0 / 7));
+        AWAIT(clockOf(user).state().rate() == 0.1);
         QTest::keyClick(user.window(), Qt::Key_Space);
         AWAIT(clockOf(user).isPaused());
     }

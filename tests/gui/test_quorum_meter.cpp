@@ -53,11 +53,11 @@ private slots:
             const auto quorum = raftarium::gui::quorumOf(leader, state).value();
             return quorum.agreed == agreed && quorum.counts == counts;
         };
-        QVERIFY(shows(5, Counts::disks));
+        QVERIFY(shows(5, Counts::acks));
         for (const observe::NodeId id : {3U, 4U, 5U}) state.nodes[id].process = observe::ProcessState::stopped;
         QVERIFY(shows(2, Counts::reachable));
         leader.log.lastIndex = leader.log.durableIndex = 11;
-        QVERIFY(shows(1, Counts::disks));
+        QVERIFY(shows(1, Counts::acks));
     }
 };
 

@@ -323,12 +323,12 @@ void TestSessionParts::captionIsTheLatestThatMatters() {
                  {{30, 1, {{"Feed", "c"}, {}}, 0}, false}});
     feed.showAt(5);
     QCOMPARE(feed.currentRow(), -1);
-    QCOMPARE(feed.caption(), QString());
+    QCOMPARE(feed.textOf(feed.currentRow()), QString());
     feed.showAt(15);  // nothing that matters yet: the latest of all
-    QCOMPARE(feed.caption(), QStringLiteral("a"));
+    QCOMPARE(feed.textOf(feed.currentRow()), QStringLiteral("a"));
     feed.showAt(35);
     QCOMPARE(feed.currentRow(), 1);
-    QCOMPARE(feed.caption(), QStringLiteral("b"));
+    QCOMPARE(feed.textOf(feed.currentRow()), QStringLiteral("b"));
     feed.showAt(36);
     QCOMPARE(changed.count(), 2);
     feed.clear();

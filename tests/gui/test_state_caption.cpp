@@ -3,8 +3,9 @@
 
 // These tests check the resting caption on made-up states. test_free_play.cpp checks it against real writes.
 #include "cluster/base/rng.h"
+#include "cluster/observe/caption/state_caption.h"
 #include "cluster/telemetry/hanging_disk.h"
-#include "gui/app/classroom/state_caption.h"
+#include "gui/session/models/text/say.h"
 #include "gui/views/ring/partition_shape.h"
 #include "tests/runner/test_class.h"
 
@@ -75,6 +76,8 @@ struct RandomFaults {
     }
 };
 
+QString captionOf(const observe::ClusterState& state) { return gui::say(observe::stateCaption(state)); }
+
 class TestStateCaption : public QObject {
     Q_OBJECT
 
@@ -83,11 +86,11 @@ private slots:
         auto state = cluster(5, 0);
         separate(state, {4, 5});
         state.nodes[2].process = ProcessState::stopped;
-        QCOMPARE(gui::stateCaption(state), "No side has a majority: n1 and n3 cannot reach n4 and n5, and n2 is down.");
+        QCOMPARE(captionOf(state), "No side has a majority: n1 and n3 cannot reach n4 and n5, and n2 is down.");
 
         state = cluster(3, 1);
         separate(state, {1});
-        QCOMPARE(gui::stateCaption(state),
+        QCOMPARE(captionOf(state),
                  "n2 and n3 form a majority, but have no working leader: n1 cannot reach n2 and n3. n1 still acts as "
                  "leader, but cannot commit.");
 
@@ -96,12 +99,12 @@ private slots:
         state.nodes[3].process = ProcessState::paused;
         state.nodes[4].disk.syncDelayNs = 500'000'000;
         QCOMPARE(
-            gui::stateCaption(state),
+            captionOf(state),
             "n1 leads term 3 with a majority, although n2 cannot send to n1, n3 is paused, and n4 has a slow disk.");
         state.nodes[1].alarms = {{5, observe::AlarmType::noSpace}};
-        QVERIFY(gui::stateCaption(state).startsWith("Puts are rejected because n5 raised a NOSPACE alarm."));
+        QVERIFY(captionOf(state).startsWith("Puts are rejected because n5 raised a NOSPACE alarm."));
         state.configuration.votersOutgoing = {1, 2, 3};
-        QVERIFY(gui::stateCaption(state).contains("majorities of both (n1, n2 and n3) and"));
+        QVERIFY(captionOf(state).contains("majorities of both (n1, n2 and n3) and"));
     }
 
     void claimsAQuorumExactlyIfThereIsOne() {
@@ -112,7 +115,7 @@ private slots:
             const bool quorum =
                 std::ranges::any_of(faults.state.nodes, [&](const auto& node) { return faults.couldLead(node.first); });
             const bool commits = faults.state.node(1)->role == observe::Role::leader && faults.couldLead(1);
-            const QString caption = gui::stateCaption(faults.state);
+            const QString caption = captionOf(faults.state);
             QVERIFY2(caption.startsWith("No ") != quorum, qPrintable(caption));
             QVERIFY2((caption.startsWith("n1 leads") || caption.startsWith("n1 is the leader")) == commits,
                      qPrintable(caption));

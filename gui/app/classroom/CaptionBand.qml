@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The band above the picture without a lesson. At its right stands what was just done; in a narrow window that takes the
-// sentence's place for its time.
+// This band shows the caption in free play. A notice appears at its right end, or below it in a narrow window.
+
 import QtQuick
 import Raftarium.App
 import Raftarium.Models
@@ -14,8 +14,7 @@ CaptionFrame {
     required property Session session
     property string instruction  // what to do now; goes before what happened
     readonly property bool wide: width >= 1000 * Theme.u
-    readonly property alias noticing: notice.shown
-    readonly property string said: instruction.length > 0 ? instruction : caption.event
+    property alias showsCommands: notice.showsCommands
 
     readonly property alias story: caption
 
@@ -24,12 +23,12 @@ CaptionFrame {
     TextLabel {
         id: text
         x: 1.5 * Theme.gapLarge
-        width: (root.wide ? notice.x : root.width) - x - Theme.gapLarge
+        width: (root.wide && notice.shown ? notice.x : root.width) - x - Theme.gapLarge
         height: root.height
-        visible: root.wide || !notice.shown
-        text: root.said.length > 0 ? root.said : caption.standing
-        font.pixelSize: root.said.length === 0 ? Theme.headingSize : root.letters
-        font.weight: root.said.length === 0 ? Font.Normal : Font.Medium
+        objectName: "caption"
+        text: root.instruction.length > 0 ? root.instruction : caption.text
+        font.pixelSize: root.letters
+        font.weight: Font.Medium
         wrapMode: Text.Wrap
         maximumLineCount: 2
         // A sentence that is too long for two lines gets smaller rather than losing its end.
@@ -40,8 +39,10 @@ CaptionFrame {
     }
     Notice {
         id: notice
-        anchors { right: parent.right; top: parent.top; bottom: parent.bottom; margins: Theme.gap }
-        width: root.wide ? 400 * Theme.u : root.width - 2 * Theme.gap
+        x: root.width - width - Theme.gap
+        y: root.wide ? Theme.gap : root.height + 2 * Theme.gap + Theme.controlHeight + Theme.gapLarge
+        width: Math.min(400 * Theme.u, root.width - 2 * Theme.gap)
+        height: root.height - 2 * Theme.gap
         session: root.session
     }
 }

@@ -58,7 +58,7 @@ Rectangle {
         looks: root.mode.breakRaft ? root.laboratory.looks
              : root.mode.inLesson ? root.lessons.looks
              : root.panes.looks
-        onNextLabelsRequested: root.panes.showNextLabels()
+        freePlay: root.mode.current === WindowMode.Free
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)
     }
@@ -172,6 +172,7 @@ Rectangle {
         height: (lessonCaption.item as LessonCaption)?.implicitHeight ?? implicitHeight
         visible: !root.mode.guided
         session: root.session
+        showsCommands: root.panes.commandsShown
         instruction: stage.partitionTool ? qsTr("Drag a line between nodes to partition them.") : ""
     }
 

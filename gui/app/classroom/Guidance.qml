@@ -23,6 +23,7 @@ Item {
     required property Workspaces workspaces
     required property Pictures pictures
     required property Timeline timeline
+    required property StepButtons stepButtons
     required property Inspector inspector
     required property Item focused  // activeFocusItem of the window
     required property Item header
@@ -40,6 +41,8 @@ Item {
     signal wipeAsked(string node)
     signal removeAsked(string node)
     signal presentationAsked()
+    signal resetRequested()
+    signal deleteRequested()
 
     function explain(word: string) { page.explain(words.idsOf(word)) }
     function showTour() { tour.begin() }
@@ -82,7 +85,10 @@ Item {
         workspaces: root.workspaces
         pictures: root.pictures
         timeline: root.timeline
+        stepButtons: root.stepButtons
         inspector: root.inspector
+        onResetRequested: root.resetRequested()
+        onDeleteRequested: root.deleteRequested()
         onSheetAsked: root.sheetAsked()
         onAboutRequested: root.aboutRequested()
         onOpenAsked: page => root.openAsked(page)
@@ -105,9 +111,9 @@ Item {
         objectName: "tour"
         stops: [
             {item: root.pictures, title: qsTr("The stage"), text: qsTr("Each circle is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.")},
-            {item: root.caption, title: qsTr("The caption"), text: qsTr("Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.")},
-            {item: root.timeline, title: qsTr("The timeline"), text: qsTr("Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.")},
-            {item: root.header, title: qsTr("The header"), text: qsTr("The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.")},
+            {item: root.caption, title: qsTr("The caption"), text: qsTr("The caption describes what the stage shows right now. During a lesson, the lesson’s text appears here.")},
+            {item: root.timeline, title: qsTr("The timeline"), text: qsTr("Pause the cluster, step it, or change its speed. Everything is recorded, so you can also drag here to go back in time.")},
+            {item: root.header, title: qsTr("The header"), text: qsTr("The cluster’s name opens its menu, and “Safe” means that Raft’s guarantees hold. Faults and Inspect open side panels. Lessons are in the ☰ menu.")},
             {item: root.pictures, title: qsTr("Views"), text: qsTr("Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command or lesson, and F1 explains the term under the pointer.")}
         ]
     }

@@ -184,7 +184,7 @@ Window {
             objectName: "presentedCaption"
             anchors { left: parent.left; right: joinCard.visible ? joinCard.left : parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: (joinCard.visible ? 3 : 2) * Math.ceil(1.28 * Theme.captionSize)
-            text: window.mode.breakRaft ? window.laboratory.sentence : news.event.length > 0 ? news.event : news.standing
+            text: window.mode.breakRaft ? window.laboratory.sentence : news.text
             visible: !window.mode.inLesson
             textFormat: Text.PlainText
             color: Theme.color.text

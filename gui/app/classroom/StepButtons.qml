@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These three buttons move between captions, with or without a lesson. They sit at the right end of the timeline and
-// keep their positions when their labels change.
+// These three buttons move between a lesson's steps. They sit at the right end of the timeline and keep their positions
+// when their labels change. In free play they are hidden, and only their functions serve the keys.
+
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -41,7 +42,7 @@ Row {
     }
     function goBack() { mode.inLesson ? lessons.goBack() : caption.goBack() }
     function goOn() {
-        if (!mode.inLesson && session.time.controlsCluster && session.time.paused)
+        if (!mode.inLesson && session.time.showsPausedCluster)
             session.time.step(false)
         else if (!mode.inLesson)
             caption.goOn()
@@ -67,9 +68,8 @@ Row {
         text: root.brief ? "←" : qsTr("← Back")
         isData: root.brief
         Accessible.name: qsTr("Back")
-        hint: root.mode.inLesson ? qsTr("Go back one step and rewind the cluster view to that moment (← or Page Up)")
-            : qsTr("Go back one caption and rewind the cluster view to that moment (←)")
-        enabled: root.mode.inLesson ? root.lessons.canGoBack : root.caption.canGoBack
+        hint: qsTr("Go back one step and rewind the cluster view to that moment (← or Page Up)")
+        enabled: root.mode.inLesson && root.lessons.canGoBack
         onClicked: root.goBack()
     }
     PushButton {
@@ -82,7 +82,7 @@ Row {
         Accessible.name: qsTr("Replay slowly")
         hint: qsTr("Replay this step at 1/10 speed. The cluster keeps running. (S)")
         outlined: root.caption.slowly
-        enabled: root.mode.inLesson ? root.lessons.canReplay : root.caption.canGoBack
+        enabled: root.mode.inLesson && root.lessons.canReplay
         onClicked: root.repeat()
     }
     PushButton {
@@ -102,11 +102,10 @@ Row {
         text: root.brief ? "→" : labels[queued ? 2 : reveals ? 1 : 0]
         isData: root.brief
         Accessible.name: queued ? labels[2] : reveals ? labels[1] : qsTr("Next")
-        hint: root.mode.inLesson ? qsTr("→ or Page Down (works with clickers)")
-                                 : qsTr("Go to the next caption, or return to live if this is the last caption (→)")
+        hint: qsTr("→ or Page Down (works with clickers)")
         primary: enabled && !queued && (reveals || atCaption)
         outlined: queued
-        enabled: root.mode.inLesson ? root.lessons.canGoNext : root.caption.canGoOn
+        enabled: root.mode.inLesson && root.lessons.canGoNext
         onClicked: root.goOn()
 
         FontMetrics {

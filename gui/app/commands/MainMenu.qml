@@ -2,8 +2,6 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The menu of the window: what has no button of its own.
-pragma ComponentBehavior: Bound
-
 import QtQuick
 import Raftarium.App
 import Raftarium.Exercises
@@ -15,19 +13,15 @@ PopupMenu {
     id: root
 
     required property Session session
-    required property ClusterOpener opener
     required property Panes panes
     required property Workspaces workspaces
-    required property RemoteAccess rights
+    required property Pictures pictures
     property ExerciseRunner exercises: null
     signal sheetAsked()
     signal lessonsAsked()
     signal laboratoryAsked()
     signal guidanceAsked(string what)  // as Guidance.show() has it
     signal exportAsked(int kind)
-    signal openAsked(int page)
-    signal snapshotAsked()
-    signal writingAsked()
     signal aboutRequested()
     signal exerciseRequested(string name)
     signal exerciseFileRequested()
@@ -53,43 +47,6 @@ PopupMenu {
         }
     }
     MenuLine {}
-    MenuEntry { text: qsTr("New cluster…"); onTriggered: root.openAsked(OpenDialog.NewCluster) }
-    MenuEntry { text: qsTr("Open…"); keys: "Ctrl+O"; onTriggered: root.openAsked(OpenDialog.File) }
-    MenuEntry { text: qsTr("Connect to a running etcd…"); onTriggered: root.openAsked(OpenDialog.Address) }
-    MenuEntry {
-        visible: root.rights.guest
-        text: qsTr("Disconnect")
-        onTriggered: root.opener.disconnectRemote()
-    }
-    PopupMenu {
-        id: lately
-        title: qsTr("Open recent")
-        enabled: count > 0
-        Instantiator {
-            model: root.opener.opened
-            delegate: MenuEntry {
-                required property recentItem row
-                text: row.title
-                isData: true
-                hint: row.place !== row.title ? row.place : ""
-                onTriggered: root.opener.openThing(row)
-            }
-            onObjectAdded: (index, object) => lately.insertItem(index, object as MenuEntry)
-            onObjectRemoved: (index, object) => lately.removeItem(object as MenuEntry)
-        }
-    }
-    MenuEntry {
-        text: qsTr("Save a snapshot…")
-        why: root.session.controllable ? "" : qsTr("No cluster is running.")
-        onChosen: root.snapshotAsked()
-    }
-    MenuEntry {
-        visible: root.rights.guest
-        text: qsTr("Allow writes to this cluster")
-        ticked: root.rights.writes
-        hint: qsTr("A remote cluster is read-only until you allow writes")
-        onTriggered: root.rights.writes ? root.rights.writes = false : root.writingAsked()
-    }
     MenuEntry { text: qsTr("Export handout…"); onTriggered: root.exportAsked(ExportDialog.Handout) }
     PopupMenu {
         title: qsTr("Export")
@@ -99,10 +56,11 @@ PopupMenu {
         MenuEntry { text: qsTr("Recording…"); onTriggered: root.exportAsked(ExportDialog.Recording) }
     }
     MenuLine {}
-    MenuEntry { enabled: root.workspaces.stageShown; text: qsTr("Hide panels"); keys: "F"; ticked: root.panes.stageAlone; onTriggered: root.panes.stageAlone = !root.panes.stageAlone }
-    MenuEntry { enabled: root.workspaces.stageShown; text: qsTr("Timeline lanes"); keys: "D"; ticked: root.panes.lanesShown; onTriggered: root.panes.lanesShown = !root.panes.lanesShown }
-    MenuEntry { text: Theme.dark ? qsTr("Theme: Projector") : qsTr("Theme: Night"); keys: "T"; onTriggered: Theme.toggle() }
-    MenuEntry { text: qsTr("Reduce motion"); keys: "R"; ticked: Theme.reducedMotion; onTriggered: Theme.reducedMotion = !Theme.reducedMotion }
+    ViewMenu {
+        panes: root.panes
+        pictures: root.pictures
+        stageShown: root.workspaces.stageShown
+    }
     PopupMenu {
         title: qsTr("Language")
         MenuEntry { text: "English"; isData: true; ticked: root.session.settings.language === "en"; onTriggered: root.session.settings.language = "en" }

@@ -22,6 +22,7 @@ QtObject {
     required property Workspaces workspaces
     required property Pictures pictures
     required property Timeline timeline
+    required property StepButtons stepButtons
     required property Inspector inspector
     signal sheetAsked()
     signal aboutRequested()
@@ -37,6 +38,8 @@ QtObject {
     signal tourAsked()
     signal presentationAsked()
     signal sharingRequested()
+    signal resetRequested()
+    signal deleteRequested()
     signal wipeAsked(string node)
     signal removeAsked(string node)
 
@@ -48,7 +51,7 @@ QtObject {
 
     function list(): var {
         return [...onStage(stageOffers()), ...workspaceOffers(), ...windowOffers(), ...onStage(exportOffers()),
-                ...clusterOffers(), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...courseOffers(),
+                ...clusterOffers(), ...onStage(barOffers()), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...courseOffers(),
                 ...nodeOffers(), ...wordOffers()]
     }
     // These offers return to the stage first. Files on disk have no stage.
@@ -88,6 +91,26 @@ QtObject {
         }
         return offers
     }
+    function barOffers(): var {
+        if (!session.controllable)
+            return []
+        const part = qsTr("Client"), clients = session.clients, writes = !session.api.readOnly
+        const isFree = pictures.freePlay && !can.remote, isOff = session.summary.stoppedNodes >= session.roster.names.length
+        return [
+            writes && offer(part, qsTr("Write"), () => clients.send(StageClients.Write), "Shift+W"),
+            offer(part, qsTr("Read"), () => clients.send(StageClients.Read), "Shift+R"),
+            offer(part, qsTr("Watch"), () => clients.send(StageClients.Watch), "Shift+T"),
+            writes && offer(part, qsTr("Lock"), () => clients.send(StageClients.Lock), ""),
+            offer(part, qsTr("Clear all clients"), () => clients.clear(), ""),
+            !can.remote && session.summary.leaderName.length > 0
+                && offer(qsTr("Cluster"), qsTr("Kill leader"), () => session.actions.node(Actions.Kill, clients.leader()), ""),
+            isFree && offer(qsTr("Cluster"), qsTr("Heal all, and start the nodes that are down"), () => session.actions.healEverything(true), ""),
+            !can.remote && !isOff && offer(qsTr("Cluster"), qsTr("Power off"), () => session.actions.powerOff(), ""),
+            !can.remote && isOff && offer(qsTr("Cluster"), qsTr("Power on"), () => session.actions.powerOn(), ""),
+            isFree && offer(qsTr("Cluster"), qsTr("Reset the cluster"), () => resetRequested(), ""),
+            isFree && offer(qsTr("Cluster"), qsTr("Delete the cluster…"), () => deleteRequested(), "")
+        ].filter(one => one)
+    }
     function openOffers(): var {
         const part = qsTr("Open")
         const lately = Array.from(opener.lately(), thing => ({kind: qsTr("Open recent"), title: thing.title, isData: true, words: thing.place, run: () => opener.openThing(thing)}))
@@ -118,7 +141,12 @@ QtObject {
         const part = qsTr("Window")
         return offers.concat([
             offer(part, qsTr("Hide panels"), () => panes.stageAlone = !panes.stageAlone, "F"),
-            offer(part, qsTr("Controls"), () => panes.toggleControls(), "C"),
+            {kind: part, title: qsTr("Faults"), words: qsTr("controls pace links disks load chaos"), keys: "C", run: () => panes.toggleControls()},
+            offer(part, qsTr("Show commands"), () => panes.commandsShown = !panes.commandsShown, ""),
+            ...[qsTr("Messages: only votes, entries and rejections"), qsTr("Messages: dim heartbeats and responses"), qsTr("Messages: all")].map(
+                (title, focus) => offer(qsTr("View"), title, () => pictures.messageFocus = focus, focus === (pictures.messageFocus + 1) % 3 ? "G" : "")),
+            ...[qsTr("Labels: writes"), qsTr("Labels: terms"), qsTr("Labels: values")].map(
+                (title, place) => offer(qsTr("View"), title, () => panes.labels = ["writes", "terms", "values"][place], "")),
             offer(part, qsTr("Inspector"), () => panes.toggleInspector(), "I"),
             offer(part, qsTr("Expand the inspector"), () => panes.toggleInspecting(), "X"),
             offer(part, qsTr("What happened"), () => panes.toggleFeed(), "E"),
@@ -147,7 +175,11 @@ QtObject {
     function timeOffers(): var {
         const part = qsTr("Time"), player = session.player, time = session.time
         return [
-            offer(part, qsTr("Go live"), () => player.follow(), "L"),
+            {kind: part, title: qsTr("Go to now"), words: qsTr("live present"), keys: "L", run: () => player.follow()},
+            offer(part, qsTr("Back"), () => stepButtons.goBack(), "←"),
+            offer(part, qsTr("Next caption"), () => stepButtons.goOn(), "→"),
+            offer(part, qsTr("Replay slowly"), () => stepButtons.repeat(), "S"),
+            offer(part, qsTr("Previous event"), () => player.step(-1, false), ""),
             offer(part, qsTr("Pause or run"), () => time.togglePause(), qsTr("Space")),
             offer(part, qsTr("Step"), () => time.step(false), ""),
             offer(part, qsTr("Slower"), () => time.scaleSpeed(0.5), "["),
@@ -166,7 +198,7 @@ QtObject {
     function lookOffers(): var {
         const part = qsTr("Appearance"), settings = session.settings
         const offers = [
-            offer(part, Theme.dark ? qsTr("Theme: Projector") : qsTr("Theme: Night"), () => Theme.toggle(), "T"),
+            offer(part, Theme.dark ? qsTr("Switch to the Projector theme") : qsTr("Switch to the Night theme"), () => Theme.toggle(), "T"),
             offer(part, Theme.reducedMotion ? qsTr("Full motion") : qsTr("Reduce motion"), () => Theme.reducedMotion = !Theme.reducedMotion, "R"),
             offer(part, qsTr("Zoom in"), () => Theme.scale = Theme.u * 1.1, "Ctrl++"),
             offer(part, qsTr("Zoom out"), () => Theme.scale = Theme.u / 1.1, "Ctrl+-"),

@@ -11,10 +11,12 @@
 #include "cluster/control/snapshot_cluster.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/cluster_connector.h"
 #include "gui/session/models/text/say.h"
 
+#include <QFile>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -65,6 +67,34 @@ private:
     bool m_asked = false;
 };
 
+// Faults end with the supervisor. This file remembers that there were some, so that reopening can say so.
+QString faultsMarker(const control::ClusterStatus& status) {
+    return QString::fromStdString(status.spec.directory + "/closed-with-faults");
+}
+
+void rememberFaults(const control::ClusterStatus& status) {
+    const bool hasFaults =
+        !status.faults.empty() || std::ranges::any_of(status.nodes, [](const control::NodeStatus& node) {
+            return !node.disk.none() || node.process == observe::ProcessState::stopped ||
+                   node.process == observe::ProcessState::paused;
+        });
+    if (hasFaults && status.running && status.ownedHere && !status.spec.joined)
+        (void)QFile(faultsMarker(status)).open(QIODevice::WriteOnly);
+}
+
+// Another program may be running the cluster, so it is stopped first.
+base::Status wipeCluster(const std::string& name) {
+    auto cluster = control::openCluster(name, {});
+    if (!cluster) return cluster.error();
+    if (!(*cluster)->status().ownedHere) {
+        if (const auto stopped = (*cluster)->apply(control::StopAll{}); !stopped) return stopped.error();
+        cluster = control::openCluster(name, {});
+        if (!cluster) return cluster.error();
+    }
+    const auto wiped = (*cluster)->apply(control::WipeNode{"*"});
+    return wiped ? base::Status() : base::Status(wiped.error());
+}
+
 template <typename Work>
 void onGuiThread(QObject* owner, Work work) {
     QMetaObject::invokeMethod(owner, std::move(work), Qt::QueuedConnection);
@@ -77,7 +107,7 @@ ClusterLink::ClusterLink(Session* session, QObject* parent) : QObject(parent), m
     connect(session->marks(), &Marks::written, this, [this](qint64 atNs, const QString& name) {
         if (m_session->phase() == Session::Live && m_recording) m_recording->addMark(atNs, name.toStdString());
     });
-    connect(session->load(), &LoadControl::began, this, &ClusterLink::tell);
+    connect(session->load(), &LoadControl::began, this, [this](const QString& line) { tell(line); });
     connect(session->actions(), &Actions::requested, this, [this] { m_userActed = true; });
 }
 
@@ -93,6 +123,7 @@ void ClusterLink::close() {
     if (m_thread.joinable()) m_thread.join();
     m_stop = {};
     ++m_closed;
+    if (m_cluster && !m_request.remote) rememberFaults(m_cluster->status());
     m_feed.reset();
     m_recording.reset();  // and what is left of it is written
     // The session may hold the cluster longer; a learner leaves only when nobody supervises it any more.
@@ -117,6 +148,7 @@ void ClusterLink::open(const OpenRequest& request, std::shared_ptr<control::Clus
     m_session->opening(QString::fromStdString(request.name),
                        request.remote ? tr("Connecting") : tr("Looking for the cluster’s files"));
     m_thread = std::thread([this, request = m_request, connected = std::move(connected)] { run(request, connected); });
+    m_request.wipes = false;
 }
 
 void ClusterLink::setKeyPrefix(const std::string& prefix) {
@@ -129,9 +161,10 @@ void ClusterLink::say(const std::string& name, const QString& text) {
     });
 }
 
-void ClusterLink::tell(const QString& line) {
+void ClusterLink::tell(const QString& line, std::string_view json) {
     observe::ActionTaken taken;
     taken.line = line.toStdString();
+    taken.json = json;
     taken.by = "app";
     const observe::Event event{m_session->time()->clock()->stamp(), 0, 0, std::move(taken)};
     if (m_recording) m_recording->add(event);
@@ -160,6 +193,8 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
                                                    : control::createClusterFromSnapshot(create, request.snapshot);
         if (!made.ok()) return made.error();
     }
+    if (request.wipes)
+        if (const base::Status wiped = wipeCluster(request.name); !wiped) return wiped.error();
     say(request.name, tr("Starting the nodes"));
     auto opened = control::openCluster(request.name, {});
     if (!opened.ok()) return opened.error();
@@ -246,12 +281,16 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     for (const control::NodeStatus& node : m_cluster->status().nodes)
         if (const auto warning = control::untestedEtcdWarning(node.version); warning && startError.isEmpty())
             startError = gui::say(*warning);
-    onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError] {
-        if (closed != m_closed) return;
-        m_session->startLive(name, m_cluster);
-        emit opened();
-        if (!startError.isEmpty()) m_session->actions()->say(startError, {}, true);
-    });
+    const bool hadFaults = !request.remote && QFile::remove(faultsMarker(status));
+    const bool healed = hadFaults && startsNodes && !request.wipes && startError.isEmpty();
+    onGuiThread(m_session,
+                [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError, healed] {
+                    if (closed != m_closed) return;
+                    m_session->startLive(name, m_cluster);
+                    if (healed) tell(QStringLiteral("cluster start"), observe::kReopenedJson);
+                    emit opened();
+                    if (!startError.isEmpty()) m_session->actions()->say(startError, {}, true);
+                });
     if (startsNodes && request.firstWrites && request.snapshot.empty() && !status.spec.joined)
         writeFirstKeys(m_cluster->status());
     if (m_visiting) leaveIfLearnerIsStuck();

@@ -29,6 +29,7 @@ struct OpenRequest {
     QString recordFile;             // empty: no recording
     bool recordValues = true;       // else it gets keys and sizes only
     bool firstWrites = true;        // write a few sample keys if the cluster is created now
+    bool wipes = false;             // delete all nodes' data before starting them; applies only once
     bool mustExist = false;         // none is made
     std::string snapshot;           // a file with whose keys a new cluster begins
     // If set, the cluster is a running one to connect to as a client, and `name` is only its title.
@@ -65,7 +66,7 @@ private:
     void leaveIfLearnerIsStuck();
     void say(const std::string& name, const QString& text);
     // What the app did without the supervisor: a mark in time and a line of the feed, also of the recording.
-    void tell(const QString& line);
+    void tell(const QString& line, std::string_view json = {});
 
     Session* const m_session;
     OpenRequest m_request;

@@ -56,6 +56,9 @@ public:
     Q_INVOKABLE void openNew(int nodes) { emit newAsked(nodes); }
     Q_INVOKABLE void make(raftarium::gui::NewClusterForm* form) { emit makeAsked(form); }
     Q_INVOKABLE void openSaved(const QString& name) { emit savedAsked(name); }
+    // These apply to the local cluster that is open.
+    Q_INVOKABLE void resetCluster() { emit resetRequested(); }
+    Q_INVOKABLE void deleteCluster() { emit deleteRequested(); }
     Q_INVOKABLE void openRemote();  // connects to or joins the cluster in remoteForm(), which must be valid
     Q_INVOKABLE void cancelConnecting() { emit cancelRequested(); }
     Q_INVOKABLE void disconnectRemote() { emit disconnectRequested(); }
@@ -80,6 +83,9 @@ signals:
     void newAsked(int nodes);
     void makeAsked(raftarium::gui::NewClusterForm* form);
     void savedAsked(const QString& name);
+    void resetRequested();
+    void deleteRequested();
+    void recordingSaved(const QString& file);
     void connectingChanged();
     void connectRequested();
     void joinRequested();

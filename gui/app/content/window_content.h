@@ -26,6 +26,7 @@ public:
     // Shows one of the user's clusters (see ClusterLink::open()).
     void openCluster(const OpenRequest& request, std::shared_ptr<control::Cluster> connected = nullptr);
     void returnHome();
+    void forgetHome() { m_home = m_initial; }  // it has been deleted
     // Adds the command line's --record to the first cluster that is opened. A second one would overwrite the file.
     OpenRequest withRecording(OpenRequest request) const;
 

@@ -14,6 +14,7 @@ Row {
     property bool partitioning: false  // the next drag draws a partition
     property string shownNode  // if the view shows a single node, reads and watches go there
     property bool narrow: false
+    property bool freePlay: false  // a lesson or an exercise gets fewer buttons, and Heal all starts no nodes there
     signal partitioningRequested(bool on)
     readonly property StageClients clients: session.clients
     readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
@@ -39,7 +40,6 @@ Row {
             session: root.session
             small: root.narrow
             letters: Theme.bodySize
-            primary: true
             text: qsTr("Write")
             purpose: qsTr("Send %1 to the leader (Shift+W)").arg(`${root.clients.key} = ${root.clients.value}`)
             onClicked: root.clients.send(StageClients.Write)
@@ -59,6 +59,23 @@ Row {
             text: qsTr("Watch")
             hint: qsTr("Watch %1 (Shift+T). To choose the node, use its menu.").arg(root.clients.key)
             onClicked: root.clients.send(StageClients.Watch, root.shownNode)
+        }
+        WriteButton {
+            objectName: "barLock"
+            visible: root.freePlay && !root.narrow
+            session: root.session
+            text: qsTr("Lock")
+            purpose: qsTr("One client holds a lock by renewing a lease, while a second client waits for it")
+            onClicked: root.clients.send(StageClients.Lock)
+        }
+        Item { visible: !root.narrow; width: Theme.gap; height: 1 }
+        PushButton {
+            objectName: "barKillLeader"
+            visible: root.freePlay && !root.narrow && !root.can.remote && !root.partitioning
+            enabled: root.session.summary.leaderName.length > 0
+            text: qsTr("Kill leader")
+            hint: enabled ? root.session.actions.nodeCommand(Actions.Kill, root.session.summary.leaderName) : ""
+            onClicked: root.session.actions.node(Actions.Kill, root.clients.leader())
         }
     }
     PushButton {
@@ -90,17 +107,13 @@ Row {
     }
     PushButton {
         objectName: "barHeal"
-        visible: !root.partitioning && (root.session.summary.healable || root.session.summary.faultyDisks.length > 0)
+        visible: !root.partitioning && (root.session.summary.healable || root.session.summary.faultyDisks.length > 0
+                                        || (root.freePlay && root.session.summary.stoppedNodes > 0))
         small: root.narrow
         letters: Theme.bodySize
-        danger: true
-        text: qsTr("Heal")
-        hint: qsTr("Remove all network and disk faults")
-        onClicked: {
-            for (const node of root.session.summary.faultyDisks)
-                root.session.faults.slowDisk(node, 0)
-            if (root.session.summary.healable)
-                root.session.actions.healAll()
-        }
+        text: qsTr("Heal all")
+        hint: root.freePlay ? qsTr("Remove all network and disk faults, and start the nodes that are down")
+                            : qsTr("Remove all network and disk faults")
+        onClicked: root.session.actions.healEverything(root.freePlay)
     }
 }

@@ -21,15 +21,13 @@ Item {
     property string postMortemVersion  // of the etcd cluster that the post-mortem shows
     property bool controlsShown
     property bool inspectorShown
-    property bool feedShown
     property bool inspecting
     property bool comparesEngines  // each of the two clusters shows its own leader and term
     signal menuAsked(Item beside)
     signal sheetAsked()
     signal controlsAsked()
     signal inspectorAsked()
-    signal feedAsked()
-    signal inspectAsked()
+    signal clusterMenuRequested(Item beside)
     signal writesRequested()
     signal saveAsked()  // the recording of this session
     signal workspaceRequested(string name)
@@ -106,6 +104,8 @@ Item {
             + (access.visible ? access.width + spacing : 0) + (tls.visible ? tls.width + spacing : 0)
         readonly property real nameWidth: (pill.visible ? pill.x : buttons.x) - x - badgesWidth - spacing
 
+        readonly property real minNameWidth: 96 * Theme.u
+        readonly property real namePadding: 2 * Theme.gapLarge + 1.2 * Theme.bodySize  // around the name
         x: names.width + 1.5 * Theme.gap
         anchors.verticalCenter: parent.verticalCenter
         visible: !root.mode.guided
@@ -114,28 +114,40 @@ Item {
         // The version is more important than the description, but less important than the name.
         readonly property real versionWidth: version.implicitWidth + spacing
         readonly property bool versionFits: root.etcdVersion.length > 0
-            && Math.min(shortName.advanceWidth, 120 * Theme.u) + versionWidth <= nameWidth
+            && Math.min(shortName.advanceWidth, 120 * Theme.u) + namePadding + versionWidth <= nameWidth
         readonly property real labelWidth: nameWidth - (versionFits ? versionWidth : 0)
 
-        TextLabel {
+        PushButton {
             id: sourceName
-            objectName: "sourceName"
+            objectName: "clusterMenuButton"
+            readonly property string name: root.empty || root.session.clusterName.length === 0
+                                           ? qsTr("No cluster") : root.session.clusterName
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.empty && root.session.clusterName.length > 0 && source.nameWidth > 56 * Theme.u
-            width: Math.min(implicitWidth, source.labelWidth)
-            text: fullName.advanceWidth <= source.labelWidth ? fullName.text : root.session.clusterName
+            width: Math.min(implicitWidth + rightPadding, Math.max(source.labelWidth, source.minNameWidth))
+            leftPadding: Theme.gapSmall
+            rightPadding: arrow.width + Theme.gapSmall
+            text: name === root.session.clusterName && fullName.advanceWidth + source.namePadding <= source.labelWidth
+                  ? fullName.text : name
             isData: text === root.session.clusterName
-            quiet: true
+            Accessible.name: qsTr("Cluster menu")
+            Accessible.description: text
+            onClicked: root.clusterMenuRequested(sourceName)
 
+            TextLabel {
+                id: arrow
+                anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+                text: "▾"
+                isData: true
+                quiet: true
+            }
             TextMetrics {
                 id: fullName
-                font: sourceName.font
+                font { family: Theme.sans; pixelSize: Theme.bodySize }
                 text: root.description()
             }
             TextMetrics {
                 id: shortName
-
-                font: sourceName.font
+                font: fullName.font
                 text: root.session.clusterName
             }
         }
@@ -228,8 +240,7 @@ Item {
         workspace: root.workspace
         remote: remote.guest
         versionWidth: root.etcdVersion.length > 0 ? source.versionWidth : 0
-        room: buttons.x - Theme.gap - source.x - source.badgesWidth
-              - (root.room > 1220 && !root.stageShown ? 66 * Theme.u : 0)
+        room: buttons.x - Theme.gap - source.x - source.badgesWidth - source.minNameWidth - Theme.gap
     }
     Row {
         id: buttons
@@ -242,16 +253,8 @@ Item {
             visible: root.session.invariants.broken
                      || (root.mode.inLesson ? root.named.includes("checks") : root.stageShown && !root.empty)
             session: root.session
-            named: root.room > 1520 && !root.mode.guided
+            maxTextWidth: (root.room > 1150 && !root.mode.guided ? 14 : 3) * Theme.bodySize
             onSaveAsked: root.saveAsked()
-        }
-        PushButton {
-            anchors.verticalCenter: parent.verticalCenter
-            visible: root.stageShown && root.room > 1260 && !root.mode.guided
-            text: qsTr("Inspect")
-            hint: qsTr("Expand the inspector to show up to two tabs side by side (X)")
-            checked: root.inspecting
-            onClicked: root.inspectAsked()
         }
         ShareButton {
             anchors.verticalCenter: parent.verticalCenter
@@ -260,26 +263,25 @@ Item {
             small: root.room < 1260
             live: root.lessons?.live ?? null
         }
-        PaneButton {
+        PushButton {
+            objectName: "faultsButton"
+            anchors.verticalCenter: parent.verticalCenter
             visible: root.stageShown && root.session.phase !== Session.Replay
-            part: Qt.rect(0, 0, 0.35, 1)
-            shown: root.controlsShown && !root.inspecting
-            hint: qsTr("Controls (C)")
+            small: root.room < 1150 || root.mode.guided
+            checked: root.controlsShown && !root.inspecting
+            text: qsTr("Faults")
+            hint: qsTr("Set the faults of links and disks, the pace and the load (C)")
             onClicked: root.controlsAsked()
         }
-        PaneButton {
+        PushButton {
+            objectName: "inspectButton"
+            anchors.verticalCenter: parent.verticalCenter
             visible: root.stageShown
-            part: Qt.rect(0.6, 0, 0.4, 0.6)
-            shown: root.inspectorShown
-            hint: qsTr("Inspector (I)")
+            small: root.room < 1150 || root.mode.guided
+            checked: root.inspectorShown
+            text: qsTr("Inspect")
+            hint: qsTr("Open the inspector (I), or expand it to two tabs (X)")
             onClicked: root.inspectorAsked()
-        }
-        PaneButton {
-            visible: root.stageShown
-            part: Qt.rect(0.6, 0.55, 0.4, 0.45)
-            shown: root.feedShown
-            hint: qsTr("What happened (E)")
-            onClicked: root.feedAsked()
         }
         IconButton {
             text: "?"

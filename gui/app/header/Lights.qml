@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Six lights: Raft's five safety properties, and behind the line what clients may expect. A click opens what was checked
-// and, of a broken one, the evidence.
-pragma ComponentBehavior: Bound
+// This indicator sums up the six safety checks: Raft's five properties, and what clients may expect. A click opens what
+// was checked, and the evidence for a violation.
 
 import QtQuick
 import QtQuick.Templates as T
@@ -16,7 +15,7 @@ T.AbstractButton {
     objectName: "lights"
     required property Session session
     readonly property Invariants invariants: session.invariants
-    property bool named: true  // there is room for the words beside the lights
+    property real maxTextWidth: Infinity
     signal saveAsked()
 
     implicitWidth: row.implicitWidth + 2 * Theme.gap
@@ -38,47 +37,23 @@ T.AbstractButton {
             id: row
             anchors.centerIn: parent
             spacing: 5 * Theme.u
-            Repeater {
-                model: root.invariants
-                Row {
-                    id: cell
-                    required property int index
-                    required property int state
-                    required property string name
-                    spacing: 5 * Theme.u
-                    Rectangle {
-                        visible: cell.index === 5
-                        anchors.verticalCenter: parent.verticalCenter
-                        width: 1
-                        height: light.height
-                        color: Theme.color.strongLine
-                    }
-                    Light {
-                        id: light
-                        state: cell.state
-                        HoverHandler { id: hover }
-                        Hint {
-                            shown: hover.hovered && !sheet.opened
-                            text: cell.state === Invariants.NotChecked ? qsTr("%1 (not checked)").arg(cell.name)
-                                                                       : cell.name
-                        }
-                    }
-                }
+            Light {
+                anchors.verticalCenter: parent.verticalCenter
+                state: root.invariants.isBroken ? Invariants.Broken
+                     : root.invariants.allKept ? Invariants.Kept : Invariants.Unknown
             }
             TextLabel {
                 id: word
                 anchors.verticalCenter: parent.verticalCenter
-                visible: root.named
-                leftPadding: Theme.gapSmall
+                visible: implicitWidth <= root.maxTextWidth
                 text: root.invariants.verdict
-                color: root.invariants.isBroken ? Theme.color.danger : root.invariants.allKept ? Theme.color.accent : Theme.color.dim
-                // The usual verdicts all take the same width.
-                width: Math.max(implicitWidth, longest.advanceWidth + leftPadding)
-                TextMetrics { id: longest; font: word.font; text: qsTr("checking") }
+                color: root.invariants.isBroken ? Theme.color.danger
+                     : root.invariants.allKept ? Theme.color.accent : Theme.color.dim
             }
         }
     }
 
+    Hint { text: root.Accessible.name; shown: root.hovered && !sheet.opened }
     LightsSheet {
         id: sheet
         x: root.width - width

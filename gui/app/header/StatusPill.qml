@@ -22,7 +22,7 @@ Rectangle {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool live: session.phase === Session.Live
     readonly property bool past: live && session.player.past
-    readonly property bool paused: session.time.controlsCluster && session.time.paused
+    readonly property bool paused: session.time.showsPausedCluster
     readonly property bool unreachable: live && nodes.count === 0 && nodes.unreachable > 0
     readonly property bool stale: live && workspace === "keys" && !session.summary.hasQuorum
     readonly property bool aboveStage: workspace === "cluster" && !offline
@@ -36,7 +36,8 @@ Rectangle {
     }
     readonly property var parts: {
         let used = 2 * inset
-        const nameWidth = aboveStage ? 90 * Theme.u + versionWidth : 0  // both are more important than the phase
+        // The cluster's description and version are more important than the phase, which the timeline shows too.
+        const nameWidth = aboveStage ? 90 * Theme.u + versionWidth : 0
         return wanted.filter(part => (used += part.implicitWidth + (part === phase ? nameWidth : 0)) <= room)
     }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The names of the tabs in one line, in their order. What has no room stands in "n more", never the open one. They move only
-// to show one that was not in sight, so that a click finds each where it was. Left and Right go from one to the next.
+// TabStrip shows the tabs in one line, and they never move. Those without room are in a menu, whose button takes the
+// name of the open tab if that is one of them. Left and Right go from one tab to the next.
+
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -23,28 +24,14 @@ Item {
     readonly property var widths: titles.map(title => widthOf(title))
     readonly property real room: width - 2 * Theme.gapLarge - (canSplit ? splitter.width + Theme.gap : 0)
     readonly property real whole: widths.reduce((sum, one) => sum + one + spacing, -spacing)
-    // The first and the last that are shown.
-    property int first: 0
-    readonly property var range: [first, lastFrom(first)]
-    function lastFrom(first: int): int {
+    readonly property int shown: {
         const left = whole <= room ? whole : room - more.implicitWidth - spacing
-        let last = first, used = widths[first]
-        while (last + 1 < titles.length && used + spacing + widths[last + 1] <= left)
-            used += spacing + widths[++last]
-        return last
+        let count = 0, used = -spacing
+        while (count < titles.length && used + spacing + widths[count] <= left)
+            used += spacing + widths[count++]
+        return count
     }
-    function keepInSight() {
-        let wanted = whole <= room ? 0 : Math.min(first, current)
-        while (wanted < current && lastFrom(wanted) < current)
-            ++wanted
-        while (wanted > 0 && lastFrom(wanted - 1) === titles.length - 1)  // no room is left over at the end
-            --wanted
-        first = wanted
-    }
-    onCurrentChanged: keepInSight()
-    onRoomChanged: keepInSight()
-    onWidthsChanged: keepInSight()
-    readonly property int hidden: titles.length - 1 - range[1] + range[0]
+    readonly property int hidden: titles.length - shown
 
     implicitHeight: Theme.controlHeight + Theme.gapSmall * 2
     height: implicitHeight
@@ -62,7 +49,7 @@ Item {
                 id: tab
                 required property int index
                 readonly property bool selected: index === root.current
-                readonly property bool inSight: index >= root.range[0] && index <= root.range[1]
+                readonly property bool inSight: index < root.shown
                 width: root.widths[index] + root.spacing
                 height: root.height
                 visible: inSight
@@ -106,17 +93,30 @@ Item {
         id: more
         anchors { right: splitter.visible ? splitter.left : parent.right; rightMargin: splitter.visible ? Theme.gapSmall : Theme.gapLarge; verticalCenter: parent.verticalCenter }
         visible: root.hidden > 0
-        text: qsTr("%n more ▾", "", root.hidden)
+        readonly property bool selected: root.current >= root.shown
+        text: selected ? qsTr("%1 ▾").arg(root.titles[root.current]) : qsTr("%n more ▾", "", root.hidden)
+        onSelectedChanged: if (selected && root.moving) forceActiveFocus(Qt.TabFocusReason)
+        Keys.onLeftPressed: root.step(-1)
+        Keys.onRightPressed: root.step(1)
         onClicked: menu.popup(more, 0, more.height)
         background: Rectangle {
             radius: Theme.radiusSmall
             color: more.hovered ? Theme.color.hover : "transparent"
             border.width: more.visualFocus ? 2 : 0
             border.color: Theme.color.accent
+
+            Rectangle {
+                y: (root.height + more.height) / 2 - height
+                width: more.width
+                height: 2
+                visible: more.selected
+                color: Theme.color.accent
+            }
         }
         leftPadding: Theme.gapSmall
         rightPadding: Theme.gapSmall
-        implicitWidth: root.widthOf(qsTr("%n more ▾", "", 10)) + 2 * Theme.gapSmall
+        implicitWidth: Math.max(root.widthOf(qsTr("%n more ▾", "", 10)), Math.max(...root.widths) + root.widthOf(" ▾"))
+                       + 2 * Theme.gapSmall
     }
     PaneButton {
         id: splitter
@@ -134,7 +134,8 @@ Item {
             MenuEntry {
                 required property int index
                 text: root.titles[index]
-                visible: index < root.range[0] || index > root.range[1]
+                offered: index >= root.shown
+                ticked: index === root.current
                 onTriggered: root.chosen(index)
             }
         }

@@ -83,10 +83,10 @@ void Opening::listen() {
         control::CreateOptions options = m_asked.create;
         options.name = control::unusedClusterName("demo");
         options.nodes = nodes;
-        openNew(options, {}, true);
+        openNew(options, {});
     });
     connect(opener, &ClusterOpener::makeAsked, this,
-            [this](const NewClusterForm* form) { openNew(form->options(), form->snapshotPath(), false); });
+            [this](const NewClusterForm* form) { openNew(form->options(), form->snapshotPath()); });
     connect(opener, &ClusterOpener::savedAsked, this, [this](const QString& name) {
         OpenRequest request;
         request.name = name.toStdString();
@@ -95,6 +95,11 @@ void Opening::listen() {
     });
     connect(opener, &ClusterOpener::recordingAsked, this, [this](const QString& file) {
         if (const base::Status opened = openRecording(file); !opened) fail(say(opened.error()));
+    });
+    connect(opener, &ClusterOpener::resetRequested, this, &Opening::resetCluster);
+    connect(opener, &ClusterOpener::deleteRequested, this, &Opening::deleteCluster);
+    connect(opener, &ClusterOpener::recordingSaved, this, [this](const QString& file) {
+        remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}});
     });
     connect(opener, &ClusterOpener::folderAsked, this, &Opening::openFolder);
     connect(opener, &ClusterOpener::filesRequested, this, [this](const QStringList& paths, const QString& workspace) {
@@ -143,13 +148,37 @@ void Opening::openCluster(const OpenRequest& request) {
     emit m_parts.opener.done();
 }
 
-void Opening::openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys) {
+void Opening::openNew(control::CreateOptions options, const QString& snapshot) {
     OpenRequest request;
-    request.firstWrites = sampleKeys;
+    request.firstWrites = false;
     request.name = options.name;
     request.create = std::move(options);
     request.snapshot = snapshot.toStdString();
     openCluster(request);
+}
+
+void Opening::resetCluster() {
+    if (m_parts.content.kind() != WindowContent::Kind::local) return;
+    OpenRequest request;
+    request.name = m_parts.content.link().request().name;
+    request.mustExist = request.wipes = true;
+    m_parts.content.replace(WindowContent::Kind::none);
+    m_parts.session.close();  // it keeps the cluster's supervisor alive
+    m_parts.content.openCluster(request);
+}
+
+void Opening::deleteCluster() {
+    if (m_parts.content.kind() != WindowContent::Kind::local) return;
+    const std::string name = m_parts.content.link().request().name;
+    m_parts.content.replace(WindowContent::Kind::none);
+    m_parts.content.forgetHome();
+    m_parts.session.close();
+    onPool(
+        this, [name] { return control::destroyCluster(name); },
+        [this](const base::Status& destroyed) {
+            if (!destroyed) return fail(say(destroyed.error()));
+            m_parts.opener.showOpened(recentItems(m_opened));
+        });
 }
 
 void Opening::openFolder(const QString& folder) {

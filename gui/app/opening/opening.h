@@ -61,7 +61,9 @@ private:
     void showConnected(const control::ConnectRequest& remote, std::shared_ptr<control::Cluster> cluster);
     void rememberKeyPrefix();
     OpenRequest remoteRequest(const QString& name) const;
-    void openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys);
+    void openNew(control::CreateOptions options, const QString& snapshot);
+    void resetCluster();
+    void deleteCluster();
     void openFolder(const QString& folder);
     void loadCaptions(const QString& file);
     bool somethingIsOpen() const;

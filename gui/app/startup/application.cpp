@@ -25,6 +25,7 @@ std::string cacheFolder() {
 
 OpenRequest requestFrom(const Options& options, const Settings& settings) {
     OpenRequest request;
+    request.firstWrites = !options.plainStart;
     request.name = (options.open.isEmpty() ? settings.cluster() : options.open).toStdString();
     request.create.nodes = options.nodes;
     if (options.pace == QLatin1String("paper")) request.create.pace = control::PacePreset::paper;

@@ -80,9 +80,8 @@ Item {
                 anchors.bottom: timelineRoom.top
                 anchors.bottomMargin: root.spacing
                 width: 232 * Theme.u
+                offersWrite: root.mode.current !== WindowMode.Free
                 session: root.session
-                partitionTool: root.pictures.partitionTool
-                onPartitionToolAsked: root.pictures.partitionTool = !root.pictures.partitionTool
             }
             CaptionedStage {
                 id: captionedStage
@@ -177,9 +176,12 @@ Item {
         room: root.height * 0.3
         hits: root.pictures.hits
         session: root.session
-        reserved: stepControls.width + Theme.gap
-        liveShown: !root.mode.inLesson && free > 520 * Theme.u
-        stepShown: !root.mode.inLesson || (session.time.controlsCluster && session.time.paused)
+        reserved: stepControls.visible ? stepControls.width + Theme.gap : 0
+        inLesson: root.mode.inLesson
+        feedShown: root.panes.feedShown
+        onBackRequested: stepControls.goBack()
+        onFeedToggled: root.panes.toggleFeed()
+        onLanesToggled: root.panes.lanesShown = !root.panes.lanesShown
     }
     Binding {
         target: root.session.time
@@ -205,7 +207,7 @@ Item {
         laboratory: root.mode.breakRaft ? root.laboratory : null
         brief: timelineBar.width < 1020 * Theme.u
         asksBeside: captionedStage.sidePanelOpen
-        visible: !root.mode.breakRaft && !root.preparing
+        visible: root.mode.inLesson && !root.preparing
                  && (!root.mode.sheet || root.lessons.state !== LessonPlayer.Finished)
     }
     // Qt 6.4's Loader cannot take components from a bound file.

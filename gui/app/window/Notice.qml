@@ -14,6 +14,7 @@ Rectangle {
     property string text
     property string command
     property bool bad: false
+    property bool showsCommands: true  // also when there is nothing else to say
     readonly property bool shown: text.length > 0 || command.length > 0
 
     function clear() {
@@ -34,7 +35,7 @@ Rectangle {
         target: root.session.actions
         function onToast(text: string, command: string, bad: bool) {
             root.text = text
-            root.command = command
+            root.command = root.showsCommands || text.length > 0 ? command : ""
             root.bad = bad
             leave.restart()
         }

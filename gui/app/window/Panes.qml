@@ -21,12 +21,13 @@ QtObject {
     // The ring labels its log cells with "writes" or "terms". With "values", the nodes also show their latest value.
     property string labels: kept.includes("terms") ? "terms" : kept.includes("values") ? "values" : "writes"
     readonly property int looks: labels === "terms" ? 0 : Look.Values | (labels === "values" ? Look.DiscValue : 0)
+    property bool commandsShown: kept.includes("commands")  // each action's command appears beside the caption
     property bool stageAlone: false  // nothing but the picture, its caption and the tape
 
     readonly property bool sideShown: !stageAlone && (controlsShown || inspectorShown || feedShown)
 
     readonly property var states: ({controls: controlsShown, inspector: inspectorShown, feed: feedShown, lanes: lanesShown, inspect: inspecting,
-                                    terms: labels === "terms", values: labels === "values"})
+                                    terms: labels === "terms", values: labels === "values", commands: commandsShown})
     readonly property var open: Object.keys(states).filter(pane => states[pane])
     property bool complete: false
     Component.onCompleted: {
@@ -37,6 +38,7 @@ QtObject {
         lanesShown = lanesShown
         inspecting = inspecting
         labels = labels
+        commandsShown = commandsShown
         complete = true
     }
     onOpenChanged: if (complete && before === null) settings.panes = open
@@ -56,9 +58,6 @@ QtObject {
         before = null
     }
 
-    function showNextLabels() {
-        labels = labels === "writes" ? "terms" : labels === "terms" ? "values" : "writes"
-    }
     function toggleControls() {
         controlsShown = stageAlone || inspecting || !controlsShown
         stageAlone = inspecting = false

@@ -33,7 +33,8 @@ Item {
     property bool offersActions: false
     readonly property bool hasBar: offersActions && session.controllable
     readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
-    signal nextLabelsRequested()
+    property bool freePlay: false  // neither a lesson nor an exercise is open
+    property bool hasActed: false  // on this cluster
     readonly property var hits: (spaceTime.item as SpaceTime)?.hits ?? []  // of its search
     signal wipeAsked(string node)
     signal removeAsked(string node)
@@ -42,6 +43,14 @@ Item {
         pane.closeFolds()
     }
 
+    Connections {
+        target: root.session
+        function onPhaseChanged() { root.hasActed = false }
+    }
+    Connections {
+        target: root.session.actions
+        function onStarted() { root.hasActed = true }
+    }
     Stage {
         id: ring
 
@@ -53,7 +62,7 @@ Item {
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
         barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height) : Qt.size(0, 0)
-        onNextLabelsRequested: root.nextLabelsRequested()
+        showsHint: root.freePlay && bar.visible && !root.hasActed && root.session.summary.revision <= 1
     }
     // qmllint disable unqualified
     Rectangle {
@@ -92,6 +101,7 @@ Item {
             corner: root.corner
             teaching: root.teaching
             values: (ring.looks & Look.Values) !== 0
+            freePlay: !root.teaching
             bare: root.bare
         }
     }
@@ -104,7 +114,8 @@ Item {
         y: root.height - height - Theme.gap
         session: root.session
         shownNode: root.showsStorage ? root.session.roster.selected : ""
-        narrow: root.width < 680 * Theme.u
+        narrow: root.width < (Theme.dark ? 680 : 780) * Theme.u
+        freePlay: root.freePlay
         partitioning: root.partitionTool
         onPartitioningRequested: on => {
             root.partitionTool = on

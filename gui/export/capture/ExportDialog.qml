@@ -22,6 +22,8 @@ Dialog {
     readonly property var speeds: [1, 0.1, 0.01, 0.001]
     readonly property bool ofHistory: kind === ExportDialog.Recording || kind === ExportDialog.Handout
 
+    signal recordingSaved(string file)
+
     function ask(kind: int) {
         root.kind = kind
         values.checked = kind !== ExportDialog.Handout || (lessons?.active ?? false)  // those of a lesson are its own
@@ -36,6 +38,8 @@ Dialog {
         working = false
         progress.answered = true
         progress.close()
+        if (error.length === 0 && kind === ExportDialog.Recording)
+            recordingSaved(savedPath)
         // A lesson has no room for a notice with a path.
         if (error.length > 0 || kind === ExportDialog.Handout || lessons?.active)
             result.show(savedPath, error)
@@ -109,7 +113,7 @@ Dialog {
     Row {
         visible: root.kind === ExportDialog.Film
         spacing: Theme.gap
-        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Duration, in seconds of cluster time") }
+        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Cluster time (seconds)") }
         Field { id: seconds; width: 80 * Theme.u; text: "5"; placeholderText: qsTr("seconds"); onAccepted: root.accept() }
     }
     Row {
@@ -121,7 +125,7 @@ Dialog {
     Row {
         visible: root.kind === ExportDialog.Picture || root.kind === ExportDialog.Film
         spacing: Theme.gap
-        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Scale, relative to the window") }
+        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Scale (1 = window)") }
         Segments { id: size; width: 220 * Theme.u; choices: ["1", "2", "3", "4"]; current: 1; onChosen: index => current = index }
     }
     Toggle {

@@ -15,10 +15,13 @@ T.MenuItem {
     signal chosen()      // as triggered, but only if it can be done
     property string hint  // shown beside the entry
     property bool ticked: false
+    property bool offered: true  // otherwise it is left out
     property bool isData: false  // see TextLabel
 
     implicitWidth: Math.max(224 * Theme.u, textMetrics.width + (keys.length > 0 ? keyMetrics.width + 2 * Theme.gap : 0) + 3 * Theme.gap)
     implicitHeight: visible ? Theme.controlHeight : 0
+    visible: offered
+    enabled: offered
     hoverEnabled: true
     opacity: enabled && why.length === 0 ? 1 : 0.45
     Accessible.name: text

@@ -8,6 +8,7 @@ T.Menu {
     id: control
 
     property string heading
+    property bool offered: true  // as a submenu; otherwise it is left out
 
     implicitWidth: {
         let wanted = 224 * Theme.u
@@ -24,6 +25,24 @@ T.Menu {
     overlap: 1
 
     delegate: MenuEntry {}
+    onOfferedChanged: updateEntry()
+    onParentChanged: updateEntry()
+
+    // Unlike implicitHeight, this is right before the menu opens.
+    function offeredHeight(): real {
+        let height = topPadding + bottomPadding
+        for (let i = 0; i < count; ++i) {
+            const entry = itemAt(i) as MenuEntry
+            height += entry === null ? Theme.gap : entry.offered ? Theme.controlHeight : 0
+        }
+        return height
+    }
+    // The parent of a submenu is its entry in the outer menu.
+    function updateEntry() {
+        const entry = parent as MenuEntry
+        if (entry !== null && entry.subMenu === control)
+            entry.offered = offered
+    }
     contentItem: ListView {
         implicitHeight: contentHeight
         model: control.contentModel

@@ -74,12 +74,13 @@ Item {
         Accessible.name: qsTr("Actions for %1").arg(root.view.name)
         onClicked: {
             const links = root.view.links()
-            menu.node = root.view.name
+            menu.node = ""  // so that its entries are checked again
             menu.process = root.view.process
             menu.role = root.view.role
             menu.line = root.view.roleLine
             menu.cutOff = links.cutOff
             menu.faulty = links.faulty
+            menu.node = root.view.name
             menu.popup(actButton, actButton.width - menu.width, actButton.height + Theme.gapSmall)
         }
     }
@@ -93,7 +94,6 @@ Item {
         session: root.session
         hasLinkFaults: can.linkFaults
         hasDiskFaults: can.selectedDiskFaults
-        hasTimerControl: can.selectedDiskFaults  // only Raftarium's own nodes have either
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
     }

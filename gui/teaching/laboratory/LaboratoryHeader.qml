@@ -20,9 +20,10 @@ Item {
         objectName: "laboratoryHead"
         anchors.fill: notice
         visible: !notice.shown
-        text: root.laboratory.ruleEnabled ? qsTr("Real processes, rule enabled")
+        text: !root.laboratory.disablesRule ? qsTr("Real processes, all rules enabled")
+            : root.laboratory.ruleEnabled ? qsTr("Real processes, rule enabled")
             : qsTr("Real processes, one rule disabled")
-        color: root.laboratory.ruleEnabled ? Theme.color.dim : Theme.color.danger
+        color: root.laboratory.ruleEnabled || !root.laboratory.disablesRule ? Theme.color.dim : Theme.color.danger
     }
     LessonNotice {
         id: notice

@@ -103,6 +103,7 @@ ScrollPane {
         Card {
             width: parent.width
             height: book.height + 2 * root.inset
+            visible: root.laboratory.disablesRule
             border.width: 0
             color: Qt.tint(Theme.color.panel, Qt.alpha(Theme.color.danger, 0.1))
             DashedFrame { anchors.fill: parent; color: Theme.color.danger; radius: Theme.radius; lineWidth: 2 }

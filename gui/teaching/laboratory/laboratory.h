@@ -38,8 +38,9 @@ class Laboratory : public QObject {
 
     Q_PROPERTY(raftarium::gui::Rows* steps READ steps CONSTANT)                  // stepRow items, without the rule
     Q_PROPERTY(raftarium::gui::Rows* stepsWithRule READ stepsWithRule CONSTANT)  // empty until that run starts
-    Q_PROPERTY(bool ruleEnabled READ ruleEnabled NOTIFY changed)                 // the running nodes have the rule
-    Q_PROPERTY(int shown READ shown NOTIFY changed)  // the current step, from 1; 0 before the first
+    Q_PROPERTY(bool disablesRule READ disablesRule NOTIFY changed)  // a schedule may also run with all rules
+    Q_PROPERTY(bool ruleEnabled READ ruleEnabled NOTIFY changed)    // the running nodes have the rule
+    Q_PROPERTY(int shown READ shown NOTIFY changed)                 // the current step, from 1; 0 before the first
     Q_PROPERTY(int played READ played NOTIFY changed)
     Q_PROPERTY(bool playing READ playing NOTIFY changed)  // steps advance automatically
     Q_PROPERTY(int held READ held NOTIFY changed)         // so many messages wait
@@ -77,6 +78,7 @@ public:
     Looks looks() const;
     Session* recorded() { return &m_recorded; }
     QString recordedLight() const { return lightOf(m_without); }
+    bool disablesRule() const { return m_schedule.without != schedule::MissingRule::none; }
     bool ruleEnabled() const { return m_ruleEnabled; }
     int shown() const { return m_shown; }
     int played() const { return static_cast<int>(reports().size()); }

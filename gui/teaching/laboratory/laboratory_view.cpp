@@ -55,12 +55,14 @@ const laboratory::StepReport* Laboratory::shownReport() const {
 
 QString Laboratory::sentence() const {
     if (m_status == Failed) return m_error;
+    if (m_status == Preparing && !disablesRule()) return tr("Starting the nodes.");
     if (m_status == Preparing)
         return m_ruleEnabled ? tr("Starting new nodes with the rule enabled.")
                              : tr("Starting the nodes with one rule disabled.");
     // Describe the running step before it is animated.
     if (m_status == Moving) return tr("%1.").arg(say(schedule::textOf(m_schedule.steps[reports().size()])));
     const laboratory::StepReport* report = shownReport();
+    if (!report && !disablesRule()) return tr("These nodes follow all of Raft’s rules.");
     if (!report)
         return m_ruleEnabled ? tr("The rule is enabled again. The same steps will now run on new nodes.")
                              : tr("One rule is disabled on these nodes. %1").arg(without());

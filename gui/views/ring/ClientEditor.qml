@@ -15,6 +15,8 @@ T.Popup {
     property int kind: StageClients.Write
     readonly property bool reads: kind === StageClients.Read || kind === StageClients.SerializableRead
 
+    readonly property bool locks: kind === StageClients.Lock  // it can only be removed
+
     function edit(name: string, at: point) {
         const settings = session.clients.settingsOf(name)
         if (!settings)
@@ -53,6 +55,7 @@ T.Popup {
             font.weight: Font.DemiBold
         }
         Row {
+            visible: !root.locks
             spacing: Theme.gapSmall
 
             Field {
@@ -91,7 +94,8 @@ T.Popup {
             PushButton {
                 id: sendButton
                 objectName: "clientSend"
-                enabled: key.text.trim().length > 0
+                visible: !root.locks
+                enabled: !root.locks && key.text.trim().length > 0
                 primary: true
                 text: qsTr("Send")
                 onClicked: root.send()
@@ -107,7 +111,8 @@ T.Popup {
         }
         WrappedLabel {
             width: form.width
-            text: qsTr("To use another node, drag the client there.")
+            text: root.locks ? qsTr("A removed client stops renewing its lease, as if it had crashed.")
+                             : qsTr("To use another node, drag the client there.")
             quiet: true
         }
     }

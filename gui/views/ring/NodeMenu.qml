@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// NodeMenu lists the requests and common faults for a node, and has a submenu for the rest. A disabled entry says why.
-// Actions that the node does not support at all are left out.
+// NodeMenu lists what can be done to a node now, and leaves out what cannot. The rarer actions are in submenus.
+
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
@@ -14,150 +14,156 @@ PopupMenu {
     property string node
     property int process: NodeProcess.Running
     property string role
-    property string line     // the text at the node on the stage
-    property bool cutOff     // no message of it passes
-    property bool faulty     // some link of it is not whole
-    property bool hasProcess: true
+    property string line  // the text at the node on the stage
+    property bool cutOff  // none of its messages are delivered
+    property bool faulty  // at least one of its links has a fault
     property bool hasLinkFaults: true
-    property bool hasTimerControl: true
     property bool hasDiskFaults: true
+    property bool inLesson: false  // lessons tell students to choose Pause from this menu, not from More
+    readonly property bool acts: session.controllable && node.length > 0
     readonly property bool runs: process === NodeProcess.Running
-    readonly property string recordingNote: qsTr("This is a recording, so there is no cluster to control.")
-    readonly property string readOnlyNote: session.api.readOnly ? qsTr("This connection is read-only.") : ""
+    readonly property bool leads: runs && role === "leader"
+    readonly property bool follows: runs && !leads && role !== "learner"
+    readonly property bool diskIsFaulty: Array.from(session.summary.faultyDisks).includes(node)
+    readonly property string successor: acts && leads ? session.clients.follower() : ""
     signal wipeAsked(string node)
     signal removeAsked(string node)
 
-    // What forbids an action to a process is known to the engine; what makes no sense for a role is said here.
-    function whyNot(what: int): string {
-        return node.length > 0 ? session.actions.whyNot(what, node, process) : ""
-    }
+    function can(what: int): bool { return acts && session.actions.whyNot(what, node, process).length === 0 }
     function act(what: int) { session.actions.node(what, node) }
-
-    component OptionalEntry: MenuEntry {
-        property bool offered: true
-
-        visible: offered
-        enabled: offered
-    }
+    function commandOf(what: int): string { return acts ? session.actions.nodeCommand(what, node) : "" }
+    function send(kind: int) { session.clients.send(kind, node) }
 
     heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""
 
     MenuEntry {
-        text: qsTr("Write here")
-        why: root.session.controllable ? root.readOnlyNote : root.recordingNote
-        onChosen: root.session.clients.send(StageClients.Write, root.node)
-    }
-    MenuEntry {
-        text: qsTr("Read here (linearizable)")
-        why: root.session.controllable ? "" : root.recordingNote
-        onChosen: root.session.clients.send(StageClients.Read, root.node)
-    }
-    MenuEntry {
-        text: qsTr("Read here (serializable)")
-        why: root.session.controllable ? "" : root.recordingNote
-        onChosen: root.session.clients.send(StageClients.SerializableRead, root.node)
-    }
-    MenuEntry {
-        text: qsTr("Watch here")
-        why: root.session.controllable ? "" : root.recordingNote
-        onChosen: root.session.clients.send(StageClients.Watch, root.node)
-    }
-    MenuLine {}
-    OptionalEntry {
-        offered: root.hasTimerControl
+        offered: root.follows && root.can(Actions.TimeOut)
         text: qsTr("Time out now")
-        hint: root.role === "leader" ? qsTr("The leader checks now whether it still hears from a majority.")
-                                     : qsTr("The node starts an election. If the leader is down or cut off, the clock first skips the period in which the others ignore candidates.")
-        why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-                                     : root.whyNot(Actions.TimeOut)
+        hint: qsTr("The node starts an election. If the leader is down or cut off, the clock first skips the period "
+                   + "in which the others ignore candidates.")
         onChosen: root.act(Actions.TimeOut)
     }
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Kill (SIGKILL)")
-        keys: "K"
-        danger: true
-        why: root.whyNot(Actions.Kill)
-        onChosen: root.act(Actions.Kill)
+    MenuEntry {
+        offered: root.leads && root.successor !== root.node && root.can(Actions.Transfer)
+        text: qsTr("Transfer leadership to %1").arg(root.successor)
+        onChosen: root.session.actions.node(Actions.Transfer, root.successor)
     }
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Start")
-        why: root.whyNot(Actions.Start)
-        onChosen: root.act(Actions.Start)
-    }
-    OptionalEntry {
-        offered: root.hasProcess
-        text: qsTr("Pause (SIGSTOP)")
-        why: root.whyNot(Actions.Pause)
-        onChosen: root.act(Actions.Pause)
-    }
-    OptionalEntry {
-        offered: root.hasProcess
+    MenuEntry {
+        offered: root.can(Actions.Resume)
         text: qsTr("Resume (SIGCONT)")
-        why: root.whyNot(Actions.Resume)
+        hint: root.commandOf(Actions.Resume)
         onChosen: root.act(Actions.Resume)
     }
-    OptionalEntry {
-        offered: root.hasLinkFaults
+    MenuEntry {
+        offered: root.can(Actions.Kill)
+        text: qsTr("Kill (SIGKILL)")
+        hint: root.commandOf(Actions.Kill)
+        keys: "K"
+        danger: true
+        onChosen: root.act(Actions.Kill)
+    }
+    MenuEntry {
+        offered: root.can(Actions.Start)
+        text: qsTr("Start")
+        hint: root.commandOf(Actions.Start)
+        onChosen: root.act(Actions.Start)
+    }
+    MenuEntry {
+        offered: root.inLesson && root.can(Actions.Pause)
+        text: qsTr("Pause (SIGSTOP)")
+        hint: root.commandOf(Actions.Pause)
+        onChosen: root.act(Actions.Pause)
+    }
+    MenuEntry {
+        offered: root.acts && root.hasLinkFaults && !root.cutOff && root.session.roster.names.length > 1
         text: qsTr("Isolate")
-        why: root.cutOff ? qsTr("%1 is already isolated.").arg(root.node) : ""
         onChosen: root.session.actions.isolate(root.node)
     }
-    OptionalEntry {
-        offered: root.hasLinkFaults
-        text: qsTr("Heal all its links")
-        why: root.faulty ? "" : qsTr("All of %1’s links are healthy.").arg(root.node)
+    MenuEntry {
+        offered: root.acts && root.hasLinkFaults && root.faulty
+        text: qsTr("Reconnect")
+        hint: qsTr("Remove the faults from all of this node’s links")
         onChosen: root.session.actions.heal(root.node, "*", true)
     }
-    MenuLine { visible: root.hasProcess || root.hasLinkFaults }
-    MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
+    PopupMenu {
+        title: qsTr("Send request")
+        offered: root.acts
+
+        MenuEntry {
+            offered: !root.session.api.readOnly
+            text: qsTr("Write here")
+            onChosen: root.send(StageClients.Write)
+        }
+        MenuEntry { text: qsTr("Read here (linearizable)"); onChosen: root.send(StageClients.Read) }
+        MenuEntry { text: qsTr("Read here (serializable)"); onChosen: root.send(StageClients.SerializableRead) }
+        MenuEntry { text: qsTr("Watch here"); onChosen: root.send(StageClients.Watch) }
+        MenuEntry {
+            offered: !root.session.api.readOnly
+            text: qsTr("Lock here")
+            onChosen: root.send(StageClients.Lock)
+        }
+    }
     PopupMenu {
         title: qsTr("More")
 
-        OptionalEntry {
-            offered: root.hasProcess
+        MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
+        MenuEntry {
+            offered: !root.inLesson && root.can(Actions.Pause)
+            text: qsTr("Pause (SIGSTOP)")
+            hint: root.commandOf(Actions.Pause)
+            onChosen: root.act(Actions.Pause)
+        }
+        MenuEntry {
+            offered: root.can(Actions.Stop)
             text: qsTr("Restart")
-            why: root.whyNot(Actions.Stop)
+            hint: root.commandOf(Actions.Restart)
             onChosen: root.act(Actions.Restart)
         }
-        OptionalEntry {
-            offered: root.hasProcess
+        MenuEntry {
+            offered: root.can(Actions.Stop)
             text: qsTr("Stop (SIGTERM)")
-            why: root.whyNot(Actions.Stop)
+            hint: root.commandOf(Actions.Stop)
             onChosen: root.act(Actions.Stop)
         }
         MenuEntry {
+            offered: root.leads && root.can(Actions.TimeOut)
+            text: qsTr("Time out now")
+            hint: qsTr("The leader checks now whether it still hears from a majority.")
+            onChosen: root.act(Actions.TimeOut)
+        }
+        MenuEntry {
+            offered: root.follows && root.can(Actions.Transfer)
             text: qsTr("Transfer leadership")
-            why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-               : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node)
-               : root.whyNot(Actions.Transfer)
+            hint: root.commandOf(Actions.Transfer)
             onChosen: root.act(Actions.Transfer)
         }
         MenuEntry {
+            offered: root.runs && root.role === "learner" && root.can(Actions.Promote)
             text: qsTr("Promote to voter")
-            why: root.role === "learner" ? root.whyNot(root.hasTimerControl ? Actions.TimeOut : Actions.Promote)
-                                         : qsTr("%1 is already a voter.").arg(root.node)
+            hint: root.commandOf(Actions.Promote)
             onChosen: root.act(Actions.Promote)
         }
-        OptionalEntry {
-            offered: root.hasDiskFaults
+        MenuEntry {
+            offered: root.acts && root.hasDiskFaults && root.runs && !root.diskIsFaulty
             text: qsTr("Slow its disk by 0.5 s")
             onChosen: root.session.faults.slowDisk(root.node, 500)
         }
-        OptionalEntry {
-            offered: root.hasDiskFaults
+        MenuEntry {
+            offered: root.acts && root.hasDiskFaults && root.diskIsFaulty
             text: qsTr("Clear disk faults")
             onChosen: root.session.faults.slowDisk(root.node, 0)
         }
-        MenuLine {}
-        OptionalEntry {
-            offered: root.hasProcess
+        MenuEntry {
+            offered: root.can(Actions.Wipe)
             text: qsTr("Wipe data…")
             danger: true
-            why: root.whyNot(Actions.Wipe)
             onChosen: root.wipeAsked(root.node)
         }
-        MenuEntry { text: qsTr("Remove from the cluster…"); danger: true; why: root.whyNot(Actions.Remove); onChosen: root.removeAsked(root.node) }
+        MenuEntry {
+            offered: root.can(Actions.Remove)
+            text: qsTr("Remove from the cluster…")
+            danger: true
+            onChosen: root.removeAsked(root.node)
+        }
     }
 }

@@ -21,7 +21,7 @@ Rectangle {
     readonly property bool sheet: (looks & Look.Sheet) !== 0
     property bool teaching: false     // a lesson says what is shown, and a few signs are enough
     property size barSize: Qt.size(0, 0)  // kept free at the bottom left
-    signal nextLabelsRequested()
+    property bool showsHint: false  // says what can be clicked, in place of the legend
     property alias messageFocus: stage.messageFocus  // which messages are shown
     signal wipeAsked(string node)
     signal removeAsked(string node)
@@ -38,18 +38,18 @@ Rectangle {
         menu.popup(stage, right + menu.implicitWidth < stage.width ? right : Math.max(0, x - reach - Theme.gap - menu.implicitWidth), y)
     }
     function openNodeMenu(name: string) {
-        const row = stage.statusOf(name), links = stage.linksOf(name), place = stage.centreOf(name)
+        const row = stage.statusOf(name), links = stage.linksOf(name)
+        nodeMenu.node = ""  // so that its entries are checked again
         nodeMenu.process = row.process ?? NodeProcess.Running
         nodeMenu.role = row.role ?? ""
         nodeMenu.line = row.line ?? ""
         nodeMenu.cutOff = links.cutOff
         nodeMenu.faulty = links.faulty
-        nodeMenu.hasProcess = stage.can(name, StageItem.LocalProcess)
         nodeMenu.hasLinkFaults = stage.can(name, StageItem.LinkFaults)
-        nodeMenu.hasTimerControl = stage.can(name, StageItem.TimerControl)
         nodeMenu.hasDiskFaults = stage.can(name, StageItem.DiskFaults)
         nodeMenu.node = name
-        root.openBeside(nodeMenu, place.x, place.y - stage.ringRadius, stage.ringRadius)
+        const place = stage.menuPosition(name, Qt.size(nodeMenu.implicitWidth, nodeMenu.offeredHeight()))
+        nodeMenu.popup(stage, place.x, place.y)
     }
 
     StageItem {
@@ -58,7 +58,9 @@ Rectangle {
         session: root.session
         bare: root.bare
         looks: root.teaching ? root.looks | Look.Lesson : root.looks
-        corner: root.sheet ? Qt.size(0, 0) : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize), root.teaching ? switches.y : switches.y + switches.height + Theme.gap)
+        corner: root.sheet ? Qt.size(0, 0)
+              : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize),
+                        root.corner.height + (polledNote.visible ? polledNote.height + Theme.gap : 0))
         bottomReserve: root.sheet ? 0 : stage.height - legend.y + Theme.gapSmall
 
         SpokenAreas { model: stage.nodeAreas }
@@ -117,30 +119,34 @@ Rectangle {
         }
     }
 
-    Row {
-        id: switches
-        visible: !root.bare && !root.teaching
+    TextLabel {
+        id: polledNote
         x: Theme.gapLarge
         y: root.corner.height
-        spacing: Theme.gap
-        TextLabel {
-            visible: stage.polled
-            text: qsTr("Polled: messages are not visible")
-            quiet: true
-        }
-        StageSwitch {
-            visible: !stage.polled
-            text: [qsTr("Messages: focus"), qsTr("Messages: dimmed"), qsTr("Messages: all")][stage.messageFocus]
-            hint: qsTr("Focus shows only votes, entries and rejections. Dimmed also shows the other messages, faded. All shows every message in full. (G)")
-            onClicked: stage.messageFocus = (stage.messageFocus + 1) % 3
-        }
-        StageSwitch {
-            visible: !stage.polled
-            text: root.looks & Look.DiscValue ? qsTr("Labels: values")
-                : root.looks & Look.Values ? qsTr("Labels: writes") : qsTr("Labels: terms")
-            hint: qsTr("Log cells show each entry’s write or its term. “Values” also shows each node’s latest value.")
-            onClicked: root.nextLabelsRequested()
-        }
+        visible: stage.polled && !root.bare && !root.teaching
+        text: qsTr("Polled: messages are not visible")
+        quiet: true
+    }
+    PushButton {
+        objectName: "clearClients"
+        x: stage.clientsHeading.right - width
+        y: stage.clientsHeading.y
+        height: stage.clientsHeading.height - 1
+        visible: stage.clientsHeading.width > 0
+        plain: true
+        small: true
+        text: qsTr("Clear")
+        hint: qsTr("Remove all clients")
+        onClicked: root.session.clients.clear()
+    }
+    TextLabel {
+        id: hint
+        objectName: "stageHint"
+        anchors.fill: legend
+        visible: root.showsHint && implicitWidth <= width
+        text: qsTr("Click a node, a link or a message to act on it.")
+        color: Theme.color.accent
+        horizontalAlignment: Text.AlignRight
     }
     Shortcut { enabled: root.visible && !(root.Window.activeFocusItem instanceof TextInput); sequence: "G"; onActivated: stage.messageFocus = (stage.messageFocus + 1) % 3 }
 
@@ -149,7 +155,7 @@ Rectangle {
         anchors { left: parent.left; right: slow.visible ? slow.left : parent.right; bottom: parent.bottom; margins: Theme.gapLarge; bottomMargin: Theme.gap }
         anchors.leftMargin: Theme.gapLarge + root.barSize.width
         height: Math.max(implicitHeight, root.barSize.height)
-        visible: !root.sheet
+        visible: !root.sheet && !hint.visible
         kinds: stage.kinds
         few: root.teaching
         term: root.session.summary.term
@@ -164,7 +170,7 @@ Rectangle {
         onClicked: root.session.player.setSpeed(stage.slowMotion)
     }
 
-    NodeMenu { id: nodeMenu; session: root.session; onWipeAsked: node => root.wipeAsked(node); onRemoveAsked: node => root.removeAsked(node) }
+    NodeMenu { id: nodeMenu; inLesson: root.teaching; session: root.session; onWipeAsked: node => root.wipeAsked(node); onRemoveAsked: node => root.removeAsked(node) }
     ClientEditor { id: clientEditor; session: root.session }
     LinkMenu { id: linkMenu; session: root.session }
     PopupMenu {

@@ -1,72 +1,108 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The timeline. Full: buttons to play and step, and under them the tape with a lane for each member. Thin: play, tape, go
-// live in one row. It is thin when the window says so, and whenever there is no room for lanes. Its height is implicitHeight.
+// Timeline is the transport bar: Back, Run or Pause, Step, the speed, the time and the tape. The tape moves to a row of
+// its own if the bar is narrow, or if it shows a lane for each node.
+
 import QtQuick
-import Raftarium.Timeline
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Timeline
 
 Card {
     id: root
 
     required property Session session
-    property bool thin: false
+    property bool thin: false       // without lanes
     property alias hits: tape.hits  // of a search
-    property real room: Infinity  // the greatest height it may take
-    property real reserved: 0     // kept free at the right end of the first row, for what the window puts there
-    property bool liveShown: true
-    property bool stepShown: true
+    property real room: Infinity    // the greatest height that it may take
+    property real reserved: 0       // kept free at the right end of the first row, for a lesson's buttons
+    property bool inLesson: false   // the lesson has its own Back and Next, and its stage needs the height
+    property bool feedShown: false
+    signal backRequested()
+    signal feedToggled()
+    signal lanesToggled()
+
     readonly property real free: width - reserved
+    readonly property bool brief: free < (Theme.dark ? 1000 : 1100) * Theme.u
     readonly property bool flat: thin || room < fullLeast
+    readonly property bool stacked: !inLesson && free - transport.width - tail.width < 190 * Theme.u
+    readonly property bool tight: inLesson && free < 720 * Theme.u
     readonly property bool live: session.phase === Session.Live
     readonly property int lanes: Math.max(1, session.roster.laneNames.length)
-    readonly property real thinHeight: 2 * Theme.gap + Math.max(play.height, 31 * Theme.u + 1.7 * Theme.smallSize + Theme.gap)
-    readonly property real fullLeast: head + 31 * Theme.u + 4 * Theme.smallSize + (lanes + 1.3) * 8 * Theme.u + 30 * Theme.u
-    readonly property real head: play.height + 2 * Theme.gap
+    readonly property real buttonHeight: Theme.controlHeight + 8 * Theme.u
+    readonly property real tapeHeight: Math.max(buttonHeight, 31 * Theme.u + 1.7 * Theme.smallSize + Theme.gap)
+    readonly property real head: buttonHeight + 2 * Theme.gap
+    readonly property bool twoRows: stacked || !flat
+    readonly property real fullLeast: head + 61 * Theme.u + 4 * Theme.smallSize + (lanes + 1.3) * 8 * Theme.u
 
     // Sets a mark at the playhead, and asks for its name.
     function mark() { tape.mark() }
 
-    implicitHeight: flat ? thinHeight : Math.min(room, fullLeast + (lanes + 1.3) * 9 * Theme.u)
+    implicitHeight: flat ? tapeHeight + Theme.gap + (stacked ? head : Theme.gap)
+                         : Math.min(room, fullLeast + (lanes + 1.3) * 9 * Theme.u)
 
-    PlayButton {
-        id: play
-        x: Theme.gapLarge
-        y: root.flat ? (root.height - height) / 2 : Theme.gap
-        session: root.session
-    }
-    ClockText {
-        id: clock
-        anchors { left: play.right; leftMargin: Theme.gap + 2; verticalCenter: play.verticalCenter }
-        session: root.session
-        dayShown: root.free > 1200 * Theme.u
-    }
     Row {
-        id: steps
-        anchors { left: clock.right; leftMargin: Theme.gap; verticalCenter: play.verticalCenter }
+        id: transport
+        x: Theme.gapLarge
+        y: root.twoRows ? Theme.gap : (root.height - height) / 2
+        height: root.buttonHeight
         spacing: Theme.gapSmall
-        IconButton { visible: !root.flat; text: "◂"; hint: qsTr("Previous event (Shift + ← for the previous message)"); onClicked: root.session.player.step(-1, false) }
+
+        PushButton {
+            objectName: "backButton"
+            visible: !root.inLesson
+            height: root.buttonHeight
+            width: root.brief ? Theme.controlHeight : implicitWidth
+            text: root.brief ? "‹" : qsTr("‹ Back")
+            isData: root.brief
+            Accessible.name: qsTr("Back")
+            hint: qsTr("Go back to the previous caption (←)")
+            onClicked: root.backRequested()
+        }
+        PlayButton {
+            implicitHeight: root.buttonHeight
+            brief: root.brief
+            session: root.session
+        }
         PushButton {
             objectName: "stepButton"
-            visible: !root.flat || (root.stepShown && root.free > 560 * Theme.u)
-            text: qsTr("Step")
+            visible: !root.inLesson || (root.session.time.showsPausedCluster && !root.tight)
+            height: root.buttonHeight
+            width: root.brief ? Theme.controlHeight : implicitWidth
+            text: root.brief ? "›" : qsTr("Step ›")
+            isData: root.brief
+            Accessible.name: qsTr("Step")
             hint: root.session.time.controlsCluster
                   ? qsTr("Advance the cluster to the next event. With Shift, stop at heartbeats too.")
                   : qsTr("Go to the next event. With Shift, go to the next message.")
             onClicked: root.session.time.stepByClick()
         }
-        SpeedDial { visible: !root.flat && root.free > 640 * Theme.u; session: root.session }
+        Item { width: Theme.gap; height: 1 }
+        SpeedDial {
+            anchors.verticalCenter: parent.verticalCenter
+            visible: !root.tight
+            brief: root.brief
+            session: root.session
+        }
+        Item { width: Theme.gap; height: 1; visible: !root.tight }
+        ClockText {
+            anchors.verticalCenter: parent.verticalCenter
+            session: root.session
+            dayShown: root.free > 1500 * Theme.u
+        }
     }
     Row {
-        anchors { right: goLive.left; rightMargin: Theme.gapLarge; verticalCenter: play.verticalCenter }
-        visible: !root.flat && root.free > (root.live ? 900 : 780) * Theme.u
-        spacing: Theme.gap
+        anchors { right: tail.left; rightMargin: Theme.gapLarge; verticalCenter: transport.verticalCenter }
+        visible: !root.flat && !root.stacked && x > transport.x + transport.width
+        spacing: Theme.gapSmall
+
         PushButton {
-            text: tape.foldedText.length > 0 ? qsTr("%1 of idle time hidden").arg(tape.foldedText) : qsTr("Hide idle time")
+            text: tape.foldedText.length > 0 ? qsTr("%1 of idle time hidden").arg(tape.foldedText)
+                                             : qsTr("Hide idle time")
             hint: qsTr("Collapse periods that contain only heartbeats")
-            visible: root.free > 1060 * Theme.u
+            visible: root.free > (Theme.dark ? 1200 : 1400) * Theme.u
+            small: true
             checkable: true
             checked: tape.axis === TimelineItem.Folded
             onClicked: tape.axis = checked ? TimelineItem.Folded : TimelineItem.Time
@@ -74,6 +110,7 @@ Card {
         PushButton {
             text: qsTr("By index")
             hint: qsTr("Give each committed entry the same width, regardless of how long it took to commit")
+            small: true
             checkable: true
             checked: tape.axis === TimelineItem.Index
             onClicked: tape.axis = checked ? TimelineItem.Index : TimelineItem.Time
@@ -81,23 +118,69 @@ Card {
         PushButton {
             text: qsTr("Fit all")
             hint: qsTr("Show the whole recording (scroll to zoom, Shift+scroll to pan)")
+            small: true
             onClicked: tape.showAll()
         }
     }
-    GoLive {
-        id: goLive
-        anchors { right: parent.right; rightMargin: Theme.gapLarge + root.reserved; verticalCenter: play.verticalCenter }
-        visible: root.live && root.liveShown
-        width: visible ? implicitWidth : 0
-        brief: root.free < 640 * Theme.u
-        session: root.session
+    Row {
+        id: tail
+        x: root.free - Theme.gapLarge - width
+        y: root.stacked ? root.head + (root.tapeHeight - height) / 2 : transport.y + (transport.height - height) / 2
+        spacing: Theme.gapSmall
+
+        // Its room is always kept, so that the tape does not change its scale under the pointer.
+        Item {
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.live && !root.inLesson
+            width: now.width
+            height: now.height
+
+            PushButton {
+                id: now
+                objectName: "goToNow"
+                visible: root.session.player.past
+                small: root.brief
+                outlined: true
+                text: qsTr("Go to now")
+                hint: qsTr("Return to the present (L)")
+                onClicked: root.session.player.follow()
+            }
+        }
+        Column {
+            anchors.verticalCenter: parent.verticalCenter
+            visible: !root.tight
+            spacing: 2 * Theme.u
+
+            PushButton {
+                id: feedButton
+                objectName: "feedButton"
+                width: Math.max(implicitWidth, lanesButton.implicitWidth)
+                height: root.head / 2 - Theme.gapSmall
+                small: true
+                checked: root.feedShown
+                text: qsTr("Events")
+                hint: qsTr("What happened (E)")
+                onClicked: root.feedToggled()
+            }
+            PushButton {
+                id: lanesButton
+                objectName: "lanesButton"
+                width: feedButton.width
+                height: feedButton.height
+                small: true
+                checked: !root.flat
+                text: qsTr("Lanes")
+                hint: qsTr("Show a lane for each node (D)")
+                onClicked: root.lanesToggled()
+            }
+        }
     }
     Tape {
         id: tape
-        x: root.flat ? steps.x + (steps.width > 0 ? steps.width + Theme.gapLarge : 0) : Theme.gapLarge
-        y: root.flat ? Theme.gap : root.head
-        width: (root.flat ? (goLive.visible ? goLive.x : root.free) : root.width) - Theme.gapLarge - x
-        height: root.flat ? root.thinHeight - 2 * Theme.gap : root.height - root.head - Theme.gap
+        x: root.twoRows ? Theme.gapLarge : transport.x + transport.width + Theme.gapLarge
+        y: root.twoRows ? root.head : Theme.gap
+        width: (root.flat || root.stacked ? tail.x : root.width) - Theme.gapLarge - x
+        height: root.flat ? root.tapeHeight : root.height - root.head - Theme.gap
         session: root.session
         thin: root.flat
     }

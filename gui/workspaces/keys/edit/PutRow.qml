@@ -240,7 +240,7 @@ Item {
                     anchors.rightMargin: Theme.gap
                     anchors.verticalCenter: parent.verticalCenter
                     readonly property bool looked: draft.modRevision > 0
-                    text: root.session.time.controlsCluster && root.session.time.paused
+                    text: root.session.time.showsPausedCluster
                         ? qsTr("The cluster is paused, so a write waits until you run it.")
                         : !looked
                         ? (root.large ? qsTr("Press Ctrl+Enter to save.")
