@@ -27,6 +27,7 @@ public:
     // Sends a request as a new named client, and returns that client's name without waiting for the response.
     std::string send(control::ClientRequest request);
     std::string write(const std::string& node, const std::string& value);  // to the key x
+    control::NamedClients& clients() { return *m_clients; }
     observe::ClientPhase phaseOf(const std::string& client) const;
 
     // Takes in events until the condition holds.

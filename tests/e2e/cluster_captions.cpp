@@ -5,7 +5,7 @@
 // back. RAFTARIUM_LONG plays 100 seeds.
 
 #include "cluster/base/rng.h"
-#include "cluster/observe/caption/frame_caption.h"
+#include "cluster/observe/caption/caption_finder.h"
 #include "tests/e2e/caption_checker.h"
 #include "tests/e2e/clocked_cluster.h"
 #include "tests/runner/test_class.h"
@@ -57,11 +57,11 @@ public:
     std::string start(int nodes) {
         std::string error = cluster.startObserved({.name = "demo", .nodes = nodes, .pace = control::PacePreset::etcd});
         if (error.empty()) error = cluster.apply(control::SetPace{{100, 1000, 20}});
-        m_clients.emplace(cluster.cluster);
+        m_started = error.empty();
         return error.empty() ? cluster.apply(control::StopClock{}) : error;
     }
     ~Session() {
-        if (m_clients) (void)cluster.apply(control::RunClock{});
+        if (m_started) (void)cluster.apply(control::RunClock{});
     }
 
     // These actions wait for the cluster, so they run beside the steps.
@@ -69,8 +69,9 @@ public:
         m_threads.emplace_back([this, action] { (void)cluster.cluster->apply(action); });
     }
     void lock(const std::string& client, const std::string& node) {
-        m_threads.emplace_back(
-            [this, client, node](const std::stop_token& stop) { m_clients->lock(client, node, 3000, stop, [] {}); });
+        m_threads.emplace_back([this, client, node](const std::stop_token& stop) {
+            cluster.clients().lock(client, node, 3000, stop, [] {});
+        });
     }
     void send(const std::vector<std::string>& words, bool hasResult) {
         control::ClientRequest request = *control::parseClientRequest(words, hasResult);
@@ -153,7 +154,7 @@ private:
     observe::CaptionFinder m_finder;
     std::size_t m_taken = 0;
     int m_locks = 0;
-    std::optional<control::NamedClients> m_clients;
+    bool m_started = false;
     std::vector<std::jthread> m_threads;
 };
 
@@ -202,8 +203,7 @@ private slots:
         VERIFY_EMPTY(cluster.apply(control::RunClock{}));
         control::ClientRequest grant = *control::parseClientRequest({next, "grant", "2"}, true);
         grant.lease = 0x1a;
-        control::NamedClients clients(cluster.cluster);
-        QVERIFY(clients.send(grant, 10'000).ok());
+        QVERIFY(cluster.clients().send(grant, 10'000).ok());
         VERIFY_EMPTY(cluster.apply(control::PutWithLease{"1a", "k", "v"}));
         STEP_UNTIL("is revoked, so its key is deleted");
 

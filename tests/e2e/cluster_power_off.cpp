@@ -3,6 +3,7 @@
 
 // These tests cut the power of real nodes in the middle of writes. RAFTARIUM_LONG plays 100 rounds.
 
+#include "cluster/observe/storage/disk_model.h"
 #include "tests/e2e/clocked_cluster.h"
 #include "tests/runner/test_class.h"
 

@@ -438,8 +438,8 @@ void TestStage::gesturesFollowCapabilities() {
             endpoints.push_back({node.id, node.name, {}, {}, {}, engine});
         session.roster()->setEndpoints(std::move(endpoints));
         const bool local = engine != control::EngineKind::foreign;
-        QCOMPARE(stage.can("n1", StageItem::TimerControl), engine == control::EngineKind::raftarium);
-        QCOMPARE(stage.can("n1", StageItem::LocalProcess), local);
+        QCOMPARE(stage.can("n1", StageItem::DiskFaults), engine == control::EngineKind::raftarium);
+        QCOMPARE(stage.can("n1", StageItem::LinkFaults), local);
         QCOMPARE(stage.canPartition(), local);
         QCOMPARE(stage.at(link.x(), link.y()).value("kind") == "link", local);
     }

@@ -120,7 +120,7 @@ private slots:
         QVERIFY(!caption.leaderKnown() && !cluster.session.summary()->hasTerm());
         cluster.report(1, node_evidence::polled(), 1);
         cluster.report(2, node_evidence::polled(), 1);
-        QCOMPARE(caption.standing(), QStringLiteral("n1 is the leader in term 4. Voters reachable from here: 2 of 3."));
+        QCOMPARE(caption.text(), QStringLiteral("n1 is the leader in term 4. Voters reachable from here: 2 of 3."));
         cluster.lose(1);
         cluster.lose(2);
         QVERIFY(!caption.leaderKnown() && caption.leader().isEmpty());

@@ -3,7 +3,7 @@
 
 // These tests pause a real cluster in the real window, and change what happens next with the mouse alone.
 #include "cluster/client/etcd_client.h"
-#include "gui/session/models/time/auto_speed.h"
+#include "cluster/observe/auto_speed.h"
 #include "gui/views/ring/shown_flight.h"
 #include "tests/gui/free_play.h"
 #include "tests/runner/test_class.h"

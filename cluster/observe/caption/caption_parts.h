@@ -7,6 +7,8 @@
 #pragma once
 
 #include "cluster/observe/caption/frame_caption.h"
+#include "cluster/observe/feed/feed_line.h"
+#include "cluster/observe/history.h"
 
 #include <optional>
 #include <string>

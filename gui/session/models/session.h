@@ -8,7 +8,7 @@
 #pragma once
 
 #include "cluster/control/controller.h"
-#include "cluster/observe/caption/frame_caption.h"
+#include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/timeline_view.h"
 #include "gui/session/models/cluster_api.h"

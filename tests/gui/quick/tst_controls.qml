@@ -14,7 +14,7 @@ Item {
 
     Component {
         id: controlsComponent
-        Controls { width: 232; height: 1200; session: bench.session }
+        Controls { width: 232; height: 1200; offersWrite: true; session: bench.session }
     }
 
     TestCase {
@@ -79,48 +79,36 @@ Item {
         }
         function test_diskOfTheSelectedNode() {
             bench.session.roster.select("n3")
+            unfold("One disk")
             verify(Find.label(controls, "n3’s disk"))
             does(() => mouseClick(Find.button(controls, "Fail next fsync")), "disk fail n3")
         }
-        function test_groupsFoldByKeys() {
-            const heading = Find.label(controls, "Cluster").parent
-            compare(Find.button(controls, "+ Voter"), null)
-            heading.forceActiveFocus()
+        function test_allDisks() {
+            clickMiddle(slider("Extra fsync delay"))
+            tryVerify(() => bench.done().length === 5)
+            compare(bench.done().sort(), [1, 2, 3, 4, 5].map(node => `disk slow n${node} 1000ms`))
+        }
+        function lastGroup() {
+            return Find.first(controls, item => item.title === "Chaos" && item.unfolded !== undefined)
+        }
+        function unfoldByKeys(group) {
+            Find.label(group, group.title).parent.forceActiveFocus()
             keyClick(Qt.Key_Space)
-            verify(Find.button(controls, "+ Voter"))
+            waitForRendering(controls)
+        }
+        function test_groupsFoldByKeys() {
+            verify(!lastGroup().unfolded)
+            unfoldByKeys(lastGroup())
+            verify(lastGroup().unfolded)
         }
         // In a low window the last group stands at the foot.
         function test_whatIsUnfoldedIsInSight() {
             controls.height = 420
             waitForRendering(controls)
-            const heading = Find.label(controls, "Cluster").parent
-            heading.forceActiveFocus()
-            keyClick(Qt.Key_Space)
-            waitForRendering(controls)
-            const copy = Find.button(controls, "Fork this cluster"), foot = Find.button(controls, "Draw a partition")
-            verify(heading.mapToItem(controls, 0, 0).y >= 0)
-            verify(copy.mapToItem(controls, 0, copy.height).y <= foot.mapToItem(controls, 0, 0).y)
-        }
-        function test_aCopy() {
-            unfold("Cluster")
-            does(() => mouseClick(Find.button(controls, "Fork this cluster")), "checkpoint " + bench.session.clusterName + "-2")
-            tryCompare(bench.session.actions, "copyName", bench.session.clusterName + "-2")
-        }
-        function test_healAll() {
-            does(() => mouseClick(Find.first(controls, item => String(item.text).startsWith("Heal all") && item.clicked !== undefined)), "heal")
-        }
-        function test_members_data() {
-            return [{tag: "+ Voter", does: "add"}, {tag: "+ Learner", does: "add --learner"}]
-        }
-        function test_members(data) {
-            unfold("Cluster")
-            does(() => mouseClick(Find.button(controls, data.tag)), data.does)
-        }
-        function test_partitionTool() {
-            let asked = 0
-            controls.partitionToolAsked.connect(() => ++asked)
-            mouseClick(Find.button(controls, "Draw a partition"))
-            compare(asked, 1)
+            const group = lastGroup()
+            unfoldByKeys(group)
+            verify(group.mapToItem(controls, 0, 0).y >= 0)
+            verify(group.mapToItem(controls, 0, group.height).y <= controls.height)
         }
         function test_putCountsOn() {
             const value = Find.field(controls, "value")
@@ -134,7 +122,7 @@ Item {
         }
         function test_recordingCannotBeTouched() {
             bench.recording()
-            tryVerify(() => !Find.button(controls, "Draw a partition").enabled)
+            tryVerify(() => !Find.button(controls, "Hold").enabled)
         }
     }
 }

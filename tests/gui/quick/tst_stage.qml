@@ -67,7 +67,7 @@ Item {
         function test_nodeMenu(data) {
             clickNode("n2")
             compare(bench.session.roster.selected, "n2")
-            if (data.tag === "stop" || data.tag === "restart")
+            if (data.tag !== "kill")
                 choose("More")
             choose(data.entry)
             tryVerify(() => bench.done().length === 1)
@@ -89,28 +89,29 @@ Item {
             clickNode(stopped)
             tryVerify(() => entry("Start") !== null)
             Find.finishLayout(Find.top(stage))
-            verify(entry("Kill (SIGKILL)").why.length > 0)
-            mouseClick(entry("Kill (SIGKILL)"))  // says why, and nothing else
-            compare(bench.done(), [])
+            compare(entry("Kill (SIGKILL)"), null)
             choose("Start")
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "start --node " + stopped)
         }
 
-        // Its place is the same in every state, so that a hand that knows it does not miss.
-        function test_entriesKeepTheirPlaces() {
+        function test_aLessonOffersPauseDirectly() {
+            stage.teaching = true
             clickNode("n2")
-            tryVerify(() => entry("Kill (SIGKILL)") !== null && entry("Kill (SIGKILL)").y > 0)
-            const place = entry("Kill (SIGKILL)").y
-            verify(entry("Start").why.length > 0)
+            choose("Pause (SIGSTOP)")
+            tryVerify(() => bench.done().length === 1)
+            compare(bench.done()[0], "pause n2")
+        }
+
+        function test_theMenuHasOnlyWhatCanBeDone() {
+            clickNode("n2")
+            tryVerify(() => entry("Kill (SIGKILL)") !== null)
+            compare(entry("Start"), null)
+            compare(entry("Reconnect"), null)
             keyClick(Qt.Key_K)  // as the menu says
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "kill n2")
             tryVerify(() => entry("Kill (SIGKILL)") === null)
-            bench.model(8)
-            clickNode("n1")
-            tryVerify(() => entry("Kill (SIGKILL)") !== null && entry("Kill (SIGKILL)").y === place)
-            keyClick(Qt.Key_Escape)
         }
 
         function test_heldMessage_data() {

@@ -43,12 +43,13 @@ Item {
             compare(bench.session.player.mode, Player.Paused)
             verify(Find.label(timeline, "view paused") !== null)
             bench.pass(2)
-            verify(Find.label(timeline, "< 15 s") !== null, "the gap to live is said")
+            verify(Find.button(timeline, "Go to now") !== null)
             mouseClick(hinted("Play (Space)"))
             compare(bench.session.player.mode, Player.Playing)
-            verify(Find.label(timeline, "playing") !== null)
-            mouseClick(Find.button(timeline, "Go live"))
+            verify(Find.label(timeline, "in the past") !== null)
+            mouseClick(Find.button(timeline, "Go to now"))
             compare(bench.session.player.mode, Player.Following)
+            compare(Find.button(timeline, "Go to now"), null)
         }
 
         function test_scrub() {
@@ -64,21 +65,21 @@ Item {
         }
 
         function test_steps() {
-            mouseClick(hinted("Previous event"))
+            bench.session.player.step(-1, false)
             compare(bench.session.player.mode, Player.Paused)
             const before = bench.session.player.clockText
-            mouseClick(hinted("Previous event"))
+            bench.session.player.step(-1, false)
             const earlier = bench.session.player.clockText
             verify(earlier < before)
-            mouseClick(Find.button(timeline, "Step"))
+            mouseClick(Find.button(timeline, "Step ›"))
             compare(bench.session.player.clockText, before)
         }
 
         function test_speedIsLogarithmic() {
             const dial = Find.first(timeline, item => item.visualPosition !== undefined)
             verify(dial !== null)
-            mouseClick(dial, dial.width / 2, dial.height / 2)
-            verify(bench.session.player.speed < 0.06 && bench.session.player.speed > 0.015, bench.session.player.speed)
+            mouseClick(dial, dial.width * 3 / 7, dial.height / 2)
+            fuzzyCompare(bench.session.player.speed, 0.04, 0.001)
             compare(bench.session.player.mode, Player.Playing)
             mouseClick(dial, 1, dial.height / 2)
             fuzzyCompare(bench.session.player.speed, 0.001, 0.0005)
@@ -162,14 +163,15 @@ Item {
                     timeline.height = timeline.implicitHeight
                     const height = timeline.height
                     bench.pass(0.016)
-                    const live = Find.button(timeline, "Live")
+                    const live = Find.button(timeline, "Lanes")
                     const place = live.mapToItem(timeline, 0, 0)
                     verify(place.x + live.width <= width && place.y >= 0 && place.y + live.height <= height, width)
                     verify(tape.width > 100 && tape.mapToItem(timeline, tape.width, 0).x <= width, width)
                     compare(Find.label(timeline, "n1") !== null, room > 200)
                     verify(height <= room)
                     // What stands beside one another in the first row.
-                    const row = [hinted("Pause"), Find.first(timeline, item => item.follows !== undefined), live]
+                    const row = [hinted("Pause"), Find.first(timeline, item => item.speeds !== undefined),
+                                 Find.first(timeline, item => item.follows !== undefined)]
                     for (let i = 1; i < row.length; ++i)
                         verify(row[i - 1].mapToItem(timeline, row[i - 1].width, 0).x <= row[i].mapToItem(timeline, 0, 0).x, width)
                 }

@@ -7,7 +7,7 @@
 
 #include "cluster/base/text.h"
 #include "cluster/observe/auto_speed.h"
-#include "cluster/observe/caption/frame_caption.h"
+#include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/feed/feed_writer.h"
 #include "cluster/observe/history.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/observe/caption/frame_caption.h"
+#include "cluster/observe/caption/caption_finder.h"
 
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_parts.h"
@@ -13,7 +13,7 @@
 #include <algorithm>
 
 namespace raftarium::observe {
-namespace frame_caption {
+namespace caption_finder {
 namespace {
 
 using captions::kMaxEventsVisited;
@@ -74,7 +74,7 @@ std::optional<TimeNs> nearest(const History& history, TimeNs timeNs, KindSet kin
 }
 
 }  // namespace
-}  // namespace frame_caption
+}  // namespace caption_finder
 
 std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, const ClusterState& state,
                                                        const Event& event) {
@@ -94,7 +94,7 @@ std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, c
 }
 
 FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
-    using namespace frame_caption;
+    using namespace caption_finder;
     std::optional<FrameCaption> found = reopening(history, nowNs);
     if (found) return *found;
     const bool busy = isBusy(history, state, nowNs);
@@ -110,7 +110,7 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
 }
 
 std::optional<TimeNs> CaptionFinder::neighbor(History& history, TimeNs fromNs, int direction) {
-    using namespace frame_caption;
+    using namespace caption_finder;
     constexpr TimeNs kSameMomentNs = 5'000'000;
     constexpr int kMaxTries = 400;
     const FrameCaption current = at(history, history.seek(fromNs), fromNs);

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// CaptionFinder describes the latest event that matters and is still true of the state at the playhead, or else that
+// state. The result depends only on the history up to the playhead.
+
+#pragma once
+
+#include "cluster/observe/caption/frame_caption.h"
+#include "cluster/observe/feed/feed_line.h"
+#include "cluster/observe/history.h"
+
+#include <map>
+#include <optional>
+
+namespace raftarium::observe {
+
+// One CaptionFinder serves one history. Its only memory is a cache.
+class CaptionFinder {
+public:
+    static constexpr TimeNs kMaxAgeNs = 7'000'000'000;  // of an event's caption, in cluster time
+
+    // `state` is the one at `nowNs`.
+    FrameCaption at(const History& history, const ClusterState& state, TimeNs nowNs);
+    // Returns the time of the next (1) or previous (-1) event that has a caption. Events within a few milliseconds
+    // count as one. It moves the history's seek() cursor.
+    std::optional<TimeNs> neighbor(History& history, TimeNs fromNs, int direction);
+
+private:
+    std::optional<FrameCaption> feedCaption(const History& history, const ClusterState& state, const Event& event);
+
+    std::map<EventRef, std::optional<FeedLine>> m_feedLines;  // each needs the state before its event, which is slow
+};
+
+}  // namespace raftarium::observe
