@@ -170,7 +170,7 @@ steps:
         zh_CN: "你的 watcher 还没有收到变更。它只报告此后对所监听的键的写入，请写入其中一个键。"
       - when: "watching('*') > 0"
         en: "Your watcher is waiting for a change. Press C to open the Faults panel, and write a key that it covers."
-        zh_CN: "你的 watcher 正在等待变更。按 C 打开“故障”面板，写入一个它监听的键。"
+        zh_CN: "你的 watcher 正在等待变更。按 C 打开故障面板，写入一个它监听的键。"
       - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "在标签页的输入框中输入一个键或前缀，然后选择“监听”。"}
     solution: ["at n1 watch mine as mine", {until: "watchers(n1) >= 1"}, "put mine 1"]
     mistakes:

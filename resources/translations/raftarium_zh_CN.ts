@@ -129,6 +129,10 @@
         <source>Remove all network and disk faults, and start the nodes that are down</source>
         <translation>清除所有网络和磁盘故障，并启动宕机的节点</translation>
     </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
 </context>
 <context>
     <name>AddMembers</name>
@@ -594,7 +598,7 @@
     </message>
     <message>
         <source>{0} reads {1} from {2}, which does not check with the other nodes</source>
-        <translation>{0} 从 {2} 读到 {1}，{2} 没有向其他节点核实</translation>
+        <translation>{0} 从 {2} 读到 {1}，该节点没有向其他节点核实</translation>
     </message>
     <message>
         <source>{0} reads {1} from {2}</source>
@@ -9337,6 +9341,10 @@
     <message>
         <source>Lock here</source>
         <translation>在此加锁</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
     </message>
 </context>
 <context>

@@ -158,7 +158,9 @@ private:
     std::vector<std::jthread> m_threads;
 };
 
-#define STEP_UNTIL(part) QVERIFY2(session.stepUntilCaption(part), qPrintable(session.captions.join('\n')))
+#define STEP_UNTIL(part)                     \
+    QVERIFY2(session.stepUntilCaption(part), \
+             qPrintable(session.captions.join('\n') + "\nFalse: " + session.falseCaption))
 
 class TestClusterCaptions : public QObject {
     Q_OBJECT

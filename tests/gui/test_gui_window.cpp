@@ -241,6 +241,7 @@ void TestWindow::typingEndsBesideTheField_data() {
 void TestWindow::typingEndsBesideTheField() {
     QFETCH(bool, byEscape);
     QTest::keyClick(window(), Qt::Key_C);
+    QVERIFY(window()->findChild<QObject*>("faultsPanel")->setProperty("offersWrite", true));  // as in a lesson
     frame();
     QQuickItem* value = textField("value");
     QVERIFY2(value, "the controls are open");

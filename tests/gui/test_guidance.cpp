@@ -190,8 +190,9 @@ void TestGuidance::paletteOffersWhatCanBeDone() {
 void TestGuidance::paletteFindsEverything() {
     openPalette();
     const QStringList there = titles();
-    for (const char* title : {"Ring", "Logs", "Space-time", "Storage", "Console", "Select n5", "quorum",
-                              "Theme: Projector", "简体中文", "Cut n1 → n2", "Hold messages n2 → n1", "Recording…"})
+    for (const char* title :
+         {"Ring", "Logs", "Space-time", "Storage", "Console", "Select n5", "quorum", "Switch to the Projector theme",
+          "简体中文", "Cut n1 → n2", "Hold messages n2 → n1", "Recording…"})
         QVERIFY2(there.contains(QString::fromUtf8(title)), title);
     for (const LessonRow& lesson : m_lessons->catalog()->lessons()) QVERIFY2(there.contains(lesson.title), "lessons");
     // A key that stands beside an entry is one of the window.

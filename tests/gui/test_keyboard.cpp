@@ -165,7 +165,7 @@ void TestKeyboard::lessMotionStandsStill() {
 
 // Some terms have colours that not all people tell apart: one click, which is saved, gives each entry its number.
 void TestKeyboard::termsHaveNumbers() {
-    QVERIFY(QMetaObject::invokeMethod(window()->findChild<QObject*>("panes"), "showNextLabels"));
+    QVERIFY(window()->findChild<QObject*>("panes")->setProperty("labels", "terms"));
     QVERIFY(m_session->settings()->panes().contains("terms"));
     const auto* stage = findItem<StageItem>(window()->contentItem());
     QVERIFY(!window()->grabWindow().isNull());

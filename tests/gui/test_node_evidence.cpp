@@ -120,6 +120,8 @@ private slots:
         QVERIFY(!caption.leaderKnown() && !cluster.session.summary()->hasTerm());
         cluster.report(1, node_evidence::polled(), 1);
         cluster.report(2, node_evidence::polled(), 1);
+        cluster.now += observe::CaptionFinder::kMaxAgeNs;  // the news of n3 gives way to the state
+        cluster.report(2, node_evidence::polled(), 1);
         QCOMPARE(caption.text(), QStringLiteral("n1 is the leader in term 4. Voters reachable from here: 2 of 3."));
         cluster.lose(1);
         cluster.lose(2);

@@ -50,20 +50,18 @@ private slots:
         QTest::keyClick(window(), Qt::Key_Left);
         frame();
         QVERIFY(caption->eventText() != last && player->atNs() < there);
-        // The next caption appears before anything moves, and playback pauses at a moment when it is true.
-        QTest::keyClick(window(), Qt::Key_Right);
-        QCOMPARE(caption->eventText(), last);
-        const observe::TimeNs from = player->atNs();
-        QVERIFY(from < there && player->mode() == Player::Paused);
-        const auto rests = [&] {
-            m_session->advance(0.05);
-            return player->atNs() == there && player->mode() == Player::Paused;
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(rests(), kWithinMs);
-        QCOMPARE(caption->eventText(), last);
+        // Each caption comes with its own frame. Writes get captions while the load is still low.
+        while (caption->eventText() != last) {
+            const observe::TimeNs from = player->atNs();
+            QTest::keyClick(window(), Qt::Key_Right);
+            frame();
+            QVERIFY(player->atNs() > from && player->mode() == Player::Paused);
+            QVERIFY(m_session->frameCaption().atNs > from && m_session->frameCaption().atNs <= there);
+        }
         QTest::keyClick(window(), Qt::Key_S);
-        QVERIFY(caption->slowly());
-        QCOMPARE(caption->eventText(), last);
+        frame();
+        QVERIFY(caption->slowly() && player->atNs() < there);
+        QVERIFY(caption->eventText() != last);  // it has not happened yet
         QTest::keyClick(window(), Qt::Key_L);
         QVERIFY(!caption->slowly() && player->mode() == Player::Following);
     }

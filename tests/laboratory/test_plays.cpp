@@ -107,6 +107,16 @@ private slots:
         QCOMPARE(steps[2].objection->decision.comparison, "1 < 2");
     }
 
+    void aVoteThatCountsIsDescribed() {
+        const auto votes = schedule::parseSchedule(
+            "members: 5\nleader: n1\nsteps:\n  - dies: n1\n  - timer: n2\n"
+            "  - arrives: vote request from n2 to n3\n  - arrives: vote from n3 to n2\n",
+            "votes", "votes");
+        QVERIFY(votes.ok());
+        const std::string said = play(*votes, false).steps.at(3).said.english();
+        QVERIFY2(said.find("n2 now has 2 of the 3 votes that it needs") != std::string::npos, said.c_str());
+    }
+
     void onlyALeaderChangesTheVoters() {
         const auto asked = schedule::parseSchedule("leader: n1\nsteps:\n  - voters: n2 at n2\n", "asked", "asked");
         QVERIFY(asked.ok());

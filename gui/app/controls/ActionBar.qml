@@ -72,9 +72,10 @@ Row {
         PushButton {
             objectName: "barKillLeader"
             visible: root.freePlay && !root.narrow && !root.can.remote && !root.partitioning
-            enabled: root.session.summary.leaderName.length > 0
+            readonly property string leader: root.session.summary.leaderName
+            enabled: leader.length > 0
             text: qsTr("Kill leader")
-            hint: enabled ? root.session.actions.nodeCommand(Actions.Kill, root.session.summary.leaderName) : ""
+            hint: enabled ? qsTr("Command: %1").arg(root.session.actions.nodeCommand(Actions.Kill, leader)) : ""
             onClicked: root.session.actions.node(Actions.Kill, root.clients.leader())
         }
     }

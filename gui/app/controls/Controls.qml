@@ -14,6 +14,7 @@ Card {
     required property Session session
     property bool offersWrite: false  // the tasks of lessons and exercises send students here to write a given key
 
+    objectName: "faultsPanel"
     implicitWidth: 232 * Theme.u
     clip: true
 

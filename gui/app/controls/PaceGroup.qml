@@ -19,6 +19,7 @@ ControlGroup {
     Segments {
         readonly property var paces: ["classroom", "paper", "etcd"]
         width: parent.width
+        proportional: true
         enabled: !root.capabilities.settingsLocked
         choices: [qsTr("Classroom"), qsTr("Paper"), qsTr("etcd")]
         current: paces.indexOf(root.session.summary.pace)

@@ -123,9 +123,9 @@ Item {
             readonly property string name: root.empty || root.session.clusterName.length === 0
                                            ? qsTr("No cluster") : root.session.clusterName
             anchors.verticalCenter: parent.verticalCenter
-            width: Math.min(implicitWidth + rightPadding, Math.max(source.labelWidth, source.minNameWidth))
+            width: Math.min(implicitWidth + arrow.width, Math.max(source.labelWidth, source.minNameWidth))
             leftPadding: Theme.gapSmall
-            rightPadding: arrow.width + Theme.gapSmall
+            rightPadding: arrow.width + Theme.gap
             text: name === root.session.clusterName && fullName.advanceWidth + source.namePadding <= source.labelWidth
                   ? fullName.text : name
             isData: text === root.session.clusterName
@@ -268,6 +268,7 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.stageShown && root.session.phase !== Session.Replay
             small: root.room < 1150 || root.mode.guided
+            letters: Theme.bodySize
             checked: root.controlsShown && !root.inspecting
             text: qsTr("Faults")
             hint: qsTr("Set the faults of links and disks, the pace and the load (C)")
@@ -278,6 +279,7 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.stageShown
             small: root.room < 1150 || root.mode.guided
+            letters: Theme.bodySize
             checked: root.inspectorShown
             text: qsTr("Inspect")
             hint: qsTr("Open the inspector (I), or expand it to two tabs (X)")

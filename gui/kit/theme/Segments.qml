@@ -14,6 +14,7 @@ Rectangle {
     property int current: 0
     property int letters: Theme.bodySize
     property bool isData: false  // the choices, see TextLabel
+    property bool proportional: false  // a longer label gets a wider segment
     signal chosen(int index)
 
     implicitHeight: Theme.controlHeight
@@ -39,7 +40,8 @@ Rectangle {
                 readonly property bool selected: index === root.current
                 readonly property bool isData: root.isData
 
-                width: row.width / root.choices.length
+                width: row.width * (root.proportional ? (modelData.length + 1) / (root.choices.join(" ").length + 1)
+                                                      : 1 / root.choices.length)
                 height: row.height
                 radius: Theme.radiusSmall
                 color: selected ? Theme.color.accent : area.containsMouse ? Theme.color.hover : "transparent"

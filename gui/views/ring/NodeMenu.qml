@@ -31,7 +31,9 @@ PopupMenu {
 
     function can(what: int): bool { return acts && session.actions.whyNot(what, node, process).length === 0 }
     function act(what: int) { session.actions.node(what, node) }
-    function commandOf(what: int): string { return acts ? session.actions.nodeCommand(what, node) : "" }
+    function commandOf(what: int): string {
+        return acts ? qsTr("Command: %1").arg(session.actions.nodeCommand(what, node)) : ""
+    }
     function send(kind: int) { session.clients.send(kind, node) }
 
     heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""

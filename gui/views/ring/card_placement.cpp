@@ -56,6 +56,7 @@ QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor
         return {frame.board->clients.bottomLeft() - QPointF(0, sizes.flat.height()), sizes.flat};
     StageLayout fewer = *frame.layout;
     fewer.clients.clear();
+    if (const auto place = freePlace(fewer, sizes.flat, anchor, {})) return {*place, sizes.flat};
     for (NodePlace& place : fewer.places) place.block = {};
     const auto place = freePlace(fewer, sizes.flat, anchor, {});
     return {place.value_or(QPointF(12, frame.layout->corner.bottom())), sizes.flat};

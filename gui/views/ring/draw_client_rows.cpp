@@ -98,7 +98,7 @@ void drawRow(ShapeList& shapes, const ShownClient& client, const QRectF& row, co
 
 ClientRows clientRowsOf(const BoardLayout& board, std::size_t clients) {
     ClientRows rows{.heading = {}, .rows = {}, .text = board.text, .smallText = board.smallText};
-    client_rows::fillRows(rows, board.clients, clients, 2.6 * board.text, 1.6 * board.smallText);
+    client_rows::fillRows(rows, board.clients, clients, 2.6 * board.text, 1.5 * board.smallText);
     return rows;
 }
 

@@ -17,9 +17,8 @@ constexpr qreal kReferenceWidth = 1300, kReferenceHeight = 490;  // of the stage
 constexpr qreal kRingShare = 0.52;
 constexpr qreal kClientRows = 4;    // always have room
 constexpr qreal kCellShare = 0.86;  // of a row's height
-constexpr int kMinText = 15;
 
-MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>& nodes, bool showsWrites) {
+MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>& nodes, bool showsWrites, int minText) {
     MatrixLayout layout;
     layout.unit = board.scale;
     layout.rows = layout.voters = nodes.size();
@@ -30,7 +29,7 @@ MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>&
     layout.header = board.logs.top();
     layout.headerHeight = board.headingHeight();
     layout.rowsTop = layout.header + layout.headerHeight;
-    const qreal text = std::clamp(std::floor(0.75 * layout.cellHeight), qreal(kMinText), qreal(board.text));
+    const qreal text = std::clamp(std::floor(0.75 * layout.cellHeight), qreal(minText), qreal(board.text));
     layout.metrics = {.unit = board.scale,
                       .body = std::min<qreal>(board.smallText, text),
                       .small = text,
@@ -95,12 +94,12 @@ BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve) {
     BoardLayout board;
     board.scale = std::min(input.size.width() / kReferenceWidth, input.size.height() / kReferenceHeight);
     board.text = std::max(input.textPixels, static_cast<int>(std::lround(20 * board.scale)));
-    board.smallText = std::max(kMinText, static_cast<int>(std::lround(16 * board.scale)));
+    board.smallText = std::max(input.textPixels, static_cast<int>(std::lround(16 * board.scale)));
     board.ringWidth = std::round(kRingShare * input.size.width());
     const qreal margin = std::round(16 * board.scale), top = margin / 2, left = board.ringWidth + margin;
     const qreal width = input.size.width() - margin - left, bottom = input.size.height() - std::max(bottomReserve, top);
     const auto rows = static_cast<qreal>(std::max<std::size_t>(input.nodes.size(), 1));
-    const qreal clients = board.headingHeight() + kClientRows * (rows <= 5 ? 2.25 : 1.6) * board.text;
+    const qreal clients = board.headingHeight() + kClientRows * (rows <= 5 ? 2.2 * board.text : 1.5 * board.smallText);
     const qreal aroundRows = board.headingHeight() + board.meterHeight();
     board.logRowHeight = std::floor(std::min((bottom - top - clients - aroundRows) / rows, 2.3 * board.text));
     board.logs = {left, top, width, aroundRows + rows * board.logRowHeight};
@@ -112,7 +111,7 @@ MatrixFrame boardMatrix(const ViewInput& input, const std::vector<ViewNode>& nod
                         bool showsWrites) {
     MatrixFrame frame;
     frame.palette = input.palette;
-    frame.layout = ring_board::matrixLayout(board, nodes, showsWrites);
+    frame.layout = ring_board::matrixLayout(board, nodes, showsWrites, input.textPixels);
     MatrixView& view = frame.view = matrixView(*input.state, nodes);
     std::ranges::sort(view.rows, {},
                       [&nodes](const MatrixRow& row) { return std::ranges::find(nodes, row.id, &ViewNode::id); });

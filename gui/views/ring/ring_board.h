@@ -23,7 +23,7 @@ struct BoardLayout {
 
     qreal headingHeight() const { return 1.5 * smallText; }
     qreal meterHeight() const { return 1.6 * smallText; }
-    qreal notesWidth() const { return 7.2 * smallText; }
+    qreal notesWidth() const { return 6.8 * smallText; }
 };
 
 BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve);

@@ -166,6 +166,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
         if (const auto message = target.kind == "message" ? targetMessage(input, target) : std::nullopt)
             m_targetMessages.push_back(*message);
     m_frame.looks = style.looks;
+    m_frame.looks.phone = isNarrow(input);
     if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
     m_frame.focus = style.focus;
     m_frame.state = input.state;

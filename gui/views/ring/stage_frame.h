@@ -42,7 +42,9 @@ struct StageLooks {
     bool scripted = false;   // a schedule holds all links and timers, which is no news
     bool arranged = false;   // a lesson lets held messages go, so no card offers to
     bool lesson = false;     // a client stays after its response, because a caption may be about it
-    bool ballotsHideLogs() const { return lesson || scripted; }  // there, the caption is about the votes alone
+    bool phone = false;      // the stage is that narrow
+    // A lesson's caption is about the votes alone, and a phone has no room for both.
+    bool ballotsHideLogs() const { return lesson || scripted || phone; }
     friend bool operator==(const StageLooks&, const StageLooks&) = default;
 };
 

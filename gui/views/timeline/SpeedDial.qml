@@ -24,7 +24,7 @@ Item {
         return distances.indexOf(Math.min(...distances))
     }
 
-    implicitWidth: (brief ? 6.8 : 9.6) * Theme.smallSize + 12 * Theme.u
+    implicitWidth: (brief ? 6.4 : 9.2) * Theme.bodySize + 12 * Theme.u
     implicitHeight: auto.height + slider.height
 
     TextLabel {
@@ -42,16 +42,16 @@ Item {
         height: auto.height
         text: root.time.speedText
         isData: true
-        font.pixelSize: Theme.smallSize
     }
     PushButton {
         id: auto
         objectName: "autoSpeed"
         x: root.width - width
         width: implicitWidth - Theme.gap
-        height: 1.6 * Theme.smallSize
+        height: 1.45 * Theme.bodySize
         visible: root.time.autoAvailable
         small: true
+        letters: Theme.bodySize
         checked: root.time.autoSpeed
         outlined: checked
         text: qsTr("Auto")

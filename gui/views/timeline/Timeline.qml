@@ -31,7 +31,8 @@ Card {
     readonly property bool live: session.phase === Session.Live
     readonly property int lanes: Math.max(1, session.roster.laneNames.length)
     readonly property real buttonHeight: Theme.controlHeight + 8 * Theme.u
-    readonly property real tapeHeight: Math.max(buttonHeight, 31 * Theme.u + 1.7 * Theme.smallSize + Theme.gap)
+    readonly property real tapeHeight: Math.max(buttonHeight, Math.min(31 * Theme.u + 1.7 * Theme.smallSize + Theme.gap,
+                                                                       stacked ? room - head - Theme.gap : Infinity))
     readonly property real head: buttonHeight + 2 * Theme.gap
     readonly property bool twoRows: stacked || !flat
     readonly property real fullLeast: head + 61 * Theme.u + 4 * Theme.smallSize + (lanes + 1.3) * 8 * Theme.u
@@ -140,6 +141,7 @@ Card {
                 objectName: "goToNow"
                 visible: root.session.player.past
                 small: root.brief
+                letters: Theme.bodySize
                 outlined: true
                 text: qsTr("Go to now")
                 hint: qsTr("Return to the present (L)")
@@ -157,6 +159,7 @@ Card {
                 width: Math.max(implicitWidth, lanesButton.implicitWidth)
                 height: root.head / 2 - Theme.gapSmall
                 small: true
+                letters: Theme.bodySize
                 checked: root.feedShown
                 text: qsTr("Events")
                 hint: qsTr("What happened (E)")
@@ -168,6 +171,7 @@ Card {
                 width: feedButton.width
                 height: feedButton.height
                 small: true
+                letters: Theme.bodySize
                 checked: !root.flat
                 text: qsTr("Lanes")
                 hint: qsTr("Show a lane for each node (D)")

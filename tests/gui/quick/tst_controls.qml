@@ -79,7 +79,7 @@ Item {
         }
         function test_diskOfTheSelectedNode() {
             bench.session.roster.select("n3")
-            unfold("One disk")
+            Find.finishLayout(root)
             verify(Find.label(controls, "n3’s disk"))
             does(() => mouseClick(Find.button(controls, "Fail next fsync")), "disk fail n3")
         }

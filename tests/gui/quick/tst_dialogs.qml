@@ -42,22 +42,23 @@ Item {
         function test_thePastAsks() {
             bench.session.player.seek(bench.session.feed.data(bench.session.feed.index(3, 0), Qt.UserRole + 1))
             bench.session.actions.node(Actions.Kill, "n2")
-            tryVerify(() => Find.label(all(), "Return to live first?") !== null)
+            tryVerify(() => Find.label(all(), "Return to the present first?") !== null)
             compare(bench.done(), [])
-            isFramed(Find.label(all(), "Return to live first?"))
+            isFramed(Find.label(all(), "Return to the present first?"))
             isFramed(Find.button(all(), "Cancel"))
             mouseClick(Find.button(all(), "Cancel"))
-            tryVerify(() => Find.label(all(), "Return to live first?") === null)
+            tryVerify(() => Find.label(all(), "Return to the present first?") === null)
             compare(bench.done(), [])
             verify(bench.session.player.past)
             bench.session.actions.node(Actions.Kill, "n2")
-            tryVerify(() => Find.button(all(), "Go live and continue") !== null)
-            mouseClick(Find.button(all(), "Go live and continue"))
+            tryVerify(() => Find.button(all(), "Go to now and continue") !== null)
+            mouseClick(Find.button(all(), "Go to now and continue"))
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "kill n2")
             compare(bench.session.player.mode, Player.Following)
         }
         function test_toastSaysTheCommand() {
+            choose("Show commands")
             bench.session.actions.node(Actions.Pause, "n4")
             tryVerify(() => Find.first(all(), item => item.command === "raftariumctl cluster pause n4 --cluster model" && item.lineCount !== undefined) !== null)
         }
@@ -67,13 +68,16 @@ Item {
         }
         function test_themeButton() {
             verify(Theme.dark)
-            choose("Theme: Projector")
+            choose("Projector theme")
             verify(!Theme.dark)
-            choose("Theme: Night")
+            choose("Night theme")
             verify(Theme.dark)
         }
         function choose(entry) {
             mouseClick(Find.first(all(), item => item.hint === "Menu"))
+            tryVerify(() => Find.button(all(), "View") !== null)
+            Find.finishLayout(all())
+            mouseClick(Find.button(all(), "View"))
             tryVerify(() => Find.button(all(), entry) !== null)
             waitForRendering(window.contentItem)
             mouseClick(Find.button(all(), entry))

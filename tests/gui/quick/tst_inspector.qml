@@ -29,7 +29,7 @@ Item {
 
         function cleanup() { Find.reportFailure(this) }
         function init() { bench.model(10) }
-        function moreTabs(inspector) { return Find.first(inspector, item => item.clicked !== undefined && /^\d+ more ▾$/.test(item.text)) }
+        function moreTabs(inspector) { return Find.first(inspector, item => item.clicked !== undefined && item.selected !== undefined && / ▾$/.test(item.text)) }
 
         function test_columnsTakeTheirPlaces() {
             const head = createTemporaryObject(headComponent, root, {width: 600})
@@ -49,6 +49,8 @@ Item {
         // The end of the open tab's name is within the card, and before the menu of the others.
         function inSight(inspector) {
             const label = Find.label(inspector, inspector.titles[inspector.current]), menu = moreTabs(inspector)
+            if (menu !== null && menu.text === inspector.titles[inspector.current] + " ▾")
+                return menu.mapToItem(inspector, menu.width, 0).x <= inspector.width
             const end = label === null ? Infinity : label.mapToItem(inspector, label.width, 0).x
             return end <= inspector.width && (menu === null || end <= menu.mapToItem(inspector, 0, 0).x)
         }
@@ -56,8 +58,13 @@ Item {
             const inspector = createTemporaryObject(inspectorComponent, root)
             for (const width of [260, 340, 420, 620, 1000]) {
                 inspector.width = width
+                inspector.current = 0
+                Find.finishLayout(root)
+                const firstTabX = () => Find.label(inspector, inspector.titles[0]).mapToItem(inspector, 0, 0).x
+                const x = firstTabX()
                 for (let tab = 0; tab < inspector.tabs.length; ++tab) {
                     inspector.current = tab
+                    compare(firstTabX(), x, "the tabs stay where they are")
                     tryVerify(() => inSight(inspector), 5000, inspector.titles[tab] + " at " + width)
                 }
             }

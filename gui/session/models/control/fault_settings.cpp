@@ -142,8 +142,8 @@ void FaultSettings::slowDisk(const QString& node, int ms) {
 void FaultSettings::setDiskDelay(int ms) { slowDisk(m_roster.selected(), ms); }
 
 void FaultSettings::setAllDiskDelays(int ms) {
-    for (const Roster::Endpoint& node : m_roster.endpoints())
-        if (node.can().diskFaults) slowDisk(node.name, ms);
+    for (const QString& name : m_roster.names())
+        if (m_roster.capabilitiesOf(name).diskFaults) slowDisk(name, ms);
 }
 
 void FaultSettings::failDisk() { m_actions.act(control::FailDisk{m_roster.selected().toStdString()}); }
