@@ -65,6 +65,8 @@ bool says(const observe::BasicOperation& put, const QString& write) {
 bool says(const observe::Operation& operation, const QString& write) {
     if (operation.kind == observe::OperationKind::deleteRange)
         return write == QString::fromStdString("delete " + operation.key);
+    if (operation.kind == observe::OperationKind::leaseGrant)
+        return write == QString("lease grant %1 s").arg(operation.number);
     const auto& puts = operation.transaction->success;
     return says(puts.empty() ? static_cast<const observe::BasicOperation&>(operation) : puts.front(), write);
 }

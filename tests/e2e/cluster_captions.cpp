@@ -160,7 +160,7 @@ private:
 
 #define STEP_UNTIL(part)                     \
     QVERIFY2(session.stepUntilCaption(part), \
-             qPrintable(session.captions.join('\n') + "\nFalse: " + session.falseCaption))
+             qPrintable("False: " + session.falseCaption + '\n' + session.captions.last(10).join('\n')))
 
 class TestClusterCaptions : public QObject {
     Q_OBJECT

@@ -41,12 +41,12 @@ namespace {
 
 // Words between the marks that are data: node names, the cluster's name, ids, addresses, what clients ask for and
 // write, what an entry of the log holds ("noop", "cluster version 3.4.0"), what a person typed.
-const QRegularExpression kData(
-    QStringLiteral("^(Alice|Bob|[nsw]\\d+|k?B|[MG]B|[KMG]iB|walk|put|get|lease|grant|s|noop|publish|cluster|version|"
-                   "add|http|x[0-9a-f]{2,8}|["
-                   "0-9a-f]{8,16}|k\\d+|key-"
-                   "?\\d*|value-?\\d*|"
-                   "greeting|hello|again|course|room|students|H-104|x|explode|a|q|raftariumctl)$"));
+const QRegularExpression kData(QStringLiteral(
+    "^(Alice|Bob|Carol|[nsw]\\d+|k?B|[MG]B|[KMG]iB|walk|put|get|lease|grant|s|noop|publish|cluster|version|"
+    "add|http|x[0-9a-f]{2,8}|["
+    "0-9a-f]{8,16}|k\\d+|key-"
+    "?\\d*|value-?\\d*|"
+    "greeting|hello|again|course|room|students|H-104|x|explode|a|q|raftariumctl)$"));
 
 struct Message {
     QString context, source;
@@ -436,12 +436,8 @@ void TestTranslation::everyPanelOfARealNode() {
     verifyTranslated("Storage");
     m_session->selection()->selectEntry(2, 2);  // the leader's first one, to which the table goes
     openTab("wal");
-    const QString noop = QStringLiteral("noop");
-    QTRY_VERIFY_WITH_TIMEOUT(label(noop), kWithinMs);
-    verifyTranslated("WAL");
-    click(label(noop));
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("CRC chain"))), kWithinMs);
-    verifyTranslated("a record");
+    verifyTranslated("the WAL, with that record");
     m_window.reset();
     link.close();
 }

@@ -175,7 +175,7 @@ void TestKeyboard::termsHaveNumbers() {
         wanted += std::min<qsizetype>(3, static_cast<qsizetype>(node.log.lastIndex));
     for (const LetteredText& text : stage->shapes().texts())
         numbers +=
-            text.look.weight == QFont::Bold && text.text.toULongLong() > 0 && text.text.toULongLong() <= state.term;
+            text.look.weight >= QFont::DemiBold && text.text.toULongLong() > 0 && text.text.toULongLong() <= state.term;
     QVERIFY(wanted >= 10);
     QVERIFY2(numbers >= wanted, qPrintable(QStringLiteral("%1 of %2").arg(numbers).arg(wanted)));
 }

@@ -21,7 +21,7 @@ MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
     if (client.phase == ClientPhase::waiting)
         return caption(RAFTARIUM_TEXT("Caption", "{0} sends {1} to {2}"), {client.name, write, node});
     if (client.phase == ClientPhase::answered) {
-        if (!context.busy || !client.error.empty()) return std::nullopt;
+        if (!context.busy || !client.error.empty() || !changesKeys(client.operation.kind)) return std::nullopt;
         return caption(RAFTARIUM_TEXT("Caption", "{0} confirms {1} to {2}"), {node, write, client.name});
     }
     if (client.findings.fate == EntryFate::committed)

@@ -31,7 +31,12 @@ struct FeedClaims {
         return entry == nullptr || entry->term != cut.fromTerm;
     }
     bool operator()(const ConfigurationChanged& change) const {
-        return change.configuration.voters == state.configuration.voters &&
+        // A new member's name is known a little later than its ID.
+        const auto isNamed = [this](const Member& member) {
+            return state.node(member.id) != nullptr && !state.node(member.id)->name.empty();
+        };
+        return std::ranges::all_of(change.configuration.members, isNamed) &&
+               change.configuration.voters == state.configuration.voters &&
                change.configuration.learners == state.configuration.learners;
     }
     bool operator()(const SnapshotProgress& snapshot) const {

@@ -31,7 +31,7 @@ enum class LightState : std::uint8_t {
 struct Light {
     LightState state = LightState::unknown;
     base::Text text;         // what was checked, or why nothing can be said now
-    bool isVacuous = false;  // linearizability is unknown only because no request has completed
+    bool isVacuous = false;  // it is unknown only because there is no request or no second log to check
 };
 
 class Checker {

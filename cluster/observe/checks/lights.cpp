@@ -134,9 +134,10 @@ base::Text Checker::whatWasChecked(Property property) const {
 Light Checker::light(Property property) const {
     if (m_violation && m_violation->property == property) return {LightState::broken, m_violation->rule};
     if (auto why = whyNotChecked(property)) return {LightState::notChecked, std::move(*why)};
-    if (auto why = whyUnknown(property))
-        return {LightState::unknown, std::move(*why),
-                property == Property::linearizability && m_calls.calls() == 0 && m_calls.lostNs() == 0};
+    const bool isVacuous = property == Property::linearizability
+                               ? m_calls.calls() == 0 && m_calls.lostNs() == 0
+                               : property == Property::logMatching && m_members.size() == 1;
+    if (auto why = whyUnknown(property)) return {LightState::unknown, std::move(*why), isVacuous};
     const auto covered = std::count_if(m_members.begin(), m_members.end(),
                                        [property](const auto& one) { return isCoveredBy(property, one.second); });
     return {LightState::kept,

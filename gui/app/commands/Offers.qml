@@ -176,8 +176,8 @@ QtObject {
         const part = qsTr("Time"), player = session.player, time = session.time
         return [
             {kind: part, title: qsTr("Go to now"), words: qsTr("live present"), keys: "L", run: () => player.follow()},
-            offer(part, qsTr("Back"), () => stepButtons.goBack(), "←"),
-            offer(part, qsTr("Next caption"), () => stepButtons.goOn(), "→"),
+            offer(part, qsTr("Back"), () => stepButtons.goBack(), "Left"),
+            offer(part, qsTr("Next caption"), () => stepButtons.goOn(), "Right"),
             offer(part, qsTr("Replay slowly"), () => stepButtons.repeat(), "S"),
             offer(part, qsTr("Previous event"), () => player.step(-1, false), ""),
             offer(part, qsTr("Pause or run"), () => time.togglePause(), qsTr("Space")),

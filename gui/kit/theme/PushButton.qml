@@ -31,7 +31,7 @@ T.Button {
              : control.checked ? Theme.color.selection
              : control.down ? Theme.color.selection : control.hovered ? Theme.color.hover : "transparent"
         border.width: control.visualFocus || control.outlined ? 2 : control.plain ? 0 : 1
-        border.color: control.visualFocus ? (control.primary ? Theme.color.text : Theme.color.accent)
+        border.color: control.visualFocus ? (control.primary || control.outlined ? Theme.color.text : Theme.color.accent)
                     : control.outlined ? Theme.color.accent : control.danger ? Theme.color.danger : control.primary ? Theme.color.accent : Theme.color.strongLine
         Behavior on color { ColorAnimation { duration: Theme.hoverMs } }
     }

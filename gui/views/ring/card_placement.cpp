@@ -55,8 +55,9 @@ QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor
     if (frame.board != nullptr)
         return {frame.board->clients.bottomLeft() - QPointF(0, sizes.flat.height()), sizes.flat};
     StageLayout fewer = *frame.layout;
-    fewer.clients.clear();
+    for (NodePlace& place : fewer.places) place.block = place.log;
     if (const auto place = freePlace(fewer, sizes.flat, anchor, {})) return {*place, sizes.flat};
+    fewer.clients.clear();
     for (NodePlace& place : fewer.places) place.block = {};
     const auto place = freePlace(fewer, sizes.flat, anchor, {});
     return {place.value_or(QPointF(12, frame.layout->corner.bottom())), sizes.flat};

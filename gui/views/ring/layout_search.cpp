@@ -62,7 +62,8 @@ std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const Q
                                   const std::vector<NodeDirection>& ways, const StageMetrics& m) {
     const std::size_t nodes = ways.size();
     const qreal roomy = nodes == 1 ? 130 : nodes == 2 ? 80 : 62;
-    const qreal most = (m.withoutLogs ? 0.62 : 1) * roomy * m.unit;  // half a stage needs its room for the messages
+    // Half a stage needs its room for the messages, but the term should still fit on the disc.
+    const qreal most = m.withoutLogs ? std::max(0.62 * roomy * m.unit, 2 * m.text + 1) : roomy * m.unit;
     std::vector<qreal> discs;
     for (int less = 0; most - less * m.unit > discLeast; less += 4) discs.push_back(most - less * m.unit);
     discs.push_back(discLeast);

@@ -4,6 +4,7 @@
 #include "gui/views/ring/ring_board.h"
 
 #include "gui/kit/canvas/view_metrics.h"
+#include "gui/kit/canvas/view_shapes.h"
 #include "gui/views/logs/matrix_text.h"
 
 #include <algorithm>
@@ -49,7 +50,8 @@ MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>&
 qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
     const MatrixMetrics& metrics = frame.layout.metrics;
     if (index == frame.view.foldedIndex) return std::round(4.6 * metrics.body);
-    qreal ems = 1.2;
+    const Lettering look{.color = {}, .pixels = static_cast<int>(metrics.small), .weight = QFont::DemiBold};
+    qreal width = 1.2 * metrics.small;
     for (const observe::NodeState& node : frame.view.nodes) {
         const observe::LogEntry* const entry = node.log.find(index);
         if (entry == nullptr || metrics.labelWidth == 0) continue;
@@ -57,10 +59,10 @@ qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
         if (const std::size_t space = label.find(' ');
             space != std::string::npos && !changesKeys(entry->operation->kind))
             label = label.substr(0, label.find(' ', space + 1));
-        ems = std::max(ems, textWidthInEm(QString::fromStdString(label)));
+        width = std::max(width, textWidth(QString::fromStdString(label), look));
     }
     const qreal indexWidth = textWidthInEm(QString::number(index)) * metrics.body;
-    return std::ceil(std::max((std::min(ems, 7.5) + 0.8) * metrics.small, indexWidth));
+    return std::ceil(std::max(std::min(width, 7.5 * metrics.small) + 0.85 * metrics.small, indexWidth));
 }
 
 std::vector<MatrixColumn> columnsFrom(const MatrixFrame& frame, std::uint64_t first) {
