@@ -51,7 +51,8 @@ bool isClientWaiting(const ClusterState& state, bool reading) {
 }
 
 std::optional<AutoSpeed::Cause> causeOf(const Event& event, const ClusterState& state) {
-    if (std::holds_alternative<ActionTaken>(event.kind)) return AutoSpeed::Cause::change;
+    if (std::holds_alternative<ActionTaken>(event.kind))  // those before the first election only set the cluster up
+        return state.term > 1 ? std::optional(AutoSpeed::Cause::change) : std::nullopt;
     if (const auto* client = std::get_if<Shared<ClientStatus>>(&event.kind))
         return (*client)->changedNs == (*client)->sentNs ? std::optional(AutoSpeed::Cause::request) : std::nullopt;
     const auto& change = std::get<LeaseChanged>(event.kind);

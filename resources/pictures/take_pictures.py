@@ -41,7 +41,7 @@ def election(stage: Stage, _: Path) -> None:
             cluster.ctl("cluster", "kill", cluster.leader())
     for language, suffix in LANGUAGES.items():
         film = ["--film", str(FOLDER / f"election{suffix}.webp"), "--seek", "0.5", "--film-seconds", "11"]
-        stage.run(*stage.app_command(recording, *look(language), *film, "--size", "1000x740"))
+        stage.run(*stage.app_command(recording, *look(language), *film, "--size", "1280x720"))
 
 
 def partition(stage: Stage, _: Path) -> None:
@@ -51,9 +51,9 @@ def partition(stage: Stage, _: Path) -> None:
             cluster.ctl("cluster", "transfer", "n1")
             with stage.window("--open", cluster.name, *look(language)):
                 stage.input("key", "p")  # the line separates n1 and n2 from the others
-                stage.input("mousemove", 500, 340, "mousedown", 1)
-                stage.input("mousemove", 800, 515)
-                stage.input("mousemove", 1100, 690, "mouseup", 1)
+                stage.input("mousemove", 240, 250, "mousedown", 1)
+                stage.input("mousemove", 440, 430)
+                stage.input("mousemove", 640, 610, "mouseup", 1)
                 stage.input("sleep", "0.3", "key", "shift+w")
                 wait_for(lambda: cluster.leader() not in ("", "n1"), "a leader on the majority side")
                 stage.input("sleep", 3, "key", "shift+w")

@@ -12234,6 +12234,13 @@
     </message>
 </context>
 <context>
+    <name>RecordRow</name>
+    <message>
+        <source>Record %1: %2</source>
+        <translation>记录 %1：%2</translation>
+    </message>
+</context>
+<context>
     <name>Recording</name>
     <message>
         <source>recording {0} is damaged at offset {1}: {2}</source>

@@ -213,7 +213,7 @@ private:
         QVERIFY(badge);
         QCOMPARE(badge->property("text").toString(), QStringLiteral("Read-only"));
         const auto* version = header->findChild<QObject*>(QStringLiteral("etcdVersion"));
-        QTRY_VERIFY(version->property("text").toString().startsWith(QStringLiteral("· etcd 3.")));
+        QTRY_VERIFY(version->property("text").toString().startsWith(QStringLiteral("etcd 3.")));
         gui::RemoteAccess access;
         access.setSession(&session);
         access.setWrites(true);

@@ -157,7 +157,7 @@ Item {
             objectName: "etcdVersion"
             anchors.verticalCenter: parent.verticalCenter
             visible: source.versionFits
-            text: `· etcd ${root.etcdVersion}`
+            text: `etcd ${root.etcdVersion}`
             isData: true
             quiet: true
         }

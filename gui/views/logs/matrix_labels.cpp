@@ -189,9 +189,14 @@ bool MatrixLabeler::write(const MatrixRow& row, const QRectF& cell, std::uint64_
     Lettering style{.color = isFilled(look.state) ? frame.palette->termText(look.term) : frame.palette->text,
                     .pixels = static_cast<int>(small),
                     .weight = QFont::DemiBold};
-    const qreal width = cell.width() - 0.8 * small, line = 1.2 * small;
-    const QString label = fittingSummary(entryLabel(frame.view, *entry).toStdString(), style, width);
-    if (label == QStringLiteral("…")) return false;
+    const qreal width = std::max(cell.width() - 0.8 * small, small), line = 1.2 * small;
+    const bool isFolded = frame.layout.metrics.calm && isStartupOperation(entry->operation->kind);
+    const std::string summary = isFolded ? "…" : entryLabel(frame.view, *entry).toStdString();
+    QString label = fittingSummary(summary, style, width);
+    if (label == QStringLiteral("…")) {
+        if (!frame.layout.metrics.calm) return false;
+        if (!isFolded) label = elidedLabel(summary, style, width);
+    }
     const QString term = QCoreApplication::translate("raftarium::gui::MatrixItem", "term %1").arg(look.term);
     const bool twoLines = cell.height() >= 2.1 * line && strongWidth(term) <= width;
     const QColor back =

@@ -21,7 +21,7 @@ bool isBootstrapEntry(const observe::LogView& log, std::uint64_t index) {
     const Kind kind = entry->operation->kind;
     const observe::LogEntry* previous = log.find(index - 1);
     if (kind == Kind::noop) return previous && previous->term == 1;  // from the first leader
-    return kind == Kind::publish || kind == Kind::clusterVersion || (kind == Kind::addMember && entry->term == 1);
+    return isStartupOperation(kind) || (kind == Kind::addMember && entry->term == 1);
 }
 
 }  // namespace

@@ -63,5 +63,9 @@ std::uint64_t conflictOf(const observe::NodeState& node, const observe::NodeStat
 
 // The last of the entries that the cluster wrote to start itself, as far as every visible log has committed them.
 std::uint64_t lastBootstrapIndex(const MatrixView& view);
+// Nodes write these entries whenever they start.
+inline bool isStartupOperation(observe::OperationKind kind) {
+    return kind == observe::OperationKind::publish || kind == observe::OperationKind::clusterVersion;
+}
 
 }  // namespace raftarium::gui

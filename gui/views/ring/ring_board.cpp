@@ -46,15 +46,16 @@ MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>&
     return layout;
 }
 
-// A column is as wide as its longest label, within limits. The cluster's own entries get room for two words.
+// A column is as wide as its longest label, within limits. The cluster's own entries get room for two words,
+// and those of a restart get none, so that they do not push the writes out of sight.
 qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
     const MatrixMetrics& metrics = frame.layout.metrics;
     if (index == frame.view.foldedIndex) return std::round(4.6 * metrics.body);
     const Lettering look{.color = {}, .pixels = static_cast<int>(metrics.small), .weight = QFont::DemiBold};
-    qreal width = 1.2 * metrics.small;
+    qreal width = (metrics.labelWidth == 0 ? 1.2 : 0.6) * metrics.small;
     for (const observe::NodeState& node : frame.view.nodes) {
         const observe::LogEntry* const entry = node.log.find(index);
-        if (entry == nullptr || metrics.labelWidth == 0) continue;
+        if (entry == nullptr || metrics.labelWidth == 0 || isStartupOperation(entry->operation->kind)) continue;
         std::string label = entryLabel(frame.view, *entry).toStdString();
         if (const std::size_t space = label.find(' ');
             space != std::string::npos && !changesKeys(entry->operation->kind))

@@ -36,6 +36,7 @@ class Page {
     this.speed = 1
     // Without captions of its own, a recording is described as in the app, and Auto speed gives time to read.
     this.freePlay = session.captions.length === 0
+    document.querySelector("main")?.classList.toggle("free-play", this.freePlay)
     this.auto = false
     this.slowdown = 1
     this.lastFrame = 0

@@ -12,7 +12,7 @@ SelectableRow {
     required property walRecordRow row
     required property RecordColumns columns
 
-    Accessible.name: `${row.number} ${row.line}`
+    Accessible.name: qsTr("Record %1: %2").arg(row.number).arg(row.line)
 
     SmallText {
         width: root.columns.offset
