@@ -450,20 +450,20 @@
         <translation>客户端（%1/%2）</translation>
     </message>
     <message>
-        <source>%1 of %2 acks needed</source>
-        <translation>已有 %1 个确认，需要 %2 个</translation>
-    </message>
-    <message>
-        <source>%3 has %1 of %2 votes needed</source>
-        <translation>%3 已得 %1 票，需要 %2 票</translation>
-    </message>
-    <message>
-        <source>%3 has %1 of %2 pre-votes needed</source>
-        <translation>%3 已得 %1 张预投票，需要 %2 张</translation>
-    </message>
-    <message>
         <source>The cluster wrote these entries when it started.</source>
         <translation>这些日志条目是集群启动时写入的。</translation>
+    </message>
+    <message>
+        <source>acks: %1 (%2 needed)</source>
+        <translation>确认：%1（需要 %2）</translation>
+    </message>
+    <message>
+        <source>votes for %3: %1 (%2 needed)</source>
+        <translation>%3 的选票：%1（需要 %2）</translation>
+    </message>
+    <message>
+        <source>pre-votes for %3: %1 (%2 needed)</source>
+        <translation>%3 的预投票：%1（需要 %2）</translation>
     </message>
 </context>
 <context>
@@ -747,6 +747,26 @@
     <message>
         <source>{0} drops {1} (entry {2}), which conflicts with the leader&apos;s log</source>
         <translation>{0} 丢弃 {1}（条目 {2}），因为它与领导者的日志冲突</translation>
+    </message>
+    <message>
+        <source>{0} becomes leader of term {1} as soon as it has {2} of {3} votes</source>
+        <translation>{0} 刚得到 {3} 票中的 {2} 票，就成为任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>the conditional write {0}</source>
+        <translation>条件写入 {0}</translation>
+    </message>
+    <message>
+        <source>a transaction</source>
+        <translation>一个事务</translation>
+    </message>
+    <message>
+        <source>{0} cannot reach {1}, because {1} is down</source>
+        <translation>{0} 连不上 {1}，因为 {1} 已宕机</translation>
+    </message>
+    <message>
+        <source>{0} commits an entry of its own term, which also commits the older {1} (entry {2})</source>
+        <translation>{0} 提交了本任期的条目，更早的 {1}（条目 {2}）随之提交</translation>
     </message>
 </context>
 <context>
@@ -12806,10 +12826,6 @@
         <translation>%1（陈旧）</translation>
     </message>
     <message>
-        <source>revision %1, missed %2</source>
-        <translation>修订版本 %1，缺少 %2</translation>
-    </message>
-    <message>
         <source>no events yet</source>
         <translation>还没有事件</translation>
     </message>
@@ -13104,6 +13120,14 @@
     <message>
         <source>Entry %1 was lost in a power failure.</source>
         <translation>条目 %1 在断电时丢失。</translation>
+    </message>
+    <message>
+        <source>revision %1, missed revision %2</source>
+        <translation>修订版本 %1，错过了修订版本 %2</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已丢失</translation>
     </message>
 </context>
 <context>
@@ -16023,10 +16047,6 @@
         <translation>把集群推进到下一个事件。按住 Shift 时，遇到心跳也会停下。</translation>
     </message>
     <message>
-        <source>Go to the next event. With Shift, go to the next message.</source>
-        <translation>跳到下一个事件。按住 Shift 则跳到下一条消息。</translation>
-    </message>
-    <message>
         <source>‹ Back</source>
         <translation>‹ 后退</translation>
     </message>
@@ -16065,6 +16085,10 @@
     <message>
         <source>Show a lane for each node (D)</source>
         <translation>为每个节点显示一条泳道（D）</translation>
+    </message>
+    <message>
+        <source>Go to the next caption (→)</source>
+        <translation>跳到下一条解说（→）</translation>
     </message>
 </context>
 <context>

@@ -192,6 +192,12 @@ std::vector<Rule> logRules() {
                                c.voters([&](const NodeState& node) { return hasAcknowledged(node, c.node(1), index); });
                     });
          }},
+        {R"(N commits an entry of its own term, which also commits the older W \(entry #\))",
+         [](In c) {
+             const NodeState& node = c.node(1);
+             return leads(node) && has(node, c.text(2), c.number(3)) && node.log.find(c.number(3))->term < node.term &&
+                    node.log.commitIndex > c.number(3) && node.log.find(node.log.commitIndex)->term == node.term;
+         }},
         {R"(N commits (?:several writes at once, including )?W \(entry #\)(, which a majority has stored)?)",
          [](In c) {
              const auto stores = [&c](const NodeState& node) {
@@ -199,6 +205,7 @@ std::vector<Rule> logRules() {
              };
              return leads(c.node(1)) && has(c.node(1), c.text(2), c.number(3)) &&
                     c.node(1).log.commitIndex >= c.number(3) &&
+                    c.node(1).log.find(c.number(3))->term == c.node(1).term &&
                     (c.text(4).isEmpty() || c.voters(stores) >= c.majority());
          }},
         {R"(N catches up: it receives W \(entry #\), which was committed without it)",
@@ -247,7 +254,7 @@ std::vector<Rule> electionRules() {
         {"N starts an election for term #: N is handing over leadership",
          [](In c) { return campaigns(c.node(1), false, c.number(2)) && c.text(1) != c.text(3); }},
         {"N starts an election for term #(?:[: ].*)?", [](In c) { return campaigns(c.node(1), false, c.number(2)); }},
-        {"N becomes leader of term #(?: with # of # votes)?",
+        {"N becomes leader of term #(?: as soon as it has # of # votes)?",
          [](In c) {
              return leads(c.node(1)) && c.node(1).term == c.number(2) &&
                     (c.text(3).isEmpty() || 2 * c.number(3) > c.number(4));
@@ -343,6 +350,8 @@ std::vector<Rule> faultRules() {
 std::vector<Rule> clientRules() {
     const auto is = [](In c, int part, ClientPhase phase) { return c.client(part).phase == phase; };
     return {
+        {R"(C cannot reach N, because n\d+ is down)",
+         [is](In c) { return is(c, 1, ClientPhase::waiting) && c.isAt(1, 2) && isDown(c.node(2)); }},
         {"C sends a serializable read of W to N",
          [is](In c) { return is(c, 1, ClientPhase::waiting) && c.client(1).serializable && c.isAt(1, 3); }},
         {"C sends W to N",
@@ -363,7 +372,7 @@ std::vector<Rule> clientRules() {
          [is](In c) { return is(c, 1, ClientPhase::notSent) && c.isAt(1, 2); }},
         {"N rejects C's request", [is](In c) { return is(c, 2, ClientPhase::rejected) && c.isAt(2, 1); }},
         {"C's read of W waits until N is sure .*",
-         [is](In c) { return is(c, 1, ClientPhase::waiting) && c.isAt(1, 3); }},
+         [is](In c) { return is(c, 1, ClientPhase::waiting) && c.isAt(1, 3) && !isDown(c.node(3)); }},
         {R"(C reads W from N(?:, which does not check .*|, which is stale because n\d+ had missed revision #)?)",
          [is](In c) {
              const ClientStatus& client = c.client(1);

@@ -73,6 +73,28 @@ std::optional<TimeNs> nearest(const History& history, TimeNs timeNs, KindSet kin
     return found;
 }
 
+bool isPausedAt(const History& history, TimeNs timeNs) {
+    bool paused = false;
+    history.visitBack(timeNs, kindSet<ClockChanged>(), kMaxEventsVisited, [&paused](const Event& event) {
+        paused = std::get<ClockChanged>(event.kind).rate == 0;
+        return false;
+    });
+    return paused;
+}
+
+// False in the middle of a burst of events, such as the nodes' reports of one heal. During a pause, no time passes
+// between the user's actions, so only events of one kind form a burst.
+bool endsMoment(const History& history, TimeNs timeNs, KindSet kinds) {
+    constexpr TimeNs kMomentNs = 5'000'000, kBurstNs = 40'000'000;
+    const auto follows = [&](KindSet some, TimeNs withinNs) {
+        const std::optional<TimeNs> nextNs = nearest(history, timeNs, some, 1);
+        return nextNs && *nextNs - timeNs <= withinNs;
+    };
+    KindSet own = kindSetOf(history.at(history.positionAt(timeNs) - 1));
+    if (own == kindSet<ActionTaken>()) own = kindSet<FaultsChanged>();
+    return !follows(own, kBurstNs) && (!follows(kinds, kMomentNs) || isPausedAt(history, timeNs));
+}
+
 }  // namespace
 }  // namespace caption_finder
 
@@ -90,7 +112,11 @@ std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, c
     }
     const std::optional<FeedLine>& line = cached->second;
     if (!line || line->quiet || !isHeadline(line->text)) return std::nullopt;
-    return FrameCaption{withNames(line->text, state), ref.atNs};
+    base::Text text = withNames(line->text, state);
+    // More votes arrive afterward, and the stage shows them.
+    if (text.pattern == templateOf(Say::leaderElected))
+        text.pattern = RAFTARIUM_TEXT("Caption", "{0} becomes leader of term {1} as soon as it has {2} of {3} votes");
+    return FrameCaption{std::move(text), ref.atNs};
 }
 
 FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
@@ -111,18 +137,21 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
 
 std::optional<TimeNs> CaptionFinder::neighbor(History& history, TimeNs fromNs, int direction) {
     using namespace caption_finder;
-    constexpr TimeNs kSameMomentNs = 5'000'000;
-    constexpr int kMaxTries = 400;
+    constexpr TimeNs kMaxLagNs = 250'000'000;  // between an action and the last node's report of its effect
+    constexpr int kMaxTries = 1000;
     const FrameCaption current = at(history, history.seek(fromNs), fromNs);
-    TimeNs timeNs = direction < 0 && current.atNs != 0 ? current.atNs - kSameMomentNs : fromNs;
+    const KindSet rare = (kRareKinds | kindSet<FaultsChanged>()) & ~kindSet<MessageDropped>();
+    bool busy = isBusy(history, history.seek(fromNs), fromNs);
+    std::optional<TimeNs> timeNs = fromNs;
     for (int tries = 0; tries < kMaxTries; ++tries) {
-        const KindSet traffic = isBusy(history, history.seek(timeNs), timeNs) ? 0 : kTrafficKinds;
-        const KindSet kinds = (kRareKinds | traffic) & ~kindSet<MessageDropped>();
-        const std::optional<TimeNs> eventNs = nearest(history, timeNs, kinds, direction);
-        if (!eventNs) break;
-        timeNs = direction < 0 ? *eventNs : *eventNs + kSameMomentNs;
-        const FrameCaption caption = at(history, history.seek(timeNs), timeNs);
-        if (caption.atNs >= *eventNs && caption.text != current.text) return timeNs;
+        const KindSet kinds = busy ? rare : rare | kTrafficKinds;
+        timeNs = nearest(history, *timeNs, kinds, direction);
+        if (!timeNs) break;
+        if (!endsMoment(history, *timeNs, kinds)) continue;
+        const ClusterState& state = history.seek(*timeNs);
+        const FrameCaption caption = at(history, state, *timeNs);
+        if (caption.atNs >= *timeNs - kMaxLagNs && caption.text != current.text) return timeNs;
+        busy = isBusy(history, state, *timeNs);
     }
     return std::nullopt;
 }

@@ -19,10 +19,12 @@ base::TextValue nameList(const ClusterState& state, std::vector<NodeId> ids) {
     return list;
 }
 
-std::string writeText(const Operation& operation) {
+base::TextValue writeText(const Operation& operation) {
     if (operation.kind == OperationKind::put) return assignmentText(operation);
-    const BasicOperation* const put = lockPutOf(operation);
-    return put == nullptr ? summaryOf(operation) : assignmentText(*put);
+    if (const BasicOperation* const put = lockPutOf(operation))
+        return base::Text{RAFTARIUM_TEXT("Caption", "the conditional write {0}"), {assignmentText(*put)}};
+    if (operation.kind == OperationKind::txn) return base::Text{RAFTARIUM_TEXT("Caption", "a transaction"), {}};
+    return summaryOf(operation);
 }
 
 }  // namespace raftarium::observe::captions

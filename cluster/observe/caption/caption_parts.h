@@ -39,7 +39,7 @@ inline bool isRunning(const NodeState* node) { return node != nullptr && node->p
 // Returns "n1, n2 and n3".
 base::TextValue nameList(const ClusterState& state, std::vector<NodeId> ids);
 // Returns "x = 5" for a put, and the summary of any other operation.
-std::string writeText(const Operation& operation);
+base::TextValue writeText(const Operation& operation);
 
 // log_captions.cpp
 MaybeCaption describe(const Context& context, const LogAppended& appended);

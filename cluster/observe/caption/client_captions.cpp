@@ -14,7 +14,8 @@ namespace raftarium::observe::captions {
 namespace {
 
 MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
-    const std::string write = writeText(client.operation), node = context.state.nameOf(client.node);
+    const base::TextValue write = writeText(client.operation);
+    const std::string node = context.state.nameOf(client.node);
     const auto caption = [&](base::TextTemplate pattern, std::vector<base::TextValue> values) {
         return context.caption(pattern, std::move(values), client.findings.entryIndex);
     };
@@ -115,6 +116,9 @@ MaybeCaption describe(const Context& context, const Shared<ClientStatus>& report
                                {client->name, state.nameOf(client->node)});
     if (client->phase == ClientPhase::rejected)
         return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"),
+                               {client->name, state.nameOf(client->node)});
+    if (client->phase == ClientPhase::waiting && node->process == ProcessState::stopped)
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} cannot reach {1}, because {1} is down"),
                                {client->name, state.nameOf(client->node)});
     if (client->verb == ClientVerb::write) return describeWrite(context, *client);
     if (client->verb == ClientVerb::read) return describeRead(context, *client);

@@ -18,8 +18,10 @@ bool isCampaigning(const NodeState* node, std::uint64_t term, bool preVote) {
                    : node->role == Role::candidate && node->term == term;
 }
 
-// A node that is cut off retries its pre-vote forever, which must not keep interrupting what the majority does.
+// A node that is cut off retries its pre-vote forever. That must not keep interrupting what the majority does, or hide
+// that there is no majority.
 bool isHopeless(const ClusterState& state, NodeId candidate) {
+    if (areFaultsKnown(state) && state.term > 1 && largestQuorum(state).empty()) return true;
     return canCommit(state, state.leader) && !isQuorum(state.configuration, votersInReach(state, candidate));
 }
 

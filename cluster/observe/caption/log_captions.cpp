@@ -54,7 +54,8 @@ Replication replicationOf(const ClusterState& state, const NodeState& leader, co
 
 MaybeCaption describeWaiting(const Context& context, const NodeState& leader, const LogEntry& entry) {
     const ClusterState& state = context.state;
-    const std::string name = state.nameOf(leader.id), write = writeText(*entry.operation);
+    const std::string name = state.nameOf(leader.id);
+    const base::TextValue write = writeText(*entry.operation);
     const Replication replication = replicationOf(state, leader, entry);
     const std::size_t needed = state.configuration.voters.size() / 2 + 1;
     const auto caption = [&](base::TextTemplate pattern, std::vector<base::TextValue> values) {
@@ -179,7 +180,10 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     });
     const LogEntry& entry = **(named == writes.end() ? writes.begin() : named);
     base::TextTemplate pattern = RAFTARIUM_TEXT("Caption", "{0} commits {1} (entry {2})");
-    if (writes.size() > 1)
+    if (entry.term < node->term)  // a majority's copies are not enough for it (figure 8 of the Raft paper)
+        pattern = RAFTARIUM_TEXT("Caption",
+                                 "{0} commits an entry of its own term, which also commits the older {1} (entry {2})");
+    else if (writes.size() > 1)
         pattern = RAFTARIUM_TEXT("Caption", "{0} commits several writes at once, including {1} (entry {2})");
     else if (isOnMajorityOfDisks(context.state, entry))
         pattern = RAFTARIUM_TEXT("Caption", "{0} commits {1} (entry {2}), which a majority has stored");

@@ -14,6 +14,7 @@ Row {
     property bool partitioning: false  // the next drag draws a partition
     property string shownNode  // if the view shows a single node, reads and watches go there
     property bool narrow: false
+    property bool wide: false  // no button has to make way for the partition's presets
     property bool freePlay: false  // a lesson or an exercise gets fewer buttons, and Heal all starts no nodes there
     signal partitioningRequested(bool on)
     readonly property StageClients clients: session.clients
@@ -71,7 +72,7 @@ Row {
         Item { visible: !root.narrow; width: Theme.gap; height: 1 }
         PushButton {
             objectName: "barKillLeader"
-            visible: root.freePlay && !root.narrow && !root.can.remote && !root.partitioning
+            visible: root.freePlay && !root.narrow && !root.can.remote && (root.wide || !root.partitioning)
             readonly property string leader: root.session.summary.leaderName
             enabled: leader.length > 0
             text: qsTr("Kill leader")

@@ -175,8 +175,11 @@ void Opening::deleteCluster() {
     m_parts.session.close();
     onPool(
         this, [name] { return control::destroyCluster(name); },
-        [this](const base::Status& destroyed) {
+        [this, name](const base::Status& destroyed) {
             if (!destroyed) return fail(say(destroyed.error()));
+            m_opened =
+                withRecentItem(m_opened, {PathKind::Cluster, QString::fromStdString(name), {}}).mid(1);  // without it
+            if (m_store) m_store->setValue(kOpenedKey, m_opened);
             m_parts.opener.showOpened(recentItems(m_opened));
         });
 }

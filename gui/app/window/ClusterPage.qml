@@ -180,6 +180,7 @@ Item {
         inLesson: root.mode.inLesson
         feedShown: root.panes.feedShown
         onBackRequested: stepControls.goBack()
+        onForwardRequested: stepControls.goOn()
         onFeedToggled: root.panes.toggleFeed()
         onLanesToggled: root.panes.lanesShown = !root.panes.lanesShown
     }

@@ -115,6 +115,7 @@ Item {
         session: root.session
         shownNode: root.showsStorage ? root.session.roster.selected : ""
         narrow: root.width < (Theme.dark ? 680 : 780) * Theme.u
+        wide: root.width >= 1000 * Theme.u
         freePlay: root.freePlay
         partitioning: root.partitionTool
         onPartitioningRequested: on => {

@@ -70,7 +70,8 @@ QString indexRangeText(const MatrixView& view, const IndexRange& visible) {
 }
 
 QString entryLabel(const MatrixView& view, const observe::LogEntry& entry) {
-    if (const auto* put = lockPutOf(*entry.operation)) return QString::fromStdString(assignmentText(*put));
+    if (const auto* put = lockPutOf(*entry.operation))
+        return QString::fromStdString(assignmentText(*put) + '?');  // the log does not say whether its condition held
     if (entry.operation->kind != observe::OperationKind::put) return entrySummary(view, entry);
     return QString::fromStdString(assignmentText(*entry.operation));
 }

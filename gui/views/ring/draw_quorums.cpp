@@ -69,11 +69,11 @@ void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& plac
 
 qreal drawBoardMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& row, const Quorum& quorum,
                      const QString& candidate, qreal left) {
-    QString label = QCoreApplication::translate("Board", "%1 of %2 acks needed");
+    QString label = QCoreApplication::translate("Board", "acks: %1 (%2 needed)");
     if (quorum.counts == Quorum::Counts::votes)
-        label = QCoreApplication::translate("Board", "%3 has %1 of %2 votes needed");
+        label = QCoreApplication::translate("Board", "votes for %3: %1 (%2 needed)");
     if (quorum.counts == Quorum::Counts::preVotes)
-        label = QCoreApplication::translate("Board", "%3 has %1 of %2 pre-votes needed");
+        label = QCoreApplication::translate("Board", "pre-votes for %3: %1 (%2 needed)");
     label = label.arg(quorum.agreed).arg(quorum.needed);
     if (!candidate.isEmpty()) label = label.arg(candidate);
     const Lettering look{

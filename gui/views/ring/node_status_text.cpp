@@ -52,7 +52,7 @@ StatusTexts troubledNodeTexts(const NodeState& node, observe::AlarmType alarm, c
                 QCoreApplication::translate("StageModel", "Disk frozen")};
     if (node.disk.syncDelayNs > 0)
         return {QCoreApplication::translate("StageModel", "%1 · slow disk").arg(role),
-                QCoreApplication::translate("StageModel", "Slow disk")};
+                node.role == Role::follower ? QCoreApplication::translate("StageModel", "Slow disk") : role};
     return node.storage.holds.any() ? stalledNodeTexts(node.storage.holds, role) : StatusTexts();
 }
 

@@ -102,7 +102,8 @@ BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve) {
     const qreal margin = std::round(16 * board.scale), top = margin / 2, left = board.ringWidth + margin;
     const qreal width = input.size.width() - margin - left, bottom = input.size.height() - std::max(bottomReserve, top);
     const auto rows = static_cast<qreal>(std::max<std::size_t>(input.nodes.size(), 1));
-    const qreal clients = board.headingHeight() + kClientRows * (rows <= 5 ? 2.2 * board.text : 1.5 * board.smallText);
+    const qreal clients =
+        board.headingHeight() + kClientRows * (rows <= 5 ? 2.2 * board.text : (rows <= 7 ? 2 : 1.5) * board.smallText);
     const qreal aroundRows = board.headingHeight() + board.meterHeight();
     board.logRowHeight = std::floor(std::min((bottom - top - clients - aroundRows) / rows, 2.3 * board.text));
     board.logs = {left, top, width, aroundRows + rows * board.logRowHeight};

@@ -130,7 +130,7 @@ ClientOutcome readResult(const ClientStatus& client) {
         return {value, revisionDetail(client.operation.revision > 0 ? client.operation.revision : client.revision),
                 ClientTone::good};
     return {QCoreApplication::translate("Ring", "%1 (stale)").arg(value),
-            QCoreApplication::translate("Ring", "revision %1, missed %2")
+            QCoreApplication::translate("Ring", "revision %1, missed revision %2")
                 .arg(client.revision)
                 .arg(client.findings.keyRevision),
             ClientTone::doubtful};
@@ -214,9 +214,15 @@ ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::
                                  .arg(client_text::nodeName(state, client.node));
         return outcome;
     }
-    if (client.findings.fate == observe::EntryFate::overwritten)
-        return {QCoreApplication::translate("Ring", "overwritten"),
-                QCoreApplication::translate("Ring", "never acknowledged"), ClientTone::bad};
+    if (client.findings.fate == observe::EntryFate::overwritten) {
+        const observe::NodeState* node = state.node(client.node);
+        const bool wasLost = node != nullptr && node->lostUnsynced &&
+                             node->overwritten.index == client.findings.entryIndex &&
+                             node->overwritten.term == client.findings.entryTerm;
+        return {
+            wasLost ? QCoreApplication::translate("Ring", "lost") : QCoreApplication::translate("Ring", "overwritten"),
+            QCoreApplication::translate("Ring", "never acknowledged"), ClientTone::bad};
+    }
     if (client.phase == ClientPhase::rejected)
         return {QCoreApplication::translate("Ring", "rejected"), client_text::serverError(client.error),
                 ClientTone::bad};
@@ -234,9 +240,8 @@ ClientOutcome lockOutcome(const observe::ClientStatus& client, const observe::Cl
     if (client.revision == 0 && client.phase == ClientPhase::rejected) return clientOutcome(client, state);
     if (client.revision == 0) {
         QString reason = client_text::quorumProblem(state, client.node);
-        if (reason.isEmpty() && !client.results.empty())
-            reason =
-                QCoreApplication::translate("Ring", "for %1").arg(QString::fromStdString(client.results.front().value));
+        if (const observe::ClientStatus* holder = lockHolder(state); reason.isEmpty() && holder != nullptr)
+            reason = QCoreApplication::translate("Ring", "for %1").arg(QString::fromStdString(holder->name));
         return {QCoreApplication::translate("Ring", "waiting"), reason};
     }
     if (!client.actsAsLockHolder())

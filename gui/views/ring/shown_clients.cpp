@@ -86,7 +86,7 @@ std::vector<ClientStatus> readsAndRenewals(const ViewInput& input) {
     input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
         if (input.now - event.atNs > kAnswerShownNs) return false;
         if (const auto* named = std::get_if<observe::Shared<ClientStatus>>(&event.kind))
-            skipped.insert((*named)->verb);
+            skipped.insert((*named)->verb == ClientVerb::lock ? ClientVerb::renew : (*named)->verb);
         else if (ClientStatus status = statusOf(event); skipped.insert(status.verb).second)
             found.push_back(std::move(status));
         return true;

@@ -84,7 +84,7 @@ QString valueLabel(const telemetry::Operation& operation) {
             return QCoreApplication::translate("StageModel", "no %1")
                 .arg(QString::fromStdString(keyRangeText(operation)));
         case telemetry::OperationKind::txn:
-            if (const auto* put = lockPutOf(operation)) return QString::fromStdString(assignmentText(*put));
+            if (const auto* put = lockPutOf(operation)) return QString::fromStdString(assignmentText(*put) + '?');
             return QCoreApplication::translate("StageModel", "transaction");
         default:
             return {};

@@ -20,6 +20,7 @@ Card {
     property bool inLesson: false   // the lesson has its own Back and Next, and its stage needs the height
     property bool feedShown: false
     signal backRequested()
+    signal forwardRequested()  // to the next caption
     signal feedToggled()
     signal lanesToggled()
 
@@ -76,8 +77,8 @@ Card {
             Accessible.name: qsTr("Step")
             hint: root.session.time.controlsCluster
                   ? qsTr("Advance the cluster to the next event. With Shift, stop at heartbeats too.")
-                  : qsTr("Go to the next event. With Shift, go to the next message.")
-            onClicked: root.session.time.stepByClick()
+                  : qsTr("Go to the next caption (→)")
+            onClicked: root.session.time.controlsCluster ? root.session.time.stepByClick() : root.forwardRequested()
         }
         Item { width: Theme.gap; height: 1 }
         SpeedDial {

@@ -71,6 +71,7 @@ Item {
             bench.session.player.step(-1, false)
             const earlier = bench.session.player.clockText
             verify(earlier < before)
+            timeline.forwardRequested.connect(() => bench.session.player.step(1, false))
             mouseClick(Find.button(timeline, "Step ›"))
             compare(bench.session.player.clockText, before)
         }
