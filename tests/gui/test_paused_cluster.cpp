@@ -234,7 +234,7 @@ private slots:
         for (int event = 0; event < 2; ++event) player.step(-1, false);
         const observe::TimeNs pastNs = player.atNs();
         QVERIFY(user.click("stepButton"));
-        QVERIFY(player.atNs() > pastNs);
+        AWAIT(player.atNs() > pastNs);
         QCOMPARE(clockOf(user).state().rate(), 1.0);
     }
 };

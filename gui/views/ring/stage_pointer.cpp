@@ -188,7 +188,8 @@ QPointF StageItem::menuPosition(const QString& name, QSizeF menu) {
     const qreal step = 8 * m_shown.unit, reach = m_shown.ringRadius + step;
     QPointF best = node + QPointF(reach, -reach);
     qreal bestCost = std::numeric_limits<qreal>::max();
-    for (int row = 0; row * step <= height() - menu.height(); ++row)
+    constexpr int kFirstRow = -6;  // the menu may reach into the caption, to stay close to the top node
+    for (int row = kFirstRow; row * step <= height() - menu.height(); ++row)
         for (int column = 0; column * step <= width() - menu.width(); ++column) {
             const QRectF place(QPointF(column * step, row * step), menu);
             const qreal cost = QLineF(place.center(), node).length();
