@@ -30,9 +30,16 @@ def write_sample_keys(cluster: Cluster) -> None:
         cluster.put("/releases/latest", version)
 
 
+def wait_for_startup(cluster: Cluster) -> None:
+    """Lets the nodes write their own entries first, so that the stage folds them into one column."""
+    wait_for(cluster.leader, "a leader")
+    time.sleep(4)
+
+
 def election(stage: Stage, _: Path) -> None:
     recording = stage.folder / "demo.raftrace"
     with Cluster(stage, "demo", "--nodes", "5", "--pace", "classroom") as cluster:
+        wait_for_startup(cluster)
         cluster.put("x", "5")
         time.sleep(4)  # the first election's ballots fade
         command = cluster.command("trace", "record", recording, "--for", "13s")
@@ -47,6 +54,7 @@ def election(stage: Stage, _: Path) -> None:
 def partition(stage: Stage, _: Path) -> None:
     for language, suffix in LANGUAGES.items():
         with Cluster(stage, "demo", "--nodes", "5", "--pace", "classroom") as cluster:
+            wait_for_startup(cluster)
             cluster.put("x", "5")
             cluster.ctl("cluster", "transfer", "n1")
             with stage.window("--open", cluster.name, *look(language)):

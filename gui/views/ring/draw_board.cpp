@@ -62,8 +62,9 @@ Note noteOf(const StageFrame& frame, const MatrixRow& row, const observe::LogEnt
     if (frame.looks.ballots)
         if (const auto [text, shortText] = ballotTexts(frame, node); !text.isEmpty()) return {text, shortText};
     const std::uint64_t commitIndex = frame.matrix->view.commitIndex;
-    if (!node.has(observe::Facet::log) || node.log.lastIndex >= commitIndex) return {};
-    const QString count = QString::number(commitIndex - node.log.lastIndex);
+    const std::uint64_t matching = row.conflictFrom == 0 ? node.log.lastIndex : row.conflictFrom - 1;
+    if (!node.has(observe::Facet::log) || matching >= commitIndex) return {};
+    const QString count = QString::number(commitIndex - matching);
     return {QCoreApplication::translate("Ring", "%1 behind").arg(count), QStringLiteral("−") + count};
 }
 
