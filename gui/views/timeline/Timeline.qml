@@ -41,8 +41,9 @@ Card {
     // Sets a mark at the playhead, and asks for its name.
     function mark() { tape.mark() }
 
-    implicitHeight: flat ? tapeHeight + Theme.gap + (stacked ? head : Theme.gap)
-                         : Math.min(room, fullLeast + (lanes + 1.3) * 9 * Theme.u)
+    // A fraction would pass on to the stage's height, and leave a seam in its exported pictures.
+    implicitHeight: Math.floor(flat ? tapeHeight + Theme.gap + (stacked ? head : Theme.gap)
+                                    : Math.min(room, fullLeast + (lanes + 1.3) * 9 * Theme.u))
 
     Row {
         id: transport
