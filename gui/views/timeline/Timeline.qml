@@ -51,6 +51,7 @@ Card {
         y: root.twoRows ? Theme.gap : (root.height - height) / 2
         height: root.buttonHeight
         spacing: Theme.gapSmall
+        enabled: root.session.phase !== Session.Empty
 
         PushButton {
             objectName: "backButton"
@@ -91,6 +92,7 @@ Card {
         Item { width: Theme.gap; height: 1; visible: !root.tight }
         ClockText {
             anchors.verticalCenter: parent.verticalCenter
+            opacity: enabled ? 1 : 0
             session: root.session
             dayShown: root.free > 1500 * Theme.u
         }
