@@ -7,6 +7,7 @@
 #include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_shapes.h"
+#include "gui/kit/glyphs/node_disc.h"
 #include "gui/kit/glyphs/node_knowledge.h"
 #include "gui/views/logs/matrix_text.h"
 #include "gui/views/ring/draw_client_rows.h"
