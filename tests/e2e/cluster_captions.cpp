@@ -180,7 +180,8 @@ private slots:
             session.playRandomMove(rng, move);
             QCOMPARE(session.followLive(), "");
         }
-        for (const std::string& node : session.cluster.names()) (void)session.cluster.apply(control::ResumeNode{node});
+        // A node whose fsync has just failed may be exiting, and could not be healed.
+        VERIFY_EMPTY(session.cluster.apply(control::PowerOff{}));
         for (const std::string& node : session.cluster.names())
             VERIFY_EMPTY(session.cluster.apply(control::HealDisk{node}));
         for (const control::Action& action : std::vector<control::Action>{
