@@ -79,7 +79,7 @@ PopupMenu {
         onTriggered: root.opener.disconnectRemote()
     }
     PopupMenu {
-        id: lately
+        id: recentMenu
         title: qsTr("Open recent")
         offered: count > 0
         Instantiator {
@@ -91,8 +91,8 @@ PopupMenu {
                 hint: row.place !== row.title ? row.place : ""
                 onTriggered: root.opener.openThing(row)
             }
-            onObjectAdded: (index, object) => lately.insertItem(index, object as MenuEntry)
-            onObjectRemoved: (index, object) => lately.removeItem(object as MenuEntry)
+            onObjectAdded: (index, object) => recentMenu.insertItem(index, object as MenuEntry)
+            onObjectRemoved: (index, object) => recentMenu.removeItem(object as MenuEntry)
         }
     }
     MenuEntry {
