@@ -4,7 +4,7 @@ set(MESSAGE_PROTOS
   proto/etcd/lease.proto proto/etcd/lock.proto proto/etcd/membership.proto proto/etcd/raft.proto
   proto/etcd/raft_internal.proto proto/etcd/rpc.proto proto/etcd/snap.proto proto/etcd/wal.proto
   proto/raftarium/control.proto proto/raftarium/telemetry.proto
-  proto/raftarium/trace.proto
+  proto/raftarium/trace.proto proto/raftarium/run.proto
   proto/grpc/health.proto proto/grpc/reflection.proto proto/grpc/reflection_v1alpha.proto)
 set(SERVICE_PROTOS
   proto/etcd/election.proto proto/etcd/lock.proto proto/etcd/rpc.proto

@@ -64,6 +64,13 @@ struct ControlState {
     observe::TimeNs leaderLeaseNs = 0;       // how much longer this node ignores candidates
 };
 
+// These are the requests of clients that a node's Raft loop got at one instant.
+struct AdmittedRequests {
+    std::string encoded;  // ClientInputs of control.proto
+    int count = 0;
+    bool hasOthersWrite = false;  // one of them is a write that no client on the stage has sent
+};
+
 class ControlClient {
 public:
     static std::unique_ptr<ControlClient> create(const std::string& address);
@@ -85,6 +92,10 @@ public:
         std::uint64_t target, const clock::ClusterClock& clock = *clock::ClusterClock::realTime()) = 0;
     virtual base::Result<ControlState> state() = 0;
     virtual base::Result<ControlState> setHolds(const HoldSettings& holds) = 0;
+    // In lockstep, admits the `replayed` requests, or else those that are waiting at the node.
+    virtual base::Result<AdmittedRequests> admitRequests(const std::string& /*replayed*/) {
+        return base::Error{base::Errc::unimplemented, "this node does not run in lockstep"};
+    }
 };
 
 }  // namespace raftarium::client

@@ -9,6 +9,7 @@
 
 #include <grpcpp/client_context.h>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -116,23 +117,42 @@ public:
         return call(&controlpb::Control::Stub::GetState, controlpb::GetStateRequest());
     }
 
+    base::Result<AdmittedRequests> admitRequests(const std::string& replayed) override {
+        controlpb::ClientInputs request;
+        if (!request.ParseFromString(replayed)) return base::Error{base::Errc::corruption, "malformed requests"};
+        const auto admitted = send(&controlpb::Control::Stub::AdmitRequests, request, *clock::ClusterClock::realTime());
+        if (!admitted) return admitted.error();
+        const bool hasOthersWrite = std::ranges::any_of(admitted->inputs(), [](const controlpb::ClientInput& input) {
+            return input.kind() == controlpb::ClientInput::PROPOSE && input.app_key() == 0;
+        });
+        return AdmittedRequests{admitted->SerializeAsString(), admitted->inputs_size(), hasOthersWrite};
+    }
+
 private:
+    template <typename Request, typename Response>
+    using Method = grpc::Status (controlpb::Control::Stub::*)(grpc::ClientContext*, const Request&, Response*);
+
     template <typename Request>
-    base::Result<ControlState> call(grpc::Status (controlpb::Control::Stub::*method)(grpc::ClientContext*,
-                                                                                     const Request&,
-                                                                                     controlpb::ControlState*),
-                                    const Request& request,
+    base::Result<ControlState> call(Method<Request, controlpb::ControlState> method, const Request& request,
                                     const clock::ClusterClock& clock = *clock::ClusterClock::realTime()) {
+        const auto response = send(method, request, clock);
+        if (!response) return response.error();
+        return stateOf(*response);
+    }
+
+    template <typename Request, typename Response>
+    base::Result<Response> send(Method<Request, Response> method, const Request& request,
+                                const clock::ClusterClock& clock) {
         const auto endpoint = m_endpoints.choose(kDialTimeoutMs);
         if (!endpoint.ok()) return endpoint.error();
         grpc::ClientContext context;
-        controlpb::ControlState response;
+        Response response;
         const auto stub = controlpb::Control::NewStub((*endpoint)->channel);
         const grpc::Status status = Session::callWithin(
             context, kControlTimeoutMs, clock,
             [&](grpc::ClientContext& limited) { return (*stub.*method)(&limited, request, &response); });
         if (!status.ok()) return errorOf(status, (*endpoint)->target);
-        return stateOf(response);
+        return response;
     }
 
     Endpoints m_endpoints;

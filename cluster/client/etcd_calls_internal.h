@@ -96,6 +96,8 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
             [&](grpc::ClientContext& context) {
                 if (requiresLeader) Session::requireLeader(context);
                 if (options.background) context.AddMetadata(telemetry::kBackgroundMetadata, "true");
+                if (options.requestKey != 0)
+                    context.AddMetadata(telemetry::kRequestKeyMetadata, std::to_string(options.requestKey));
                 if (options.onSend) options.onSend();
                 const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
                 return (*stub.*method)(&context, request, &response);

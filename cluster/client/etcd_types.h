@@ -130,6 +130,7 @@ struct ClientOptions {
     std::function<void()> onSend = {};  // a unary call has a connection, so from now on it may take effect
     // The timeout of a request that needs a quorum follows this clock. Connecting always takes real time.
     clock::ClockPtr clock = clock::ClusterClock::realTime();
+    std::uint64_t requestKey = 0;  // sent with unary calls, unless it is 0; see telemetry::kRequestKeyMetadata
 };
 
 }  // namespace raftarium::client

@@ -15,7 +15,7 @@
 namespace raftarium::clock {
 namespace {
 
-constexpr std::uint64_t kMagic = 0x314b434f4c434652;  // "RFCLOCK1"; the digit is the version of the layout
+constexpr std::uint64_t kMagic = 0x324b434f4c434652;  // "RFCLOCK2"; the digit is the version of the layout
 
 static_assert(std::atomic<double>::is_always_lock_free && std::atomic<Nanoseconds>::is_always_lock_free);
 
@@ -64,7 +64,7 @@ ClockState ClockFile::read() const {
     while (true) {
         const std::uint32_t before = generation;
         const SharedState& shared = states[before % 2];
-        const ClockState state{shared.clusterNs, shared.realNs, shared.speed, shared.running};
+        const ClockState state{shared.clusterNs, shared.realNs, shared.speed, shared.running, shared.limitNs};
         if (generation == before) return state;
     }
 }
@@ -75,6 +75,7 @@ void ClockFile::write(const ClockState& state) {
     unused.realNs = state.realNs;
     unused.speed = state.speed;
     unused.running = state.running;
+    unused.limitNs = state.limitNs;
     ++generation;
 }
 
@@ -86,6 +87,16 @@ void ClockFile::wake(Slot& slot) {
 
 void ClockFile::awaitWakeUp(Slot& slot, std::uint32_t seen) {
     ::syscall(SYS_futex, &slot.wakeUps, FUTEX_WAIT, seen, nullptr, nullptr, 0);
+}
+
+void ClockFile::wakeSupervisor() {
+    ++supervisorWakeUps;
+    ::syscall(SYS_futex, &supervisorWakeUps, FUTEX_WAKE, std::numeric_limits<int>::max(), nullptr, nullptr, 0);
+}
+
+void ClockFile::awaitSupervisorWakeUp(std::uint32_t seen, Nanoseconds atMostNs) {
+    const timespec timeout{atMostNs / base::kSecond, atMostNs % base::kSecond};
+    if (atMostNs > 0) ::syscall(SYS_futex, &supervisorWakeUps, FUTEX_WAIT, seen, &timeout, nullptr, 0);
 }
 
 }  // namespace raftarium::clock

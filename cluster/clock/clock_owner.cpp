@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <chrono>
 #include <fstream>
-#include <thread>
 #include <unistd.h>
 
 namespace raftarium::clock {
@@ -15,8 +14,12 @@ namespace {
 constexpr Nanoseconds kSettleTimeoutNs = 2 * base::kSecond;
 // A message that has not arrived after the nodes have been idle for this long is taken to be lost.
 constexpr Nanoseconds kLostAfterNs = 100 * base::kMillisecond;
-// A hop usually settles within this time, which is too short to sleep for.
-constexpr Nanoseconds kSpinNs = 300 * base::kMicrosecond;
+// Giving up ends lockstep for good, so only a node that is really stuck may cause it.
+constexpr Nanoseconds kLockstepTimeoutNs = 15 * base::kSecond;
+// A process that exits does not wake the supervisor.
+constexpr Nanoseconds kRescanNs = 2 * base::kMillisecond;
+// A clock in lockstep makes up for this much real time that it has spent waiting for the nodes.
+constexpr Nanoseconds kMaxCatchUpNs = 20 * base::kMillisecond;
 
 std::uint64_t currentBootId() {
     std::string id;
@@ -39,6 +42,8 @@ void clearSlot(ClockFile& file, std::size_t index) {
     slot.visibleEvents = 0;
     slot.messageEvents = 0;
     slot.waitingReads = 0;
+    slot.digest = 0;
+    slot.hasRequests = false;
     slot.inbound = 0;
     file.pids[index] = 0;
 }
@@ -64,6 +69,8 @@ void ClockOwner::takeOver() {
     const bool continues = m_file->bootId == bootId;
     const Nanoseconds nowNs = continues ? m_clock->latest() : firstTime(realNs);
     m_file->write({nowNs, realNs, 1, true});
+    m_file->rewindable = m_file->lockstep = m_file->supervisorWaits = false;
+    m_file->rewinds += m_file->rewinds % 2;  // the previous supervisor died during a rewind
     if (!continues) m_file->lastStampNs = 0;
     m_file->originNs = nowNs;
     m_file->supervisorPid = ::getpid();
@@ -73,9 +80,17 @@ void ClockOwner::takeOver() {
 
 void ClockOwner::set(bool running, double speed) {
     const Nanoseconds realNs = m_clock->realNow();
-    m_file->write({m_file->read().timeAt(realNs), realNs, speed, running});
-    for (std::size_t index = 0; index < ClockFile::kSlots; ++index)
-        if (m_file->pids[index] != 0) ClockFile::wake(m_file->nodeSlots[index]);
+    const ClockState state = m_file->read();
+    m_file->write({state.timeAt(realNs), realNs, speed, running, state.limitNs});
+    if (!m_file->lockstep) wakeNodes(kNever);
+}
+
+// A node in a turn may still publish an earlier timer than the one in its slot.
+void ClockOwner::wakeNodes(Nanoseconds dueByNs) {
+    for (std::size_t index = 0; index < ClockFile::kSlots; ++index) {
+        ClockFile::Slot& slot = m_file->nodeSlots[index];
+        if (m_file->pids[index] != 0 && (slot.turns % 2 == 1 || slot.dueNs <= dueByNs)) ClockFile::wake(slot);
+    }
 }
 
 void ClockOwner::releaseSlot(const ClusterClock& clock, int pid) {
@@ -85,7 +100,7 @@ void ClockOwner::releaseSlot(const ClusterClock& clock, int pid) {
 }
 
 ClockOwner::Scan ClockOwner::scan(const std::vector<int>& pids) const {
-    const Nanoseconds nowNs = m_file->read().clusterNs;
+    const Nanoseconds nowNs = m_file->lockstep ? m_file->instantNs.load() : m_file->read().clusterNs;
     Scan found;
     std::size_t slots = 0;
     for (std::size_t index = 0; index < ClockFile::kSlots; ++index) {
@@ -103,44 +118,107 @@ ClockOwner::Scan ClockOwner::scan(const std::vector<int>& pids) const {
         found.totals.nextDueNs = std::min(found.totals.nextDueNs, dueNs);
         found.totals.visibleEvents += slot.visibleEvents;
         found.totals.messageEvents += slot.messageEvents;
+        found.totals.digest += slot.digest;  // a sum, because the order of the slots differs between runs
     }
     found.idle = found.idle && slots == pids.size();
     return found;
 }
 
+std::optional<Settled> ClockOwner::settle(const RunningPids& pids) {
+    m_file->supervisorWaits = true;
+    m_file->turnsAllowed = true;
+    if (m_file->lockstep) wakeNodes(m_file->instantNs);
+    const std::optional<Settled> settled = awaitIdle(pids);
+    m_file->turnsAllowed = false;
+    m_file->supervisorWaits = false;
+    return settled;
+}
+
 // The slots are not read at one instant, so a message could pass from a node not yet read to one already read. Two
 // scans with no turn between them rule that out.
-std::optional<Settled> ClockOwner::settle(const RunningPids& pids) {
+std::optional<Settled> ClockOwner::awaitIdle(const RunningPids& pids) {
+    const bool lockstep = m_file->lockstep;
     const Nanoseconds startNs = m_clock->realNow();
     Nanoseconds activeNs = startNs;
     for (Scan previous = scan(pids());;) {
+        const std::uint32_t wakeUps = m_file->supervisorWakeUps;
         const Scan current = scan(pids());
+        if (lockstep && m_file->unrepeatable != Unrepeatable::nothing) return std::nullopt;
         const Nanoseconds realNs = m_clock->realNow();
         const bool idle = previous.idle && current.idle && previous.turns == current.turns;
         if (idle && previous.delivered && current.delivered) return current.totals;
-        if (realNs - startNs > kSettleTimeoutNs) return std::nullopt;
+        if (realNs - startNs > (lockstep ? kLockstepTimeoutNs : kSettleTimeoutNs)) return std::nullopt;
         if (!current.idle) activeNs = realNs;
-        if (realNs - activeNs > kLostAfterNs) {
+        if (!lockstep && realNs - activeNs > kLostAfterNs) {
             for (ClockFile::Slot& slot : m_file->nodeSlots) slot.inbound = 0;
             activeNs = realNs;
         }
         previous = current;
-        if (current.idle && current.delivered) continue;
-        if (realNs - startNs < kSpinNs)
-            std::this_thread::yield();
-        else
-            std::this_thread::sleep_for(std::chrono::microseconds(100));
+        if (!current.idle || !current.delivered) m_file->awaitSupervisorWakeUp(wakeUps, kRescanNs);
     }
 }
 
 void ClockOwner::hopTo(Nanoseconds time) {
-    const ClockState state = m_file->read();
-    m_file->write({std::max(time, state.clusterNs), m_clock->realNow(), state.speed, false});
-    // A node in a turn may still publish an earlier timer than the one in its slot.
-    for (std::size_t index = 0; index < ClockFile::kSlots; ++index) {
-        ClockFile::Slot& slot = m_file->nodeSlots[index];
-        if (m_file->pids[index] != 0 && (slot.turns % 2 == 1 || slot.dueNs <= time)) ClockFile::wake(slot);
+    ClockState state = m_file->read();
+    const Nanoseconds realNs = m_clock->realNow();
+    if (!m_file->lockstep) {
+        m_file->write({std::max(time, state.clusterNs), realNs, state.speed, false});
+        return wakeNodes(time);
     }
+    state.limitNs = time;
+    if (state.timeAt(realNs) < time) state = {time, realNs, state.speed, state.running, time};
+    m_file->write(state);
+    m_file->instantNs = time;
+}
+
+void ClockOwner::beginLockstep(Nanoseconds originNs, Nanoseconds nowNs, std::uint64_t seed) {
+    m_file->write({nowNs, m_clock->realNow(), m_file->read().speed, false, nowNs});
+    m_file->originNs = originNs;
+    m_file->instantNs = nowNs;
+    m_file->lastStampNs = 0;
+    m_file->seed = seed;
+    m_file->unrepeatable = Unrepeatable::nothing;
+    m_file->turnsAllowed = false;
+    setMembers({});
+    m_file->rewindable = m_file->lockstep = true;
+}
+
+void ClockOwner::endLockstep() {
+    const ClockState state = m_file->read();
+    const Nanoseconds realNs = m_clock->realNow();
+    m_file->write({state.timeAt(realNs), realNs, state.speed, state.running});
+    m_file->lockstep = false;
+    wakeNodes(kNever);
+}
+
+void ClockOwner::setLimit(Nanoseconds limitNs) {
+    ClockState state = m_file->read();
+    const Nanoseconds realNs = m_clock->realNow(), nowNs = state.timeAt(realNs);
+    if (state.unlimitedTimeAt(realNs - kMaxCatchUpNs) > nowNs) state = {nowNs, realNs, state.speed, state.running};
+    state.limitNs = std::max(limitNs, instantAtOrAfter(nowNs));
+    m_file->write(state);
+}
+
+// A node keeps its entry while it is up, because the others may be reading the list.
+void ClockOwner::setMembers(const std::map<std::uint64_t, Nanoseconds>& upSinceById) {
+    const auto idOf = [](const ClockFile::Member& member) { return member.id.load(); };
+    for (ClockFile::Member& member : m_file->members) {
+        const auto found = upSinceById.find(member.id);
+        if (found == upSinceById.end() || found->second != member.upSinceNs) member.id = 0;
+    }
+    for (const auto& [id, upSinceNs] : upSinceById) {
+        if (std::ranges::count(m_file->members, id, idOf) > 0) continue;
+        const auto free = std::ranges::find(m_file->members, std::uint64_t{0}, idOf);
+        free->upSinceNs = upSinceNs;
+        free->id = id;
+    }
+}
+
+std::vector<std::uint64_t> ClockOwner::nodesWithRequests() const {
+    std::vector<std::uint64_t> ids;
+    for (std::size_t index = 0; index < ClockFile::kSlots; ++index)
+        if (m_file->nodeSlots[index].hasRequests) ids.push_back(m_file->nodeIds[index]);
+    return ids;
 }
 
 }  // namespace raftarium::clock

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +24,7 @@ namespace raftarium::clock {
 struct Settled {
     Nanoseconds nextDueNs = kNever;
     std::uint64_t visibleEvents = 0, messageEvents = 0;  // see NodeProgress
+    std::uint64_t digest = 0;                            // of all nodes in lockstep
 };
 
 class ClockOwner {
@@ -38,15 +40,26 @@ public:
     void set(bool running, double speed);
     static void releaseSlot(const ClusterClock& clock, int pid);  // the process has exited
 
-    // Returns nothing if a node is still busy after two seconds. The clock must be paused for these two.
+    // Returns nothing if a node stays busy for too long, or has left lockstep. The time must not be moving.
     std::optional<Settled> settle(const RunningPids& pids);
     void hopTo(Nanoseconds time);
+
+    // --- Lockstep
+    // Sets the time, which may go back, and pauses the clock. No node may be running.
+    void beginLockstep(Nanoseconds originNs, Nanoseconds nowNs, std::uint64_t seed);
+    void endLockstep();
+    // Lets a running clock move up to `limitNs`, but no further. A limit in the past stops the time where it is.
+    void setLimit(Nanoseconds limitNs);
+    void setMembers(const std::map<std::uint64_t, Nanoseconds>& upSinceById);
+    std::vector<std::uint64_t> nodesWithRequests() const;
 
 private:
     struct Scan;
 
     explicit ClockOwner(ClockPtr clock) : m_clock(std::move(clock)), m_file(m_clock->file()) {}
     Scan scan(const std::vector<int>& pids) const;
+    std::optional<Settled> awaitIdle(const RunningPids& pids);
+    void wakeNodes(Nanoseconds dueByNs);
 
     ClockPtr m_clock;
     ClockFile* m_file;

@@ -28,8 +28,14 @@ base::Result<ClockPtr> ClusterClock::open(const std::string& path) {
 // this process has already seen then stays until the clock catches up.
 Nanoseconds ClusterClock::monotonicNow() const {
     if (!m_file) return realNow();
+    const std::uint32_t rewindsBefore = rewinds();
     const ClockState current = m_file->read();
     const Nanoseconds now = current.timeAt(realNow());
+    if (current.limitNs != kNever) return now;
+    if (m_highestRewinds.load(std::memory_order_relaxed) != rewindsBefore) {
+        m_highestNs = now;
+        m_highestRewinds = rewindsBefore;
+    }
     Nanoseconds highest = m_highestNs.load(std::memory_order_relaxed);
     while (highest < now && !m_highestNs.compare_exchange_weak(highest, now, std::memory_order_relaxed)) {
     }
@@ -42,7 +48,10 @@ Nanoseconds ClusterClock::realTimeAt(Nanoseconds time) const {
     if (time <= current.clusterNs) return current.realNs;
     if (!current.running) return kNever;
     const double waitNs = std::ceil(static_cast<double>(time - current.clusterNs) / current.speed) + 1;
-    return waitNs > static_cast<double>(kNever) / 2 ? kNever : current.realNs + static_cast<Nanoseconds>(waitNs);
+    if (waitNs > static_cast<double>(kNever) / 2) return kNever;
+    const Nanoseconds realNs = current.realNs + static_cast<Nanoseconds>(waitNs);
+    // The clock may be waiting at its limit, and then a later time is still in the future.
+    return time > current.limitNs ? std::max(realNs, realNow() + base::kMillisecond) : realNs;
 }
 
 Nanoseconds ClusterClock::stamp() const {

@@ -45,6 +45,15 @@ public:
     double seconds() const;      // since the supervisor started
     int waitingReads() const;    // linearizable reads at all nodes, except those of the app's panels
 
+    // These describe a rewindable cluster. Its time goes back in a rewind, and only then does rewinds() change.
+    bool isRewindable() const { return m_file && m_file->rewindable; }
+    bool isInLockstep() const { return m_file && m_file->lockstep; }
+    std::uint32_t rewinds() const { return m_file ? m_file->rewinds.load() : 0; }
+    bool isRewinding() const { return rewinds() % 2 == 1; }
+    Nanoseconds originNs() const { return m_file ? m_file->originNs.load() : 0; }  // where seconds() is 0
+    // Returns the time for a node's timers. In lockstep, it does not move between two instants.
+    Nanoseconds timerNow() const { return isInLockstep() ? m_file->instantNs.load() : monotonicNow(); }
+
     // Also true if the supervisor died during a pause, because nothing would end the wait otherwise.
     bool hasReached(Nanoseconds time) const;
     // Returns false if a stop was requested first.
@@ -56,6 +65,7 @@ private:
     const std::shared_ptr<ClockFile> m_file;
     const std::string m_path;
     mutable std::atomic<Nanoseconds> m_highestNs = 0;
+    mutable std::atomic<std::uint32_t> m_highestRewinds = 0;  // m_highestNs is from after this rewind
 };
 
 }  // namespace raftarium::clock

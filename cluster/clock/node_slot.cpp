@@ -53,7 +53,11 @@ void NodeSlot::endTurn(const NodeProgress& progress) {
     m_slot->dueNs.store(progress.dueNs, std::memory_order_release);
     m_slot->visibleEvents.store(progress.visibleEvents, std::memory_order_release);
     m_slot->messageEvents.store(progress.messageEvents, std::memory_order_release);
+    m_slot->digest.store(progress.digest, std::memory_order_release);
+    const bool hadRequests = m_slot->hasRequests.exchange(progress.hasRequests);
     ++m_slot->turns;
+    const bool isAwaited = m_file->supervisorWaits && progress.dueNs != 0;
+    if (isAwaited || (progress.hasRequests && !hadRequests)) m_file->wakeSupervisor();
 }
 
 void NodeSlot::messageSentTo(std::uint64_t nodeId) {

@@ -18,6 +18,8 @@ struct NodeProgress {
     Nanoseconds dueNs = 0;  // of the next timer, or 0 if there is work that does not wait for the clock
     // The first counts what a step stops at, and the second also counts heartbeats.
     std::uint64_t visibleEvents = 0, messageEvents = 0;
+    std::uint64_t digest = 0;  // see ClockFile::Slot for these two
+    bool hasRequests = false;
 };
 
 class NodeSlot {

@@ -8,6 +8,7 @@
 #include "cluster/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/cluster_status.h"
+#include "cluster/control/rewind/past.h"
 #include "cluster/observe/event.h"
 
 #include <atomic>
@@ -49,6 +50,12 @@ public:
     // The end of a node's own output; empty if there is no such node.
     virtual std::string logTail(const std::string& node, std::size_t bytes) = 0;
 
+    // --- Rewinding (rewind/README.md). A long rewind reports to tellProgress(), which may cancel it.
+    virtual base::Result<Past> past() { return Past(); }
+    virtual base::Status rewind(const RewindRequest& /*request*/) { return notRewindable(); }  // leaves it paused
+    virtual base::Status deleteBranch(int /*number*/) { return notRewindable(); }
+    virtual base::Status saveSituation(const std::string& path);  // works for any cluster that has a clock
+
     // A handle on a remote cluster that was joined is read-only until the user allows writes. This setting belongs to
     // the handle and ends with it. It has no effect on local clusters.
     void allowWrites(bool allowed) { m_writesAllowed = allowed; }
@@ -78,8 +85,11 @@ struct CreateOptions {
 
 base::Result<ClusterSpec> createCluster(const CreateOptions& options);  // directory, ports, spec file; starts nothing
 // Becomes the supervisor if nobody is, else joins the one that runs. `nodeProgram`: path of raftarium-node ("" = beside
-// us).
-base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram);
+// us). `rewindable` applies only to a new supervisor. A situation that is opened for the first time is always
+// rewindable, and this returns once it has been resumed.
+base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram,
+                                                   bool rewindable = false);
+std::optional<base::Error> whyNotRewindable(const ClusterSpec& spec);
 // Only joins; Errc::unavailable if no supervisor runs.
 base::Result<std::unique_ptr<Cluster>> joinCluster(const std::string& name);
 // A new cluster `to` with the data that `from` has now (spec/copy_cluster.h), whether that runs or not. Starts nothing.

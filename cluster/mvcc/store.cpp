@@ -24,9 +24,10 @@ std::uint64_t Store::consistentTerm() const { return m_impl->consistentTerm; }
 bool Store::backgroundStep(base::Nanoseconds now, BackgroundHolds holds) {
     m_impl->lessor.advance(now);
     const bool moreRows = !holds.compaction && m_impl->compactor.step();
-    const bool moreWatchers = m_impl->hub.step(now, holds.catchUp);
+    const bool moreWatchers = stepWatchers(now, holds.catchUp);
     return moreRows || moreWatchers;
 }
+bool Store::stepWatchers(base::Nanoseconds now, bool holdCatchUp) { return m_impl->hub.step(now, holdCatchUp); }
 bool Store::catchUpWatchers() { return m_impl->hub.catchUp(); }
 bool Store::compactionPending() const { return m_impl->compactor.pending(); }
 

@@ -50,6 +50,7 @@ public:
     // One bounded step of background work: compaction, watchers that catch up, victims, progress notifications. True if
     // more can be done now. Call it between batches of requests.
     bool backgroundStep(base::Nanoseconds now, BackgroundHolds holds = {});
+    bool stepWatchers(base::Nanoseconds now, bool holdCatchUp);  // only the watchers' part of backgroundStep()
     // Sends unsynced watchers one batch of history. Returns false if there are none.
     bool catchUpWatchers();
     // True until the rows of all applied compactions are deleted. A compaction with `physical` is answered then.

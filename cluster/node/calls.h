@@ -4,6 +4,7 @@
 // What calls to a member bring back. Completions run on the raft loop's thread: they hand over, and do not block.
 #pragma once
 
+#include "cluster/base/bytes.h"
 #include "cluster/base/result.h"
 #include "cluster/mvcc/txn/operations.h"
 #include "cluster/node/members/membership.h"
@@ -21,6 +22,16 @@ struct Applied {
     std::uint64_t index = 0;
     std::uint64_t term = 0;
 };
+// A ClientInput is what a client's request asks of the Raft loop. In lockstep, the supervisor records and replays these.
+struct ClientInput {
+    // The values match control.proto.
+    enum class Kind : std::uint8_t { propose, read, renewLease, confirmLeadership, moveLeader, raiseNoSpace };
+    Kind kind = Kind::read;
+    std::uint64_t id = 0;  // of the request, the lease or the new leader
+    base::Bytes payload{};
+    std::uint64_t appKey = 0;  // see telemetry::kRequestKeyMetadata
+};
+
 using ProposalDone = std::function<void(base::Result<Applied>)>;
 using ReadDone = std::function<void(base::Status)>;
 using RenewDone = std::function<void(base::Result<std::int64_t>)>;  // the time to live in seconds

@@ -25,6 +25,8 @@ namespace {
 constexpr base::Nanoseconds kHandOverNs = 400 * base::kMillisecond;
 // A transfer cannot finish during a pause, but its first message can leave.
 constexpr base::Nanoseconds kPausedHandOverNs = 100 * base::kMillisecond;
+// In lockstep, a node finishes its last turns instead, however busy the machine is.
+constexpr base::Nanoseconds kLockstepStopNs = 4 * base::kSecond;
 
 // etcd's request ids: low 16 bits of the member id, 40 bits of the start time in ms, 8 bits that count on.
 std::uint64_t firstRequestId(std::uint64_t nodeId, base::Nanoseconds wallNs) {
@@ -72,12 +74,14 @@ public:
         m_store = std::move(opened.store);
         m_users = std::move(opened.users);
         LoopParts parts;
+        parts.transport = &transport;
+        parts.nextRequestId = [this] { return nextRequestId(); };
+        if (clock().isInLockstep()) joinLockstep(parts, opened.start);
         parts.config = m_config;
         parts.clock = &clock();
         parts.fileSystem = &storage::posixFileSystem();
         parts.figures = m_measures->figures;
         parts.disk = m_measures->disk;
-        parts.transport = &transport;
         parts.walWriter = m_walWriter.get();
         parts.backend = m_backend.get();
         parts.store = m_store.get();
@@ -87,7 +91,6 @@ public:
         parts.inbox = &m_inbox;
         parts.views = &m_views;
         parts.logger = m_logger;
-        parts.nextRequestId = [this] { return nextRequestId(); };
         parts.fatal = [this](base::Error error) {
             if (m_fatal) m_fatal(std::move(error));
         };
@@ -107,12 +110,15 @@ public:
     }
     void stop() override {
         if (!std::exchange(m_running, false)) return;
-        m_measures->disk->open();
         const auto ready = std::make_shared<std::promise<void>>();
         auto future = ready->get_future();
-        if (m_inbox.call(
-                [this, ready](RaftLoop&) { m_loop->prepareStop(kHandOverNs, [ready] { ready->set_value(); }); }))
-            future.wait_for(std::chrono::nanoseconds(clock().isPaused() ? kPausedHandOverNs : 2 * kHandOverNs));
+        const bool posted = m_inbox.call([this, ready](RaftLoop&) {
+            m_measures->disk->open();
+            m_loop->prepareStop(kHandOverNs, [ready] { ready->set_value(); });
+        });
+        const base::Nanoseconds handOverNs = clock().isPaused() ? kPausedHandOverNs : 2 * kHandOverNs;
+        if (posted) future.wait_for(std::chrono::nanoseconds(clock().isInLockstep() ? kLockstepStopNs : handOverNs));
+        m_measures->disk->open();
         m_measures->slot.stop();
         m_thread->end();
         if (auto status = m_walWriter->stop(); !status)
@@ -135,19 +141,24 @@ public:
     }
 
     std::uint64_t nextRequestId() override { return m_requestId.fetch_add(1, std::memory_order_relaxed) + 1; }
-    void propose(std::uint64_t requestId, std::string payload, ProposalDone done) override {
+    void propose(std::uint64_t requestId, std::string payload, ProposalDone done, std::uint64_t appKey) override {
         const NodeStatus now = m_views.status.load();
         if (payload.size() > m_config.maxRequestBytes) {
             done(mvcc::makeError(mvcc::ApiError::requestTooLarge));
         } else if (now.commit > now.applied + kMaxApplyBacklog) {
             done(mvcc::makeError(mvcc::ApiError::tooManyRequests));
         } else {
-            Proposal proposal{requestId, base::Bytes(std::move(payload)), std::move(done)};
+            Proposal proposal{requestId, base::Bytes(std::move(payload)), std::move(done), appKey};
             if (!m_inbox.propose(std::move(proposal)))
                 proposal.done(mvcc::makeError(mvcc::ApiError::stopped));  // NOLINT(bugprone-use-after-move): see Inbox
         }
     }
-    void linearizableRead(ReadDone done) override {
+    void linearizableRead(ReadDone done, std::uint64_t appKey) override {
+        const bool needsKey = appKey != 0 && clock().isInLockstep();
+        if (needsKey && m_inbox.call([this, done, appKey](RaftLoop&) {
+                m_loop->submit({.kind = ClientInput::Kind::read, .appKey = appKey}, done);
+            }))
+            return;
         if (!m_inbox.read(std::move(done)))
             done(mvcc::makeError(mvcc::ApiError::stopped));  // NOLINT(bugprone-use-after-move): see Inbox
     }
@@ -173,6 +184,7 @@ public:
 
     std::string snapshotDirectory() const override { return m_snapshotDirectory; }
     base::Status defragment() override {
+        if (m_lockstep) m_lockstep->leaveFor(clock::Unrepeatable::defragmentation);
         Figures& figures = *m_measures->figures;
         const base::Nanoseconds start = m_clock.monotonicNow();
         figures.defragmenting.add(1);
@@ -209,6 +221,17 @@ public:
     }
 
 private:
+    // Clients' requests are recorded with their IDs, but the loop must choose the same IDs for its own in every run.
+    void joinLockstep(LoopParts& parts, StartState& start) {
+        m_lockstep = std::make_unique<Lockstep>(*parts.transport, *clock().file(), m_nodeId);
+        parts.lockstep = m_lockstep.get();
+        parts.transport = &m_lockstep->transport;
+        start.incarnation = incarnationOf(m_lockstep->file, m_nodeId, m_lockstep->startedNs);
+        const auto drawnNs = static_cast<base::Nanoseconds>(base::Rng(start.incarnation).next() >> 1);
+        m_lockstep->lastRequestId = firstRequestId(m_nodeId, drawnNs);
+        parts.nextRequestId = [this] { return ++m_lockstep->lastRequestId; };
+    }
+
     void waitForCompactions() {
         const auto done = std::make_shared<std::promise<void>>();
         auto future = done->get_future();
@@ -252,6 +275,7 @@ private:
     ReaderGate m_gate;
     Inbox m_inbox{[this] { m_thread->wake(); }};
     LoopViews m_views;
+    std::unique_ptr<Lockstep> m_lockstep;  // only in a rewindable cluster
     std::unique_ptr<Loop> m_loop;
     std::unique_ptr<ThreadedWalWriter> m_walWriter;
     std::unique_ptr<storage::LmdbBackend> m_backend;

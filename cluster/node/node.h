@@ -56,9 +56,10 @@ public:
     // `payload` = bytes of etcdserverpb.InternalRaftRequest with header.ID == requestId. Fails with tooManyRequests
     // when the apply backlog is over 5000, requestTooLarge, timeout after 5 s + 2 election timeouts, proposalDropped,
     // stopped.
-    virtual void propose(std::uint64_t requestId, std::string payload, ProposalDone done) = 0;
+    // `appKey` is that of ClientInput.
+    virtual void propose(std::uint64_t requestId, std::string payload, ProposalDone done, std::uint64_t appKey = 0) = 0;
     // Completes when reads of the local store are linearizable (ReadIndex, batched).
-    virtual void linearizableRead(ReadDone done) = 0;
+    virtual void linearizableRead(ReadDone done, std::uint64_t appKey = 0) = 0;
     // Runs `read` under the reader gate: Store's const members may be called, its views die with the call.
     virtual void read(const std::function<void(const mvcc::Store&)>& read) const = 0;
     // Users and roles. Whether they are checked may be asked at any time, all else only within read().

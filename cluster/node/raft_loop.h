@@ -101,6 +101,8 @@ public:
     // Errc::invalidArgument if that number is too large.
     virtual base::Status setHolds(const Holds& holds, std::uint32_t catchUpBatches) = 0;
     virtual Holds holds() const = 0;
+    // In lockstep, the next turn performs the `replayed` requests, or else the waiting ones. Returns those requests.
+    virtual std::vector<ClientInput> admitRequests(const std::vector<ClientInput>& /*replayed*/) { return {}; }
 };
 
 }  // namespace raftarium::node

@@ -13,6 +13,10 @@ inline constexpr std::int64_t kAppWatchMark = std::int64_t{0x5261} << 48;  // th
 
 // A request with this gRPC metadata key is likewise made only to fill the app's panels. Nodes do not report its read.
 inline constexpr char kBackgroundMetadata[] = "raftarium-background";
+// This metadata gives a request of a named client a unique number. When the client repeats its request after a rewind,
+// the node finds the replayed request by that number, and does not perform it twice.
+inline constexpr char kRequestKeyMetadata[] = "raftarium-request";
+inline constexpr std::uint64_t kBackgroundRequestKey = 1;  // all background requests without a number share this one
 
 // This bit is set in the id of a watch that the user created in the Watches tab.
 inline constexpr std::int64_t kUserWatchBit = 0x80'0000;

@@ -20,6 +20,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_members.cpp
   cluster_mixed_faults.cpp
   cluster_recovery.cpp
+  cluster_rewind_random.cpp
   cluster_storage_events.cpp
   cluster_store.cpp
   cluster_tls.cpp
@@ -77,10 +78,10 @@ add_dependencies(test_e2e raftarium-node raftariumctl)
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
 add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
-set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_captions test_cluster_power_off test_damaged_recovery PROPERTIES TIMEOUT 3600)
+set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery PROPERTIES TIMEOUT 3600)
 # These start some hundred short processes, or are the load themselves.
 set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
-set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_captions test_cluster_power_off test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
+set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
 
 # A sick disk under a node. A sanitizer's runtime wants to be the first library itself.
 if(NOT RAFTARIUM_SANITIZE)

@@ -13,7 +13,7 @@ ClockedCluster::~ClockedCluster() {
 
 std::string ClockedCluster::startObserved(const control::CreateOptions& options) {
     if (const auto spec = control::createCluster(options); !spec) return spec.error().text;
-    auto opened = control::openCluster(options.name, program);
+    auto opened = control::openCluster(options.name, program, rewindable);
     if (!opened) return opened.error().text;
     cluster = std::move(*opened);
     const std::shared_ptr<control::Cluster> shared(cluster.get(), [](auto*) {});

@@ -62,7 +62,7 @@ public:
     std::string start(const control::CreateOptions& options) {
         auto spec = control::createCluster(options);
         if (!spec) return spec.error().text;
-        auto opened = control::openCluster(options.name, program);
+        auto opened = control::openCluster(options.name, program, rewindable);
         if (!opened) return opened.error().text;
         cluster = std::move(*opened);
         if (auto started = cluster->apply(control::StartAll{}); !started) return started.error().text;
@@ -168,6 +168,7 @@ public:
     }
 
     std::string program = binary("raftarium-node");  // that start() runs
+    bool rewindable = false;
     std::unique_ptr<control::Cluster> cluster;
 
 private:

@@ -89,7 +89,7 @@ void FakeNode::publish(telemetry::EventKind kind) {
     m_hub.publish(events);
 }
 
-void FakeNode::propose(std::uint64_t, std::string payload, node::ProposalDone done) {
+void FakeNode::propose(std::uint64_t, std::string payload, node::ProposalDone done, std::uint64_t) {
     auto shared = std::make_shared<std::string>(std::move(payload));
     run([this, shared, done = std::move(done)] {
         if (const int error = proposeError; error != 0)
@@ -121,7 +121,7 @@ void FakeNode::propose(std::uint64_t, std::string payload, node::ProposalDone do
     });
 }
 
-void FakeNode::linearizableRead(node::ReadDone done) {
+void FakeNode::linearizableRead(node::ReadDone done, std::uint64_t) {
     run([this, done = std::move(done)] {
         if (refuseReads) return done(mvcc::makeError(mvcc::ApiError::timeout));
         done({});

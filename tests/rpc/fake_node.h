@@ -53,8 +53,8 @@ public:
         run([this, work = std::move(work)] { m_afterStep = work; });
     }
     std::uint64_t nextRequestId() override { return ++m_requestId; }
-    void propose(std::uint64_t requestId, std::string payload, node::ProposalDone done) override;
-    void linearizableRead(node::ReadDone done) override;
+    void propose(std::uint64_t requestId, std::string payload, node::ProposalDone done, std::uint64_t appKey) override;
+    void linearizableRead(node::ReadDone done, std::uint64_t appKey) override;
     const auth::UserStore& users() const override { return m_users; }
     void read(const std::function<void(const mvcc::Store&)>& read) const override;
     void receive(raft::Message message, const node::MessageId& id) override;

@@ -33,7 +33,7 @@ LiveFeed::LiveFeed(std::shared_ptr<Cluster> cluster, Observer observer, std::sha
     });
     const ClusterStatus status = m_cluster->status();
     const observe::TimeNs now = m_cluster->clock()->stamp();
-    for (const NodeStatus& node : status.nodes)
+    for (const NodeStatus& node : m_observer.knowsProcesses ? std::vector<NodeStatus>() : status.nodes)
         take({now, node.spec.id, 0, observe::ProcessChanged{node.process, node.spec.name, 0, 0, node.message}});
     listen(status);
     m_thread = std::thread([this] { run(); });
@@ -53,6 +53,10 @@ LiveFeed::~LiveFeed() {
 }
 
 void LiveFeed::take(observe::Event event) {
+    if (isOutdated()) {
+        const std::lock_guard lock(m_mutex);
+        return m_changed.notify_all();
+    }
     const auto* process = std::get_if<observe::ProcessChanged>(&event.kind);
     const bool polled = process != nullptr && m_ownNodes && std::ranges::count(*m_ownNodes, event.node) == 0;
     // A member that joins or leaves is seen by its process: it starts, or ends. A remote member's URL can also change.
@@ -75,6 +79,7 @@ EventCallbacks LiveFeed::sourceCallbacks() const {
     EventCallbacks callbacks;
     callbacks.clock = m_cluster->clock();
     callbacks.onEvents = [this](std::uint64_t, std::vector<observe::Event> events) {
+        if (isOutdated()) return;
         for (const observe::Event& event : events) {
             const bool inNoBatch = std::holds_alternative<observe::StreamEnded>(event.kind) ||
                                    std::holds_alternative<observe::ProcessChanged>(event.kind);
@@ -84,7 +89,7 @@ EventCallbacks LiveFeed::sourceCallbacks() const {
     };
     if (m_recording) {
         callbacks.onBatch = [this](std::uint64_t node, const telemetry::v1::EventBatch& batch) {
-            m_recording->add(node, batch);
+            if (!isOutdated()) m_recording->add(node, batch);
         };
     }
     return callbacks;
@@ -98,11 +103,26 @@ void LiveFeed::listen(const ClusterStatus& status) {
     if (m_polling) m_polling->follow(polled);
 }
 
+void LiveFeed::awaitEndOfRewind(std::unique_lock<std::mutex>& lock) {
+    lock.unlock();
+    if (m_observer.onRewind)
+        m_observer.onRewind(false);
+    else if (m_observer.onEnded)
+        m_observer.onEnded();
+    m_telemetry->follow({});  // listening would slow down the replay
+    lock.lock();
+    m_changed.wait(lock, [this] { return m_ending || !m_cluster->clock()->isRewinding(); });
+    if (m_ending || !m_observer.onRewind) return;
+    lock.unlock();
+    m_observer.onRewind(true);
+}
+
 void LiveFeed::run() {
     std::unique_lock lock(m_mutex);
     while (true) {
-        m_changed.wait(lock, [this] { return m_ending || m_membersChanged; });
+        m_changed.wait(lock, [this] { return m_ending || m_membersChanged || isOutdated(); });
         if (m_ending) return;
+        if (isOutdated()) return awaitEndOfRewind(lock);
         m_membersChanged = false;
         lock.unlock();
         const ClusterStatus status = m_cluster->status();

@@ -31,6 +31,11 @@ public:
         std::function<void(const ClusterStatus&)> onMembers;
         // The supervisor ended. Called on a thread of the cluster.
         std::function<void()> onEnded;
+        // A rewind has begun, or has finished. The feed delivers nothing after it has begun, because the time goes
+        // back. Without this callback, onEnded is called instead. Called on the feed's thread.
+        std::function<void(bool finished)> onRewind = {};
+        // The observer has the past from the cluster's own recording, so the feed need not begin with the processes.
+        bool knowsProcesses = false;
     };
 
     // Begins with the state of each process. Takes the place of the cluster's callbacks until it is destroyed.
@@ -44,10 +49,13 @@ private:
     EventCallbacks sourceCallbacks() const;
     void listen(const ClusterStatus& status);
     void run();
+    bool isOutdated() const { return m_cluster->clock()->rewinds() != m_rewinds; }
+    void awaitEndOfRewind(std::unique_lock<std::mutex>& lock);
 
     const std::shared_ptr<Cluster> m_cluster;
     const Observer m_observer;
     const std::shared_ptr<Recording> m_recording;
+    const std::uint32_t m_rewinds = m_cluster->clock()->rewinds() / 2 * 2;  // not counting one in progress
     std::mutex m_mutex;
     std::condition_variable m_changed;
     bool m_ending = false;

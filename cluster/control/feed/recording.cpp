@@ -49,6 +49,11 @@ void Recording::add(const observe::Event& event) {
     if (m_writer) check(m_writer->add(event));
 }
 
+void Recording::flush() {
+    const std::lock_guard lock(m_mutex);
+    if (m_writer) check(m_writer->flush());
+}
+
 void Recording::addMark(observe::TimeNs atNs, const std::string& name) {
     const std::lock_guard lock(m_mutex);
     if (m_writer) check(m_writer->addMark(atNs, name));

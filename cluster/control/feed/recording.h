@@ -29,6 +29,7 @@ public:
     void add(const observe::Event& event);  // ProcessChanged, StreamEnded, ActionTaken
     void addMark(observe::TimeNs atNs, const std::string& name);
     void addCaption(const observe::Caption& caption);
+    void flush();
 
 private:
     void keepWriting();

@@ -14,7 +14,7 @@ using telemetry::ClientStatus;
 using telemetry::ClientVerb;
 
 ClientReporter::ClientReporter(std::shared_ptr<Cluster> cluster, ClientRoles roles)
-    : m_cluster(std::move(cluster)), m_roles(roles), m_thread([this](const std::stop_token& stop) { run(stop); }) {}
+    : m_cluster(std::move(cluster)), m_roles(roles), m_rewinds(m_cluster->clock()->rewinds()), m_thread([this](const std::stop_token& stop) { run(stop); }) {}
 
 std::string ClientReporter::freeName(const ClientStatus& request) const {
     for (const char* name : kClientNames) {
@@ -39,6 +39,13 @@ ClientReporter::Ticket ClientReporter::begin(ClientStatus status) {
     status.sentNs = status.changedNs = m_cluster->clock()->stamp();
     m_clients[status.name] = status;
     enqueue(status);
+    return {status.name, status.sentNs};
+}
+
+ClientReporter::Ticket ClientReporter::resume(const ClientStatus& status) {
+    const std::lock_guard lock(m_mutex);
+    m_clients[status.name] = status;
+    m_clients[status.name].findings = {};
     return {status.name, status.sentNs};
 }
 
@@ -79,7 +86,7 @@ void ClientReporter::run(const std::stop_token& stop) {
         const std::vector<ClientStatus> batch = std::exchange(m_queue, {});
         lock.unlock();
         for (const ClientStatus& status : batch)
-            m_cluster->reportClient({status.changedNs, 0, 0, telemetry::Shared<ClientStatus>(status)});
+            if (m_cluster->clock()->rewinds() == m_rewinds) m_cluster->reportClient({status.changedNs, 0, 0, telemetry::Shared<ClientStatus>(status)});
         if (batch.back().verb == ClientVerb::watch) std::this_thread::sleep_for(kWatchReportInterval);
         lock.lock();
     }

@@ -33,6 +33,7 @@ public:
     // Replaces the client's previous request. A status without a name goes to the first client that is not waiting,
     // watching or in doubt about another write.
     Ticket begin(telemetry::ClientStatus status);
+    Ticket resume(const telemetry::ClientStatus& status);  // takes over a client that was reported before a rewind
     // Does nothing if the client has sent another request since.
     void update(const Ticket& ticket, const std::function<void(telemetry::ClientStatus&)>& change);
     void remove(const Ticket& ticket);
@@ -45,6 +46,7 @@ private:
 
     const std::shared_ptr<Cluster> m_cluster;
     const ClientRoles m_roles;
+    const std::uint32_t m_rewinds;  // after another rewind, these clients belong to a branch and report nothing
     mutable std::mutex m_mutex;
     std::condition_variable_any m_queued;
     std::map<std::string, telemetry::ClientStatus> m_clients;

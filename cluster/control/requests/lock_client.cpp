@@ -26,12 +26,19 @@ constexpr base::Nanoseconds kRetryNs = base::kSecond;
 class LockClient {
 public:
     LockClient(const client::ClientOptions& options, ClientReporter& reporter, const ClientReporter::Ticket& ticket)
-        : m_options(options), m_client(client::EtcdClient::create(options)), m_reporter(reporter), m_ticket(ticket) {}
+        : m_options(options), m_client(client::EtcdClient::create(options)), m_reporter(reporter), m_ticket(ticket) {
+        // After a rewind, the client continues from what it had reported.
+        const ClientStatus status = reporter.find(ticket.name).value_or(ClientStatus());
+        m_lease = status.operation.lease;
+        m_holdsLock = status.actsAsLockHolder();
+        m_isCreatingKey = status.phase == ClientPhase::waiting && m_lease != 0 && status.results.empty();
+    }
 
     // Returns false if the client was stopped or is not allowed to take the lock.
     bool acquire(const std::function<void()>& onSettled) {
+        if (m_holdsLock) return true;
         while (!m_options.stop.stop_requested()) {
-            base::Status status = awaitRelease(onSettled);
+            base::Status status = m_isCreatingKey ? base::Status() : awaitRelease(onSettled);
             if (status) status = createKey();
             if (status) return true;
             if (status.error().code == base::Errc::aborted) continue;  // another client was faster
@@ -64,8 +71,10 @@ private:
                error.code != base::Errc::unavailable && error.code != base::Errc::notFound;
     }
     void report(const std::function<void(ClientStatus&)>& change) { m_reporter.update(m_ticket, change); }
-    bool sleep(base::Nanoseconds ns) const {
-        return m_options.clock->sleepUntil(m_options.clock->monotonicNow() + ns, m_options.stop);
+    // The intervals count from the client's first request, so a rewind does not shift them.
+    bool sleep(base::Nanoseconds intervalNs) const {
+        const base::Nanoseconds nowNs = m_options.clock->monotonicNow();
+        return m_options.clock->sleepUntil(nowNs + intervalNs - (nowNs - m_ticket.sentNs) % intervalNs, m_options.stop);
     }
 
     // Returns once the key does not exist, or belongs to an earlier try whose response was lost.
@@ -114,17 +123,20 @@ private:
     base::Status createKey() {
         if (m_ownRevision == 0) {
             std::random_device random;
-            m_lease = std::uniform_int_distribution<std::int64_t>(1)(random);
+            if (!std::exchange(m_isCreatingKey, false)) m_lease = std::uniform_int_distribution<std::int64_t>(1)(random);
             report([this](ClientStatus& client) {
                 client.phase = ClientPhase::waiting;
                 client.error.clear();
                 client.results.clear();
                 client.operation.lease = m_lease;
             });
-            const auto lease = m_client->leaseGrant(kLockTtlSeconds, m_lease);
+            client::ClientOptions options = m_options;
+            options.requestKey = static_cast<std::uint64_t>(m_lease);
+            const auto lease = client::EtcdClient::create(options)->leaseGrant(kLockTtlSeconds, m_lease);
             if (!lease) return lease.error();
             m_ttlSeconds = lease->ttl;
-            client::KeyWriter writer(m_options);
+            ++options.requestKey;
+            client::KeyWriter writer(options);
             base::Status written =
                 writer.add({.key = kLockKey, .value = m_ticket.name, .modRevision = 0, .lease = m_lease});
             if (written) written = writer.finish();
@@ -146,6 +158,7 @@ private:
     const ClientReporter::Ticket m_ticket;
     std::int64_t m_lease = 0, m_ttlSeconds = kLockTtlSeconds;
     std::int64_t m_ownRevision = 0;  // at which this client created the key
+    bool m_holdsLock = false, m_isCreatingKey = false;  // when it was resumed
 };
 
 }  // namespace

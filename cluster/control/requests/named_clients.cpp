@@ -52,9 +52,17 @@ base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, st
         m_watches.create(request, std::move(options), ticket);
         return ClientResponse{request.name};
     }
+    return sendAndReport(request, std::move(options), ticket, cluster.spec.directory);
+}
+
+base::Result<ClientResponse> NamedClients::sendAndReport(const ClientRequest& request, client::ClientOptions options,
+                                                         const ClientReporter::Ticket& ticket,
+                                                         const std::string& directory) {
+    using enum ClientRequest::Verb;
+    if (request.verb == put || request.verb == get) options.requestKey = static_cast<std::uint64_t>(ticket.sentNs);
     std::atomic<bool> maybeSent = request.verb == renew || request.verb == save;  // streams do not call onSend
     options.onSend = [&maybeSent] { maybeSent = true; };
-    auto response = sendRequest(request, options, cluster.spec.directory);
+    auto response = sendRequest(request, options, directory);
     m_reporter.update(ticket, [&](telemetry::ClientStatus& client) {
         if (response)
             addResponse(client, *response);
@@ -82,6 +90,33 @@ void NamedClients::lock(const std::string& client, const std::string& node, std:
     status.operation.key = kLockKey;
     status.operation.number = kLockTtlSeconds;
     holdLock(std::move(options), m_reporter, m_reporter.begin(std::move(status)), onSettled);
+}
+
+NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs) {
+    using telemetry::ClientPhase;
+    using telemetry::ClientVerb;
+    const ClientReporter::Ticket ticket = m_reporter.resume(status);
+    const bool lasts = status.verb == ClientVerb::watch ? status.error.empty()
+                                                        : status.verb == ClientVerb::lock && status.phase != ClientPhase::rejected;
+    if (status.phase != ClientPhase::waiting && !lasts) return {};
+    return [this, status, ticket, timeoutMs](const std::stop_token& stop) {
+        const ClusterStatus cluster = m_cluster->status();
+        const auto node = std::ranges::find(cluster.spec.nodes, status.node, &NodeSpec::id);
+        const std::optional<ClientRequest> request = requestOf(status);
+        ClientRequest asLogin;
+        asLogin.useLogin = true;
+        if (node == cluster.spec.nodes.end() || (!request && status.verb != ClientVerb::lock))
+            return m_reporter.update(ticket, [](auto& client) { client.phase = ClientPhase::disconnected; });
+        client::ClientOptions options =
+            requestOptions(asLogin, cluster.spec, *node, timeoutMs);
+        options.stop = stop;
+        options.clock = m_cluster->clock();
+        if (status.verb == ClientVerb::lock) return holdLock(std::move(options), m_reporter, ticket, [] {});
+        if (status.verb == ClientVerb::watch) return m_watches.create(*request, std::move(options), ticket);
+        const std::int64_t waitedMs = (options.clock->monotonicNow() - status.sentNs) / base::kMillisecond;
+        options.requestTimeoutMs = std::max<std::int64_t>(timeoutMs - waitedMs, 1);
+        (void)sendAndReport(*request, std::move(options), ticket, cluster.spec.directory);
+    };
 }
 
 base::Result<ActionOutcome> NamedClients::apply(const Action& action) {

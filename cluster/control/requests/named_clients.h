@@ -22,6 +22,10 @@ public:
     // Blocks while the client waits for the lock and holds it. See lock_client.h.
     void lock(const std::string& client, const std::string& node, std::int64_t timeoutMs, const std::stop_token& stop,
               const std::function<void()>& onSettled);
+    // Takes over a client as the history shows it after a rewind. The result continues its request, its watch or its
+    // lock, and blocks as send() and lock() do. It is empty if the client has nothing left to do.
+    using Continuation = std::function<void(const std::stop_token&)>;
+    Continuation resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs);
     // Applies any action. If it is a simple request (see requestOf), a client is shown for it.
     base::Result<ActionOutcome> apply(const Action& action);
     // Takes the client off the stage, and cancels the watch that has its name.
@@ -29,6 +33,9 @@ public:
     std::optional<telemetry::ClientStatus> statusOf(const std::string& client) const { return m_reporter.find(client); }
 
 private:
+    base::Result<ClientResponse> sendAndReport(const ClientRequest& request, client::ClientOptions options,
+                                               const ClientReporter::Ticket& ticket, const std::string& directory);
+
     const std::shared_ptr<Cluster> m_cluster;
     ClientReporter m_reporter;
     WatchSet m_watches{m_reporter};

@@ -75,6 +75,26 @@ std::optional<ClientRequest> requestOf(const Action& action) {
         static_cast<const ActionVariant&>(action));
 }
 
+std::optional<ClientRequest> requestOf(const telemetry::ClientStatus& status) {
+    const telemetry::Operation& operation = status.operation;
+    const bool isPut = status.verb == ClientVerb::write && operation.kind == OperationKind::put && operation.lease == 0;
+    const bool isWhole = operation.key.size() < telemetry::kOperationPreviewBytes && operation.rangeEnd.empty() &&
+                         operation.value.size() == operation.valueSize;
+    if (!isWhole || !(isPut || status.verb == ClientVerb::read || status.verb == ClientVerb::watch)) return std::nullopt;
+    ClientRequest request;
+    request.client = request.name = status.name;
+    request.key = operation.key;
+    request.value = operation.value;
+    request.serializable = status.serializable;
+    request.revision = operation.revision;
+    if (isPut) request.verb = ClientRequest::Verb::put;
+    if (status.verb == ClientVerb::watch) {
+        request.verb = ClientRequest::Verb::watch;
+        if (status.revision > 0) request.revision = status.revision + 1;
+    }
+    return request;
+}
+
 std::optional<telemetry::ClientStatus> waitingStatus(const ClientRequest& request) {
     telemetry::ClientStatus status;
     status.name = request.client.empty() ? request.asUser : request.client;
@@ -140,7 +160,7 @@ void addFailure(telemetry::ClientStatus& status, const base::Error& error, bool 
 
 void addWatchUpdate(telemetry::ClientStatus& status, const client::WatchUpdate& update) {
     // The revision is the one up to which the client has every event.
-    if (update.created)
+    if (update.created && status.revision == 0)
         status.revision = status.operation.revision > 0 ? status.operation.revision - 1 : update.header.revision;
     for (const client::WatchEvent& event : update.events) {
         if (status.results.size() == telemetry::kClientResultsMax) status.results.erase(status.results.begin());

@@ -15,6 +15,10 @@ namespace raftarium::control {
 // Returns the request that has the same effect as a simple action on a key or a lease. It names no node.
 std::optional<ClientRequest> requestOf(const Action& action);
 
+// Returns the write, read or watch that continues this status. It is nothing if the status has only a part of the key
+// or the value.
+std::optional<ClientRequest> requestOf(const telemetry::ClientStatus& status);
+
 // Returns nothing for requests that the stage does not show, such as asking for the store's size.
 std::optional<telemetry::ClientStatus> waitingStatus(const ClientRequest& request);
 

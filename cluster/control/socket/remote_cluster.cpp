@@ -3,10 +3,12 @@
 
 #include "cluster/control/socket/remote_cluster.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
+#include "cluster/control/socket/rewind_protocol.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
@@ -20,6 +22,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
+#include <filesystem>
 #include <sys/socket.h>
 #include <sys/time.h>
 
@@ -213,6 +216,32 @@ void RemoteCluster::reportClient(const observe::Event& status) {
     if (!request.is_object()) return;
     request["op"] = "client";
     if (!call(request)) m_events.post(status);
+}
+
+base::Result<Past> RemoteCluster::past() {
+    const auto answer = call({{"op", "past"}}, kManyKeysWithin);
+    if (!answer && answer.error().code == base::Errc::unimplemented) return Past();  // an older supervisor
+    if (!answer) return answer.error();
+    return pastFromJson(answer->value("past", json()));
+}
+
+base::Status RemoteCluster::callAndWait(const json& request) {
+    const auto answer = call(request, kManyKeysWithin);
+    return answer ? base::Status() : base::Status(answer.error());
+}
+
+base::Status RemoteCluster::rewind(const RewindRequest& request) {
+    return callAndWait({{"op", "rewind"},
+                        {"toNs", request.toNs},
+                        {"branch", request.branch},
+                        {"mayUndoOthersWrites", request.mayUndoOthersWrites}});
+}
+
+base::Status RemoteCluster::deleteBranch(int number) { return callAndWait({{"op", "deleteBranch"}, {"number", number}}); }
+
+base::Status RemoteCluster::saveSituation(const std::string& path) {
+    std::error_code error;
+    return callAndWait({{"op", "save"}, {"file", base::byteText(std::filesystem::absolute(path, error).string())}});
 }
 
 void RemoteCluster::onEvent(std::function<void(observe::Event)> callback) { m_events.onEvent(std::move(callback)); }

@@ -31,11 +31,16 @@ public:
     void onEvent(std::function<void(observe::Event)> callback) override;
     void onEnded(std::function<void()> callback) override;
     std::string logTail(const std::string& node, std::size_t bytes) override;
+    base::Result<Past> past() override;
+    base::Status rewind(const RewindRequest& request) override;
+    base::Status deleteBranch(int number) override;
+    base::Status saveSituation(const std::string& path) override;
 
 private:
     RemoteCluster(ClusterSpec spec, std::string socket);
     base::Status subscribe();
     base::Status openClock();
+    base::Status callAndWait(const nlohmann::json& request);  // for as long as a rewind may take
     base::Result<ClusterStatus> askStatus();
     base::Result<ActionOutcome> performHere(const Action& action);
     base::Result<nlohmann::json> call(const nlohmann::json& request);

@@ -8,6 +8,7 @@
 #include "cluster/base/json_limits.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/progress.h"
+#include "cluster/control/socket/rewind_protocol.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/telemetry/codec.h"
@@ -404,6 +405,8 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
             return messages ? toLine({{"ok", true}, {"messages", messagesToJson(*messages)}})
                             : errorLine(messages.error());
         }
+        if (const auto response = answerRewindRequest(cluster, object))
+            return *response ? toLine(**response) : errorLine(response->error());
         return errorLine({Errc::unimplemented, "the supervisor does not support the operation \"" + op.substr(0, 40) +
                                                    "\": it may be an older version; restart it"});
     } catch (const json::exception& error) {

@@ -6,6 +6,7 @@
 #include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/etcd_program.h"
+#include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -220,7 +221,9 @@ base::Status forkCluster(const std::string& from, const std::string& to) {
     // Held while it is copied, so that nobody starts it. Who has it copies the cluster itself.
     const auto lock = ClusterLock::acquire(spec->directory);
     if (lock) {
-        const auto copied = copyCluster(*spec, to);
+        if (auto whole = returnToParkedRun(spec->directory); !whole) return whole;
+        const auto wholeSpec = readSpec(spec->directory);
+        const auto copied = wholeSpec ? copyCluster(*wholeSpec, to) : wholeSpec;
         return copied ? base::Status() : base::Status(copied.error());
     }
     if (lock.error().code != base::Errc::unavailable) return lock.error();

@@ -72,7 +72,8 @@ base::Status relocateCopy(const ClusterSpec& from, ClusterSpec& copy) {
 
 }  // namespace
 
-base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name) {
+base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name,
+ const std::function<base::Status(const ClusterSpec&)>& finish) {
     if (auto checked = checkCopy(from, name); !checked) return checked.error();
     std::uint64_t random = 0;
     if (::getrandom(&random, sizeof random, 0) != sizeof random)
@@ -84,7 +85,7 @@ base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string
     spec.name = name;
     spec.copiedFrom = from.name;
     spec.scripted = false;
-    spec.instance = name + "-" + base::hexId(random);
+    spec.instance = (from.instance.starts_with(kSituationInstance) ? kSituationInstance : name + "-") + base::hexId(random);
     const std::string directory = clusterDirectory(name);
     // Built beside and renamed, as a new cluster is.
     spec.directory = clustersDirectory() + "/.new-" + base::hexId(random);
@@ -102,6 +103,7 @@ base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string
     }
     if (made && hasProxiedNode(spec)) made = relocateCopy(from, spec);
     if (made) made = writeSpec(spec);
+    if (made && finish) made = finish(spec);
     if (made && ::rename(spec.directory.c_str(), directory.c_str()) != 0)
         made = ioError("cannot rename " + spec.directory + " to " + directory, errno);
     if (!made) {

@@ -13,13 +13,19 @@
 #include "cluster/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
+#include <functional>
 #include <string>
 
 namespace raftarium::control {
 
 // The nodes of `from` must stand still, stopped or paused: a copy is then what a crash of all of them would have left.
 // The new cluster is whole or not there at all; nothing is started. Errc::exists: `name` is taken.
-base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name);
+// `finish` may add files to the new directory before it gets its name.
+base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name,
+                                      const std::function<base::Status(const ClusterSpec&)>& finish = {});
+
+// The instance of an opened situation, and of its copies, starts with this. Its nodes then connect only to 127.0.0.1.
+inline constexpr const char* kSituationInstance = "situation-";
 
 // Files and directories below; holes stay holes, locks of databases are left out.
 base::Status copyTree(const std::string& from, const std::string& to);

@@ -24,21 +24,32 @@ base::Status Members::pauseAll(std::vector<std::string>& paused) {
 }
 
 base::Status Members::checkpoint(const std::string& name) {
+    bool isCreated = false;
+    base::Status copied = whileStill([&](const ClusterSpec& spec) {
+        const auto copy = copyCluster(spec, name);
+        isCreated = copy.ok();
+        return copy ? base::Status() : base::Status(copy.error());
+    });
+    if (!copied && isCreated) (void)destroyCluster(name);
+    return copied;
+}
+
+base::Status Members::whileStill(const std::function<base::Status(const ClusterSpec&)>& read) {
     const MutexLock lock(m_mutex);
     std::vector<std::string> paused;
     const auto copyNow = [&]() -> base::Status {
-        if (auto still = pauseAll(paused); !still) return still;
+        // In lockstep, the caller holds the clock, so the nodes are idle already.
+        if (auto still = m_table.clock()->isInLockstep() ? base::Status() : pauseAll(paused); !still) return still;
         const NodeTable::View before = m_table.view();
-        if (auto copied = copyCluster(before.spec, name); !copied) return copied.error();
+        if (auto copied = read(before.spec); !copied) return copied;
         // Somebody else may have let a node go on, or started one, and its files changed while they were read.
         const std::vector<NodeEntry> after = m_table.nodes();
         for (std::size_t i = 0; i < after.size(); ++i) {
             const NodeEntry& then = before.nodes[i];
             if (after[i].state == then.state && after[i].wakes == then.wakes) continue;
-            (void)destroyCluster(name);
             return base::sayError(
                 base::Errc::aborted,
-                {RAFTARIUM_TEXT("Control", "{0} changed while the data was being copied: take the checkpoint again"),
+                {RAFTARIUM_TEXT("Control", "{0} changed while the data was being copied: try again"),
                  {after[i].spec.name}});
         }
         return {};

@@ -19,13 +19,33 @@ constexpr base::Nanoseconds kMaxRealStepNs = 2 * base::kSecond;
 
 }  // namespace
 
+ClockDriver::Hold::Hold(ClockDriver& driver) : m_driver(driver) {
+    ++driver.m_waitingThreads;
+    driver.m_mutex.lock();
+    --driver.m_waitingThreads;
+    const clock::ClusterClock& clock = *driver.m_table.clock();
+    if (++driver.m_holds > 1 || !clock.isInLockstep()) return;
+    driver.m_owner->setLimit(0);
+    (void)driver.advanceTo(clock.state().limitNs);
+}
+
+ClockDriver::Hold::~Hold() {
+    const clock::ClusterClock& clock = *m_driver.m_table.clock();
+    if (--m_driver.m_holds == 0 && clock.isInLockstep()) {
+        const auto settled = m_driver.settle();
+        if (settled && clock.isInLockstep()) m_driver.m_owner->setLimit(settled->nextDueNs);
+        clock.file()->wakeSupervisor();  // RunDriver waits for the limit
+    }
+    m_driver.m_mutex.unlock();
+}
+
 void ClockDriver::takeOver() {
-    const std::lock_guard lock(m_mutex);
+    const Hold hold(*this);
     if (m_owner) m_owner->takeOver();
 }
 
 void ClockDriver::release() {
-    const std::lock_guard lock(m_mutex);
+    const Hold hold(*this);
     if (m_owner) m_owner->set(true, 1);
 }
 
@@ -35,7 +55,7 @@ void ClockDriver::report(bool requested) const {
 }
 
 base::Status ClockDriver::setRunning(bool running) {
-    const std::lock_guard lock(m_mutex);
+    const Hold hold(*this);
     if (!m_owner) return noClock(m_table.spec());
     const clock::ClockState state = m_table.clock()->state();
     if (state.running == running) return {};
@@ -45,7 +65,7 @@ base::Status ClockDriver::setRunning(bool running) {
 }
 
 base::Status ClockDriver::setSpeed(double speed) {
-    const std::lock_guard lock(m_mutex);
+    const Hold hold(*this);
     if (!m_owner) return noClock(m_table.spec());
     const clock::ClockState state = m_table.clock()->state();
     if (state.speed == speed) return {};
@@ -74,8 +94,13 @@ void ClockDriver::pause() {
 }
 
 base::Result<clock::Settled> ClockDriver::settle() {
-    if (const auto settled = m_owner->settle([this]() -> const std::vector<int>& { return runningPids(); }))
-        return *settled;
+    const clock::ClusterClock& clock = *m_table.clock();
+    const bool inLockstep = clock.isInLockstep();
+    const auto settled = m_owner->settle([this]() -> const std::vector<int>& { return runningPids(); });
+    if (inLockstep)
+        if (auto accepted = m_listener(settled); !accepted) return accepted.error();
+    if (inLockstep && !clock.isInLockstep() && clock.isPaused()) return settle();
+    if (settled && inLockstep == clock.isInLockstep()) return *settled;
     return base::sayError(
         base::Errc::timeout,
         {RAFTARIUM_TEXT("Control",
@@ -90,13 +115,20 @@ base::Result<bool> ClockDriver::advanceUntil(base::Nanoseconds limitNs, const St
         const auto settled = settle();
         if (!settled) return settled.error();
         if (stop && stop(*settled)) return true;
-        if (m_table.clock()->state().clusterNs >= limitNs) return false;
-        m_owner->hopTo(std::min(settled->nextDueNs, limitNs));
+        const base::Nanoseconds nowNs = m_table.clock()->timerNow();
+        if (nowNs >= limitNs) return false;
+        if (nowNs >= m_interruptionNs) return base::Error{base::Errc::aborted, "the action was interrupted"};
+        m_owner->hopTo(std::min({settled->nextDueNs, clock::instantAtOrAfter(limitNs), m_interruptionNs}));
     }
 }
 
+base::Status ClockDriver::advanceTo(base::Nanoseconds timeNs) {
+    const auto advanced = advanceUntil(timeNs, {});
+    return advanced ? base::Status() : base::Status(advanced.error());
+}
+
 base::Result<bool> ClockDriver::step(bool anyMessage) {
-    const std::lock_guard lock(m_mutex);
+    const Hold hold(*this);
     if (!m_owner) return noClock(m_table.spec());
     const clock::ClusterClock& clock = *m_table.clock();
     pause();
@@ -124,14 +156,11 @@ base::Result<bool> ClockDriver::step(bool anyMessage) {
 }
 
 base::Status ClockDriver::whilePaused(const std::function<base::Status(const Advance&)>& work) {
-    const std::lock_guard lock(m_mutex);
+    const Hold hold(*this);
     if (!m_owner) return noClock(m_table.spec());
     const clock::ClockState before = m_table.clock()->state();
     pause();
-    base::Status done = work([this](base::Nanoseconds byNs) -> base::Status {
-        const auto advanced = advanceUntil(m_table.clock()->state().clusterNs + byNs, {});
-        return advanced ? base::Status() : base::Status(advanced.error());
-    });
+    base::Status done = work([this](base::Nanoseconds byNs) { return advanceTo(m_table.clock()->timerNow() + byNs); });
     if (before.running) m_owner->set(true, before.speed);
     report(false);
     return done;

@@ -38,6 +38,31 @@ public:
     // Pauses the clock for the duration of `work`, unless it is paused already.
     base::Status whilePaused(const std::function<base::Status(const Advance&)>& work);
 
+    // --- Lockstep. RunDriver uses these, and owner() and what follows it need a Hold.
+
+    // A Hold keeps other threads from using the clock. In lockstep, it also keeps the time from moving by itself.
+    class Hold {
+    public:
+        explicit Hold(ClockDriver& driver);
+        ~Hold();
+        Hold(const Hold&) = delete;
+        Hold& operator=(const Hold&) = delete;
+
+    private:
+        ClockDriver& m_driver;
+    };
+    bool isHeld() const { return m_holds > 0; }
+    bool isWanted() const { return m_waitingThreads > 0; }  // another thread waits for a Hold
+    // This is called whenever the nodes have settled in lockstep, or with nothing if they could not. Its error ends an
+    // advance.
+    using Listener = std::function<base::Status(const std::optional<clock::Settled>&)>;
+    void setListener(Listener listener) { m_listener = std::move(listener); }
+
+    clock::ClockOwner& owner() { return *m_owner; }
+    base::Status advanceTo(base::Nanoseconds timeNs);  // also settles if that is the present time
+    // An advance beyond this time stops there, and fails.
+    void setInterruption(base::Nanoseconds timeNs) { m_interruptionNs = timeNs; }
+
 private:
     using Stop = std::function<bool(const clock::Settled&)>;
 
@@ -47,7 +72,11 @@ private:
     const std::vector<int>& runningPids();
     void report(bool requested) const;
 
-    std::mutex m_mutex;
+    std::recursive_mutex m_mutex;
+    std::atomic<int> m_waitingThreads = 0;
+    std::atomic<int> m_holds = 0;
+    Listener m_listener;
+    base::Nanoseconds m_interruptionNs = clock::kNever;
     std::optional<clock::ClockOwner> m_owner;
     NodeTable& m_table;
     const NodeTable::Report m_report;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/control/action/action.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/event.h"
 
@@ -40,6 +41,7 @@ public:
     base::Status hold(const std::string& from, const std::string& to, bool bothWays = false, bool on = true);
 
     std::vector<observe::LinkFaults> set() const;  // links with a fault set by hand
+    void addActions(std::vector<Action>& actions) const;  // those that would fill an empty table in the same way
     // What node `id` is sent about all links that begin or end at it: cuts at both ends, the rest where a link begins
     // (at both ends a delay would count twice), or where it ends if the other one takes no faults. Nodes with
     // `delayAtReceiver` know that only the receiver applies a delay, so both ends get it.

@@ -4,6 +4,8 @@
 #include "cluster/control/supervisor/local_cluster.h"
 
 #include "cluster/control/capabilities.h"
+#include "cluster/control/rewind/run_files.h"
+#include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/socket/supervisor_socket.h"
 #include "cluster/control/spec/paths.h"
@@ -16,7 +18,7 @@
 namespace raftarium::control {
 
 base::Result<std::unique_ptr<Cluster>> LocalCluster::supervise(ClusterSpec spec, ClusterLock lock,
-                                                               std::string nodeProgram, NodeAccess access) {
+                                                               std::string nodeProgram, NodeAccess access, bool rewindable) {
     std::optional<clock::ClockOwner> owner;
     if (supportsClock(spec)) {
         const auto sockets = socketDirectory(spec.directory);
@@ -27,6 +29,11 @@ base::Result<std::unique_ptr<Cluster>> LocalCluster::supervise(ClusterSpec spec,
     }
     std::unique_ptr<LocalCluster> cluster(
         new LocalCluster(std::move(spec), std::move(nodeProgram), std::move(access), std::move(owner)));
+    if (LocalCluster& own = *cluster; rewindable)
+        own.m_rewinder = std::make_unique<Rewinder>(
+            Rewinder::Parts{own.m_table, own.m_clock, own.m_processes, own.m_settings, own.m_access,
+                            [&own](const Action& action) { return own.perform(action); },
+                            [&own](observe::Event event) { own.publish(std::move(event)); }});
     if (auto begun = cluster->beginSupervision(std::move(lock)); !begun) return begun.error();
     cluster->m_foreign = watchForeign(cluster->m_table);
     return std::unique_ptr<Cluster>(std::move(cluster));
@@ -48,6 +55,7 @@ LocalCluster::LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess
 
 LocalCluster::~LocalCluster() {
     m_foreign.reset();
+    if (m_rewinder) m_rewinder->end();
     (void)stopNodes();
     endSupervision();
     m_table.end();
@@ -81,6 +89,8 @@ base::Status LocalCluster::beginSupervision(ClusterLock lock) {
     if (!learnerUrl) return learnerUrl.error();
     m_table.setSockets(*sockets, *learnerUrl);
     m_clock.takeOver();
+    // No other program may act on the cluster before its session has begun.
+    const auto hold = m_rewinder ? m_rewinder->excludeOthers() : nullptr;
     const auto answerTo = [this](const std::string& request, const std::string& folder) {
         return answer(*this, request,
                       {folder, [this](const Action& action, const std::string& by) { return applyBy(action, by); },
@@ -91,10 +101,12 @@ base::Status LocalCluster::beginSupervision(ClusterLock lock) {
     auto socket = SupervisorSocket::listen(*sockets + "/supervisor", spec.name, answerTo);
     if (!socket) return socket.error();
     if (auto published = lock.publish(*sockets + "/supervisor"); !published) return published;
-    const MutexLock guard(m_mutex);
-    m_lock = std::move(lock);
-    m_socket = std::move(*socket);
-    return {};
+    {
+        const MutexLock guard(m_mutex);
+        m_lock = std::move(lock);
+        m_socket = std::move(*socket);
+    }
+    return m_rewinder ? m_rewinder->begin() : removeTree(sessionDirectory(spec.directory));
 }
 
 base::Status LocalCluster::ensureSupervision() {
@@ -117,6 +129,7 @@ void LocalCluster::endSupervision() {
         if (!m_lock) return;
         socket = m_socket;
     }
+    if (m_rewinder) m_rewinder->end();
     m_clock.release();
     socket->close();
     {
@@ -148,7 +161,44 @@ std::string LocalCluster::logTail(const std::string& node, std::size_t bytes) {
     return m_table.find(node) ? readTail(logFile(m_table.spec().directory, node), bytes) : std::string();
 }
 
+base::Result<Past> LocalCluster::past() {
+    if (m_rewinder) return m_rewinder->past();
+    Past past;
+    past.branches = listBranches(m_table.spec().directory);
+    return past;
+}
+
+base::Status LocalCluster::rewind(const RewindRequest& request) {
+    return m_rewinder ? m_rewinder->rewind(request) : notRewindable();
+}
+
+base::Status LocalCluster::deleteBranch(int number) {
+    return m_rewinder ? m_rewinder->deleteBranch(number) : removeBranch(m_table.spec().directory, number);
+}
+
+base::Status LocalCluster::saveSituation(const std::string& path) {
+    if (auto reason = whyNotSaveSituation(m_table.spec())) return std::move(*reason);
+    const auto save = [&](const Run& run) {
+        return m_members.whileStill([&](const ClusterSpec& spec) {
+            return writeSituation(path, spec, run, m_rewinder ? sessionDirectory(spec.directory) : std::string());
+        });
+    };
+    if (m_rewinder) return m_rewinder->withRun(save);
+    const base::Nanoseconds originNs = clock::instantAtOrBefore(clock()->originNs());
+    Run run{static_cast<std::uint64_t>(clock()->wallNow()), originNs, originNs, clock::instantAtOrAfter(clock()->latest())};
+    run.cutoff = {originNs, Cutoff::Reason::notRewindable};
+    run.restartActions = restartActionsOf(m_table, m_settings);
+    // The nodes are frozen while their files are read, which must not look like a failure to them.
+    return m_clock.whilePaused([&](const ClockDriver::Advance&) { return save(run); });
+}
+
+// What a replay reports is already in the recording and in the observers' histories.
 void LocalCluster::report(observe::Event event) {
+    if (m_rewinder) m_rewinder->record(event);
+    if (!clock()->isRewinding()) publish(std::move(event));
+}
+
+void LocalCluster::publish(observe::Event event) {
     const MutexLock guard(m_mutex);
     if (m_socket) m_socket->broadcast(encodeEvent(event));
     m_events.post(std::move(event));

@@ -7,6 +7,7 @@
 
 #include "cluster/control/connect/member_monitor.h"
 #include "cluster/control/controller.h"
+#include "cluster/control/rewind/rewinder.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/clock_driver.h"
 #include "cluster/control/supervisor/cluster_lock.h"
@@ -32,7 +33,7 @@ class SupervisorSocket;
 class LocalCluster final : public Cluster {
 public:
     static base::Result<std::unique_ptr<Cluster>> supervise(ClusterSpec spec, ClusterLock lock, std::string nodeProgram,
-                                                            NodeAccess access);
+                                                            NodeAccess access, bool rewindable);
     ~LocalCluster() override;
 
     ClusterStatus status() override;
@@ -43,6 +44,14 @@ public:
     void onEvent(std::function<void(observe::Event)> callback) override { m_events.onEvent(std::move(callback)); }
     void onEnded(std::function<void()> callback) override { m_events.onEnded(std::move(callback)); }
     std::string logTail(const std::string& node, std::size_t bytes) override;
+    base::Result<Past> past() override;
+    base::Status rewind(const RewindRequest& request) override;
+    base::Status deleteBranch(int number) override;
+    base::Status saveSituation(const std::string& path) override;
+
+    // These let a test continue a run with the inputs of another.
+    ClockDriver& clockDriver() { return m_clock; }
+    RunDriver& runDriver() { return m_rewinder->driver(); }
 
 private:
     struct Performer;  // perform.cpp: one function for each kind of action
@@ -52,9 +61,11 @@ private:
     ClusterStatus statusWithoutDisk();  // diskBytes is 0
     // `by`: the program that asks.
     base::Result<ActionOutcome> applyBy(const Action& action, const std::string& by);
+    base::Result<ActionOutcome> perform(const Action& action);
     observe::Event takenEvent(const Action& action, const std::string& by) const;
     void reportTaken(observe::Event event, const std::optional<std::string>& error);
-    void report(observe::Event event);  // to subscribers here and elsewhere
+    void report(observe::Event event);   // records and publishes it
+    void publish(observe::Event event);  // to subscribers here and elsewhere
 
     base::Status stopNodes();
     base::Status beginSupervision(ClusterLock lock);
@@ -76,6 +87,7 @@ private:
     Settings m_settings;
     const NodeCalls m_calls;
     Members m_members;
+    std::unique_ptr<Rewinder> m_rewinder;  // null unless the cluster is rewindable
     std::unique_ptr<MemberMonitor::Subscription> m_foreign;  // null in a cluster of our own
 };
 

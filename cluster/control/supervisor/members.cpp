@@ -4,6 +4,7 @@
 #include "cluster/control/supervisor/members.h"
 
 #include "cluster/control/capabilities.h"
+#include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
@@ -248,6 +249,7 @@ base::Status Members::wipeAll() {
     }
     for (const std::string& directory : directories)
         if (auto deleted = deleteData(directory); !deleted) return deleted;
+    if (auto removed = removeAllBranches(m_table.spec().directory); !removed) return removed;
     return m_table.changeSpec(makeFirstMembers);
 }
 

@@ -37,6 +37,8 @@ public:
 
     // Copies the data of all nodes while they are paused (see Checkpoint in action.h).
     base::Status checkpoint(const std::string& name);
+    // Calls `read` while no node changes its files. It fails afterward if somebody started or resumed a node meanwhile.
+    base::Status whileStill(const std::function<base::Status(const ClusterSpec&)>& read);
 
 private:
     base::Status leave(const NodeEntry& node);

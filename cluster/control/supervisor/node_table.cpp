@@ -103,6 +103,16 @@ base::Status NodeTable::changeSpec(const std::function<void(ClusterSpec&)>& chan
     return {};
 }
 
+void NodeTable::reset(ClusterSpec spec) {
+    const MutexLock lock(m_mutex);
+    takeSpec(std::move(spec));
+    for (NodeEntry& node : m_nodes) {
+        node.exitCode = node.signal = 0;
+        node.text = {};
+        node.message.clear();
+    }
+}
+
 void NodeTable::takeSpec(ClusterSpec spec) {
     m_spec = std::move(spec);
     std::vector<NodeSpec> added = m_spec.nodes;

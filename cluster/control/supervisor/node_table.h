@@ -75,6 +75,7 @@ public:
     // --- The spec. It is written to its file first, and nothing changes if that fails. Nodes missing from the new spec
     // are marked as removed, and new nodes are appended.
     base::Status changeSpec(const std::function<void(ClusterSpec&)>& change);
+    void reset(ClusterSpec spec);  // takes a spec that is already in its file; no node may be running
     // The socket directory depends on the supervisor, so it is not saved.
     void setSockets(const std::string& directory, const std::string& learnerUrl = {});
 

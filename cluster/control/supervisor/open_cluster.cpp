@@ -3,6 +3,9 @@
 
 #include "cluster/control/supervisor/open_cluster.h"
 
+#include "cluster/control/capabilities.h"
+#include "cluster/control/rewind/run_files.h"
+#include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/socket/remote_cluster.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -12,6 +15,7 @@
 #include "cluster/control/supervisor/node_command.h"
 
 #include <chrono>
+#include <filesystem>
 #include <thread>
 
 namespace raftarium::control {
@@ -53,7 +57,7 @@ base::Error unreachable(const std::string& name, const LockHolder& holder) {
 }  // namespace
 
 base::Result<std::unique_ptr<Cluster>> openClusterWith(const std::string& name, const std::string& nodeProgram,
-                                                       NodeAccess access) {
+                                                       NodeAccess access, bool rewindable) {
     auto spec = specOf(name);
     if (!spec) return spec.error();
     const auto deadline = std::chrono::steady_clock::now() + kSettleWithin;
@@ -62,7 +66,13 @@ base::Result<std::unique_ptr<Cluster>> openClusterWith(const std::string& name, 
         if (lock) {
             auto program = findNodeProgram(nodeProgram);
             if (!program) return program.error();
-            return LocalCluster::supervise(std::move(*spec), std::move(*lock), std::move(*program), std::move(access));
+            if (auto whole = returnToParkedRun(spec->directory); !whole) return whole.error();
+            spec = specOf(name);
+            if (!spec) return spec.error();
+            std::error_code error;
+            rewindable = rewindable || std::filesystem::exists(resumeMarkerOf(spec->directory), error);
+            if (auto reason = rewindable ? whyNotRewindable(*spec) : std::nullopt) return std::move(*reason);
+            return LocalCluster::supervise(std::move(*spec), std::move(*lock), std::move(*program), std::move(access), rewindable);
         }
         if (lock.error().code != base::Errc::unavailable) return lock.error();
         const LockHolder holder = ClusterLock::holder(spec->directory);
@@ -75,8 +85,21 @@ base::Result<std::unique_ptr<Cluster>> openClusterWith(const std::string& name, 
     }
 }
 
-base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram) {
-    return openClusterWith(name, nodeProgram, realNodeAccess());
+base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram, bool rewindable) {
+    return openClusterWith(name, nodeProgram, realNodeAccess(), rewindable);
+}
+
+std::optional<base::Error> whyNotRewindable(const ClusterSpec& spec) {
+    if (supportsClock(spec) && !spec.scripted && spec.missingRule.empty()) return std::nullopt;
+    return base::sayError(base::Errc::unimplemented,
+                          {RAFTARIUM_TEXT("Control",
+                                          "cluster {0} cannot be rewindable, because it has etcd nodes or belongs to a "
+                                          "lesson, an exercise or Break Raft"),
+                           {spec.name}});
+}
+
+base::Status Cluster::saveSituation(const std::string&) {
+    return whyNotSaveSituation(status().spec).value_or(notRewindable());
 }
 
 base::Result<std::unique_ptr<Cluster>> joinCluster(const std::string& name) {

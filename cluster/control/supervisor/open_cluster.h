@@ -14,6 +14,6 @@
 namespace raftarium::control {
 
 base::Result<std::unique_ptr<Cluster>> openClusterWith(const std::string& name, const std::string& nodeProgram,
-                                                       NodeAccess access);
+                                                       NodeAccess access, bool rewindable = false);
 
 }  // namespace raftarium::control

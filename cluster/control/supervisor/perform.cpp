@@ -173,15 +173,34 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
         const ClusterStatus now = statusWithoutDisk();
         if (const auto refused = whyNot(action, now)) return *refused;
         if (!now.running) return ActionOutcome{};  // the clock may belong to a new supervisor
-        return std::visit(Performer{*this}, action);
+        return perform(action);
     }
-    observe::Event event = takenEvent(action, by);
-    const auto refused = whyNot(action, statusWithoutDisk());
-    const auto outcome = refused ? base::Result<ActionOutcome>(*refused) : std::visit(Performer{*this}, action);
-    reportTaken(std::move(event), outcome ? std::nullopt : std::optional(outcome.error().text));
+    // A rewindable cluster's session must have begun before its first action.
+    const bool startsNodes = std::holds_alternative<StartAll>(action) || std::holds_alternative<StartNode>(action) ||
+                             std::holds_alternative<RestartNode>(action) || std::holds_alternative<ForceNewCluster>(action);
+    if (m_rewinder && startsNodes)
+        if (auto supervised = ensureSupervision(); !supervised) return supervised.error();
+    base::Result<ActionOutcome> outcome = ActionOutcome();
+    const auto applyNow = [&] {
+        const std::uint32_t rewinds = clock()->rewinds();
+        observe::Event event = takenEvent(action, by);
+        if (const auto refused = whyNot(action, statusWithoutDisk()))
+            outcome = *refused;
+        else
+            outcome = m_rewinder ? m_rewinder->perform(action) : perform(action);
+        // A request that waited through a rewind belongs to the branch.
+        if (clock()->rewinds() == rewinds)
+            reportTaken(std::move(event), outcome ? std::nullopt : std::optional(outcome.error().text));
+    };
+    if (m_rewinder)
+        m_rewinder->runAction(action, applyNow);
+    else
+        applyNow();
     if (std::holds_alternative<StopAll>(action)) endSupervision();
     return outcome;
 }
+
+base::Result<ActionOutcome> LocalCluster::perform(const Action& action) { return std::visit(Performer{*this}, action); }
 
 observe::Event LocalCluster::takenEvent(const Action& action, const std::string& by) const {
     return actionEvent(action, m_table.spec(), by, *clock());

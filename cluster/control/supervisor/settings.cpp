@@ -248,6 +248,24 @@ base::Status Settings::setProtocol(std::optional<bool> preVote, std::optional<bo
     return sendToAll();
 }
 
+void Settings::reset() {
+    const MutexLock lock(m_mutex);
+    m_faults = FaultTable({});
+    m_sent.clear();
+}
+
+std::vector<Action> Settings::faultActions() {
+    const std::vector<NodeSpec> nodes = m_table.spec().nodes;
+    std::vector<Action> actions;
+    for (const NodeSpec& node : nodes)
+        if (const base::Nanoseconds delayNs = diskOf(node.name).syncDelayNs; delayNs != 0)
+            actions.emplace_back(SlowDisk{node.name, delayNs / base::kMillisecond});
+    const MutexLock lock(m_mutex);
+    m_faults.setNodes(nodes);
+    m_faults.addActions(actions);
+    return actions;
+}
+
 std::vector<observe::LinkFaults> Settings::faults() {
     const std::vector<NodeSpec> nodes = m_table.spec().nodes;
     const MutexLock lock(m_mutex);

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/control/action/action.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/fault_table.h"
 #include "cluster/control/supervisor/mutex.h"
@@ -37,6 +38,9 @@ public:
     base::Status setPace(const PaceSpec& pace);
     base::Status setProtocol(std::optional<bool> preVote, std::optional<bool> checkQuorum);
     base::Status sendToAll();  // resends the link settings after a membership change
+
+    void reset();  // forgets all faults; no node may be running
+    std::vector<Action> faultActions();  // these inject the present faults again
 
     // These return the manually injected faults.
     std::vector<observe::LinkFaults> faults();

@@ -39,6 +39,7 @@ std::string Publication::attributes(std::uint64_t requestId) const {
 }
 
 void Publication::step(base::Nanoseconds now) {
+    m_lastStepNs = now;
     if (m_published || m_publishing || m_removed || m_host.leader() == 0 || now < m_nextTryNs || !m_durable) return;
     if (!isAdded()) return;
     m_publishing = true;
@@ -58,7 +59,7 @@ void Publication::step(base::Nanoseconds now) {
 
 base::Nanoseconds Publication::nextDueNs() const {
     if (m_published || m_publishing || m_host.leader() == 0 || !m_durable || !isAdded()) return kNever;
-    return std::max(m_nextTryNs, m_host.now() + base::kMillisecond);
+    return std::max(m_nextTryNs, m_lastStepNs + base::kMillisecond);
 }
 
 }  // namespace raftarium::node

@@ -56,7 +56,7 @@ private:
     bool m_removed = false;
     bool m_published = false;
     bool m_publishing = false;
-    base::Nanoseconds m_nextTryNs = 0;
+    base::Nanoseconds m_nextTryNs = 0, m_lastStepNs = 0;
 };
 
 }  // namespace raftarium::node

@@ -22,6 +22,7 @@ struct Proposal {
     std::uint64_t id = 0;
     base::Bytes payload;
     ProposalDone done;
+    std::uint64_t appKey = 0;  // see ClientInput
 };
 
 struct Received {

@@ -125,7 +125,8 @@ Loop::Loop(LoopParts parts, StartState start)
 Loop::~Loop() = default;
 
 void Loop::start() {
-    m_now = m_parts.clock->monotonicNow();
+    if (m_parts.lockstep != nullptr) setLockstep(m_parts.lockstep);
+    m_now = m_lockstep != nullptr ? m_lockstep->startedNs : m_parts.clock->monotonicNow();
     m_realNow = m_parts.clock->realNow();
     m_ticker.start(m_now);
     m_commits.start(m_now);
@@ -145,15 +146,36 @@ void Loop::start() {
 }
 
 base::Nanoseconds Loop::step() {
-    m_now = m_parts.clock->monotonicNow();
+    // The inbox comes before the clock, so that nothing in it is from a later instant.
+    m_parts.inbox->take(m_batch);
+    if (m_lockstep != nullptr && (m_failed || !m_lockstep->file.lockstep)) endLockstep();
+    const bool inLockstep = m_lockstep != nullptr;
+    m_now = inLockstep ? m_lockstep->file.instantNs.load() : m_parts.clock->monotonicNow();
     m_realNow = m_parts.clock->realNow();
-    m_faults.setPaused(m_parts.clock->isPaused());
+    m_faults.setPaused(inLockstep || m_parts.clock->isPaused());
     const bool listened = listening();
     m_telemetry.begin(m_realNow);
     if (listening() != listened) m_store.setTracing(listening());
-    // Under load rules are told of some steps only: the budget is for messages and requests.
-    m_raft.setRuleTracing(listening() && (!m_telemetry.loaded() || ++m_loadedSteps % kRuleSteps == 0));
-    if (m_parts.inbox->take(m_batch)) {
+    // Under load rules are told of some steps only: the budget is for messages and requests. In lockstep, the core must
+    // do the same whether or not anybody listens.
+    m_raft.setRuleTracing(inLockstep || (listening() && (!m_telemetry.loaded() || ++m_loadedSteps % kRuleSteps == 0)));
+    base::Nanoseconds nextRunNs = kNever;
+    if (inLockstep) {
+        nextRunNs = stepInLockstep();
+    } else {
+        takeTurn();
+        m_nextDueNs = m_failed ? 0 : nextTimerNs();
+        nextRunNs = m_parts.clock->realTimeAt(m_nextDueNs);
+    }
+    if (listening()) m_watchQueues.poll(m_telemetry.loaded());
+    emitDeadline();
+    publishEvents(m_failed);
+    tellFailure();
+    return m_failed ? kNever : std::min(nextRunNs, m_telemetry.nextDueNs());
+}
+
+void Loop::takeTurn() {
+    if (!m_batch.empty()) {
         if (!m_failed) drain(m_batch);
         if (m_failed) refuse(m_batch);
         m_batch.clear();
@@ -161,21 +183,19 @@ base::Nanoseconds Loop::step() {
     if (!m_failed) eachTurn([this](auto&& part) { part.step(m_now); });
     updateViews();
     if (!m_failed) RAFTARIUM_AUDIT(m_audit.check(m_parts.views->status.load(), m_store));
-    if (listening()) m_watchQueues.poll(m_telemetry.loaded());
-    emitDeadline();
-    publishEvents(m_failed);
-    tellFailure();
-    return m_failed ? kNever : nextRunNs();
 }
 
-base::Nanoseconds Loop::nextRunNs() {
-    m_nextDueNs = kNever;
-    eachTurn([this](auto&& part) { m_nextDueNs = std::min(m_nextDueNs, part.nextDueNs()); });
-    return std::min(m_parts.clock->realTimeAt(m_nextDueNs), m_telemetry.nextDueNs());
+base::Nanoseconds Loop::nextTimerNs() {
+    base::Nanoseconds dueNs = kNever;
+    eachTurn([&dueNs](auto&& part) { dueNs = std::min(dueNs, part.nextDueNs()); });
+    return dueNs;
 }
 
 // Real disk work finishes even during a pause, so the clock must wait for it. An injected delay is a timer instead.
 clock::NodeProgress Loop::progress() const {
+    if (m_lockstep != nullptr)
+        return {m_nextDueNs, m_stepEvents.visible(), m_stepEvents.messages(), m_lockstep->digest.value(),
+                m_lockstep->requests.hasWaiting()};
     base::Nanoseconds dueNs = m_nextDueNs;
     if (!m_logWrites.nothingNeeded()) dueNs = std::min(dueNs, m_parts.disk ? m_parts.disk->waitsUntilNs() : 0);
     if (m_commits.committing() || !m_parts.inbox->empty()) dueNs = 0;
@@ -187,25 +207,24 @@ void Loop::drain(InboxBatch& batch) {
         handleLogDone(done);
         if (m_failed) return;
     }
-    for (Received& received : batch.messages) {
-        // A snapshot comes with its content by receiveSnapshot().
-        if (received.message.type == raft::MessageType::snap) continue;
-        GatedMessage message{std::move(received.message), received.id};
-        if (!m_faults.active()) {
-            stepReceived(message);
-            continue;
-        }
-        std::vector<GatedMessage> through;
-        m_faults.filter(std::move(message), m_now, through, m_gateEvents);
-        m_outgoing.emitGateEvents(m_gateEvents);
-        for (GatedMessage& one : through) stepReceived(one);
-    }
+    for (Received& received : batch.messages) receive(received);
     if (!batch.proposals.empty()) m_proposals.propose(batch.proposals);
     batch.proposals.clear();
     for (ReadDone& read : batch.reads) m_reads.add(std::move(read), m_now);
     batch.reads.clear();
     for (auto& call : batch.calls) call(*this);
     batch.calls.clear();
+}
+
+void Loop::receive(Received& received) {
+    // A snapshot comes with its content by receiveSnapshot().
+    if (received.message.type == raft::MessageType::snap) return;
+    GatedMessage message{std::move(received.message), received.id};
+    if (!m_faults.active()) return stepReceived(message);
+    std::vector<GatedMessage> through;
+    m_faults.filter(std::move(message), m_now, through, m_gateEvents);
+    m_outgoing.emitGateEvents(m_gateEvents);
+    for (GatedMessage& one : through) stepReceived(one);
 }
 
 // After a failure nothing is done any more, but nobody is left waiting.
@@ -271,6 +290,8 @@ void Loop::tellFailure() {
 
 void Loop::shutDown() {
     const base::Error stopped = mvcc::makeError(mvcc::ApiError::stopped);
+    if (m_lockstep != nullptr)
+        for (const RequestQueue::Request& request : m_lockstep->requests.takeAll()) request.fail(stopped);
     m_proposals.failAll(stopped);
     m_answers.failAll(stopped);
     m_reads.failAll(stopped);
@@ -282,14 +303,18 @@ void Loop::shutDown() {
 
 void Loop::prepareStop(base::Nanoseconds withinNs, std::function<void()> done) {
     emit(telemetry::Lifecycle{telemetry::LifecyclePhase::stopping});
-    if (m_failed)
-        done();
-    else
-        m_transfer.handOver(withinNs, std::move(done));
+    if (m_failed) return done();
+    if (m_lockstep == nullptr) return m_transfer.handOver(withinNs, std::move(done));
+    // No time passes while a node stops in lockstep, so only the first message of a transfer can leave.
+    m_transfer.handOver(withinNs, [] {});
+    m_lockstep->whenSettled = std::move(done);
 }
 
 bool Loop::post(std::function<void()> work) {
-    return m_parts.inbox->call([work = std::move(work)](RaftLoop&) { work(); });
+    return m_parts.inbox->call([this, work = std::move(work)](RaftLoop&) {
+        if (m_lockstep == nullptr) return work();
+        m_lockstep->commitResults.push_back(work);
+    });
 }
 
 }  // namespace raftarium::node

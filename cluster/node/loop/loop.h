@@ -8,7 +8,7 @@
 // other threads go through the inbox.
 //
 // Bodies by concern: loop.cpp (the step), loop_ready.cpp (the core's output), loop_apply.cpp (entries), loop_calls.cpp
-// (what RaftLoop promises), loop_telemetry.cpp (events, full state).
+// (what RaftLoop promises), loop_telemetry.cpp (events, full state), loop_lockstep.cpp (turns of a rewindable cluster).
 #pragma once
 
 #include "cluster/auth/user_store.h"
@@ -20,6 +20,7 @@
 #include "cluster/node/leadership/leadership_transfer.h"
 #include "cluster/node/leadership/lease_keeper.h"
 #include "cluster/node/leadership/publication.h"
+#include "cluster/node/lockstep/lockstep.h"
 #include "cluster/node/loop/inbox.h"
 #include "cluster/node/loop/loop_host.h"
 #include "cluster/node/loop/loop_views.h"
@@ -82,6 +83,7 @@ struct LoopParts {
     std::function<void(base::Error)> fatal;
     std::shared_ptr<Figures> figures;  // null: the loop has its own
     std::shared_ptr<DiskGate> disk;    // null: the disk cannot be made slow
+    Lockstep* lockstep = nullptr;      // only in a rewindable cluster; `transport` is then its transport
 };
 
 class Loop final : public RaftLoop, private LoopHost {
@@ -97,6 +99,7 @@ public:
     void prepareStop(base::Nanoseconds withinNs, std::function<void()> done);
     void whenCompacted(std::function<void()> work) { m_upkeep.whenCompacted(std::move(work)); }  // see StoreUpkeep
     BackendCommits& backendCommits() { return m_commits; }
+    void submit(ClientInput input, ReadDone done);  // any kind but a proposal or a renewal
     // Fails everything that waits. The last call.
     void shutDown();
 
@@ -109,19 +112,21 @@ public:
     void retryWatchStream(mvcc::StreamId stream) override;
     void requestWatchProgress(mvcc::StreamId stream) override;
     void confirmLeadership(ReadDone done) override;
-    void renewLease(std::int64_t id, RenewDone done) override { m_leases.renew(id, std::move(done)); }
-    void raiseNoSpace() override { m_answers.raiseNoSpace(); }
-    void addMember(Member member, MemberAddedDone done) override {
-        m_reconfiguration.add(std::move(member), std::move(done));
+    void renewLease(std::int64_t id, RenewDone done) override;
+    void raiseNoSpace() override {
+        submit({ClientInput::Kind::raiseNoSpace}, [](const base::Status&) {});
     }
-    void removeMember(std::uint64_t id, MembersDone done) override { m_reconfiguration.remove(id, std::move(done)); }
+    void addMember(Member member, MemberAddedDone done) override { reconfiguration().add(std::move(member), std::move(done)); }
+    void removeMember(std::uint64_t id, MembersDone done) override { reconfiguration().remove(id, std::move(done)); }
     void updateMember(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done) override {
-        m_reconfiguration.update(id, std::move(peerUrls), std::move(done));
+        reconfiguration().update(id, std::move(peerUrls), std::move(done));
     }
     void promoteMember(std::uint64_t id, MembersDone done) override;
-    void moveLeader(std::uint64_t target, ReadDone done) override { m_transfer.move(target, std::move(done)); }
+    void moveLeader(std::uint64_t target, ReadDone done) override { submit({ClientInput::Kind::moveLeader, target}, std::move(done)); }
     void receiveSnapshot(raft::Message message, const MessageId& id, const std::string& path) override;
-    void peerUnreachable(std::uint64_t peer) override { m_raft.reportUnreachable(peer); }
+    void peerUnreachable(std::uint64_t peer) override {
+        if (m_lockstep == nullptr) m_raft.reportUnreachable(peer);
+    }
     void snapshotSent(std::uint64_t peer, std::uint64_t bytesDone, std::uint64_t bytesTotal) override {
         m_snapshots.sent(peer, bytesDone, bytesTotal);
     }
@@ -140,11 +145,12 @@ public:
     void runOutTimer() override { m_ticker.runOut(); }
     void waitOutLeader(bool on) override { m_ticker.waitOutLeader(on); }
     base::Status setVoters(const std::vector<std::uint64_t>& voters) override {
-        return m_reconfiguration.setVoters(voters);
+        return reconfiguration().setVoters(voters);
     }
     Rest rest() override;
     base::Status setHolds(const Holds& holds, std::uint32_t catchUpBatches) override;
     Holds holds() const override { return m_holds; }
+    std::vector<ClientInput> admitRequests(const std::vector<ClientInput>& replayed) override;
 
 private:
     // LoopHost.
@@ -162,9 +168,11 @@ private:
     bool post(std::function<void()> work) override;
 
     // loop.cpp
+    void takeTurn();
     void drain(InboxBatch& batch);
+    void receive(Received& received);
     void refuse(InboxBatch& batch);
-    base::Nanoseconds nextRunNs();
+    base::Nanoseconds nextTimerNs();
     void updateViews();
     void tellFailure();
 
@@ -219,6 +227,25 @@ private:
         each(m_members);
         each(LateCoreTurn{{*this}});
         each(m_outgoing);
+    }
+
+    // loop_lockstep.cpp
+    void setLockstep(Lockstep* lockstep);
+    void endLockstep();
+    void leaveLockstepFor(clock::Unrepeatable reason);
+    Reconfiguration& reconfiguration() {  // for a change that a client requests
+        leaveLockstepFor(clock::Unrepeatable::membershipChange);
+        return m_reconfiguration;
+    }
+    void submit(RequestQueue::Request request);
+    void perform(RequestQueue::Request request);
+    void collectInputs();
+    void takeTurnInputs(std::vector<RequestQueue::Request> requests);
+    base::Nanoseconds nextTurnNs();
+    void takeLockstepTurn();
+    base::Nanoseconds stepInLockstep();
+    void addToDigest(const raft::Message& message) {
+        if (m_lockstep != nullptr) m_lockstep->digest.add(m_now, message);
     }
 
     // loop_ready.cpp
@@ -283,6 +310,7 @@ private:
     base::Nanoseconds m_realNow = 0;       // of this step
     base::Nanoseconds m_nextDueNs = 0;
     StepEvents m_stepEvents;
+    Lockstep* m_lockstep = nullptr;  // null once lockstep has ended
     base::Nanoseconds m_nextRefusalLogNs = 0;
     base::Nanoseconds m_appliedAtNs = 0;  // the real time at which the last entry had been applied
     struct Heartbeat {

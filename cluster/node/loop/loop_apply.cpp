@@ -53,6 +53,9 @@ void Loop::applyNormal(const raft::Entry& entry) {
     const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
     m_appliedRequest = request.requestId;
     using Kind = wire::DecodedRequest::Kind;
+    // A member's attributes contain its ports, which differ when a saved situation is opened.
+    if (m_lockstep != nullptr && request.kind != Kind::v2Put && request.kind != Kind::memberAttributes)
+        m_lockstep->digest.add(m_now, {entry.index, base::crc32c(0, entry.data.view())});
     if (request.kind == Kind::store) return applyStoreRequest(entry, request);
     if (request.kind == Kind::users) return applyUserRequest(entry, request);
     const bool fresh = entry.index > m_store.consistentIndex();
@@ -152,7 +155,7 @@ void Loop::answer(std::uint64_t requestId, const raft::Entry& entry, base::Resul
 void Loop::promoteMember(std::uint64_t id, MembersDone done) {
     // Others only forward such a request.
     if (!isLeader()) return m_reconfiguration.promote(id, std::move(done));
-    m_reconfiguration.promote(id, [this, done = std::move(done)](base::Result<std::vector<Member>> outcome) {
+    reconfiguration().promote(id, [this, done = std::move(done)](base::Result<std::vector<Member>> outcome) {
         if (outcome) {
             m_figures->learnersPromoted.add();
         } else {

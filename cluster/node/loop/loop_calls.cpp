@@ -75,7 +75,13 @@ void Loop::requestWatchProgress(mvcc::StreamId stream) {
 // No majority can respond during a pause, which is just when people want to look at a lease's remaining time.
 void Loop::confirmLeadership(ReadDone done) {
     if (m_parts.clock->isPaused() && isLeader() && m_leases.counting()) return done({});
-    m_leases.confirmLeadership(std::move(done));
+    if (!m_leases.counting()) return m_leases.confirmLeadership(std::move(done));  // it only names the leader
+    submit({ClientInput::Kind::confirmLeadership}, std::move(done));
+}
+
+void Loop::renewLease(std::int64_t id, RenewDone done) {
+    if (!m_leases.counting()) return m_leases.renew(id, std::move(done));  // likewise
+    submit({{ClientInput::Kind::renewLease, static_cast<std::uint64_t>(id)}, {}, std::move(done)});
 }
 
 // What control does to a member's link to itself is done to its timers: held, they stand, and no client's write is

@@ -86,6 +86,7 @@ void Loop::processReady() {
 }
 
 void Loop::handleAppend(raft::Message& message, bool mustSync) {
+    addToDigest(message);
     LogWrite write;
     write.state.term = message.term;
     write.state.vote = message.vote;
@@ -193,6 +194,7 @@ void Loop::release(std::vector<GatedMessage>& messages) {
 void Loop::stepReceived(GatedMessage& message) {
     const raft::MessageType type = message.message.type;
     m_stepEvents.addMessage(message.message);
+    addToDigest(message.message);
     if (type == raft::MessageType::prop || type == raft::MessageType::readIndex)
         m_outgoing.clientsWaitAt(message.message.from);
     if (type == raft::MessageType::heartbeatResp) heartbeatAnswered(message.message.from);
@@ -232,8 +234,10 @@ void Loop::send(std::vector<raft::Message>& messages) {
     for (raft::Message& message : messages) {
         if (message.to == 0 || message.to == m_start.nodeId) continue;
         m_stepEvents.addMessage(message);
+        addToDigest(message);
         if (message.type == raft::MessageType::heartbeat) watchHeartbeat(message.to);
         if (message.type == raft::MessageType::snap) {
+            leaveLockstepFor(clock::Unrepeatable::snapshotTransfer);
             if (!m_snapshots.sendingTo(message.to)) m_snapshots.send(std::move(message), m_outgoing.nextId());
             continue;
         }

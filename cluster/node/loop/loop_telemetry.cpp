@@ -135,8 +135,10 @@ void Loop::publishEvents(bool all) { m_telemetry.publish(m_realNow, all); }
 
 telemetry::Event Loop::fullState() {
     // Everything published so far is before this picture; what the core has not reported yet is not in it.
-    processReady();
-    updateViews();
+    if (m_lockstep == nullptr) {
+        processReady();
+        updateViews();
+    }
     emitDeadline();
     publishEvents(true);
     const NodeStatus status = m_parts.views->status.load();

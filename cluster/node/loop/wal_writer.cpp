@@ -8,6 +8,7 @@
 #include "cluster/storage/wal/wal_tail.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raftarium::node {
 
@@ -85,11 +86,28 @@ void ThreadedWalWriter::submit(LogWrite write) {
     {
         const std::lock_guard lock(m_mutex);
         m_queue.push_back(std::move(write));
-        if (!urgent) return;
+        m_hasManualBatch |= urgent && m_manual;
+        if (!urgent || m_manual) return;
         m_urgent = true;
     }
     // Once the lock is free: else the thread wakes only to wait for it.
     m_wake.notify_one();
+}
+
+void ThreadedWalWriter::setManualBatches(bool manual) {
+    if (!manual) beginBatch();
+    const std::lock_guard lock(m_mutex);
+    m_manual = manual;
+}
+
+bool ThreadedWalWriter::beginBatch() {
+    {
+        const std::lock_guard lock(m_mutex);
+        if (!std::exchange(m_hasManualBatch, false)) return false;
+        m_urgent = true;
+    }
+    m_wake.notify_one();
+    return true;
 }
 
 void ThreadedWalWriter::run() {

@@ -80,6 +80,9 @@ public:
     virtual void submit(LogWrite write) = 0;  // raft loop
     // Finishes what is queued and closes the WAL; nothing is delivered afterwards. Not on the writer's own thread.
     virtual base::Status stop() = 0;
+    // While this is on, the writer begins a batch only in beginBatch(), so its speed does not decide what a batch holds.
+    virtual void setManualBatches(bool /*manual*/) {}
+    virtual bool beginBatch() { return false; }  // returns false if nothing has to be written yet
 };
 
 // submit() may be called from any thread. `deliver` is called on the writer's own thread.
@@ -89,6 +92,8 @@ public:
     ~ThreadedWalWriter() override;
     void submit(LogWrite write) override;
     base::Status stop() override;
+    void setManualBatches(bool manual) override;
+    bool beginBatch() override;
     // Ends without writing what is queued, as a crash would.
     void abandon();
 
@@ -101,6 +106,7 @@ private:
     std::condition_variable m_wake;
     std::vector<LogWrite> m_queue;
     bool m_urgent = false;
+    bool m_manual = false, m_hasManualBatch = false;
     bool m_stopping = false;
     bool m_abandoned = false;
     bool m_closed = false;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 namespace raftarium::node {
@@ -78,6 +79,14 @@ void FaultGate::keep(GatedMessage message, base::Nanoseconds dueNs, std::vector<
     m_kept.push_back({std::move(message), dueNs, ++m_order});
 }
 
+base::Nanoseconds FaultGate::drawJitter(const MessageId& id, base::Nanoseconds maxNs) {
+    const std::uint64_t bound = static_cast<std::uint64_t>(maxNs) + 1;
+    if (!m_repeatable) return static_cast<base::Nanoseconds>(m_rng.below(bound));
+    const std::uint64_t copy = keeps(id) ? 1 : 0;
+    base::Rng ofMessage(base::Rng(m_seed ^ id.sender).next() + 2 * id.counter + copy);
+    return static_cast<base::Nanoseconds>(ofMessage.below(bound));
+}
+
 void FaultGate::filter(GatedMessage message, base::Nanoseconds now, std::vector<GatedMessage>& through,
                        std::vector<GateEvent>& events) {
     const auto it = m_links.find({message.message.from, message.message.to});
@@ -93,7 +102,7 @@ void FaultGate::filter(GatedMessage message, base::Nanoseconds now, std::vector<
         } else if ((faults.delayNs > 0 || faults.jitterNs > 0) && !isDelayedByReceiver(one)) {
             base::Nanoseconds due = now + faults.delayNs;
             if (faults.jitterNs > 0)
-                due += static_cast<base::Nanoseconds>(m_rng.below(static_cast<std::uint64_t>(faults.jitterNs) + 1));
+                due += drawJitter(one.id, faults.jitterNs);
             else
                 due = std::max(due, it->second.lastDueNs);
             it->second.lastDueNs = std::max(it->second.lastDueNs, due);
@@ -122,8 +131,10 @@ void FaultGate::takeDue(base::Nanoseconds now, std::vector<GatedMessage>& throug
         due.push_back(std::move(*it));
         it = m_kept.erase(it);
     }
-    std::sort(due.begin(), due.end(),
-              [](const Kept& a, const Kept& b) { return a.dueNs != b.dueNs ? a.dueNs < b.dueNs : a.order < b.order; });
+    std::ranges::sort(due, {}, [this](const Kept& kept) {
+        const MessageId id = m_repeatable ? kept.message.id : MessageId();
+        return std::tuple(kept.dueNs, id.sender, id.incarnation, id.counter, kept.order);
+    });
     for (Kept& kept : due) {
         const auto it = m_links.find({kept.message.message.from, kept.message.message.to});
         if (it != m_links.end() && it->second.faults.cut) {

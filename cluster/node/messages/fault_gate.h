@@ -46,8 +46,10 @@ public:
     static constexpr base::Nanoseconds kPausedDelayNs = 100 * base::kMicrosecond;
 
     FaultGate(std::uint64_t self, std::uint64_t seed, bool delayAtReceiver = false)
-        : m_self(self), m_delayAtReceiver(delayAtReceiver), m_rng(seed) {}
+        : m_self(self), m_delayAtReceiver(delayAtReceiver), m_seed(seed), m_rng(seed) {}
     void setPaused(bool paused) { m_paused = paused; }
+    // Makes the gate independent of the order in which the messages of one instant arrive.
+    void setRepeatable(bool repeatable) { m_repeatable = repeatable; }
 
     // Errc::invalidArgument: a number is out of range, or a link does not touch this member (control_limits.h).
     base::Status validate(const std::vector<LinkFaults>& links) const;
@@ -91,6 +93,7 @@ private:
     bool isForMe(const GatedMessage& message) const { return message.message.to == m_self; }
     void drop(const GatedMessage& message, DropReason reason, std::vector<GateEvent>& events) const;
     void keep(GatedMessage message, base::Nanoseconds dueNs, std::vector<GateEvent>& events);
+    base::Nanoseconds drawJitter(const MessageId& id, base::Nanoseconds maxNs);
     void letGo(Kept& kept, base::Nanoseconds now);
     bool isDelayedByReceiver(const GatedMessage& message) const { return m_delayAtReceiver && !isForMe(message); }
     void passWithoutDelay(GatedMessage message, base::Nanoseconds now, std::vector<GatedMessage>& through,
@@ -98,7 +101,8 @@ private:
 
     std::uint64_t m_self;
     bool m_delayAtReceiver;
-    bool m_paused = false;
+    bool m_paused = false, m_repeatable = false;
+    std::uint64_t m_seed;
     base::Rng m_rng;
     std::map<Link, LinkState> m_links;
     std::vector<Kept> m_kept;

@@ -39,6 +39,8 @@ public:
     virtual void removePeer(std::uint64_t id) = 0;                                         // raft loop
     // Connected without a break since then (cluster time); 0 = not connected. For etcd's membership checks. Raft loop.
     virtual std::int64_t connectedSince(std::uint64_t id) const = 0;
+    // Returns true if a message that is sent now goes to this process of the member, in order. Raft loop.
+    virtual bool reaches(std::uint64_t id, std::uint64_t /*incarnation*/) const { return connectedSince(id) != 0; }
     // Raft loop. The default is for members that share a process.
     virtual MemberProgram programOf(std::uint64_t id) const {
         static_cast<void>(id);

@@ -29,6 +29,7 @@ void DiskGate::open() {
     {
         const std::lock_guard lock(m_mutex);
         m_open = true;
+        m_waitsUntilNs = 0;
     }
     m_changed.notify_all();
 }
@@ -41,10 +42,10 @@ void DiskGate::clockChanged() {
 base::Status DiskGate::beforeSync(const std::string& path) {
     std::unique_lock lock(m_mutex);
     if (m_faults.none()) return {};
-    const base::Nanoseconds beganNs = m_clock->monotonicNow(), realBeganNs = m_clock->realNow();
+    const base::Nanoseconds beganNs = m_clock->timerNow(), realBeganNs = m_clock->realNow();
     base::Status status = wait(lock, beganNs, path);
     m_waitsUntilNs = 0;
-    m_excessNs += (m_clock->realNow() - realBeganNs) - (m_clock->monotonicNow() - beganNs);
+    m_excessNs += (m_clock->realNow() - realBeganNs) - (m_clock->timerNow() - beganNs);
     return status;
 }
 
@@ -54,9 +55,9 @@ base::Status DiskGate::wait(std::unique_lock<std::mutex>& lock, base::Nanosecond
             return base::Error{base::Errc::ioError,
                                "cannot sync " + path + ": " + std::generic_category().message(EIO)};
         const base::Nanoseconds untilNs = telemetry::hangs(m_faults) ? clock::kNever : beganNs + m_faults.syncDelayNs;
-        if (m_clock->monotonicNow() >= untilNs) return {};
+        if (m_clock->timerNow() >= untilNs) return {};
         if (m_waitsUntilNs.exchange(untilNs) != untilNs && m_onWait) m_onWait();
-        const base::Nanoseconds realNs = m_clock->realTimeAt(untilNs);
+        const base::Nanoseconds realNs = m_clock->isInLockstep() ? clock::kNever : m_clock->realTimeAt(untilNs);
         if (realNs == clock::kNever)
             m_changed.wait(lock);
         else

@@ -23,12 +23,14 @@ void BackendCommits::start(base::Nanoseconds now) {
 void BackendCommits::commit(std::function<void(base::Status)> done,
                             std::function<base::Status(base::Status)> onBackendThread) {
     m_committing = true;
+    ++m_inProgress;
     m_lastNs = m_host.now();
     m_backend.commitAsync(
         [this, done = std::move(done), after = std::move(onBackendThread), at = position()](base::Status status) {
             if (after) status = after(std::move(status));
             m_host.post([this, done, at, status = std::move(status)] {
                 m_committing = false;
+                --m_inProgress;
                 if (status) committed(at);
                 done(status);
             });

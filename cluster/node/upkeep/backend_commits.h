@@ -38,6 +38,7 @@ public:
     // so does a commit when too many changes are buffered.
     void setHeld(bool held);
     bool committing() const { return m_committing; }
+    std::size_t commitsInProgress() const { return m_inProgress; }  // each will post its result
 
     telemetry::BackendSaved saved() const;
     void report();           // call this when the size of the file changed without a commit
@@ -62,6 +63,7 @@ private:
     base::Nanoseconds m_intervalNs;
     std::size_t m_limit;
     bool m_committing = false;
+    std::size_t m_inProgress = 0;
     bool m_held = false;
     Position m_saved;
     base::Nanoseconds m_lastNs = 0;

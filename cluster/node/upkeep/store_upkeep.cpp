@@ -26,11 +26,32 @@ void StoreUpkeep::step(base::Nanoseconds now) {
         const ReaderGate::Exclusive gate(m_gate);
         more = m_store.backgroundStep(now, holds);
     }
+    if (m_repeatable) {
+        m_watchersWait |= more;
+        more = compacting && m_store.compactionPending();
+    }
     if (compacting) compacted();
     m_host.storeChanged();
     m_answers.sendCompacted();
     if (!m_store.compactionPending()) runWaiting();
     m_nextNs = now + (!more ? kIdleNs : m_store.compactionPending() ? m_compactionPauseNs : kPauseNs);
+}
+
+void StoreUpkeep::soon() {
+    if (m_repeatable)
+        m_watchersWait = true;
+    else
+        m_nextNs = m_host.now();
+}
+
+bool StoreUpkeep::serveWatchers() {
+    if (!m_watchersWait) return false;
+    {
+        const ReaderGate::Exclusive gate(m_gate);
+        m_watchersWait = m_store.stepWatchers(m_host.now(), m_holds.catchUp);
+    }
+    m_host.storeChanged();
+    return m_watchersWait;
 }
 
 void StoreUpkeep::catchUp(std::uint32_t batches) {

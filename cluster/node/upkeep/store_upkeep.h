@@ -30,7 +30,11 @@ public:
           m_compactionPauseNs(compactionPause) {}
 
     // A watcher may have something to catch up with.
-    void soon() { m_nextNs = m_host.now(); }
+    void soon();
+    // Watches are not recorded, so in lockstep they must not decide when the loop takes a turn. They are then served
+    // between turns, by serveWatchers(), which returns true if there is more to do.
+    void setRepeatable(bool repeatable) { m_repeatable = repeatable; }
+    bool serveWatchers();
     // Runs `work` when the rows of all compactions that are applied by now are deleted, or when the node ends.
     void whenCompacted(std::function<void()> work);
     void runWaiting();
@@ -54,6 +58,7 @@ private:
     Answers& m_answers;
     const base::Nanoseconds m_compactionPauseNs;  // between two steps of a compaction
     mvcc::BackgroundHolds m_holds;
+    bool m_repeatable = false, m_watchersWait = false;
     base::Nanoseconds m_nextNs = 0;
     base::Nanoseconds m_compactingSinceNs = 0;  // 0: no rows of a compaction are left
     std::vector<std::function<void()>> m_waiting;

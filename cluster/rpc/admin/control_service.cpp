@@ -36,6 +36,7 @@ void ControlService::registerMethods(MethodTable& table) {
     add("WaitOutLeader", &ControlService::waitOutLeader);
     add("TransferLeadership", &ControlService::transferLeadership);
     add("SetVoters", &ControlService::setVoters);
+    add("AdmitRequests", &ControlService::admitRequests);
     add("GetState", &ControlService::getState);
 }
 
@@ -142,6 +143,30 @@ void ControlService::transferLeadership(UnaryCall& call) {
         if (!moved) return call.fail(moved.error());
         change(call, nothing);
     });
+}
+
+void ControlService::admitRequests(UnaryCall& call) {
+    controlpb::ClientInputs request;
+    if (!call.parse(request)) return;
+    std::vector<node::ClientInput> replayed;
+    for (const controlpb::ClientInput& input : request.inputs()) {
+        if (!controlpb::ClientInput::Kind_IsValid(input.kind()))
+            return call.fail(invalid("unknown kind of request: " + std::to_string(input.kind())));
+        replayed.push_back({static_cast<node::ClientInput::Kind>(input.kind()), input.id(),
+                            base::Bytes::copyOf(input.payload()), input.app_key()});
+    }
+    const bool posted = m_context.node().post([&call, replayed = std::move(replayed)](node::RaftLoop& raft) {
+        controlpb::ClientInputs response;
+        for (const node::ClientInput& input : raft.admitRequests(replayed)) {
+            controlpb::ClientInput& out = *response.add_inputs();
+            out.set_kind(static_cast<controlpb::ClientInput::Kind>(input.kind));
+            out.set_id(input.id);
+            out.set_payload(std::string(input.payload.view()));
+            out.set_app_key(input.appKey);
+        }
+        call.reply(response);
+    });
+    if (!posted) call.fail(mvcc::makeError(mvcc::ApiError::stopped));
 }
 
 void ControlService::change(UnaryCall& call, std::function<base::Status(node::RaftLoop&)> work) const {

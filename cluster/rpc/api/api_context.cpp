@@ -114,14 +114,14 @@ template <typename Request>
 void ApiContext::proposeAs(const CallInfo& info, wire::RequestField field, const Request& request,
                            node::ProposalDone done) const {
     const std::uint64_t id = m_node.nextRequestId();
-    if (!m_callers.checked()) return m_node.propose(id, wire::wrapRequest(field, request, id), std::move(done));
+    if (!m_callers.checked()) return m_node.propose(id, wire::wrapRequest(field, request, id), std::move(done), info.appKey);
     base::Result<std::string> payload = std::string();
     m_node.read([&](const mvcc::Store&) {
         const auto caller = m_callers.of(info);
         payload = caller ? base::Result<std::string>(wire::wrapRequest(field, request, id, *caller)) : caller.error();
     });
     if (!payload) return done(payload.error());
-    m_node.propose(id, std::move(*payload), std::move(done));
+    m_node.propose(id, std::move(*payload), std::move(done), info.appKey);
 }
 
 void ApiContext::propose(UnaryCall& call, wire::RequestField field) const {

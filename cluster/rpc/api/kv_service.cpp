@@ -126,7 +126,7 @@ void KvService::whenReadable(UnaryCall& call, bool serializable, void (KvService
             return;
         }
         waiting.call->resume([waiting](UnaryCall& ready) { (waiting.service->*waiting.next)(ready); });
-    });
+    }, call.info().appKey);
 }
 
 void KvService::range(UnaryCall& call) {

@@ -135,6 +135,9 @@ void RequestHeaders::setKnown(std::string_view name) {
         case sizeof telemetry::kBackgroundMetadata - 1:
             if (name == telemetry::kBackgroundMetadata) set(Known::background);
             break;
+        case sizeof telemetry::kRequestKeyMetadata - 1:
+            if (name == telemetry::kRequestKeyMetadata) set(Known::requestKey);
+            break;
         case 18:
             if (name == "client-api-version") set(Known::clientApiVersion);
             break;

@@ -35,6 +35,7 @@ public:
         clientApiVersion,
         host,
         background,
+        requestKey,
         count_
     };
     static constexpr std::size_t kMaxBytes = 1

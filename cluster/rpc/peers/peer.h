@@ -51,6 +51,10 @@ public:
 
     // Monotonic ns; 0 = no stream is open, or one has failed and not been opened again.
     std::int64_t connectedSince() const { return m_connectedSince; }
+    // Returns true if both streams to this process of the member are open.
+    bool hasStreamsTo(std::uint64_t incarnation) const {
+        return m_other.incarnation == incarnation && m_writers[0] != nullptr && m_writers[1] != nullptr;
+    }
     // What it last said of itself; empty version: nothing yet.
     const PeerSelf& other() const { return m_other; }
     const std::string& address() const;      // the URL where it is asked now

@@ -3,6 +3,8 @@
 
 #include "cluster/rpc/peers/peer_access.h"
 
+#include "cluster/base/url.h"
+
 namespace raftarium::rpc {
 namespace {
 
@@ -14,7 +16,12 @@ std::string named(std::string_view instance) {
 
 const std::string& PeerAccess::addressOf(const std::string& url) const {
     const auto found = m_addresses.find(url);
-    return found == m_addresses.end() ? url : found->second;
+    if (found != m_addresses.end()) return found->second;
+    // The data of a saved situation comes from elsewhere, and must not make the node connect to another computer.
+    static const std::string kNowhere;
+    const auto parsed = base::Url::parse(url);
+    const bool isSituation = m_instance.starts_with("situation-");
+    return isSituation && (!parsed || parsed->host != "127.0.0.1") ? kNowhere : url;
 }
 
 std::string PeerAccess::refusal(std::string_view instance) const {

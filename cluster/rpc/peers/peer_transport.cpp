@@ -117,6 +117,11 @@ std::int64_t PeerTransport::connectedSince(std::uint64_t id) const {
     return found == m_peers.end() ? 0 : found->second->connectedSince();
 }
 
+bool PeerTransport::reaches(std::uint64_t id, std::uint64_t incarnation) const {
+    const auto found = m_peers.find(id);
+    return found != m_peers.end() && found->second->hasStreamsTo(incarnation);
+}
+
 node::MemberProgram PeerTransport::programOf(std::uint64_t id) const {
     const auto found = m_peers.find(id);
     if (found == m_peers.end() || found->second->other().version.empty()) return node::MemberProgram::notKnown;

@@ -46,6 +46,7 @@ public:
     void setPeer(std::uint64_t id, const std::vector<std::string>& peerUrls) override;
     void removePeer(std::uint64_t id) override;
     std::int64_t connectedSince(std::uint64_t id) const override;
+    bool reaches(std::uint64_t id, std::uint64_t incarnation) const override;
     node::MemberProgram programOf(std::uint64_t id) const override;
     std::string versionOf(std::uint64_t id) const override;
 

@@ -59,7 +59,8 @@ base::Status runClockCommand(const Commands& commands, const ClockArguments& arg
 
 std::string clockText(const clock::ClusterClock& clock) {
     const clock::ClockState state = clock.state();
-    return absl::StrFormat("%s at %.4f s, speed %s", state.running ? "running" : "paused", clock.seconds(),
+    const int decimals = clock.isRewindable() ? 6 : 4;  // "cluster rewind" can tell moments apart by a microsecond
+    return absl::StrFormat("%s at %.*f s, speed %s", state.running ? "running" : "paused", decimals, clock.seconds(),
                            control::speedText(state.speed));
 }
 

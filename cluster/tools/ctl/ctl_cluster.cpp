@@ -263,6 +263,7 @@ void addClusterCommands(Commands& commands) {
     addChaosCommand(commands, cluster);
     addForkCommand(commands, cluster);
     addClockCommand(commands, cluster);
+    addRewindCommands(commands, cluster);
     addHeldCommand(commands, cluster);
     addFeedCommand(commands, cluster);
     commands.onRun(cluster->add_subcommand("status", "Shows the nodes, faults and pace"),

@@ -7,6 +7,7 @@
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/join/learner_checks.h"
+#include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -48,7 +49,8 @@ struct StartArguments : CreateArguments {
     std::string node, nodeProgram;
     bool nodesGiven = false, paceGiven = false, tlsGiven = false, quotaGiven = false, snapshotCountGiven = false;
     bool newGiven = false;  // something that only a new cluster takes
-    bool detach = false;
+    bool detach = false, rewindable = false;
+    std::string from;  // a saved situation
 };
 
 // Waits until no node is starting any more, by asking: the answer of a supervisor in another process counts, too.
@@ -122,7 +124,22 @@ base::Status supervise(Cluster& cluster) {
     return healthy;
 }
 
+// A situation that has just been opened keeps its stopped nodes.
+bool hasJustResumed(Cluster& cluster, bool hasNewSupervisor) {
+    const auto past = cluster.past();  // this waits for a supervisor that is still resuming
+    return hasNewSupervisor && past && past->resumed;
+}
+
+base::Status printResumed(Cluster& cluster) {
+    warnIfRestarted(cluster);
+    if (auto up = printUp(cluster.status(), "none"); !up) return up;
+    return print(clockText(*cluster.clock()) + "; continue with 'raftariumctl cluster clock run'\n");
+}
+
 base::Status startNodes(Cluster& cluster, const StartArguments& arguments) {
+    if (arguments.rewindable && !cluster.clock()->isRewindable())
+        return base::Error{base::Errc::exists, "cluster " + arguments.create.name +
+                                                   " is already running and is not rewindable: stop it first"};
     const auto started =
         arguments.node.empty() ? cluster.apply(control::StartAll{}) : cluster.apply(control::StartNode{arguments.node});
     return started ? base::Status() : base::Status(started.error());
@@ -130,8 +147,13 @@ base::Status startNodes(Cluster& cluster, const StartArguments& arguments) {
 
 base::Status startHere(const StartArguments& arguments) {
     blockSignals();  // before any thread exists
-    auto cluster = control::openCluster(arguments.create.name, arguments.nodeProgram);
+    auto cluster = control::openCluster(arguments.create.name, arguments.nodeProgram, arguments.rewindable);
     if (!cluster) return cluster.error();
+    if (hasJustResumed(**cluster, (*cluster)->status().ownedHere)) {
+        (void)printResumed(**cluster);
+        (void)print(std::string("supervising the cluster; press Ctrl-C to stop all nodes\n"));
+        return supervise(**cluster);
+    }
     if (auto started = startNodes(**cluster, arguments); !started) return started;
     const ClusterStatus status = awaitUp(**cluster);
     auto up = printUp(status, arguments.node);
@@ -158,6 +180,7 @@ base::Result<pid_t> spawnSupervisor(const StartArguments& arguments, const std::
     std::vector<std::string> words{"raftariumctl", "cluster", "start", arguments.create.name};
     if (!arguments.nodeProgram.empty()) words.push_back("--node-program=" + arguments.nodeProgram);
     if (!arguments.node.empty()) words.push_back("--node=" + arguments.node);
+    if (arguments.rewindable) words.emplace_back("--rewindable");
     std::vector<char*> pointers;
     for (std::string& word : words) pointers.push_back(word.data());
     pointers.push_back(nullptr);
@@ -179,10 +202,10 @@ base::Status startDetached(const StartArguments& arguments) {
     while (true) {
         if (auto joined = control::joinCluster(arguments.create.name)) {
             // It listens before it starts the nodes; asking it to start them as well is harmless and waits for them.
-            auto started = startNodes(**joined, arguments);
+            const bool resumed = hasJustResumed(**joined, true);
+            auto started = resumed ? base::Status() : startNodes(**joined, arguments);
             if (!started && started.error().code != base::Errc::exists) return started;
-            const ClusterStatus status = awaitUp(**joined);
-            auto up = printUp(status, arguments.node);
+            auto up = resumed ? printResumed(**joined) : printUp(awaitUp(**joined), arguments.node);
             if (!up) return up;
             return print("supervised by process " + std::to_string(*pid) +
                          "; stop it with 'raftariumctl cluster stop --cluster " + arguments.create.name + "'\n");
@@ -299,7 +322,20 @@ base::Status chooseCluster(Commands& commands, StartArguments& arguments) {
     return {};
 }
 
+base::Status startFromSituation(Commands& commands, StartArguments& arguments) {
+    if (arguments.newGiven || !arguments.node.empty())
+        return usage("--from cannot be combined with --node or with the options of a new cluster, because the file has its own settings");
+    if (arguments.create.name.empty())
+        arguments.create.name = commands.global().cluster.empty() ? kDefaultCluster : commands.global().cluster;
+    if (auto checked = control::checkClusterName(arguments.create.name); !checked) return usage(checked.error().text);
+    if (auto imported = control::importSituation(arguments.from, arguments.create.name); !imported) return imported;
+    return arguments.detach ? startDetached(arguments) : startHere(arguments);
+}
+
 base::Status start(Commands& commands, StartArguments& arguments) {
+    if (!arguments.from.empty()) return startFromSituation(commands, arguments);
+    if (arguments.rewindable && chosenEngine(arguments) != control::EngineKind::raftarium)
+        return usage("--rewindable needs Raftarium nodes, because etcd cannot follow the cluster clock");
     if (auto checked = control::checkDataHome(); !checked) return checked;
     if (auto checked = checkEngineFlags(arguments); !checked) return checked;
     if (auto chosen = chooseCluster(commands, arguments); !chosen) return chosen;
@@ -373,6 +409,8 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
     addCreateOptions(command, *arguments);
     command->add_option("--node", arguments->node,
                         "Start only this node; if no cluster name is given, the running cluster is used");
+    command->add_flag("--rewindable", arguments->rewindable, "Record the session, so that 'cluster rewind' can go back in it");
+    command->add_option("--from", arguments->from, "Create the cluster from a file that 'cluster save' wrote, and leave it paused");
     command->add_flag("--detach", arguments->detach, "Run the supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");

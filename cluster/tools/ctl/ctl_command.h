@@ -148,6 +148,8 @@ void addClockCommand(Commands& commands, CLI::App* cluster);
 std::string clockText(const clock::ClusterClock& clock);  // "paused at 12.3000 s, speed 1/10"
 void warnIfPaused(const clock::ClusterClock& clock);      // on standard error
 void addForkCommand(Commands& commands, CLI::App* cluster);
+void addRewindCommands(Commands& commands, CLI::App* cluster);
+void warnIfRestarted(control::Cluster& cluster);  // from the disks of a branch or a situation
 void addHeldCommand(Commands& commands, CLI::App* cluster);
 void addFeedCommand(Commands& commands, CLI::App* cluster);
 void addKeyCommands(Commands& commands);

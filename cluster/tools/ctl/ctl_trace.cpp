@@ -103,6 +103,7 @@ base::Status feed(const Commands& commands) {
     const std::shared_ptr<control::Cluster> cluster = std::move(*joined);
     observe::ClusterState state = stateOf(cluster->status());
     const observe::TimeNs beginNs = cluster->clock()->monotonicNow();
+    const std::uint32_t rewinds = cluster->clock()->rewinds();
     control::EventOrder order(cluster->clock());
     std::atomic<bool> ended = false;
     control::LiveFeed::Observer observer;
@@ -118,7 +119,7 @@ base::Status feed(const Commands& commands) {
         if (!out.empty()) {
             if (auto printed = print(out); !printed) return printed;
         }
-        if (last) return print(std::string("the cluster was stopped\n"));
+        if (last) return print(std::string(cluster->clock()->rewinds() != rewinds ? "the cluster was rewound\n" : "the cluster was stopped\n"));
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// ProgressLine shows the progress of a long read on standard error, if that is a terminal, and erases it afterward.
+// ProgressLine shows the progress of long work on standard error, if that is a terminal, and erases it afterward.
 #pragma once
 
 #include "cluster/inspect/offline/load_progress.h"
@@ -27,14 +27,18 @@ public:
         if (::isatty(STDERR_FILENO) == 0) return {};
         return [this](const inspect::LoadProgress& progress) {
             constexpr std::array kPhases{"Reading a database", "Reading a WAL", "Replaying the log"};
-            const auto now = std::chrono::steady_clock::now();
-            if (now - m_last < std::chrono::milliseconds(300) || progress.total == 0) return true;
-            m_last = now;
-            m_shown = true;
-            std::fprintf(stderr, "\r\033[K%s: %d%%", kPhases[static_cast<std::size_t>(progress.phase)],
-                         static_cast<int>(100 * progress.done / progress.total));
+            if (progress.total > 0)
+                show(kPhases[static_cast<std::size_t>(progress.phase)], static_cast<int>(100 * progress.done / progress.total));
             return true;
         };
+    }
+
+    void show(const char* work, int percent) {
+        const auto now = std::chrono::steady_clock::now();
+        if (now - m_last < std::chrono::milliseconds(300) || ::isatty(STDERR_FILENO) == 0) return;
+        m_last = now;
+        m_shown = true;
+        std::fprintf(stderr, "\r\033[K%s: %d%%", work, percent);
     }
 
 private:

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file has the session of a rewindable cluster. rewinder_travel.cpp moves the cluster to other moments.
+#include "cluster/control/rewind/rewinder.h"
+
+#include "cluster/control/rewind/run_files.h"
+#include "cluster/control/spec/paths.h"
+
+#include <filesystem>
+
+namespace raftarium::control {
+
+std::vector<Action> restartActionsOf(const NodeTable& table, Settings& settings) {
+    std::vector<Action> actions = settings.faultActions();
+    for (const NodeEntry& node : table.nodes())
+        if (!node.removed && node.state != observe::ProcessState::stopped) actions.emplace_back(StartNode{node.spec.name});
+    return actions;
+}
+
+Rewinder::Rewinder(Parts parts)
+    : m_parts(std::move(parts)),
+      m_clock(*m_parts.table.clock()),
+      m_directory(m_parts.table.spec().directory),
+      m_driver({m_parts.table, m_parts.clock, m_parts.access, m_parts.perform, [this] {
+                    followNodes();
+                    announceChange();
+                }}) {}
+
+// Observers look at the clock and the past again after this event.
+void Rewinder::announceChange() const {
+    m_parts.publish({m_clock.stamp(), 0, 0, observe::ClockChanged{m_clock.wallNow(), m_clock.state().rate(), false}});
+}
+
+base::Status Rewinder::begin() {
+    constexpr std::uint64_t kMaxFirstDisksBytes = 256 << 20;
+    m_restart = Past::Restart::none;
+    m_keptBranch = 0;
+    for (const Branch& branch : listBranches(m_directory)) m_nextBranch = std::max(m_nextBranch, branch.number + 1);
+    std::error_code error;
+    m_resumed = std::filesystem::exists(resumeMarkerOf(m_directory), error);
+    if (m_resumed) return resumeSituation();
+
+    const ClusterSpec spec = m_parts.table.spec();
+    const base::Nanoseconds nowNs = clock::instantAtOrAfter(m_clock.latest());
+    Run run{static_cast<std::uint64_t>(m_clock.wallNow()), nowNs, nowNs, nowNs};
+    std::uint64_t bytes = 0;
+    for (const NodeSpec& node : spec.nodes) bytes += diskUse(node.dataDir);
+    // The cluster is still worth running if its disks cannot be copied.
+    if (bytes > kMaxFirstDisksBytes || !createSession(spec)) {
+        run.cutoff = {nowNs - clock::kInstantNs, Cutoff::Reason::tooLarge};
+        base::Status emptied = removeTree(sessionDirectory(m_directory));
+        if (emptied) emptied = makeDirectory(sessionDirectory(m_directory));
+        if (!emptied) return emptied;
+    }
+    m_driver.begin(std::move(run));
+    // Faults outlast a stop of all nodes, but a replay begins without any.
+    for (const Action& action : m_parts.settings.faultActions()) (void)m_driver.perform(action);
+    m_parts.clock.owner().set(true, 1);
+    return startRecording({});
+}
+
+void Rewinder::end() {
+    const ClockDriver::Hold hold(m_parts.clock);
+    stopRecording();
+    m_driver.cutOff(Cutoff::Reason::externalStop);
+}
+
+// --- Actions -------------------------------------------------------------------------------------------------------
+
+void Rewinder::runAction(const Action& action, const std::function<void()>& apply) {
+    // Any other action reaches the nodes as clients' requests, and may wait for time to pass.
+    const bool needsHold = isRunInput(action) || std::holds_alternative<Checkpoint>(action);
+    if (!needsHold && !cutoffAfter(action)) return apply();
+    const std::shared_lock shared(m_actionsMutex);
+    if (needsHold) {
+        const ClockDriver::Hold hold(m_parts.clock);
+        m_driver.moveToNewInstant();
+        if (m_driver.isActive()) return apply();
+    }
+    apply();
+    const ClockDriver::Hold hold(m_parts.clock);
+    followNodes();
+}
+
+RunDriver::Outcome Rewinder::perform(const Action& action) {
+    if (const auto reason = cutoffAfter(action)) {
+        const ClockDriver::Hold hold(m_parts.clock);
+        m_driver.cutOff(*reason);
+    }
+    return m_driver.perform(action);
+}
+
+// --- The past ------------------------------------------------------------------------------------------------------
+
+Past Rewinder::pastNow() const {
+    const Run& run = m_driver.run();
+    return {true,      run.seed,  run.originNs, run.beginNs, run.cutoff, m_restart, m_resumed, m_keptBranch,
+            recordingOf(sessionDirectory(m_directory)), listBranches(m_directory)};
+}
+
+Past Rewinder::past() {
+    const ClockDriver::Hold hold(m_parts.clock);
+    if (m_recorder) m_recorder->flush({});
+    return pastNow();
+}
+
+Run Rewinder::runUpToNow() {
+    Run run = m_driver.run();
+    if (run.cutoff) run.endNs = clock::instantAtOrAfter(m_clock.latest());
+    run.restartActions = restartActionsOf(m_parts.table, m_parts.settings);
+    return run;
+}
+
+base::Status Rewinder::withRun(const std::function<base::Status(const Run&)>& save) {
+    const Exclusive exclusive(*this);
+    flushRecording();
+    const Run run = runUpToNow();
+    return m_driver.isActive() ? save(run) : m_parts.clock.whilePaused([&](const ClockDriver::Advance&) { return save(run); });
+}
+
+base::Status Rewinder::deleteBranch(int number) {
+    const std::unique_lock alone(m_actionsMutex);
+    base::Status removed = removeBranch(m_directory, number);
+    announceChange();
+    return removed;
+}
+
+// --- The recording -------------------------------------------------------------------------------------------------
+
+void Rewinder::record(const observe::Event& event) {
+    const std::lock_guard lock(m_recorderMutex);
+    if (m_recorder) m_recorder->add(event);
+}
+
+base::Status Rewinder::startRecording(const SharedPast& past) {
+    const ClusterSpec spec = m_parts.table.spec();
+    auto recorder = RunRecorder::create(recordingOf(sessionDirectory(m_directory)), spec.name, m_parts.table.clock(), past);
+    if (!recorder) return recorder.error();
+    // The nodes' names come from their process events.
+    for (const NodeSpec& node : past.recording.empty() ? spec.nodes : std::vector<NodeSpec>())
+        (*recorder)->add({m_clock.stamp(), node.id, 0, observe::ProcessChanged{observe::ProcessState::stopped, node.name, 0, 0, {}}});
+    {
+        const std::lock_guard lock(m_recorderMutex);
+        m_recorder = std::move(*recorder);
+    }
+    followNodes();
+    return {};
+}
+
+// A second subscription would slow down a cluster under load, so the recording ends there.
+void Rewinder::followNodes() {
+    const std::optional<Cutoff>& cutoff = m_driver.run().cutoff;
+    const bool isLoaded = cutoff && cutoff->reason == Cutoff::Reason::load;
+    if (m_recorder) m_recorder->follow(isLoaded ? std::vector<NodeSpec>() : m_parts.table.spec().nodes);
+}
+
+void Rewinder::flushRecording() {
+    std::map<observe::NodeId, std::uint64_t> lastEvents;
+    for (const NodeEntry& node : m_parts.table.nodes()) {
+        if (!m_driver.isActive() || !node.servesControl()) continue;
+        if (const auto state = m_parts.access.control("unix:" + node.spec.adminSocket)->state())
+            lastEvents[node.spec.id] = state->lastEvent;
+    }
+    if (m_recorder) m_recorder->flush(lastEvents);
+}
+
+void Rewinder::stopRecording() {
+    std::unique_ptr<RunRecorder> stopped;  // its threads end after the lock is released
+    const std::lock_guard lock(m_recorderMutex);
+    stopped.swap(m_recorder);
+}
+
+}  // namespace raftarium::control

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A Run is everything that is needed to repeat a session from its first disks: the seed, and each action and client
+// request with its time. It also has the digests that a repetition must produce. The format is in run.proto.
+#pragma once
+
+#include "cluster/control/action/action.h"
+#include "cluster/control/rewind/past.h"
+
+namespace raftarium::control {
+
+// A run that exceeds one of these gets a cutoff, and a file that does is rejected.
+inline constexpr base::Nanoseconds kMaxRunNs = 6 * 3600 * base::kSecond;
+inline constexpr std::size_t kMaxRunBytes = 32 << 20;
+
+struct RunInput {
+    base::Nanoseconds atNs = 0;
+    std::optional<Action> action{};
+    base::Nanoseconds endNs = 0;  // an action that advances the clock ends here, even if it has not finished
+    std::uint64_t node = 0;       // without an action, this node got these requests
+    std::string requests{};
+};
+
+struct RunDigest {
+    base::Nanoseconds atNs = 0;
+    std::uint64_t value = 0;
+    friend bool operator==(const RunDigest&, const RunDigest&) = default;
+};
+
+struct Run {
+    std::uint64_t seed = 0;
+    base::Nanoseconds originNs = 0, beginNs = 0, endNs = 0;
+    std::vector<RunInput> inputs{};
+    std::vector<RunDigest> digests{};  // one for each change
+    std::optional<Cutoff> cutoff{};
+    std::vector<Action> restartActions{};  // these restore the faults and start the nodes that were up at the end
+
+    Run upTo(base::Nanoseconds timeNs) const;  // the part that is repeated to reach this instant
+};
+
+// Returns true for the actions that a run records. A saved run may contain no others, so it can name no file.
+bool isRunInput(const Action& action);
+// Returns why a run cannot be repeated after this action, if it cannot.
+std::optional<Cutoff::Reason> cutoffAfter(const Action& action);
+
+std::string encodeRun(const Run& run);
+base::Result<Run> readRun(const std::string& path);  // the file is untrusted
+
+}  // namespace raftarium::control

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/rewind/run_files.h"
+
+#include "cluster/base/json_limits.h"
+#include "cluster/base/numbers.h"
+#include "cluster/control/fd.h"
+#include "cluster/control/spec/copy_cluster.h"
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/spec_file.h"
+#include "cluster/control/supervisor/node_command.h"
+
+#include <fcntl.h>
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+namespace raftarium::control {
+
+namespace run_files {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr int kBranchFormatVersion = 1;
+constexpr std::size_t kMaxBranchFileBytes = 64 << 10;
+
+// While the disks are being moved, the run has this name.
+std::string parkingDirectory(const std::string& cluster) { return cluster + "/parking"; }
+std::string branchesDirectory(const std::string& cluster) { return cluster + "/branches"; }
+std::string trashDirectory(const std::string& cluster) { return cluster + "/discarded"; }
+
+bool isThere(const std::string& path) {
+    std::error_code error;
+    return fs::exists(path, error);
+}
+
+base::Status syncPath(const std::string& path) {
+    const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    return file && ::fsync(file.get()) == 0 ? base::Status() : base::Status(ioError("cannot sync " + path, errno));
+}
+
+base::Status moveDurably(const std::string& from, const std::string& to) {
+    if (::rename(from.c_str(), to.c_str()) != 0) return ioError("cannot rename " + from + " to " + to, errno);
+    return syncPath(fs::path(to).parent_path());
+}
+
+base::Status discard(const std::string& cluster, const std::string& directory) {
+    base::Status status = removeTree(trashDirectory(cluster));
+    if (status) status = moveDurably(directory, trashDirectory(cluster));
+    return status ? removeTree(trashDirectory(cluster)) : status;
+}
+
+std::vector<std::string> namesIn(const std::string& directory) {
+    std::vector<std::string> names;
+    std::error_code error;
+    for (fs::directory_iterator it(directory, error), end; !error && it != end; it.increment(error))
+        names.push_back(it->path().filename());
+    return names;
+}
+
+// The data of former members counts too, because an earlier run may have a member of the same name.
+std::vector<std::string> dataDirectoriesIn(const std::string& directory) {
+    const auto spec = readSpec(directory);
+    std::vector<std::string> names = namesIn(directory);
+    std::erase_if(names, [&spec](const std::string& name) {
+        const bool isMember = spec && std::ranges::count(spec->nodes, name, &NodeSpec::name) > 0;
+        return !isMember && !(name.starts_with('n') && base::parseNumber<unsigned>(name.substr(1)));
+    });
+    return names;
+}
+
+base::Status forEachDisk(const std::string& from, const std::string& to,
+                         base::Status (*transfer)(const std::string&, const std::string&)) {
+    for (const std::string& name : dataDirectoriesIn(from))
+        if (auto done = transfer(fs::path(from) / name, fs::path(to) / name); !done) return done;
+    return {};
+}
+
+base::Status removeDisks(const std::string& cluster) {
+    return forEachDisk(cluster, {}, [](const std::string& disk, const std::string&) { return removeTree(disk); });
+}
+
+base::Status copySpec(const std::string& from, const std::string& to) {
+    auto spec = readSpec(from);
+    if (!spec) return spec.error();
+    spec->directory = to;
+    if (auto made = makeDirectory(to); !made) return made;
+    return writeSpec(*spec);
+}
+
+std::optional<Branch> readBranch(const std::string& directory, int number) {
+    const auto object = base::parseLimitedJson<nlohmann::json>(readTail(directory + "/branch.json", kMaxBranchFileBytes));
+    try {
+        return Branch{number,
+                      object.at("name").get<std::string>(),
+                      object.at("originNs").get<base::Nanoseconds>(),
+                      object.at("forkNs").get<base::Nanoseconds>(),
+                      object.at("endNs").get<base::Nanoseconds>(),
+                      object.at("seed").get<std::uint64_t>(),
+                      directory};
+    } catch (const nlohmann::json::exception&) {
+        return std::nullopt;
+    }
+}
+
+}  // namespace
+}  // namespace run_files
+
+base::Status writeSyncedFile(const std::string& path, const std::string& content) {
+    const std::string temporary = path + ".new";
+    std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
+    if (!file.write(content.data(), std::ssize(content)).flush()) return ioError("cannot write " + temporary, errno);
+    if (auto synced = run_files::syncPath(temporary); !synced) return synced;
+    return run_files::moveDurably(temporary, path);
+}
+
+base::Status removeTree(const std::string& path) {
+    std::error_code error;
+    std::filesystem::remove_all(path, error);
+    return error ? base::Status(ioError("cannot delete " + path, error.value())) : base::Status();
+}
+
+base::Status createSession(const ClusterSpec& spec) {
+    const std::string session = sessionDirectory(spec.directory);
+    base::Status status = removeTree(session);
+    if (status) status = run_files::copySpec(spec.directory, firstDisksOf(session));
+    return status ? run_files::forEachDisk(spec.directory, firstDisksOf(session), copyTree) : status;
+}
+
+base::Status parkRun(const std::string& cluster) {
+    using namespace run_files;
+    const std::string parking = parkingDirectory(cluster);
+    base::Status status = copySpec(cluster, lastDisksOf(sessionDirectory(cluster)));
+    if (status) status = moveDurably(sessionDirectory(cluster), parking);
+    if (status) status = forEachDisk(cluster, lastDisksOf(parking), moveDurably);
+    return status ? moveDurably(parking, parkedDirectory(cluster)) : status;
+}
+
+base::Result<ClusterSpec> installDisks(const ClusterSpec& current, const std::string& from) {
+    auto spec = readSpec(from);
+    if (!spec) return spec.error();
+    spec->name = current.name;
+    spec->directory = current.directory;
+    for (NodeSpec& node : spec->nodes) node.dataDir = current.directory + "/" + node.name;
+    base::Status status = run_files::removeDisks(current.directory);
+    if (status) status = writeSpec(*spec);
+    if (status) status = run_files::forEachDisk(from, current.directory, copyTree);
+    if (!status) return status.error();
+    return spec;
+}
+
+base::Result<int> keepParkedRun(const std::string& cluster, const Branch& branch) {
+    using namespace run_files;
+    Branch parked = branch;
+    parked.directory = parkedDirectory(cluster);
+    int number = branch.number;
+    while (isThere(branchesDirectory(cluster) + "/" + std::to_string(number))) ++number;
+    base::Status status = updateBranch(parked);
+    if (status) status = makeDirectory(branchesDirectory(cluster));
+    if (status) status = moveDurably(parked.directory, branchesDirectory(cluster) + "/" + std::to_string(number));
+    if (!status) return status.error();
+    return number;
+}
+
+base::Status discardParkedRun(const std::string& cluster) { return run_files::discard(cluster, parkedDirectory(cluster)); }
+
+// Each step can be repeated, in case this is interrupted too.
+base::Status returnToParkedRun(const std::string& cluster) {
+    using namespace run_files;
+    const std::string parked = parkedDirectory(cluster), parking = parkingDirectory(cluster);
+    base::Status status = removeTree(trashDirectory(cluster));
+    if (status && isThere(parked)) {
+        status = removeDisks(cluster);
+        if (status) status = removeTree(sessionDirectory(cluster));
+        if (status) status = copySpec(lastDisksOf(parked), cluster);
+        if (status) status = moveDurably(parked, parking);
+    }
+    if (!status || !isThere(parking)) return status;
+    status = forEachDisk(lastDisksOf(parking), cluster, moveDurably);
+    return status ? moveDurably(parking, sessionDirectory(cluster)) : status;
+}
+
+std::vector<Branch> listBranches(const std::string& cluster) {
+    const std::filesystem::path directory = run_files::branchesDirectory(cluster);
+    std::vector<Branch> branches;
+    for (const std::string& name : run_files::namesIn(directory)) {
+        const auto number = base::parseNumber<int>(name);
+        if (!number) continue;
+        // A branch whose description is damaged still has its disks, so it is listed.
+        const Branch unknown{.number = *number, .name = "?", .directory = directory / name};
+        branches.push_back(run_files::readBranch(unknown.directory, *number).value_or(unknown));
+    }
+    std::ranges::sort(branches, {}, &Branch::number);
+    return branches;
+}
+
+base::Status updateBranch(const Branch& branch) {
+    const nlohmann::json object{{"formatVersion", run_files::kBranchFormatVersion},
+                                {"name", branch.name},
+                                {"originNs", branch.originNs},
+                                {"forkNs", branch.forkNs},
+                                {"endNs", branch.endNs},
+                                {"seed", branch.seed}};
+    return writeSyncedFile(branch.directory + "/branch.json",
+                           object.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+}
+
+base::Result<Branch> findBranch(const std::string& cluster, int number) {
+    for (Branch& branch : listBranches(cluster))
+        if (branch.number == number) return std::move(branch);
+    return base::sayError(
+        base::Errc::notFound,
+        {RAFTARIUM_TEXT("Control", "there is no branch {0}: list the branches with 'raftariumctl cluster branches'"),
+         {number}});
+}
+
+base::Status removeBranch(const std::string& cluster, int number) {
+    const auto branch = findBranch(cluster, number);
+    return branch ? run_files::discard(cluster, branch->directory) : base::Status(branch.error());
+}
+
+base::Status removeAllBranches(const std::string& cluster) {
+    const std::string directory = run_files::branchesDirectory(cluster);
+    return run_files::isThere(directory) ? run_files::discard(cluster, directory) : base::Status();
+}
+
+}  // namespace raftarium::control

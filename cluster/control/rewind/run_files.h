@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions keep the files of a rewindable cluster:
+//
+//   session/      the current run: start/ has its first disks and cluster.json, and there is its recording
+//   branches/N/   a run that was set aside: the same, and also disks/, run and branch.json
+//
+// A rewind first moves the current run and its disks into parked/, and ends by renaming that to branches/N. Until then,
+// returnToParkedRun() undoes everything, and it is called whenever a cluster is opened. So after a crash at any point,
+// the cluster has the whole disks of either the old run or the new one.
+#pragma once
+
+#include "cluster/control/rewind/run.h"
+#include "cluster/control/spec/cluster_spec.h"
+
+namespace raftarium::control {
+
+inline std::string sessionDirectory(const std::string& cluster) { return cluster + "/session"; }
+inline std::string parkedDirectory(const std::string& cluster) { return cluster + "/parked"; }
+inline std::string firstDisksOf(const std::string& runDirectory) { return runDirectory + "/start"; }
+inline std::string lastDisksOf(const std::string& runDirectory) { return runDirectory + "/disks"; }
+inline std::string runFileOf(const std::string& runDirectory) { return runDirectory + "/run"; }
+// This file exists while the session is a saved situation that has not been opened yet.
+inline std::string resumeMarkerOf(const std::string& cluster) { return sessionDirectory(cluster) + "/resume"; }
+
+base::Status writeSyncedFile(const std::string& path, const std::string& content);
+base::Status removeTree(const std::string& path);
+
+// Replaces session/ with one that starts from the cluster's present disks. No node may be running.
+base::Status createSession(const ClusterSpec& spec);
+
+// --- The steps of a rewind. No node may be running.
+base::Status parkRun(const std::string& cluster);
+// Deletes the cluster's disks, which must have been parked, and copies those in `from` instead. Returns their spec.
+base::Result<ClusterSpec> installDisks(const ClusterSpec& current, const std::string& from);
+base::Result<int> keepParkedRun(const std::string& cluster, const Branch& branch);  // returns its number
+base::Status discardParkedRun(const std::string& cluster);
+base::Status returnToParkedRun(const std::string& cluster);  // does nothing if no run is parked
+
+// --- Branches
+std::vector<Branch> listBranches(const std::string& cluster);  // by number
+base::Status updateBranch(const Branch& branch);
+base::Result<Branch> findBranch(const std::string& cluster, int number);
+base::Status removeBranch(const std::string& cluster, int number);
+base::Status removeAllBranches(const std::string& cluster);
+
+}  // namespace raftarium::control

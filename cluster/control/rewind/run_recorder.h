@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RunRecorder records the events of the current run, so that a branch or a saved situation can be watched, and so that
+// the app can show the past after a rewind. It is thread-safe.
+#pragma once
+
+#include "cluster/control/feed/event_source.h"
+#include "cluster/control/feed/recording.h"
+
+#include <condition_variable>
+#include <map>
+
+namespace raftarium::control {
+
+// This is the part of an earlier recording that the current run shares.
+struct SharedPast {
+    std::string recording;  // empty if there is none
+    observe::TimeNs lastStampNs = 0;
+    observe::TimeNs lastRequestNs = 0;  // a named client's request that was sent later is left out
+};
+
+class RunRecorder {
+public:
+    // Replaces the file at `path`, which may also be past.recording. A damaged past is copied as far as it is readable.
+    static base::Result<std::unique_ptr<RunRecorder>> create(const std::string& path, const std::string& cluster,
+                                                             const clock::ClockPtr& clock, const SharedPast& past);
+
+    void follow(const std::vector<NodeSpec>& nodes);
+    void add(const observe::Event& event);  // one that the supervisor reports
+    // Waits briefly for each node's event with this sequence number, and then writes everything to the file.
+    void flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents);
+
+private:
+    RunRecorder(std::unique_ptr<observe::TraceWriter> writer, const clock::ClockPtr& clock);
+    void addBatch(observe::NodeId node, const telemetry::v1::EventBatch& batch);
+
+    Recording m_recording;
+    std::mutex m_mutex;
+    std::condition_variable m_received;
+    std::map<observe::NodeId, std::uint64_t> m_lastEvents;
+    std::size_t m_bytes = 0;
+    std::unique_ptr<EventSource> m_source;  // last, because its threads use the others
+};
+
+// Returns the command of the first action or request after this stamp, such as "put x 3". It is empty if there is none.
+std::string firstActionAfter(const SharedPast& past);
+
+}  // namespace raftarium::control

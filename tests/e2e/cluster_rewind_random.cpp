@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This test plays generated sessions on real nodes, rewinds each to a random moment, continues with the same inputs, and
+// requires the same future and the same WALs. RAFTARIUM_LONG plays 1,000 seeds.
+#include "cluster/base/rng.h"
+#include "cluster/control/requests/named_clients.h"
+#include "cluster/control/rewind/run_files.h"
+#include "cluster/control/supervisor/local_cluster.h"
+#include "cluster/control/temporary_cluster.h"
+#include "tests/e2e/cluster_fixture.h"
+#include "tests/runner/test_class.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QStandardPaths>
+
+#include <list>
+
+namespace cluster_rewind_random_test {
+
+using namespace raftarium;
+
+class GeneratedSession : public e2e::ClusterFixture {
+public:
+    explicit GeneratedSession(int seed) : m_seed(seed), m_rng(seed) { rewindable = true; }
+    ~GeneratedSession() {
+        stopClients();
+        if (cluster) control::killNodes(*cluster);  // a renewal cannot be canceled
+    }
+
+    std::string play() {
+        constexpr std::array kNodes{3, 5, 3, 5, 3, 1, 4};
+        const bool isClassroom = m_seed % 3 != 0;
+        const std::string problem = start({.name = "demo",
+                                           .nodes = kNodes[m_seed % kNodes.size()],
+                                           .pace = isClassroom ? control::PacePreset::classroom : control::PacePreset::etcd,
+                                           .preVote = m_seed % 4 != 0});
+        if (!problem.empty()) return problem;
+        m_nodes = cluster->status().spec.nodes;
+        m_clients.emplace(std::shared_ptr<control::Cluster>(cluster.get(), [](auto*) {}));
+        apply(control::SetClockSpeed{isClassroom ? 4.0 : 1.0});
+        for (int step = 0; step < 12; ++step) apply(control::StepClock{});
+        for (int move = 0; move < 60; ++move) playMove();
+        apply(control::StopClock{});
+        stopClients();
+        return {};
+    }
+
+    control::LocalCluster& supervisor() { return dynamic_cast<control::LocalCluster&>(*cluster); }
+    base::Nanoseconds randomMoment() {
+        const base::Nanoseconds originNs = cluster->clock()->originNs();
+        return originNs + static_cast<base::Nanoseconds>(m_rng.below(cluster->clock()->monotonicNow() - originNs));
+    }
+
+private:
+    void apply(const control::Action& action) { (void)cluster->apply(action); }  // its node may be down
+    const control::NodeSpec& anyNode() { return m_nodes[m_rng.below(m_nodes.size())]; }
+    std::int64_t upTo(std::uint64_t bound) { return static_cast<std::int64_t>(m_rng.below(bound)); }
+
+    void playMove() {
+        const std::uint64_t kind = m_rng.below(20);
+        if (kind < 4) {
+            // The next move then falls on an arbitrary real time, while the clock is running.
+            apply(control::RunClock{});
+            const clock::ClusterClock& clock = *cluster->clock();
+            clock.sleepUntil(clock.monotonicNow() + upTo(100) * base::kMillisecond * static_cast<int>(clock.state().speed));
+        } else if (kind < 8) {
+            for (std::int64_t steps = 1 + upTo(6); steps > 0; --steps) apply(control::StepClock{m_rng.below(2) == 0});
+        } else if (kind < 14) {
+            sendRequest();
+        } else if (kind < 16) {
+            changeProcess();
+        } else {
+            apply(randomFault(anyNode().name, anyNode().name));
+        }
+    }
+
+    void sendRequest() {
+        using Verb = control::ClientRequest::Verb;
+        const control::NodeSpec& node = anyNode();
+        const std::uint64_t kind = m_rng.below(12);
+        if (kind == 0) return runEtcdctl(node);
+        control::ClientRequest request;
+        request.client = request.name = "c" + std::to_string(m_requests.size());
+        request.node = node.name;
+        request.key = "k" + std::to_string(m_rng.below(3));
+        request.value = request.client;
+        constexpr std::array kVerbs{Verb::put, Verb::put, Verb::put, Verb::get, Verb::get, Verb::del, Verb::watch, Verb::grant, Verb::renew, Verb::compact};
+        request.verb = kVerbs[m_rng.below(kVerbs.size())];
+        request.lease = 1 + upTo(2);
+        request.number = 1;
+        if (request.verb == Verb::renew || kind == 3) request.leaseId = std::to_string(request.lease);
+        if (request.verb == Verb::watch || request.verb == Verb::compact) request.revision = 1 + upTo(3);
+        m_requests.emplace_back([this, request, kind](const std::stop_token& stop) {
+            if (kind == 1) return m_clients->lock(request.client, request.node, 15'000, stop, [] {});
+            if (kind != 2) return static_cast<void>(m_clients->send(request, 15'000, stop));
+            const auto node = std::ranges::find(m_nodes, request.node, &control::NodeSpec::name);
+            const client::ClientOptions options{.endpoints = {m_nodes.front().clientUrl()}, .stop = stop};
+            (void)client::EtcdClient::create(options)->moveLeader(node->id);
+        });
+    }
+
+    void runEtcdctl(const control::NodeSpec& node) {
+        static const std::array<QStringList, 5> kCommands{
+            {{"put", "k0", "etcdctl"}, {"get", "k", "--prefix"}, {"lock", "mutex", "--ttl=2"}, {"lease", "keep-alive", "1"}, {"watch", "k", "--prefix"}}};
+        const QString etcdctl = QStandardPaths::findExecutable("etcdctl");
+        m_programs.emplace_back().start(
+            etcdctl.isEmpty() ? QString::fromStdString(binary("raftariumctl")) : etcdctl,
+            QStringList{"--endpoints=" + QString::fromStdString(node.clientUrl())} + kCommands[m_rng.below(kCommands.size())]);
+    }
+
+    void changeProcess() {
+        const std::string node = anyNode().name;
+        switch (m_rng.below(12)) {
+            case 0:
+                return apply(control::RestartNode{node});
+            case 1:
+                return apply(control::StopNode{node});
+            case 2:
+                apply(control::PowerOff{});
+                return apply(control::StartAll{});
+            case 3:
+                return apply(control::FailDisk{node});
+            case 4:
+            case 5:
+            case 6:
+                return apply(control::KillNode{node});
+            default:
+                return apply(control::StartAll{});
+        }
+    }
+
+    control::Action randomFault(const std::string& node, const std::string& other) {
+        switch (m_rng.below(16)) {
+            case 0:
+                return control::Partition{{{node}}};
+            case 1:
+                return control::CutLink{node, other, false};
+            case 2:
+                return control::DropOnLink{node, "*", 0.2, true};
+            case 3:
+                return control::RepeatOnLink{node, "*", 0.5, true};
+            case 4:
+                return control::DelayLink{"*", node, upTo(100), upTo(200), true};
+            case 5:
+                return control::HoldLink{node, other};
+            case 6:
+                return control::SlowDisk{node, upTo(400)};
+            case 7:
+                return control::StallBackend{node};
+            case 8:
+                return control::Campaign{node};
+            case 9:
+            case 10:
+                return resolveMessage();
+            case 11:
+            case 12:
+                return control::HealAll{};
+            default:
+                return control::TimeOut{node};
+        }
+    }
+
+    control::Action resolveMessage() {
+        const auto how = static_cast<control::HeldAction>(m_rng.below(3));
+        const auto messages = cluster->held();
+        if (!messages || messages->empty()) return control::ResolveHeld{{}, how};
+        const observe::Message& message = (*messages)[m_rng.below(messages->size())];
+        return control::ResolveHeld{{nameOf(message.key.sender), message.key.counter, message.key.incarnation}, how};
+    }
+
+    void stopClients() {
+        for (QProcess& program : m_programs) {
+            program.kill();
+            program.waitForFinished();
+        }
+        for (std::jthread& request : m_requests) request.request_stop();
+    }
+
+    const int m_seed;
+    base::Rng m_rng;
+    std::vector<control::NodeSpec> m_nodes;
+    std::optional<control::NamedClients> m_clients;
+    std::list<QProcess> m_programs;
+    std::vector<std::jthread> m_requests;
+};
+
+// Returns the bytes of each WAL segment below `directory`, by its path.
+QMap<QString, QByteArray> walsIn(const std::string& directory, const control::ClusterSpec& spec) {
+    QMap<QString, QByteArray> wals;
+    for (const control::NodeSpec& node : spec.nodes) {
+        const QDir folder(QString::fromStdString(directory + "/" + node.name + "/member/wal"));
+        for (const QString& name : folder.entryList({"*.wal"})) {
+            QFile file(folder.filePath(name));
+            if (file.open(QIODevice::ReadOnly)) wals[QString::fromStdString(node.name) + "/" + name] = file.readAll();
+        }
+    }
+    return wals;
+}
+
+class TestClusterRewindRandom : public QObject {
+    Q_OBJECT
+
+private slots:
+    void theSameInputsGiveTheSameFuture_data() {
+        QTest::addColumn<int>("seed");
+        for (int seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 1000 : 3); ++seed)
+            QTest::addRow("%d", seed) << seed;
+    }
+
+    void theSameInputsGiveTheSameFuture() {
+        QFETCH(int, seed);
+        GeneratedSession session(seed);
+        VERIFY_EMPTY(session.play());
+        control::LocalCluster& cluster = session.supervisor();
+        QVERIFY(!cluster.past()->cutoff);
+        VERIFY_OK(cluster.rewind({session.randomMoment()}));
+
+        const control::Branch branch = cluster.past()->branches.at(0);
+        const auto original = control::readRun(control::runFileOf(branch.directory));
+        VERIFY_OK(original);
+        QVERIFY(!original->cutoff);
+        QVERIFY(original->digests.size() > 2);
+        const control::ClockDriver::Hold hold(cluster.clockDriver());
+        // A rewind into the middle of "Time out now" ends that action, which is a change. So go back to its start.
+        const std::vector<control::RunInput>& inputs = cluster.runDriver().run().inputs;
+        if (const control::RunInput& last = inputs.back(); last.endNs < original->inputs.at(inputs.size() - 1).endNs)
+            VERIFY_OK(cluster.rewind({last.atNs - clock::kInstantNs}));
+        VERIFY_OK(cluster.runDriver().replay(*original));
+        QVERIFY(cluster.runDriver().run().digests == original->digests);
+
+        const control::ClusterSpec spec = cluster.status().spec;
+        const QMap<QString, QByteArray> expected = walsIn(control::lastDisksOf(branch.directory), spec);
+        const QMap<QString, QByteArray> actual = walsIn(spec.directory, spec);
+        QVERIFY(expected.size() >= std::ssize(spec.nodes));
+        QCOMPARE(actual.keys(), expected.keys());
+        for (const QString& segment : expected.keys()) QVERIFY2(actual[segment] == expected[segment], qPrintable(segment));
+    }
+
+    void anotherSeedGivesAnotherFuture() {
+        e2e::ClusterFixture fixture;
+        fixture.rewindable = true;
+        VERIFY_EMPTY(fixture.start(3));
+        auto& cluster = dynamic_cast<control::LocalCluster&>(*fixture.cluster);
+        VERIFY_OK(cluster.apply(control::StepClock{}));
+        {
+            // The nodes keep running on the original seed, and only a replay uses the changed one.
+            const control::ClockDriver::Hold hold(cluster.clockDriver());
+            ++const_cast<control::Run&>(cluster.runDriver().run()).seed;
+        }
+        const base::Status rewound = cluster.rewind({cluster.clock()->monotonicNow() - clock::kInstantNs});
+        QVERIFY(!rewound);
+        QCOMPARE(rewound.error().code, base::Errc::corruption);
+        QVERIFY2(rewound.error().text.starts_with("the repeated run differs from the original at "), rewound.error().text.c_str());
+        QVERIFY(cluster.past()->branches.empty());
+        QCOMPARE(fixture.running(), std::size_t{3});
+    }
+};
+
+}  // namespace cluster_rewind_random_test
+
+using cluster_rewind_random_test::TestClusterRewindRandom;
+RAFTARIUM_TEST_CLASS(TestClusterRewindRandom)
+
+#include "cluster_rewind_random.moc"
