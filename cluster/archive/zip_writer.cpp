@@ -3,9 +3,8 @@
 
 #include "cluster/archive/zip_writer.h"
 
-#include <zip.h>
-
 #include <memory>
+#include <zip.h>
 
 namespace raftarium::archive {
 

@@ -12,8 +12,8 @@
 namespace raftarium::archive {
 
 struct ZipSource {
-    std::string path;        // in the archive
-    std::string file;        // to copy; if it is empty, `content` is stored
+    std::string path;  // in the archive
+    std::string file;  // to copy; if it is empty, `content` is stored
     std::string content = {};
 };
 

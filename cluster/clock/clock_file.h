@@ -30,7 +30,7 @@ inline Nanoseconds instantAtOrAfter(Nanoseconds time) {
 }
 
 // These are the things that a node cannot do in a repeatable way.
-enum class Unrepeatable : std::uint8_t { nothing, membershipChange, snapshotTransfer, defragmentation };
+enum class Unrepeatable : std::uint8_t { nothing, membershipChange, snapshotTransfer, defragmentation, frozenNode };
 
 // The cluster time was `clusterNs` at the real time `realNs`, and has advanced at `speed` since, unless it is paused.
 struct ClockState {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <fstream>
+#include <sys/wait.h>
 #include <unistd.h>
 
 namespace raftarium::clock {
@@ -32,6 +33,12 @@ std::uint64_t currentBootId() {
 Nanoseconds firstTime(Nanoseconds realNs) {
     constexpr Nanoseconds kHour = 3600 * base::kSecond;
     return realNs < 50 * kHour ? 100 * kHour : kHour;
+}
+
+// The nodes are children of this process. Somebody may freeze one with "kill -STOP" in a terminal.
+bool isFrozen(int pid) {
+    siginfo_t info{};
+    return ::waitid(P_PID, static_cast<id_t>(pid), &info, WSTOPPED | WNOHANG | WNOWAIT) == 0 && info.si_pid == pid;
 }
 
 void clearSlot(ClockFile& file, std::size_t index) {
@@ -148,6 +155,8 @@ std::optional<Settled> ClockOwner::awaitIdle(const RunningPids& pids) {
         const bool idle = previous.idle && current.idle && previous.turns == current.turns;
         if (idle && previous.delivered && current.delivered) return current.totals;
         if (realNs - startNs > (lockstep ? kLockstepTimeoutNs : kSettleTimeoutNs)) return std::nullopt;
+        if (lockstep && realNs - startNs > kLostAfterNs && std::ranges::any_of(pids(), isFrozen))
+            m_file->unrepeatable = Unrepeatable::frozenNode;
         if (!current.idle) activeNs = realNs;
         if (!lockstep && realNs - activeNs > kLostAfterNs) {
             for (ClockFile::Slot& slot : m_file->nodeSlots) slot.inbound = 0;

@@ -82,7 +82,7 @@ int ClusterClock::waitingReads() const {
 
 bool ClusterClock::hasReached(Nanoseconds time) const {
     if (monotonicNow() >= time) return true;
-    return isPaused() && ::kill(m_file->supervisorPid, 0) != 0 && errno == ESRCH;
+    return (isPaused() || isInLockstep()) && ::kill(m_file->supervisorPid, 0) != 0 && errno == ESRCH;
 }
 
 Nanoseconds ClusterClock::pollIntervalFor(Nanoseconds time) const {

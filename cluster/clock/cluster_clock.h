@@ -54,7 +54,7 @@ public:
     // Returns the time for a node's timers. In lockstep, it does not move between two instants.
     Nanoseconds timerNow() const { return isInLockstep() ? m_file->instantNs.load() : monotonicNow(); }
 
-    // Also true if the supervisor died during a pause, because nothing would end the wait otherwise.
+    // Also true if the supervisor died during a pause or in lockstep, because nothing would end the wait otherwise.
     bool hasReached(Nanoseconds time) const;
     // Returns false if a stop was requested first.
     bool sleepUntil(Nanoseconds time, const std::stop_token& stop = {}) const;

@@ -9,13 +9,14 @@
 namespace raftarium::control {
 
 base::Result<std::unique_ptr<TemporaryCluster>> TemporaryCluster::create(CreateOptions options,
-                                                                         const std::string& nodeProgram) {
+                                                                         const std::string& nodeProgram,
+                                                                         bool rewindable) {
     static std::atomic<int> count{0};
     options.name += "-" + std::to_string(::getpid() % 100'000 * 100 + count++ % 100);
-    options.scripted = true;
+    options.scripted = !rewindable;
     if (auto created = createCluster(options); !created) return created.error();
     std::unique_ptr<TemporaryCluster> out(new TemporaryCluster(options.name));
-    auto opened = openCluster(options.name, nodeProgram);
+    auto opened = openCluster(options.name, nodeProgram, rewindable);
     if (!opened) return opened.error();
     out->m_cluster = std::move(*opened);
     return base::Result<std::unique_ptr<TemporaryCluster>>(std::move(out));

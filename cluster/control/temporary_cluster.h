@@ -18,8 +18,8 @@ void killNodes(Cluster& cluster);
 class TemporaryCluster {
 public:
     // A number is appended to the name, because other processes may create clusters concurrently. No node is started.
-    static base::Result<std::unique_ptr<TemporaryCluster>> create(CreateOptions options,
-                                                                  const std::string& nodeProgram);
+    static base::Result<std::unique_ptr<TemporaryCluster>> create(CreateOptions options, const std::string& nodeProgram,
+                                                                  bool rewindable = false);
     ~TemporaryCluster();
     TemporaryCluster(const TemporaryCluster&) = delete;
     TemporaryCluster& operator=(const TemporaryCluster&) = delete;

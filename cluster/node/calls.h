@@ -22,7 +22,8 @@ struct Applied {
     std::uint64_t index = 0;
     std::uint64_t term = 0;
 };
-// A ClientInput is what a client's request asks of the Raft loop. In lockstep, the supervisor records and replays these.
+// A ClientInput is what a client's request asks of the Raft loop. In lockstep, the supervisor records and replays
+// these.
 struct ClientInput {
     // The values match control.proto.
     enum class Kind : std::uint8_t { propose, read, renewLease, confirmLeadership, moveLeader, raiseNoSpace };

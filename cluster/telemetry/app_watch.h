@@ -16,7 +16,6 @@ inline constexpr char kBackgroundMetadata[] = "raftarium-background";
 // This metadata gives a request of a named client a unique number. When the client repeats its request after a rewind,
 // the node finds the replayed request by that number, and does not perform it twice.
 inline constexpr char kRequestKeyMetadata[] = "raftarium-request";
-inline constexpr std::uint64_t kBackgroundRequestKey = 1;  // all background requests without a number share this one
 
 // This bit is set in the id of a watch that the user created in the Watches tab.
 inline constexpr std::int64_t kUserWatchBit = 0x80'0000;

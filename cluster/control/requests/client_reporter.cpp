@@ -14,7 +14,10 @@ using telemetry::ClientStatus;
 using telemetry::ClientVerb;
 
 ClientReporter::ClientReporter(std::shared_ptr<Cluster> cluster, ClientRoles roles)
-    : m_cluster(std::move(cluster)), m_roles(roles), m_rewinds(m_cluster->clock()->rewinds()), m_thread([this](const std::stop_token& stop) { run(stop); }) {}
+    : m_cluster(std::move(cluster)),
+      m_roles(roles),
+      m_rewinds(m_cluster->clock()->rewinds()),
+      m_thread([this](const std::stop_token& stop) { run(stop); }) {}
 
 std::string ClientReporter::freeName(const ClientStatus& request) const {
     for (const char* name : kClientNames) {
@@ -86,7 +89,8 @@ void ClientReporter::run(const std::stop_token& stop) {
         const std::vector<ClientStatus> batch = std::exchange(m_queue, {});
         lock.unlock();
         for (const ClientStatus& status : batch)
-            if (m_cluster->clock()->rewinds() == m_rewinds) m_cluster->reportClient({status.changedNs, 0, 0, telemetry::Shared<ClientStatus>(status)});
+            if (m_cluster->clock()->rewinds() == m_rewinds)
+                m_cluster->reportClient({status.changedNs, 0, 0, telemetry::Shared<ClientStatus>(status)});
         if (batch.back().verb == ClientVerb::watch) std::this_thread::sleep_for(kWatchReportInterval);
         lock.lock();
     }

@@ -123,7 +123,8 @@ private:
     base::Status createKey() {
         if (m_ownRevision == 0) {
             std::random_device random;
-            if (!std::exchange(m_isCreatingKey, false)) m_lease = std::uniform_int_distribution<std::int64_t>(1)(random);
+            if (!std::exchange(m_isCreatingKey, false))
+                m_lease = std::uniform_int_distribution<std::int64_t>(1)(random);
             report([this](ClientStatus& client) {
                 client.phase = ClientPhase::waiting;
                 client.error.clear();
@@ -157,7 +158,7 @@ private:
     ClientReporter& m_reporter;
     const ClientReporter::Ticket m_ticket;
     std::int64_t m_lease = 0, m_ttlSeconds = kLockTtlSeconds;
-    std::int64_t m_ownRevision = 0;  // at which this client created the key
+    std::int64_t m_ownRevision = 0;                     // at which this client created the key
     bool m_holdsLock = false, m_isCreatingKey = false;  // when it was resumed
 };
 

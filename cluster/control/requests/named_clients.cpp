@@ -96,8 +96,9 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
     using telemetry::ClientPhase;
     using telemetry::ClientVerb;
     const ClientReporter::Ticket ticket = m_reporter.resume(status);
-    const bool lasts = status.verb == ClientVerb::watch ? status.error.empty()
-                                                        : status.verb == ClientVerb::lock && status.phase != ClientPhase::rejected;
+    const bool lasts = status.verb == ClientVerb::watch
+                           ? status.error.empty()
+                           : status.verb == ClientVerb::lock && status.phase != ClientPhase::rejected;
     if (status.phase != ClientPhase::waiting && !lasts) return {};
     return [this, status, ticket, timeoutMs](const std::stop_token& stop) {
         const ClusterStatus cluster = m_cluster->status();
@@ -107,8 +108,7 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
         asLogin.useLogin = true;
         if (node == cluster.spec.nodes.end() || (!request && status.verb != ClientVerb::lock))
             return m_reporter.update(ticket, [](auto& client) { client.phase = ClientPhase::disconnected; });
-        client::ClientOptions options =
-            requestOptions(asLogin, cluster.spec, *node, timeoutMs);
+        client::ClientOptions options = requestOptions(asLogin, cluster.spec, *node, timeoutMs);
         options.stop = stop;
         options.clock = m_cluster->clock();
         if (status.verb == ClientVerb::lock) return holdLock(std::move(options), m_reporter, ticket, [] {});

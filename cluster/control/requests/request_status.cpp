@@ -80,7 +80,8 @@ std::optional<ClientRequest> requestOf(const telemetry::ClientStatus& status) {
     const bool isPut = status.verb == ClientVerb::write && operation.kind == OperationKind::put && operation.lease == 0;
     const bool isWhole = operation.key.size() < telemetry::kOperationPreviewBytes && operation.rangeEnd.empty() &&
                          operation.value.size() == operation.valueSize;
-    if (!isWhole || !(isPut || status.verb == ClientVerb::read || status.verb == ClientVerb::watch)) return std::nullopt;
+    if (!isWhole || !(isPut || status.verb == ClientVerb::read || status.verb == ClientVerb::watch))
+        return std::nullopt;
     ClientRequest request;
     request.client = request.name = status.name;
     request.key = operation.key;

@@ -69,7 +69,8 @@ std::optional<base::Error> whyNotContinueFrom(const Past& past, base::Nanosecond
     if (instantNs < past.beginNs)
         return base::sayError(
             base::Errc::outOfRange,
-            {RAFTARIUM_TEXT("Control", "cannot go back before {0} s, because the nodes restarted from their disks then"),
+            {RAFTARIUM_TEXT("Control",
+                            "cannot go back before {0} s, because the nodes restarted from their disks then"),
              {seconds(past.beginNs)}});
     if (past.cutoff && instantNs > past.cutoff->atNs)
         return base::sayError(base::Errc::outOfRange,

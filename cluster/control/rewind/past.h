@@ -55,8 +55,8 @@ struct Past {
     base::Nanoseconds beginNs = 0;   // the earliest moment that can be continued
     std::optional<Cutoff> cutoff;
     Restart restart = Restart::none;
-    bool resumed = false;  // the supervisor began with a saved situation, and has started its nodes itself
-    int keptBranch = 0;    // the branch that the latest rewind created, if any
+    bool resumed = false;   // the supervisor began with a saved situation, and has started its nodes itself
+    int keptBranch = 0;     // the branch that the latest rewind created, if any
     std::string recording;  // of the current run
     std::vector<Branch> branches;
     friend bool operator==(const Past&, const Past&) = default;

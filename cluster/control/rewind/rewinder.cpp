@@ -14,7 +14,8 @@ namespace raftarium::control {
 std::vector<Action> restartActionsOf(const NodeTable& table, Settings& settings) {
     std::vector<Action> actions = settings.faultActions();
     for (const NodeEntry& node : table.nodes())
-        if (!node.removed && node.state != observe::ProcessState::stopped) actions.emplace_back(StartNode{node.spec.name});
+        if (!node.removed && node.state != observe::ProcessState::stopped)
+            actions.emplace_back(StartNode{node.spec.name});
     return actions;
 }
 
@@ -57,13 +58,16 @@ base::Status Rewinder::begin() {
     // Faults outlast a stop of all nodes, but a replay begins without any.
     for (const Action& action : m_parts.settings.faultActions()) (void)m_driver.perform(action);
     m_parts.clock.owner().set(true, 1);
+    announceChange();
     return startRecording({});
 }
 
 void Rewinder::end() {
     const ClockDriver::Hold hold(m_parts.clock);
-    stopRecording();
     m_driver.cutOff(Cutoff::Reason::externalStop);
+    if (!m_recorder) return;
+    stopRecording();
+    (void)removeTree(sessionDirectory(m_directory));  // the next session begins with the disks as they are then
 }
 
 // --- Actions -------------------------------------------------------------------------------------------------------
@@ -95,8 +99,16 @@ RunDriver::Outcome Rewinder::perform(const Action& action) {
 
 Past Rewinder::pastNow() const {
     const Run& run = m_driver.run();
-    return {true,      run.seed,  run.originNs, run.beginNs, run.cutoff, m_restart, m_resumed, m_keptBranch,
-            recordingOf(sessionDirectory(m_directory)), listBranches(m_directory)};
+    return {true,
+            run.seed,
+            run.originNs,
+            run.beginNs,
+            run.cutoff,
+            m_restart,
+            m_resumed,
+            m_keptBranch,
+            recordingOf(sessionDirectory(m_directory)),
+            listBranches(m_directory)};
 }
 
 Past Rewinder::past() {
@@ -116,7 +128,8 @@ base::Status Rewinder::withRun(const std::function<base::Status(const Run&)>& sa
     const Exclusive exclusive(*this);
     flushRecording();
     const Run run = runUpToNow();
-    return m_driver.isActive() ? save(run) : m_parts.clock.whilePaused([&](const ClockDriver::Advance&) { return save(run); });
+    return m_driver.isActive() ? save(run)
+                               : m_parts.clock.whilePaused([&](const ClockDriver::Advance&) { return save(run); });
 }
 
 base::Status Rewinder::deleteBranch(int number) {
@@ -135,11 +148,13 @@ void Rewinder::record(const observe::Event& event) {
 
 base::Status Rewinder::startRecording(const SharedPast& past) {
     const ClusterSpec spec = m_parts.table.spec();
-    auto recorder = RunRecorder::create(recordingOf(sessionDirectory(m_directory)), spec.name, m_parts.table.clock(), past);
+    auto recorder =
+        RunRecorder::create(recordingOf(sessionDirectory(m_directory)), spec.name, m_parts.table.clock(), past);
     if (!recorder) return recorder.error();
     // The nodes' names come from their process events.
     for (const NodeSpec& node : past.recording.empty() ? spec.nodes : std::vector<NodeSpec>())
-        (*recorder)->add({m_clock.stamp(), node.id, 0, observe::ProcessChanged{observe::ProcessState::stopped, node.name, 0, 0, {}}});
+        (*recorder)->add({m_clock.stamp(), node.id, 0,
+                          observe::ProcessChanged{observe::ProcessState::stopped, node.name, 0, 0, {}}});
     {
         const std::lock_guard lock(m_recorderMutex);
         m_recorder = std::move(*recorder);

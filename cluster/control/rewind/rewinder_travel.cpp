@@ -3,7 +3,6 @@
 
 // This file moves a rewindable cluster to another moment: an earlier one, the end of a branch, or a saved situation.
 #include "cluster/control/rewind/rewinder.h"
-
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
@@ -33,9 +32,10 @@ base::Status Rewinder::rewindTo(base::Nanoseconds stampNs, bool mayUndoOthersWri
     const Run current = runUpToNow();
     if (auto reason = whyNotContinueFrom(pastNow(), stampNs)) return std::move(*reason);
     if (stampNs > std::max(lastStampOf(current.endNs), m_clock.latest()))
-        return base::sayError(base::Errc::outOfRange,
-                              {RAFTARIUM_TEXT("Control", "cannot go back to {0} s, because the cluster time is only {1} s"),
-                               {secondsText(stampNs - current.originNs), secondsText(current.endNs - current.originNs)}});
+        return base::sayError(
+            base::Errc::outOfRange,
+            {RAFTARIUM_TEXT("Control", "cannot go back to {0} s, because the cluster time is only {1} s"),
+             {secondsText(stampNs - current.originNs), secondsText(current.endNs - current.originNs)}});
     // The very beginning means the moment when the nodes have started.
     if (!current.inputs.empty()) stampNs = std::max(stampNs, current.inputs.front().atNs);
     const base::Nanoseconds instantNs = clock::instantAtOrBefore(stampNs);
@@ -46,8 +46,8 @@ base::Status Rewinder::rewindTo(base::Nanoseconds stampNs, bool mayUndoOthersWri
         return base::sayError(base::Errc::exists,
                               {RAFTARIUM_TEXT("Control", "going back would undo the writes of another program"), {}});
     const std::string parked = parkedDirectory(m_directory);
-    return replaceRun({parked, current.upTo(instantNs), {recordingOf(parked), lastStampOf(instantNs), stampNs}}, current,
-                      stampNs);
+    return replaceRun({parked, current.upTo(instantNs), {recordingOf(parked), lastStampOf(instantNs), stampNs}},
+                      current, stampNs);
 }
 
 base::Status Rewinder::switchToBranch(int number) {
@@ -92,11 +92,8 @@ base::Status Rewinder::replaceRun(const Target& target, const Run& current, base
     flushRecording();
     stopRecording();
     setRewinding(true);
-    for (const NodeEntry& node : m_parts.table.nodes()) {
-        if (!m_driver.isActive() || node.pid == 0) continue;
-        m_driver.moveToNewInstant();
-        (void)m_driver.perform(KillNode{node.spec.name});
-    }
+    for (const NodeEntry& node : m_parts.table.nodes())
+        if (m_driver.isActive() && node.pid != 0) (void)m_driver.perform(KillNode{node.spec.name});
     killNodes();
     Run killed = m_driver.run();
     killed.endNs = std::max(killed.endNs, clock::instantAtOrAfter(m_clock.latest()));
@@ -108,6 +105,7 @@ base::Status Rewinder::replaceRun(const Target& target, const Run& current, base
                             lastStampOf(clock::instantAtOrBefore(forkStampNs)), forkStampNs};
     if (status) status = keepAsBranch(current, shared);
     if (status) {
+        flushRecording();  // so that the recorder is listening before anything else happens
         setRewinding(false);
         return {};
     }
@@ -137,8 +135,8 @@ base::Status Rewinder::keepAsBranch(const Run& old, const SharedPast& shared) {
     m_keptBranch = 0;
     if (old.seed == m_driver.run().seed && old.endNs <= forkNs && m_restart == Past::Restart::none)
         return discardParkedRun(m_directory);
-    const auto number =
-        keepParkedRun(m_directory, {m_nextBranch, firstActionAfter(shared), old.originNs, forkNs, old.endNs, old.seed, {}});
+    const auto number = keepParkedRun(
+        m_directory, {m_nextBranch, firstActionAfter(shared), old.originNs, forkNs, old.endNs, old.seed, {}});
     if (!number) return number.error();
     m_keptBranch = *number;
     m_nextBranch = *number + 1;
@@ -195,7 +193,8 @@ void Rewinder::useSpec(const ClusterSpec& spec) {
 void Rewinder::restartNodes(const std::vector<Action>& actions) {
     for (const NodeSpec& node : m_parts.table.spec().nodes)
         if (std::ranges::count(actions, Action(StartNode{node.name})) > 0)
-            record({m_clock.stamp(), node.id, 0, observe::ProcessChanged{observe::ProcessState::stopped, node.name, 0, 0, {}}});
+            record({m_clock.stamp(), node.id, 0,
+                    observe::ProcessChanged{observe::ProcessState::stopped, node.name, 0, 0, {}}});
     m_driver.moveToNewInstant();
     for (const Action& action : actions) (void)m_driver.perform(action);
 }

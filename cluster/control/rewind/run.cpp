@@ -43,7 +43,7 @@ bool readInputs(const run::v1::Run& stored, Run& run) {
         if (!isInstantBetween(input.at_ns(), previousNs, run.endNs)) return false;
         if (!isInstantBetween(input.end_ns(), input.at_ns(), run.endNs)) return false;
         previousNs = input.end_ns();
-        run.inputs.push_back({input.at_ns(), parseAction(input.action()), input.end_ns(),
+        run.inputs.push_back({input.at_ns(), parseAction(input.action()), input.end_ns(), input.running(),
                               input.node_id(), input.requests().SerializeAsString()});
         if (!run.inputs.back().action && (!input.action().empty() || input.requests().inputs().empty())) return false;
     }
@@ -72,9 +72,11 @@ std::optional<Run> decode(const run::v1::Run& stored) {
         if (!action) return std::nullopt;
         run.restartActions.push_back(*action);
     }
-    if (stored.cutoff_reason() != 0) run.cutoff = {stored.cutoff_ns(), static_cast<Cutoff::Reason>(stored.cutoff_reason())};
+    if (stored.cutoff_reason() != 0)
+        run.cutoff = {stored.cutoff_ns(), static_cast<Cutoff::Reason>(stored.cutoff_reason())};
     // A later version may record inputs that this one does not know. Its run can still start from the disks.
-    const bool isRepeatable = run.endNs - run.beginNs <= kMaxRunNs && readInputs(stored, run) && readDigests(stored, run);
+    const bool isRepeatable =
+        run.endNs - run.beginNs <= kMaxRunNs && readInputs(stored, run) && readDigests(stored, run);
     if (!isRepeatable && !run.cutoff) run.cutoff = {run.beginNs, Cutoff::Reason::notRewindable};
     return run;
 }
@@ -93,8 +95,8 @@ Run Run::upTo(base::Nanoseconds timeNs) const {
 bool isRunInput(const Action& action) {
     return run_file::isOneOf<StartAll, StartNode, StopNode, KillNode, RestartNode, PowerOff, Campaign, TimeOut, CutLink,
                              HealLink, HealAll, Partition, DelayLink, DropOnLink, RepeatOnLink, HoldLink, ResolveHeld,
-                             SlowDisk, FailDisk, HealDisk, StallBackend, StallCatchUp, StallCompaction, Unstall, CatchUp,
-                             SetPace, SetProtocol>(action);
+                             SlowDisk, FailDisk, HealDisk, StallBackend, StallCatchUp, StallCompaction, Unstall,
+                             CatchUp, SetPace, SetProtocol>(action);
 }
 
 std::optional<Cutoff::Reason> cutoffAfter(const Action& action) {
@@ -117,6 +119,7 @@ std::string encodeRun(const Run& run) {
         run::v1::Input& out = *stored.add_inputs();
         out.set_at_ns(input.atNs);
         out.set_end_ns(input.endNs);
+        out.set_running(input.running);
         out.set_node_id(input.node);
         if (input.action)
             out.set_action(actionToJson(*input.action).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));

@@ -18,6 +18,7 @@ struct RunInput {
     base::Nanoseconds atNs = 0;
     std::optional<Action> action{};
     base::Nanoseconds endNs = 0;  // an action that advances the clock ends here, even if it has not finished
+    bool running = false;         // a held message is delivered at once only if the clock is paused
     std::uint64_t node = 0;       // without an action, this node got these requests
     std::string requests{};
 };

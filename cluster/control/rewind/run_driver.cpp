@@ -13,7 +13,7 @@ namespace raftarium::control {
 namespace run_driver {
 namespace {
 
-constexpr int kMaxRequestsPerSecond = 200;  // more than this counts as load
+constexpr int kMaxRequestsPerSecond = 500;  // more than this counts as load
 constexpr std::size_t kBytesPerInput = 100;
 constexpr std::chrono::seconds kStartTimeout{30};
 constexpr base::Nanoseconds kMaxSleepNs = 60 * base::kSecond;
@@ -26,6 +26,8 @@ Cutoff::Reason reasonFor(clock::Unrepeatable what) {
             return Cutoff::Reason::snapshotTransfer;
         case clock::Unrepeatable::defragmentation:
             return Cutoff::Reason::defragmentation;
+        case clock::Unrepeatable::frozenNode:
+            return Cutoff::Reason::frozenNode;
         case clock::Unrepeatable::nothing:
             break;
     }
@@ -79,7 +81,8 @@ base::Nanoseconds RunDriver::doWhatIsDue() {
     if (!isActive()) return run_driver::kMaxSleepNs;
     if (m_parts.clock.isWanted()) return base::kMillisecond;  // a busy clock must not lock out the user
     const clock::ClockState state = m_clock.state();
-    const base::Nanoseconds waitNs = state.running ? m_clock.realTimeAt(state.limitNs) - m_clock.realNow() : clock::kNever;
+    const base::Nanoseconds waitNs =
+        state.running ? m_clock.realTimeAt(state.limitNs) - m_clock.realNow() : clock::kNever;
     const bool isRequested = m_clock.file()->unrepeatable != clock::Unrepeatable::nothing ||
                              !m_parts.clock.owner().nodesWithRequests().empty();
     // While another thread moves the clock, waiting for it is cheaper than being woken by each turn.
@@ -124,7 +127,7 @@ base::Status RunDriver::admit(std::uint64_t node, const std::string& replayed) {
 RunDriver::Outcome RunDriver::perform(const Action& action) {
     if (!isActive() || !isRunInput(action)) return m_parts.perform(action);
     const std::size_t index = m_run.inputs.size();
-    m_run.inputs.push_back({.atNs = m_clock.timerNow(), .action = action});
+    m_run.inputs.push_back({.atNs = m_clock.timerNow(), .action = action, .running = !m_clock.isPaused()});
     m_runBytes += run_driver::bytesOf(m_run.inputs.back());
     m_isPerforming = true;
     Outcome outcome = m_parts.perform(action);
@@ -166,7 +169,8 @@ bool RunDriver::updateMembers() {
             if (!m_isPerforming) noteExit(node);
         }
         if (!isUp) continue;
-        m_members[node.spec.id] = {m_clock.timerNow(), node.starts, m_parts.access.control("unix:" + node.spec.adminSocket)};
+        m_members[node.spec.id] = {m_clock.timerNow(), node.starts,
+                                   m_parts.access.control("unix:" + node.spec.adminSocket)};
         changed = true;
     }
     std::map<std::uint64_t, base::Nanoseconds> upSince;
@@ -232,7 +236,9 @@ base::Status RunDriver::replayInput(const RunInput& input) {
     // The action may have failed in the original run too, so the digests decide whether the result is right.
     const std::size_t index = m_run.inputs.size();
     m_parts.clock.setInterruption(input.endNs);  // a rewind may have cut the action short
+    m_parts.clock.owner().set(input.running, m_clock.state().speed);
     const Outcome outcome = perform(*input.action);
+    m_parts.clock.owner().set(false, m_clock.state().speed);
     m_parts.clock.setInterruption(clock::kNever);
     if (m_run.inputs.size() == index) return outcome.error();  // a node could not start
     return m_parts.clock.advanceTo(input.endNs);

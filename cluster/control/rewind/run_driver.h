@@ -73,7 +73,7 @@ private:
     std::map<std::uint64_t, Member> m_members;  // the nodes that are up
     std::uint64_t m_tableChanges = 0;           // when m_members was updated
     bool m_isPerforming = false;
-    const Run* m_original = nullptr;  // during a replay
+    const Run* m_original = nullptr;        // during a replay
     base::Nanoseconds m_windowStartNs = 0;  // in real time; requests are counted to detect load
     int m_requestsInWindow = 0;
     std::jthread m_thread;

@@ -11,10 +11,10 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/node_command.h"
 
-#include <fcntl.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <fcntl.h>
 #include <filesystem>
 #include <fstream>
 
@@ -93,7 +93,8 @@ base::Status copySpec(const std::string& from, const std::string& to) {
 }
 
 std::optional<Branch> readBranch(const std::string& directory, int number) {
-    const auto object = base::parseLimitedJson<nlohmann::json>(readTail(directory + "/branch.json", kMaxBranchFileBytes));
+    const auto object =
+        base::parseLimitedJson<nlohmann::json>(readTail(directory + "/branch.json", kMaxBranchFileBytes));
     try {
         return Branch{number,
                       object.at("name").get<std::string>(),
@@ -166,7 +167,9 @@ base::Result<int> keepParkedRun(const std::string& cluster, const Branch& branch
     return number;
 }
 
-base::Status discardParkedRun(const std::string& cluster) { return run_files::discard(cluster, parkedDirectory(cluster)); }
+base::Status discardParkedRun(const std::string& cluster) {
+    return run_files::discard(cluster, parkedDirectory(cluster));
+}
 
 // Each step can be repeated, in case this is interrupted too.
 base::Status returnToParkedRun(const std::string& cluster) {

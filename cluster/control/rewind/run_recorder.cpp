@@ -30,7 +30,8 @@ using SharedStatus = telemetry::Shared<telemetry::ClientStatus>;
 // Returns false if nothing of the batch is left.
 bool cutBatch(telemetry::v1::EventBatch& batch, observe::TimeNs lastStampNs) {
     if (batch.has_full_state() && batch.full_state().at_ns() > lastStampNs) return false;
-    while (!batch.events().empty() && batch.events().rbegin()->at_ns() > lastStampNs) batch.mutable_events()->RemoveLast();
+    while (!batch.events().empty() && batch.events().rbegin()->at_ns() > lastStampNs)
+        batch.mutable_events()->RemoveLast();
     return batch.has_full_state() || !batch.events().empty();
 }
 
@@ -123,7 +124,8 @@ void RunRecorder::addBatch(observe::NodeId node, const telemetry::v1::EventBatch
 void RunRecorder::flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents) {
     std::unique_lock lock(m_mutex);
     m_received.wait_for(lock, run_recorder::kFlushTimeout, [&] {
-        return std::ranges::all_of(lastEvents, [this](const auto& last) { return m_lastEvents[last.first] >= last.second; });
+        return std::ranges::all_of(lastEvents,
+                                   [this](const auto& last) { return m_lastEvents[last.first] >= last.second; });
     });
     m_recording.flush();
 }

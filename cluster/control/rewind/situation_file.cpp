@@ -15,12 +15,12 @@
 #include "cluster/control/spec/spec_file.h"
 
 #include <nlohmann/json.hpp>
-#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <regex>
+#include <unistd.h>
 
 namespace raftarium::control {
 
@@ -190,7 +190,8 @@ std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec) {
         {RAFTARIUM_TEXT("Control", "a situation can hold only a local cluster of ordinary Raftarium nodes"), {}});
 }
 
-base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run, const std::string& session) {
+base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run,
+                            const std::string& session) {
     using namespace situation;
     const nlohmann::json manifest{{"format", kFormat}, {"formatVersion", kFormatVersion}};
     std::vector<archive::ZipSource> sources{{kManifest, {}, manifest.dump()}, {"run", {}, encodeRun(run)}};
@@ -205,7 +206,8 @@ base::Status writeSituation(const std::string& path, const ClusterSpec& spec, co
     if (bytes > kMaxBytes || sources.size() > kMaxFiles)
         status = tooLarge();
     else if (fs::exists(path, error) && !fs::is_regular_file(path, error))
-        status = base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "it is not a regular file"), {}});
+        status =
+            base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "it is not a regular file"), {}});
     else
         status = archive::writeZip(path, sources);
     if (status) return status;
@@ -219,7 +221,8 @@ bool looksLikeSituation(const std::string& path) {
     const std::string_view name = situation::kManifest;
     std::string head(kNameOffset + name.size(), '\0');
     std::error_code error;
-    if (std::filesystem::is_regular_file(path, error)) std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
+    if (std::filesystem::is_regular_file(path, error))
+        std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
     return head.starts_with("PK") && head.ends_with(name);
 }
 

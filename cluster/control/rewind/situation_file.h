@@ -14,7 +14,8 @@ inline constexpr const char* kSituationSuffix = ".situation";
 
 std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec);
 // The nodes' files must not change meanwhile. `session` is the directory of the run, or empty if there is none.
-base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run, const std::string& session);
+base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run,
+                            const std::string& session);
 
 bool looksLikeSituation(const std::string& path);
 // Creates the cluster `name`, which continues from the saved moment when it is first opened. The file is untrusted.

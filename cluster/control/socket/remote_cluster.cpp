@@ -237,7 +237,9 @@ base::Status RemoteCluster::rewind(const RewindRequest& request) {
                         {"mayUndoOthersWrites", request.mayUndoOthersWrites}});
 }
 
-base::Status RemoteCluster::deleteBranch(int number) { return callAndWait({{"op", "deleteBranch"}, {"number", number}}); }
+base::Status RemoteCluster::deleteBranch(int number) {
+    return callAndWait({{"op", "deleteBranch"}, {"number", number}});
+}
 
 base::Status RemoteCluster::saveSituation(const std::string& path) {
     std::error_code error;

@@ -10,11 +10,10 @@
 namespace raftarium::control {
 
 nlohmann::json pastToJson(const Past& past) {
-    nlohmann::json object{{"rewindable", past.rewindable}, {"seed", past.seed},
-                          {"originNs", past.originNs},     {"beginNs", past.beginNs},
-                          {"restart", past.restart},       {"resumed", past.resumed},
-                          {"keptBranch", past.keptBranch}, {"recording", past.recording},
-                          {"branches", nlohmann::json::array()}};
+    nlohmann::json object{
+        {"rewindable", past.rewindable}, {"seed", past.seed},           {"originNs", past.originNs},
+        {"beginNs", past.beginNs},       {"restart", past.restart},     {"resumed", past.resumed},
+        {"keptBranch", past.keptBranch}, {"recording", past.recording}, {"branches", nlohmann::json::array()}};
     if (past.cutoff) object["cutoff"] = {{"atNs", past.cutoff->atNs}, {"reason", past.cutoff->reason}};
     for (const Branch& branch : past.branches)
         object["branches"].push_back({{"number", branch.number},
@@ -52,8 +51,9 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
         }
         return past;
     } catch (const nlohmann::json::exception& error) {
-        return base::sayError(base::Errc::internal,
-                              {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
+        return base::sayError(
+            base::Errc::internal,
+            {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
     }
 }
 

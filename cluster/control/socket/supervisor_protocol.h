@@ -15,8 +15,8 @@
 //   client              {"op":"client","event":{...}}         a named client's status, which is sent to all subscribers
 //   client              {"op":"status"} {"op":"held"}         answered with "status":{...}, "messages":[...]
 //                       {"error":{"code":"notFound","text":"there is no node ..."}}
-//   client              {"op":"past"} {"op":"rewind",...} {"op":"deleteBranch",...} {"op":"save",...}   see rewind_protocol.h
-//   client              {"op":"subscribe"}                    then, until the cluster is stopped:
+//   client              {"op":"past"} {"op":"rewind",...} {"op":"deleteBranch",...} {"op":"save",...}   see
+//   rewind_protocol.h client              {"op":"subscribe"}                    then, until the cluster is stopped:
 //   supervisor          {"event":{...}}: a TraceRecord of trace.proto in protobuf's JSON form
 #pragma once
 

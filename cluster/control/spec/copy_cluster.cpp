@@ -73,7 +73,7 @@ base::Status relocateCopy(const ClusterSpec& from, ClusterSpec& copy) {
 }  // namespace
 
 base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name,
- const std::function<base::Status(const ClusterSpec&)>& finish) {
+                                      const std::function<base::Status(const ClusterSpec&)>& finish) {
     if (auto checked = checkCopy(from, name); !checked) return checked.error();
     std::uint64_t random = 0;
     if (::getrandom(&random, sizeof random, 0) != sizeof random)
@@ -85,7 +85,8 @@ base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string
     spec.name = name;
     spec.copiedFrom = from.name;
     spec.scripted = false;
-    spec.instance = (from.instance.starts_with(kSituationInstance) ? kSituationInstance : name + "-") + base::hexId(random);
+    spec.instance =
+        (from.instance.starts_with(kSituationInstance) ? kSituationInstance : name + "-") + base::hexId(random);
     const std::string directory = clusterDirectory(name);
     // Built beside and renamed, as a new cluster is.
     spec.directory = clustersDirectory() + "/.new-" + base::hexId(random);

@@ -47,10 +47,9 @@ base::Status Members::whileStill(const std::function<base::Status(const ClusterS
         for (std::size_t i = 0; i < after.size(); ++i) {
             const NodeEntry& then = before.nodes[i];
             if (after[i].state == then.state && after[i].wakes == then.wakes) continue;
-            return base::sayError(
-                base::Errc::aborted,
-                {RAFTARIUM_TEXT("Control", "{0} changed while the data was being copied: try again"),
-                 {after[i].spec.name}});
+            return base::sayError(base::Errc::aborted,
+                                  {RAFTARIUM_TEXT("Control", "{0} changed while the data was being copied: try again"),
+                                   {after[i].spec.name}});
         }
         return {};
     };

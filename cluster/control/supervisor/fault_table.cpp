@@ -208,7 +208,8 @@ std::vector<observe::LinkFaults> FaultTable::set() const {
 void FaultTable::addActions(std::vector<Action>& actions) const {
     const auto nameOf = [this](std::uint64_t id) { return std::ranges::find(m_nodes, id, &Node::id)->name; };
     for (const auto& [link, faults] : m_faults) {
-        const std::string from = nameOf(link.first), to = link.first == link.second ? kTimersTarget : nameOf(link.second);
+        const std::string from = nameOf(link.first),
+                          to = link.first == link.second ? kTimersTarget : nameOf(link.second);
         if (faults.cut) actions.emplace_back(CutLink{from, to, false});
         if (faults.delayMs) actions.emplace_back(DelayLink{from, to, *faults.delayMs, faults.jitterMs});
         if (faults.dropShare > 0) actions.emplace_back(DropOnLink{from, to, faults.dropShare});

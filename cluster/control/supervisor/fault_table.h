@@ -40,7 +40,7 @@ public:
     base::Status repeat(const std::string& from, const std::string& to, double share, bool bothWays = false);
     base::Status hold(const std::string& from, const std::string& to, bool bothWays = false, bool on = true);
 
-    std::vector<observe::LinkFaults> set() const;  // links with a fault set by hand
+    std::vector<observe::LinkFaults> set() const;         // links with a fault set by hand
     void addActions(std::vector<Action>& actions) const;  // those that would fill an empty table in the same way
     // What node `id` is sent about all links that begin or end at it: cuts at both ends, the rest where a link begins
     // (at both ends a delay would count twice), or where it ends if the other one takes no faults. Nodes with

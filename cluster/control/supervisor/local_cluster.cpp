@@ -18,7 +18,8 @@
 namespace raftarium::control {
 
 base::Result<std::unique_ptr<Cluster>> LocalCluster::supervise(ClusterSpec spec, ClusterLock lock,
-                                                               std::string nodeProgram, NodeAccess access, bool rewindable) {
+                                                               std::string nodeProgram, NodeAccess access,
+                                                               bool rewindable) {
     std::optional<clock::ClockOwner> owner;
     if (supportsClock(spec)) {
         const auto sockets = socketDirectory(spec.directory);
@@ -106,7 +107,7 @@ base::Status LocalCluster::beginSupervision(ClusterLock lock) {
         m_lock = std::move(lock);
         m_socket = std::move(*socket);
     }
-    return m_rewinder ? m_rewinder->begin() : removeTree(sessionDirectory(spec.directory));
+    return m_rewinder ? m_rewinder->begin() : base::Status();
 }
 
 base::Status LocalCluster::ensureSupervision() {
@@ -185,7 +186,8 @@ base::Status LocalCluster::saveSituation(const std::string& path) {
     };
     if (m_rewinder) return m_rewinder->withRun(save);
     const base::Nanoseconds originNs = clock::instantAtOrBefore(clock()->originNs());
-    Run run{static_cast<std::uint64_t>(clock()->wallNow()), originNs, originNs, clock::instantAtOrAfter(clock()->latest())};
+    Run run{static_cast<std::uint64_t>(clock()->wallNow()), originNs, originNs,
+            clock::instantAtOrAfter(clock()->latest())};
     run.cutoff = {originNs, Cutoff::Reason::notRewindable};
     run.restartActions = restartActionsOf(m_table, m_settings);
     // The nodes are frozen while their files are read, which must not look like a failure to them.

@@ -87,7 +87,7 @@ private:
     Settings m_settings;
     const NodeCalls m_calls;
     Members m_members;
-    std::unique_ptr<Rewinder> m_rewinder;  // null unless the cluster is rewindable
+    std::unique_ptr<Rewinder> m_rewinder;                    // null unless the cluster is rewindable
     std::unique_ptr<MemberMonitor::Subscription> m_foreign;  // null in a cluster of our own
 };
 

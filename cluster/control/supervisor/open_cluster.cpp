@@ -72,7 +72,8 @@ base::Result<std::unique_ptr<Cluster>> openClusterWith(const std::string& name, 
             std::error_code error;
             rewindable = rewindable || std::filesystem::exists(resumeMarkerOf(spec->directory), error);
             if (auto reason = rewindable ? whyNotRewindable(*spec) : std::nullopt) return std::move(*reason);
-            return LocalCluster::supervise(std::move(*spec), std::move(*lock), std::move(*program), std::move(access), rewindable);
+            return LocalCluster::supervise(std::move(*spec), std::move(*lock), std::move(*program), std::move(access),
+                                           rewindable);
         }
         if (lock.error().code != base::Errc::unavailable) return lock.error();
         const LockHolder holder = ClusterLock::holder(spec->directory);
@@ -85,7 +86,8 @@ base::Result<std::unique_ptr<Cluster>> openClusterWith(const std::string& name, 
     }
 }
 
-base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram, bool rewindable) {
+base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram,
+                                                   bool rewindable) {
     return openClusterWith(name, nodeProgram, realNodeAccess(), rewindable);
 }
 

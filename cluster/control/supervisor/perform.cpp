@@ -177,7 +177,8 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
     }
     // A rewindable cluster's session must have begun before its first action.
     const bool startsNodes = std::holds_alternative<StartAll>(action) || std::holds_alternative<StartNode>(action) ||
-                             std::holds_alternative<RestartNode>(action) || std::holds_alternative<ForceNewCluster>(action);
+                             std::holds_alternative<RestartNode>(action) ||
+                             std::holds_alternative<ForceNewCluster>(action);
     if (m_rewinder && startsNodes)
         if (auto supervised = ensureSupervision(); !supervised) return supervised.error();
     base::Result<ActionOutcome> outcome = ActionOutcome();

@@ -39,7 +39,7 @@ public:
     base::Status setProtocol(std::optional<bool> preVote, std::optional<bool> checkQuorum);
     base::Status sendToAll();  // resends the link settings after a membership change
 
-    void reset();  // forgets all faults; no node may be running
+    void reset();                        // forgets all faults; no node may be running
     std::vector<Action> faultActions();  // these inject the present faults again
 
     // These return the manually injected faults.

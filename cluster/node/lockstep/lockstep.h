@@ -28,7 +28,7 @@ struct Lockstep {
     LockstepTransport transport;
     RequestQueue requests;
     RunDigest digest;
-    int electionTimeoutTicks = 0;  // the last one in the digest
+    int electionTimeoutTicks = 0;     // the last one in the digest
     std::uint64_t lastRequestId = 0;  // of the loop's own requests
 
     // These wait for the next turn.
@@ -36,7 +36,7 @@ struct Lockstep {
     std::vector<std::function<void()>> commitResults;
     std::set<std::uint64_t> unreachable;
 
-    bool walIsBusy = false;            // its result has not been through a turn yet
+    bool walIsBusy = false;             // its result has not been through a turn yet
     std::function<void()> whenSettled;  // set while the node is stopping
 };
 

@@ -3,8 +3,6 @@
 
 #include "cluster/node/lockstep/request_queue.h"
 
-#include "cluster/telemetry/app_watch.h"
-
 #include <algorithm>
 
 namespace raftarium::node {
@@ -24,7 +22,7 @@ void RequestQueue::add(Request request) {
 RequestQueue::Request RequestQueue::replay(const ClientInput& input) {
     if (input.kind == ClientInput::Kind::renewLease) return {input, {}, [](const base::Result<std::int64_t>&) {}};
     const auto replayed = std::make_shared<Replayed>();
-    if (input.appKey > telemetry::kBackgroundRequestKey) m_replayed[{input.kind, input.appKey}] = replayed;
+    if (input.appKey != 0) m_replayed[{input.kind, input.appKey}] = replayed;
     return {input, [replayed](base::Result<Applied> result) {
                 if (replayed->client)
                     std::exchange(replayed->client, nullptr)(std::move(result));

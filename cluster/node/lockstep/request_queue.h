@@ -19,7 +19,7 @@ class RequestQueue {
 public:
     struct Request {
         ClientInput input;
-        ProposalDone done;      // for every kind but a renewal; only a proposal has a response
+        ProposalDone done;       // for every kind but a renewal; only a proposal has a response
         RenewDone renewed = {};  // for a renewal
         void fail(const base::Error& error) const { renewed ? renewed(error) : done(error); }
     };

@@ -116,13 +116,17 @@ public:
     void raiseNoSpace() override {
         submit({ClientInput::Kind::raiseNoSpace}, [](const base::Status&) {});
     }
-    void addMember(Member member, MemberAddedDone done) override { reconfiguration().add(std::move(member), std::move(done)); }
+    void addMember(Member member, MemberAddedDone done) override {
+        reconfiguration().add(std::move(member), std::move(done));
+    }
     void removeMember(std::uint64_t id, MembersDone done) override { reconfiguration().remove(id, std::move(done)); }
     void updateMember(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done) override {
         reconfiguration().update(id, std::move(peerUrls), std::move(done));
     }
     void promoteMember(std::uint64_t id, MembersDone done) override;
-    void moveLeader(std::uint64_t target, ReadDone done) override { submit({ClientInput::Kind::moveLeader, target}, std::move(done)); }
+    void moveLeader(std::uint64_t target, ReadDone done) override {
+        submit({ClientInput::Kind::moveLeader, target}, std::move(done));
+    }
     void receiveSnapshot(raft::Message message, const MessageId& id, const std::string& path) override;
     void peerUnreachable(std::uint64_t peer) override {
         if (m_lockstep == nullptr) m_raft.reportUnreachable(peer);

@@ -3,9 +3,8 @@
 
 // This file decides when a node in lockstep takes a turn. A turn must get the same inputs in every run, so it begins
 // only when the real disk work of the previous one has finished, and it takes nothing that merely happened to arrive.
-#include "cluster/node/loop/loop.h"
-
 #include "cluster/node/lockstep/lockstep.h"
+#include "cluster/node/loop/loop.h"
 
 #include <algorithm>
 

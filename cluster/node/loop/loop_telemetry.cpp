@@ -159,11 +159,11 @@ telemetry::Event Loop::fullState() {
     addTail(state);
     state.configuration = valueOf(m_members.conf(), m_members.membership());
     for (const raft::ProgressView& view : m_raft.progress()) state.progress.push_back(valueOf(view));
-    state.deadline = status.deadline;
+    state.deadline = m_deadline;
     state.revision = m_store.revision();
     state.compactRevision = m_store.compactRevision();
     state.faults = m_faults.links();
-    state.pace = status.pace;
+    state.pace = m_ticker.pace();
     state.disk = diskFaults();
     for (const mvcc::WatcherView& view : m_store.watchers()) state.watchers.push_back(valueOf(view));
     for (const mvcc::LeaseView& view : m_store.leases(m_now)) state.leases.push_back(valueOf(view));

@@ -80,7 +80,8 @@ public:
     virtual void submit(LogWrite write) = 0;  // raft loop
     // Finishes what is queued and closes the WAL; nothing is delivered afterwards. Not on the writer's own thread.
     virtual base::Status stop() = 0;
-    // While this is on, the writer begins a batch only in beginBatch(), so its speed does not decide what a batch holds.
+    // While this is on, the writer begins a batch only in beginBatch(), so its speed does not decide what a batch
+    // holds.
     virtual void setManualBatches(bool /*manual*/) {}
     virtual bool beginBatch() { return false; }  // returns false if nothing has to be written yet
 };

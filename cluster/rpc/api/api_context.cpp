@@ -114,7 +114,8 @@ template <typename Request>
 void ApiContext::proposeAs(const CallInfo& info, wire::RequestField field, const Request& request,
                            node::ProposalDone done) const {
     const std::uint64_t id = m_node.nextRequestId();
-    if (!m_callers.checked()) return m_node.propose(id, wire::wrapRequest(field, request, id), std::move(done), info.appKey);
+    if (!m_callers.checked())
+        return m_node.propose(id, wire::wrapRequest(field, request, id), std::move(done), info.appKey);
     base::Result<std::string> payload = std::string();
     m_node.read([&](const mvcc::Store&) {
         const auto caller = m_callers.of(info);

@@ -119,14 +119,16 @@ void KvService::whenReadable(UnaryCall& call, bool serializable, void (KvService
     };
     const Waiting waiting{this, &call, next};
     if (!call.info().background) m_context.node().clockSlot().addWaitingReads(1);
-    m_context.node().linearizableRead([waiting](const base::Status& status) {
-        if (!waiting.call->info().background) waiting.service->m_context.node().clockSlot().addWaitingReads(-1);
-        if (!status) {
-            waiting.call->fail(status.error());
-            return;
-        }
-        waiting.call->resume([waiting](UnaryCall& ready) { (waiting.service->*waiting.next)(ready); });
-    }, call.info().appKey);
+    m_context.node().linearizableRead(
+        [waiting](const base::Status& status) {
+            if (!waiting.call->info().background) waiting.service->m_context.node().clockSlot().addWaitingReads(-1);
+            if (!status) {
+                waiting.call->fail(status.error());
+                return;
+            }
+            waiting.call->resume([waiting](UnaryCall& ready) { (waiting.service->*waiting.next)(ready); });
+        },
+        call.info().appKey);
 }
 
 void KvService::range(UnaryCall& call) {

@@ -36,9 +36,9 @@ struct CallInfo {
     std::shared_ptr<const PeerInfo> peer;
     std::string token;  // metadata "token", else "authorization"
     std::string clientApiVersion;
-    bool hasLeader = false;   // metadata "hasleader: true": the caller wants no answer from a member without leader
-    bool background = false;  // the app makes this call for its own panels (telemetry/app_watch.h)
-    std::uint64_t appKey = 0;  // the app's number for this call, or 0 if another program makes it
+    bool hasLeader = false;    // metadata "hasleader: true": the caller wants no answer from a member without leader
+    bool background = false;   // the app makes this call for its own panels (telemetry/app_watch.h)
+    std::uint64_t appKey = 0;  // a named client's number for this call, or else 0
     base::Nanoseconds deadline = 0;  // on the monotonic clock; 0 = none
 };
 

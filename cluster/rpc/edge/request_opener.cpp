@@ -10,7 +10,6 @@
 #include "cluster/rpc/edge/grpc_unary.h"
 #include "cluster/rpc/edge/http2_exchange.h"
 #include "cluster/rpc/edge/nghttp2_headers.h"
-#include "cluster/telemetry/app_watch.h"
 
 #include <optional>
 #include <utility>
@@ -71,9 +70,7 @@ Http2Stream* openGrpcCall(Http2Session& session, std::int32_t id, const RequestH
     info.clientApiVersion = headers.value(KnownPath::clientApiVersion);
     info.hasLeader = headers.value(KnownPath::hasLeader) == "true";
     info.background = headers.has(KnownPath::background);
-    info.appKey = info.background ? telemetry::kBackgroundRequestKey : 0;
-    if (headers.has(KnownPath::requestKey))
-        info.appKey = base::parseNumber<std::uint64_t>(headers.value(KnownPath::requestKey)).value_or(0);
+    info.appKey = base::parseNumber<std::uint64_t>(headers.value(KnownPath::requestKey)).value_or(0);
     if (info.method->kind != MethodKind::unary) return new GrpcStream(context, std::move(info));
     GrpcUnary& call = context.unaryCalls->take(context);
     call.begin(std::move(info));

@@ -324,7 +324,9 @@ base::Status chooseCluster(Commands& commands, StartArguments& arguments) {
 
 base::Status startFromSituation(Commands& commands, StartArguments& arguments) {
     if (arguments.newGiven || !arguments.node.empty())
-        return usage("--from cannot be combined with --node or with the options of a new cluster, because the file has its own settings");
+        return usage(
+            "--from cannot be combined with --node or with the options of a new cluster, because the file has its own "
+            "settings");
     if (arguments.create.name.empty())
         arguments.create.name = commands.global().cluster.empty() ? kDefaultCluster : commands.global().cluster;
     if (auto checked = control::checkClusterName(arguments.create.name); !checked) return usage(checked.error().text);
@@ -409,8 +411,10 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
     addCreateOptions(command, *arguments);
     command->add_option("--node", arguments->node,
                         "Start only this node; if no cluster name is given, the running cluster is used");
-    command->add_flag("--rewindable", arguments->rewindable, "Record the session, so that 'cluster rewind' can go back in it");
-    command->add_option("--from", arguments->from, "Create the cluster from a file that 'cluster save' wrote, and leave it paused");
+    command->add_flag("--rewindable", arguments->rewindable,
+                      "Record the session, so that 'cluster rewind' can go back in it");
+    command->add_option("--from", arguments->from,
+                        "Create the cluster from a file that 'cluster save' wrote, and leave it paused");
     command->add_flag("--detach", arguments->detach, "Run the supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");

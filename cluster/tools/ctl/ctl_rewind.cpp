@@ -4,8 +4,8 @@
 // This file has raftariumctl cluster rewind, branches and save.
 #include "cluster/base/shell_word.h"
 #include "cluster/control/progress.h"
-#include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/rewind/run_files.h"
+#include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_exit.h"
@@ -35,7 +35,8 @@ base::Result<base::Nanoseconds> parseClusterTime(const std::string& text) {
     constexpr double kMaxSeconds = 1e9, kInstantsPerSecond = 1e6;
     double seconds = 0;
     if (!absl::SimpleAtod(absl::StripSuffix(text, "s"), &seconds) || !(seconds >= 0 && seconds <= kMaxSeconds))
-        return usage("cannot rewind to \"" + text + "\": give the cluster time in seconds, as 'raftariumctl cluster clock' prints it");
+        return usage("cannot rewind to \"" + text +
+                     "\": give the cluster time in seconds, as 'raftariumctl cluster clock' prints it");
     return std::llround(seconds * kInstantsPerSecond) * clock::kInstantNs;
 }
 
@@ -52,7 +53,8 @@ base::Status printRewound(control::Cluster& cluster, bool asJson) {
     std::string text = clockText(*cluster.clock()) + "\n";
     for (const control::Branch& branch : past->branches)
         if (branch.number == past->keptBranch)
-            text += "the previous run is kept as branch " + std::to_string(branch.number) + " (" + titleOf(branch) + ")\n";
+            text +=
+                "the previous run is kept as branch " + std::to_string(branch.number) + " (" + titleOf(branch) + ")\n";
     return print(text);
 }
 
@@ -126,7 +128,8 @@ base::Status save(const Commands& commands, const Arguments& arguments) {
     if (auto saved = (*cluster)->saveSituation(arguments.file); !saved) return saved;
     if (!(*cluster)->clock()->isInLockstep())
         std::fputs("Warning: the cluster is not rewindable now, so its nodes will restart from their disks.\n", stderr);
-    return print("saved; open it with 'raftariumctl cluster start NAME --from " + base::shellWord(arguments.file) + "'\n");
+    return print("saved; open it with 'raftariumctl cluster start NAME --from " + base::shellWord(arguments.file) +
+                 "'\n");
 }
 
 }  // namespace
@@ -142,7 +145,8 @@ void addRewindCommands(Commands& commands, CLI::App* cluster) {
     const auto arguments = std::make_shared<ctl_rewind::Arguments>();
     const CLI::Range branchNumber(1, 1'000'000);
     auto* rewind = cluster->add_subcommand(
-        "rewind", "Takes a rewindable cluster back to an earlier time and pauses it; what followed is kept as a branch");
+        "rewind",
+        "Takes a rewindable cluster back to an earlier time and pauses it; what followed is kept as a branch");
     rewind->add_option("seconds", arguments->seconds, "Cluster time, as 'cluster clock' prints it");
     rewind->add_option("--branch", arguments->branch, "Go to the end of this branch instead")->check(branchNumber);
     commands.onRun(rewind, [&commands, arguments] { return ctl_rewind::rewind(commands, *arguments); });
@@ -151,7 +155,8 @@ void addRewindCommands(Commands& commands, CLI::App* cluster) {
     branches->add_option("--delete", arguments->branch, "Delete this branch and its disks")->check(branchNumber);
     commands.onRun(branches, [&commands, arguments] { return ctl_rewind::listBranches(commands, *arguments); });
 
-    auto* save = cluster->add_subcommand("save", "Saves the cluster at this moment in one file, for 'cluster start --from'");
+    auto* save =
+        cluster->add_subcommand("save", "Saves the cluster at this moment in one file, for 'cluster start --from'");
     save->add_option("file", arguments->file, "File to write, such as lost-write.situation")->required();
     commands.onRun(save, [&commands, arguments] { return ctl_rewind::save(commands, *arguments); });
 }

@@ -119,7 +119,9 @@ base::Status feed(const Commands& commands) {
         if (!out.empty()) {
             if (auto printed = print(out); !printed) return printed;
         }
-        if (last) return print(std::string(cluster->clock()->rewinds() != rewinds ? "the cluster was rewound\n" : "the cluster was stopped\n"));
+        if (last)
+            return print(std::string(cluster->clock()->rewinds() != rewinds ? "the cluster was rewound\n"
+                                                                            : "the cluster was stopped\n"));
     }
 }
 

@@ -28,7 +28,8 @@ public:
         return [this](const inspect::LoadProgress& progress) {
             constexpr std::array kPhases{"Reading a database", "Reading a WAL", "Replaying the log"};
             if (progress.total > 0)
-                show(kPhases[static_cast<std::size_t>(progress.phase)], static_cast<int>(100 * progress.done / progress.total));
+                show(kPhases[static_cast<std::size_t>(progress.phase)],
+                     static_cast<int>(100 * progress.done / progress.total));
             return true;
         };
     }
