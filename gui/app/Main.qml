@@ -204,6 +204,7 @@ T.ApplicationWindow {
         freePlay: window.mode.current === WindowMode.Free
         onOpenAsked: dialogPage => openHost.show(dialogPage)
         onSnapshotAsked: openHost.saveSnapshot()
+        onSituationRequested: openHost.saveSituation()
         onWritingAsked: openHost.askToWrite()
         onResetRequested: questions.askReset()
         onDeleteRequested: questions.askDelete()
@@ -221,6 +222,18 @@ T.ApplicationWindow {
         picture: page.pictures
         scene: page.scene
         onRecordingSaved: file => window.opener.recordingSaved(file)
+    }
+    Loader {
+        active: (window.second?.watched ?? null) !== null
+        // qmllint disable unqualified
+        sourceComponent: BranchPlayer {
+            second: window.second
+            session: window.second.watched
+            rewind: window.session.rewind
+            picture: page.picture
+            looks: panes.looks
+        }
+        // qmllint enable unqualified
     }
     KeySheet { id: sheet }
     AboutDialog { id: about }
@@ -285,6 +298,7 @@ T.ApplicationWindow {
         onAboutRequested: about.open()
         onOpenAsked: dialogPage => openHost.show(dialogPage)
         onSnapshotAsked: openHost.saveSnapshot()
+        onSituationRequested: openHost.saveSituation()
         onExportAsked: kind => exportDialog.ask(kind)
         onBrowserRequested: kind => lists.openBrowser(kind, "")
         onCourseItemRequested: (kind, name) => lists.start(kind, name, 1)

@@ -391,6 +391,14 @@
         <source>Stop the second cluster and keep its data</source>
         <translation>停止第二个集群并保留其数据</translation>
     </message>
+    <message>
+        <source>Stop showing the branch</source>
+        <translation>不再显示这个分支</translation>
+    </message>
+    <message>
+        <source>At the end of the branch: %1</source>
+        <translation>分支结束时：%1</translation>
+    </message>
 </context>
 <context>
     <name>BitView</name>
@@ -464,6 +472,55 @@
     <message>
         <source>pre-votes for %3: %1 (%2 needed)</source>
         <translation>%3 的预投票：%1（需要 %2）</translation>
+    </message>
+</context>
+<context>
+    <name>BranchFlags</name>
+    <message>
+        <source>This run was set aside when you went back. Click to watch it, compare it or return to it.</source>
+        <translation>回退时保留下来的一段运行。点击可以观看、对比或回到它。</translation>
+    </message>
+</context>
+<context>
+    <name>BranchMenu</name>
+    <message>
+        <source>Watch it</source>
+        <translation>观看</translation>
+    </message>
+    <message>
+        <source>Show side by side</source>
+        <translation>并排显示</translation>
+    </message>
+    <message>
+        <source>Show the branch and the current run at the same cluster time</source>
+        <translation>按同一集群时间显示这个分支和当前运行</translation>
+    </message>
+    <message>
+        <source>Go back to this branch</source>
+        <translation>回到这个分支</translation>
+    </message>
+    <message>
+        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
+        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+</context>
+<context>
+    <name>BranchPlayer</name>
+    <message>
+        <source>Go back to this branch</source>
+        <translation>回到这个分支</translation>
+    </message>
+    <message>
+        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
+        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -1684,6 +1741,18 @@
         <source>Delete…</source>
         <translation>删除…</translation>
     </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Save situation…</source>
+        <translation>保存局面…</translation>
+    </message>
+    <message>
+        <source>Save this moment in one file, which reopens paused, here or on another computer</source>
+        <translation>把这一刻保存为一个文件，在本机或其他电脑上打开时处于暂停状态</translation>
+    </message>
 </context>
 <context>
     <name>ClusterTitle</name>
@@ -2239,10 +2308,6 @@
         <translation>“{0}”不是有效的租约 ID：请使用十六进制数</translation>
     </message>
     <message>
-        <source>{0} changed while the data was being copied: take the checkpoint again</source>
-        <translation>复制数据期间 {0} 发生了变化：请重新创建检查点</translation>
-    </message>
-    <message>
         <source>a link needs two different nodes: &quot;{0}&quot; and &quot;{1}&quot; are the same node</source>
         <translation>链路的两端必须不同：“{0}”和“{1}”是同一个节点</translation>
     </message>
@@ -2685,6 +2750,134 @@
     <message>
         <source>the membership cannot change while the cluster is paused: run the cluster first</source>
         <translation>集群暂停时不能变更成员：请先让集群继续运行</translation>
+    </message>
+    <message>
+        <source>the membership was changed</source>
+        <translation>成员发生了变更</translation>
+    </message>
+    <message>
+        <source>the leader sent a snapshot</source>
+        <translation>领导者发送了快照</translation>
+    </message>
+    <message>
+        <source>a node was defragmented</source>
+        <translation>有节点整理了碎片</translation>
+    </message>
+    <message>
+        <source>a node was frozen</source>
+        <translation>有节点被冻结</translation>
+    </message>
+    <message>
+        <source>the cluster was put under load</source>
+        <translation>集群运行了负载</translation>
+    </message>
+    <message>
+        <source>a node&apos;s data was erased or replaced</source>
+        <translation>有节点的数据被清空或替换</translation>
+    </message>
+    <message>
+        <source>a node stopped responding</source>
+        <translation>有节点停止响应</translation>
+    </message>
+    <message>
+        <source>another program stopped a node</source>
+        <translation>其他程序停止了一个节点</translation>
+    </message>
+    <message>
+        <source>the session grew too long or its data too large</source>
+        <translation>运行时间过长或数据过大</translation>
+    </message>
+    <message>
+        <source>the cluster was not rewindable</source>
+        <translation>当时集群不可回退</translation>
+    </message>
+    <message>
+        <source>The saved run could not be repeated exactly, so the nodes restarted from their disks. The data is complete, but the nodes will hold a new election.</source>
+        <translation>无法精确重现保存的运行，因此节点从磁盘重启。数据完整，但节点会重新选举。</translation>
+    </message>
+    <message>
+        <source>The cluster was not rewindable at that moment, so the nodes restarted from their disks. The data is complete, but the nodes will hold a new election.</source>
+        <translation>集群在那一刻不可回退，因此节点从磁盘重启。数据完整，但节点会重新选举。</translation>
+    </message>
+    <message>
+        <source>this cluster is not rewindable: stop it, and start it again with &apos;raftariumctl cluster start NAME --rewindable&apos;</source>
+        <translation>这个集群不可回退：请先停止它，再用“raftariumctl cluster start NAME --rewindable”启动</translation>
+    </message>
+    <message>
+        <source>cannot go back before {0} s, because the nodes restarted from their disks then</source>
+        <translation>无法回退到 {0} 秒之前，因为节点在那时从磁盘重启过</translation>
+    </message>
+    <message>
+        <source>only moments up to {0} s can be continued, because {1}</source>
+        <translation>只能从 {0} 秒及之前的时刻继续，因为{1}</translation>
+    </message>
+    <message>
+        <source>cannot go back to {0} s, because the cluster time is only {1} s</source>
+        <translation>无法回退到 {0} 秒，因为集群时间才到 {1} 秒</translation>
+    </message>
+    <message>
+        <source>going back would undo the writes of another program</source>
+        <translation>回退会撤销其他程序的写入</translation>
+    </message>
+    <message>
+        <source>{0}; nothing was lost, but the nodes have restarted from their present disks</source>
+        <translation>{0}；数据没有丢失，但节点已从当前的磁盘重启</translation>
+    </message>
+    <message>
+        <source>the saved run is damaged</source>
+        <translation>保存的运行已损坏</translation>
+    </message>
+    <message>
+        <source>the rewind was canceled</source>
+        <translation>回退已取消</translation>
+    </message>
+    <message>
+        <source>the repeated run differs from the original at {0} s</source>
+        <translation>重现的运行在 {0} 秒处与原来不同</translation>
+    </message>
+    <message>
+        <source>there is no branch {0}: list the branches with &apos;raftariumctl cluster branches&apos;</source>
+        <translation>没有分支 {0}：请用“raftariumctl cluster branches”列出分支</translation>
+    </message>
+    <message>
+        <source>the file is damaged or incomplete: save or copy it again</source>
+        <translation>文件已损坏或不完整：请重新保存或复制</translation>
+    </message>
+    <message>
+        <source>a situation can hold at most 1 GiB in {0} files</source>
+        <translation>一个局面最多包含 {0} 个文件，共 1 GiB</translation>
+    </message>
+    <message>
+        <source>it is not a situation that Raftarium saved</source>
+        <translation>它不是 Raftarium 保存的局面</translation>
+    </message>
+    <message>
+        <source>it was saved by a newer version of Raftarium (format {0}): update Raftarium</source>
+        <translation>它由更新版本的 Raftarium 保存（格式 {0}）：请升级 Raftarium</translation>
+    </message>
+    <message>
+        <source>a situation can hold only a local cluster of ordinary Raftarium nodes</source>
+        <translation>局面只能保存由普通 Raftarium 节点组成的本地集群</translation>
+    </message>
+    <message>
+        <source>it is not a regular file</source>
+        <translation>它不是普通文件</translation>
+    </message>
+    <message>
+        <source>cannot save {0}: {1}</source>
+        <translation>无法保存 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>cannot open {0}: {1}</source>
+        <translation>无法打开 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>{0} changed while the data was being copied: try again</source>
+        <translation>复制数据时 {0} 发生了变化：请重试</translation>
+    </message>
+    <message>
+        <source>cluster {0} cannot be rewindable, because it has etcd nodes or belongs to a lesson, an exercise or Break Raft</source>
+        <translation>集群 {0} 不能设为可回退，因为它含有 etcd 节点，或属于课程、练习或“破坏 Raft”</translation>
     </message>
 </context>
 <context>
@@ -9829,6 +10022,10 @@
         <source>Switch to the Night theme</source>
         <translation>切换到夜间主题</translation>
     </message>
+    <message>
+        <source>Save situation…</source>
+        <translation>保存局面…</translation>
+    </message>
 </context>
 <context>
     <name>Offline</name>
@@ -10268,8 +10465,24 @@
         <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。写入将保持开启，直到你在菜单中将其关闭或关闭集群。</translation>
     </message>
     <message>
-        <source>A recording, a snapshot, a WAL, data directories or a cluster folder</source>
-        <translation>录像、快照、WAL、数据目录或集群文件夹</translation>
+        <source>Save situation</source>
+        <translation>保存局面</translation>
+    </message>
+    <message>
+        <source>The cluster goes back to the moment on the screen, and that moment is saved with its data, faults and clients. What followed is kept as a branch.</source>
+        <translation>集群会回退到屏幕上的这一刻，并把这一刻连同数据、故障和客户端一起保存。之后发生的事会保留为分支。</translation>
+    </message>
+    <message>
+        <source>The file holds this moment with its data, faults and clients, and everything that led to it. It reopens paused, here or on another computer.</source>
+        <translation>文件包含这一刻的数据、故障和客户端，以及此前的全部经过。在本机或其他电脑上打开时处于暂停状态。</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>A situation, a recording, a snapshot, a WAL, data directories or a cluster folder</source>
+        <translation>局面、录像、快照、WAL、数据目录或集群文件夹</translation>
     </message>
 </context>
 <context>
@@ -10537,10 +10750,6 @@
         <translation>cluster、keys 或 wal</translation>
     </message>
     <message>
-        <source>Recording to replay (same as --replay), or files to open (same as --offline).</source>
-        <translation>要回放的录像（同 --replay），或要打开的文件（同 --offline）。</translation>
-    </message>
-    <message>
         <source>Open the lesson browser.</source>
         <translation>打开课程浏览器。</translation>
     </message>
@@ -10635,6 +10844,10 @@
     <message>
         <source>an address of up to 200 characters, such as https://class.example.org</source>
         <translation>不超过 200 个字符的地址，例如 https://class.example.org</translation>
+    </message>
+    <message>
+        <source>Situation to open, recording to replay (same as --replay), or files to open (same as --offline).</source>
+        <translation>要打开的局面、要回放的录像（同 --replay），或要打开的文件（同 --offline）。</translation>
     </message>
 </context>
 <context>
@@ -10868,6 +11081,10 @@
     <message>
         <source>This folder contains nothing that Raftarium can open.</source>
         <translation>这里没有可以打开的内容。</translation>
+    </message>
+    <message>
+        <source>situation</source>
+        <translation>局面</translation>
     </message>
 </context>
 <context>
@@ -12022,10 +12239,6 @@
         <translation>重置 %1？</translation>
     </message>
     <message>
-        <source>All keys and logs will be deleted, and the nodes will start again empty. This cannot be undone.</source>
-        <translation>所有键和日志都会被删除，节点将以空数据重新启动。此操作无法撤销。</translation>
-    </message>
-    <message>
         <source>Reset the cluster</source>
         <translation>重置集群</translation>
     </message>
@@ -12040,6 +12253,58 @@
     <message>
         <source>Delete the cluster</source>
         <translation>删除集群</translation>
+    </message>
+    <message>
+        <source>Stopping…</source>
+        <translation>正在停止……</translation>
+    </message>
+    <message>
+        <source>Going back…</source>
+        <translation>正在回退…</translation>
+    </message>
+    <message>
+        <source>The nodes are repeating the session up to that moment. If you cancel, they restart from their present disks, and nothing is lost.</source>
+        <translation>节点正在重现那一刻之前的经过。如果取消，节点会从当前的磁盘重启，数据不会丢失。</translation>
+    </message>
+    <message>
+        <source>Undo later edits too?</source>
+        <translation>同时撤销之后的修改吗？</translation>
+    </message>
+    <message>
+        <source>Going back also undoes any later edits in Keys and writes from other programs. They are kept in a branch.</source>
+        <translation>回退还会撤销之后在“键”页面做的修改和其他程序的写入（如果有）。它们会保留在分支中。</translation>
+    </message>
+    <message>
+        <source>After this moment, the data was changed in Keys or by another program. Going back undoes those changes too. They are kept in a branch.</source>
+        <translation>这一刻之后，数据在“键”页面或被其他程序修改过。回退也会撤销这些修改。它们会保留在分支中。</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>回退</translation>
+    </message>
+    <message>
+        <source>Delete branch %1?</source>
+        <translation>删除分支 %1？</translation>
+    </message>
+    <message>
+        <source>Its disks and its recording will be deleted. This cannot be undone.</source>
+        <translation>它的磁盘数据和录像将被删除。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Delete the branch</source>
+        <translation>删除分支</translation>
+    </message>
+    <message>
+        <source>You are viewing the past, but edits to keys and the store always apply to the live cluster.</source>
+        <translation>你正在查看过去，但对键和存储的修改总是作用于实时集群。</translation>
+    </message>
+    <message>
+        <source>%1 This action will apply to the live cluster.</source>
+        <translation>%1此操作将作用于实时集群。</translation>
+    </message>
+    <message>
+        <source>All keys, logs and branches will be deleted, and the nodes will start again empty. This cannot be undone.</source>
+        <translation>所有键、日志和分支都将被删除，节点会以空数据重新启动。此操作无法撤销。</translation>
     </message>
 </context>
 <context>
@@ -12173,6 +12438,10 @@
     <message>
         <source>post-mortem</source>
         <translation>事后分析</translation>
+    </message>
+    <message>
+        <source>situation</source>
+        <translation>局面</translation>
     </message>
 </context>
 <context>
@@ -18905,6 +19174,10 @@
         <source>Connecting</source>
         <translation>正在连接</translation>
     </message>
+    <message>
+        <source>Repeating the saved run: %1%</source>
+        <translation>正在重现保存的运行：%1%</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterOpener</name>
@@ -18923,8 +19196,8 @@
         <translation>%1 已经不存在。</translation>
     </message>
     <message>
-        <source>%1 is not a recording, WAL or snapshot.</source>
-        <translation>%1 不是录像、WAL 或快照。</translation>
+        <source>%1 is not a situation, recording, WAL or snapshot.</source>
+        <translation>%1 不是局面、录像、WAL 或快照。</translation>
     </message>
 </context>
 <context>
@@ -20197,6 +20470,49 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::RewindControl</name>
+    <message>
+        <source>Can’t continue after this: %1</source>
+        <translation>此后无法继续：%1</translation>
+    </message>
+    <message>
+        <source>Going back…</source>
+        <translation>正在回退…</translation>
+    </message>
+    <message>
+        <source>An action continues from here. What followed is kept as a branch.</source>
+        <translation>做任何操作都会从这里继续。之后发生的事会保留为分支。</translation>
+    </message>
+    <message>
+        <source>This moment cannot be continued, because %1.</source>
+        <translation>无法从这一刻继续，因为%1。</translation>
+    </message>
+    <message>
+        <source>This moment cannot be continued, because the nodes restarted from their disks afterward.</source>
+        <translation>无法从这一刻继续，因为节点之后从磁盘重启过。</translation>
+    </message>
+    <message>
+        <source>Another program has rewound the cluster.</source>
+        <translation>其他程序回退了集群。</translation>
+    </message>
+    <message>
+        <source>no action</source>
+        <translation>没有操作</translation>
+    </message>
+    <message>
+        <source>Branch %1: %2</source>
+        <translation>分支 %1：%2</translation>
+    </message>
+    <message>
+        <source>The situation was saved.</source>
+        <translation>局面已保存。</translation>
+    </message>
+    <message>
+        <source>The situation was saved. Its nodes will restart from their disks, because this moment cannot be repeated.</source>
+        <translation>局面已保存。由于这一刻无法重现，打开时节点会从磁盘重启。</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::SecurityView</name>
     <message>
         <source>Clients use TLS</source>
@@ -20626,6 +20942,14 @@
     <message>
         <source>client requests are not visible</source>
         <translation>看不到客户端请求</translation>
+    </message>
+    <message>
+        <source>Can’t continue after this</source>
+        <translation>此后无法继续</translation>
+    </message>
+    <message>
+        <source>Branch %1</source>
+        <translation>分支 %1</translation>
     </message>
 </context>
 <context>

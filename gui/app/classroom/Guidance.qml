@@ -33,6 +33,7 @@ Item {
     signal aboutRequested()
     signal openAsked(int page)
     signal snapshotAsked()
+    signal situationRequested()
     signal exportAsked(int kind)
     signal browserRequested(int kind)  // a CourseCatalog.Kind
     signal courseItemRequested(int kind, string name)
@@ -93,6 +94,7 @@ Item {
         onAboutRequested: root.aboutRequested()
         onOpenAsked: page => root.openAsked(page)
         onSnapshotAsked: root.snapshotAsked()
+        onSituationRequested: root.situationRequested()
         onExportAsked: kind => root.exportAsked(kind)
         onCourseItemRequested: (kind, name) => root.courseItemRequested(kind, name)
         onBrowserRequested: kind => root.browserRequested(kind)

@@ -19,12 +19,14 @@ PopupMenu {
     required property RemoteAccess rights
     property bool freePlay: true  // an exercise's cluster cannot be reset or deleted
     readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
+    readonly property BranchMenu branchMenu: BranchMenu { parent: root.parent; rewind: root.session.rewind }
     readonly property bool isLocal: session.controllable && !can.remote
     readonly property int nodes: session.roster.names.length
     readonly property bool isOff: nodes > 0 && session.summary.stoppedNodes >= nodes
     readonly property bool canGrow: isLocal && !isOff && nodes < 9
     signal openAsked(int page)
     signal snapshotAsked()
+    signal situationRequested()
     signal writingAsked()
     signal resetRequested()
     signal deleteRequested()
@@ -68,6 +70,30 @@ PopupMenu {
         text: qsTr("Mirror actions to %1").arg(root.session.actions.copyName)
         ticked: root.session.actions.both
         onChosen: root.session.actions.both = !root.session.actions.both
+    }
+    PopupMenu {
+        id: branchesMenu
+        title: qsTr("Branches")
+        offered: count > 0
+
+        Instantiator {
+            model: root.session.rewind.branches
+            delegate: MenuEntry {
+                required property branchRow row
+
+                text: row.title
+                isData: true
+                onTriggered: root.branchMenu.show(row.number)
+            }
+            onObjectAdded: (index, object) => branchesMenu.insertItem(index, object as MenuEntry)
+            onObjectRemoved: (index, object) => branchesMenu.removeItem(object as MenuEntry)
+        }
+    }
+    MenuEntry {
+        offered: root.freePlay && root.session.rewind.canSave
+        text: qsTr("Save situation…")
+        hint: qsTr("Save this moment in one file, which reopens paused, here or on another computer")
+        onChosen: root.situationRequested()
     }
     MenuLine { visible: root.isLocal }
     MenuEntry { text: qsTr("New cluster…"); onTriggered: root.openAsked(OpenDialog.NewCluster) }

@@ -28,6 +28,7 @@ QtObject {
     signal aboutRequested()
     signal openAsked(int page)
     signal snapshotAsked()
+    signal situationRequested()
     signal exportAsked(int kind)
     signal browserRequested(int kind)  // a CourseCatalog.Kind
     signal courseItemRequested(int kind, string name)
@@ -88,6 +89,8 @@ QtObject {
             if (can.linkFaults)
                 offers.push(...onStage([partition]))
             offers.push(offer(qsTr("Cluster"), qsTr("Save a snapshot…"), () => snapshotAsked(), ""))
+            if (pictures.freePlay && session.rewind.canSave)
+                offers.push(offer(qsTr("Cluster"), qsTr("Save situation…"), () => situationRequested(), ""))
         }
         return offers
     }

@@ -8,14 +8,18 @@
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner_checks.h"
+#include "cluster/control/progress.h"
 #include "cluster/control/snapshot_cluster.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/spec_file.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/cluster_connector.h"
+#include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
@@ -95,6 +99,24 @@ base::Status wipeCluster(const std::string& name) {
     return wiped ? base::Status() : base::Status(wiped.error());
 }
 
+bool suitsRewinding(const std::string& name) {
+    const auto spec = control::readSpec(control::clusterDirectory(name));
+    return spec && spec->timing == control::paceOf(control::PacePreset::classroom) && !control::whyNotRewindable(*spec);
+}
+
+struct RecordedPast {
+    control::Past past;
+    std::vector<observe::Event> events;
+};
+
+// Without the recording, the history starts at the present.
+RecordedPast readPast(control::Cluster& cluster) {
+    auto past = cluster.past();
+    if (!past) return {};
+    auto trace = past->rewindable ? observe::readTrace(past->recording) : observe::TraceContent();
+    return {std::move(*past), trace ? std::move(trace->events) : std::vector<observe::Event>()};
+}
+
 template <typename Work>
 void onGuiThread(QObject* owner, Work work) {
     QMetaObject::invokeMethod(owner, std::move(work), Qt::QueuedConnection);
@@ -145,6 +167,7 @@ void ClusterLink::open(const OpenRequest& request, std::shared_ptr<control::Clus
         m_request.firstWrites = false;
     m_ending = false;
     m_userActed = false;
+    m_recordings = 1;
     m_session->opening(QString::fromStdString(request.name),
                        request.remote ? tr("Connecting") : tr("Looking for the cluster’s files"));
     m_thread = std::thread([this, request = m_request, connected = std::move(connected)] { run(request, connected); });
@@ -196,7 +219,11 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
     if (request.wipes)
         if (const base::Status wiped = wipeCluster(request.name); !wiped) return wiped.error();
     say(request.name, tr("Starting the nodes"));
-    auto opened = control::openCluster(request.name, {});
+    const control::ProgressTold told([&, stop = m_stop.get_token()](std::int64_t done, std::int64_t all) {
+        say(request.name, tr("Repeating the saved run: %1%").arg(100 * done / all));
+        return !stop.stop_requested();
+    });
+    auto opened = control::openCluster(request.name, {}, request.rewindable && suitsRewinding(request.name));
     if (!opened.ok()) return opened.error();
     return std::shared_ptr<control::Cluster>(std::move(*opened));
 }
@@ -228,7 +255,7 @@ void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
     }
 }
 
-control::LiveFeed::Observer ClusterLink::feedObserver() const {
+control::LiveFeed::Observer ClusterLink::feedObserver() {
     control::LiveFeed::Observer observer;
     observer.onEvents = [session = m_session](std::vector<observe::Event> events) { session->post(std::move(events)); };
     observer.onMembers = [session = m_session](const control::ClusterStatus& now) {
@@ -246,7 +273,44 @@ control::LiveFeed::Observer ClusterLink::feedObserver() const {
             session->actions()->say(tr("The cluster was stopped externally. Start a node to resume."), {}, true);
         });
     };
+    observer.onRewind = [this, closed = m_closed](bool finished) {
+        onGuiThread(this, [this, closed, finished] {
+            if (closed == m_closed) followRewind(finished);
+        });
+    };
     return observer;
+}
+
+void ClusterLink::followRewind(bool finished) {
+    m_userActed = true;
+    m_stop.request_stop();
+    if (!finished) return m_session->clients()->reset(&m_session->history());  // they live in the old time
+    m_feed.reset();
+    m_recording.reset();
+    const std::uint32_t rewinds = m_cluster->clock()->rewinds();
+    onPool(
+        this,
+        [cluster = std::weak_ptr(m_cluster)] {
+            const auto open = cluster.lock();
+            return open ? readPast(*open) : RecordedPast();
+        },
+        [this, rewinds, closed = m_closed](RecordedPast recorded) {
+            if (closed != m_closed) return;
+            if (m_cluster->clock()->rewinds() != rewinds) return followRewind(true);  // there was another one
+            control::LiveFeed::Observer observer = feedObserver();
+            observer.knowsProcesses = !recorded.events.empty();
+            m_session->restartLive(std::move(recorded.events), recorded.past);
+            OpenRequest next = m_request;
+            if (const QFileInfo first(m_request.recordFile); !m_request.recordFile.isEmpty())
+                next.recordFile = first.dir().filePath(
+                    QStringLiteral("%1-%2.%3")
+                        .arg(first.completeBaseName(), QString::number(++m_recordings), first.suffix()));
+            if (const auto recording = record(next))
+                m_recording = *recording;
+            else
+                m_session->actions()->say(tr("Recording stopped: %1").arg(gui::say(recording.error())), {}, true);
+            m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), m_recording);
+        });
 }
 
 void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected) {
@@ -270,9 +334,15 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     auto recording = record(request);
     if (!recording.ok()) return give(recording.error());
     m_recording = *recording;
-    m_feed = std::make_unique<control::LiveFeed>(m_cluster, feedObserver(), std::move(*recording));
+    RecordedPast recorded = m_cluster->clock()->isRewindable() ? readPast(*m_cluster) : RecordedPast();
+    const control::Past past = std::move(recorded.past);
+    const bool resumed = past.resumed && status.ownedHere;
+    control::LiveFeed::Observer observer = feedObserver();
+    observer.knowsProcesses = (resumed || !status.ownedHere) && !recorded.events.empty() && !m_recording;
+    if (resumed || !status.ownedHere) m_session->post(std::move(recorded.events));
+    m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), std::move(*recording));
     // If another process runs the cluster, its nodes stay as they are: in an exercise, a stopped node may be the task.
-    const bool startsNodes = !request.remote && (!status.running || status.ownedHere);
+    const bool startsNodes = !request.remote && !resumed && (!status.running || status.ownedHere);
     // This must finish before opened() is emitted, because Break Raft then kills and wipes the nodes at once.
     QString startError;
     if (startsNodes)
@@ -281,16 +351,23 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     for (const control::NodeStatus& node : m_cluster->status().nodes)
         if (const auto warning = control::untestedEtcdWarning(node.version); warning && startError.isEmpty())
             startError = gui::say(*warning);
+    if (resumed && past.restart != control::Past::Restart::none)
+        startError = gui::say(control::restartText(past.restart));
     const bool hadFaults = !request.remote && QFile::remove(faultsMarker(status));
     const bool healed = hadFaults && startsNodes && !request.wipes && startError.isEmpty();
-    onGuiThread(m_session,
-                [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError, healed] {
-                    if (closed != m_closed) return;
-                    m_session->startLive(name, m_cluster);
-                    if (healed) tell(QStringLiteral("cluster start"), observe::kReopenedJson);
-                    emit opened();
-                    if (!startError.isEmpty()) m_session->actions()->say(startError, {}, true);
-                });
+    onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError,
+                            healed, past, resumed] {
+        if (closed != m_closed) return;
+        m_session->startLive(name, m_cluster);
+        m_session->rewind()->setPast(past);
+        if (resumed) {
+            m_session->advance(0);
+            m_session->clients()->resume();
+        }
+        if (healed) tell(QStringLiteral("cluster start"), observe::kReopenedJson);
+        emit opened();
+        if (!startError.isEmpty()) m_session->actions()->say(startError, {}, true);
+    });
     if (startsNodes && request.firstWrites && request.snapshot.empty() && !status.spec.joined)
         writeFirstKeys(m_cluster->status());
     if (m_visiting) leaveIfLearnerIsStuck();

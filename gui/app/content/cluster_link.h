@@ -30,6 +30,7 @@ struct OpenRequest {
     bool recordValues = true;       // else it gets keys and sizes only
     bool firstWrites = true;        // write a few sample keys if the cluster is created now
     bool wipes = false;             // delete all nodes' data before starting them; applies only once
+    bool rewindable = false;        // if the cluster can be, and has the classroom pace
     bool mustExist = false;         // none is made
     std::string snapshot;           // a file with whose keys a new cluster begins
     // If set, the cluster is a running one to connect to as a client, and `name` is only its title.
@@ -58,7 +59,8 @@ signals:
 
 private:
     void run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected);
-    control::LiveFeed::Observer feedObserver() const;
+    control::LiveFeed::Observer feedObserver();
+    void followRewind(bool finished);
     base::Result<std::shared_ptr<control::Cluster>> start(const OpenRequest& request);
     base::Result<std::shared_ptr<control::Recording>> record(const OpenRequest& request);  // null: none is wanted
     void writeFirstKeys(
@@ -80,6 +82,7 @@ private:
     std::uint64_t m_closed = 0;
     std::atomic<bool> m_userActed = false;  // the sample writes stop then, or they would mix with the user's own
     std::atomic<bool> m_visiting = false;
+    int m_recordings = 1;  // time goes back in a rewind, so each one starts another file
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::Recording> m_recording;  // made on m_thread before the cluster is shown; may be null
     std::unique_ptr<control::LiveFeed> m_feed;        // made on m_thread, destroyed after it

@@ -90,6 +90,8 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
         case PathKind::Recording:
             emit recordingAsked(seen.place);
             return;
+        case PathKind::Situation:
+            return emit situationRequested(seen.place);
         case PathKind::Log:
         case PathKind::Snapshot:
         case PathKind::Folder:
@@ -108,7 +110,7 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
             break;
         default:
             if (!QFileInfo(path).isReadable()) return openFiles({path});  // which reports the reason
-            say({}, tr("%1 is not a recording, WAL or snapshot.").arg(path));
+            say({}, tr("%1 is not a situation, recording, WAL or snapshot.").arg(path));
             break;
     }
     emit unknownFound(path);

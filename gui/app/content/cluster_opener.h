@@ -92,6 +92,7 @@ signals:
     void cancelRequested();
     void disconnectRequested();
     void recordingAsked(const QString& file);
+    void situationRequested(const QString& file);
     void folderAsked(const QString& folder);                                  // of a cluster that is kept elsewhere
     void filesRequested(const QStringList& paths, const QString& workspace);  // see Opening::openFiles()
     void done();                                                              // something was opened

@@ -21,7 +21,9 @@ void WindowContent::replace(Kind next) {
 
 void WindowContent::openCluster(const OpenRequest& request, std::shared_ptr<control::Cluster> connected) {
     replace(request.remote ? Kind::remote : Kind::local);
-    m_link.open(request, std::move(connected));
+    OpenRequest freePlay = request;
+    freePlay.rewindable = true;
+    m_link.open(freePlay, std::move(connected));
 }
 
 void WindowContent::returnHome() { openCluster(withRecording(m_home)); }

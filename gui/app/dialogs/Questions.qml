@@ -20,7 +20,8 @@ Item {
     function askDelete() { deleteDialog.open() }
     // A revision that is unknown, or one in the past, does not prove that the store is empty.
     function askReset() {
-        if (session.summary.hasRevision && session.summary.revision === 1 && !session.player.past)
+        if (session.summary.hasRevision && session.summary.revision === 1 && !session.player.past
+                && session.rewind.branches.count === 0)
             opener.resetCluster()
         else
             resetDialog.open()
@@ -33,11 +34,55 @@ Item {
             pastDialog.open()
         }
     }
+    Connections {
+        target: root.session.rewind
+
+        function onUndoConfirmationRequested() { undoDialog.open() }
+        function onDeleteConfirmationRequested(number: int) {
+            branchDialog.number = number
+            branchDialog.open()
+        }
+    }
     WorkDialog { objectName: "work"; work: root.session.actions.work }
+    WorkDialog {
+        objectName: "rewindWork"
+        work: root.session.rewind.work
+        title: work.stopping ? qsTr("Stopping…") : qsTr("Going back…")
+        body: qsTr("The nodes are repeating the session up to that moment. If you cancel, they restart from their "
+                   + "present disks, and nothing is lost.")
+    }
+    Dialog {
+        id: undoDialog
+        objectName: "undoDialog"
+        title: qsTr("Undo later edits too?")
+        body: root.session.rewind.hasCutoff
+              ? qsTr("Going back also undoes any later edits in Keys and writes from other programs. They are kept "
+                     + "in a branch.")
+              : qsTr("After this moment, the data was changed in Keys or by another program. Going back undoes those "
+                     + "changes too. They are kept in a branch.")
+        yes: qsTr("Go back")
+        onAccepted: root.session.rewind.confirmUndo(true)
+        onRejected: root.session.rewind.confirmUndo(false)
+    }
+    Dialog {
+        id: branchDialog
+
+        property int number: 0
+
+        title: qsTr("Delete branch %1?").arg(number)
+        body: qsTr("Its disks and its recording will be deleted. This cannot be undone.")
+        yes: qsTr("Delete the branch")
+        danger: true
+        onAccepted: root.session.rewind.deleteBranch(number)
+    }
     Dialog {
         id: pastDialog
         title: qsTr("Return to the present first?")
-        body: qsTr("You are viewing the past, which cannot be changed. This action will apply to the live cluster.")
+        body: root.session.rewind.continuesFromHere
+              ? qsTr("You are viewing the past, but edits to keys and the store always apply to the live cluster.")
+              : root.session.rewind.hint.length > 0
+                ? qsTr("%1 This action will apply to the live cluster.").arg(root.session.rewind.hint)
+                : qsTr("You are viewing the past, which cannot be changed. This action will apply to the live cluster.")
         yes: qsTr("Go to now and continue")
         onAccepted: root.session.actions.confirmPast(true)
         onRejected: root.session.actions.confirmPast(false)
@@ -45,7 +90,8 @@ Item {
     Dialog {
         id: resetDialog
         title: qsTr("Reset %1?").arg(root.session.clusterName)
-        body: qsTr("All keys and logs will be deleted, and the nodes will start again empty. This cannot be undone.")
+        body: qsTr("All keys, logs and branches will be deleted, and the nodes will start again empty. This "
+                   + "cannot be undone.")
         yes: qsTr("Reset the cluster")
         danger: true
         onAccepted: root.opener.resetCluster()

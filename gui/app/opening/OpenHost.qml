@@ -4,6 +4,7 @@
 // This item hosts the ways to open something: the Open dialog, its shortcut, and drag and drop.
 import QtQuick
 import Raftarium.App
+import Raftarium.Files
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
@@ -18,10 +19,31 @@ Item {
 
     function show(page: int) { dialog.show(page) }
     function saveSnapshot() { snapshot.ask() }
+    function saveSituation() {
+        situationFile.text = session.rewind.suggestedFile()
+        situation.open()
+        situationFile.forceActiveFocus()
+    }
     function askToWrite() { writing.open() }
 
     OpenDialog { id: dialog; opener: root.opener }
     SnapshotDialog { id: snapshot; session: root.session }
+    Dialog {
+        id: situation
+        objectName: "situationDialog"
+        width: Math.min(600 * Theme.u, root.width - 4 * Theme.gapLarge)
+        title: qsTr("Save situation")
+        body: root.session.rewind.continuesFromHere
+              ? qsTr("The cluster goes back to the moment on the screen, and that moment is saved with its data, "
+                     + "faults and clients. What followed is kept as a branch.")
+              : qsTr("The file holds this moment with its data, faults and clients, and everything that led to it. It "
+                     + "reopens paused, here or on another computer.")
+        yes: qsTr("Save")
+        ready: situationFile.text.trim().length > 0
+        onAccepted: root.session.rewind.save(situationFile.text)
+
+        PathField { id: situationFile; width: parent.width; saves: true; onAccepted: situation.accept() }
+    }
     Dialog {
         id: writing
         objectName: "writingDialog"
@@ -71,7 +93,7 @@ Item {
             }
             TextLabel {
                 anchors.horizontalCenter: parent.horizontalCenter
-                text: qsTr("A recording, a snapshot, a WAL, data directories or a cluster folder")
+                text: qsTr("A situation, a recording, a snapshot, a WAL, data directories or a cluster folder")
                 quiet: true
             }
         }

@@ -18,7 +18,8 @@ Column {
     readonly property var kinds: ({
         [PathKind.Cluster]: qsTr("cluster"), [PathKind.Recording]: qsTr("recording"),
         [PathKind.Log]: qsTr("offline"), [PathKind.Address]: qsTr("remote"),
-        [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Folder]: qsTr("post-mortem")
+        [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Folder]: qsTr("post-mortem"),
+        [PathKind.Situation]: qsTr("situation")
     })
 
     visible: any

@@ -3,6 +3,7 @@
 
 #include "gui/app/opening/opening.h"
 
+#include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
@@ -15,6 +16,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <utility>
 
@@ -38,6 +40,18 @@ base::Result<std::string> copyOf(const QString& folder) {
     const std::string name = control::unusedClusterName(spec->name);
     const auto copied = control::copyCluster(*spec, name);
     if (!copied) return copied.error();
+    return name;
+}
+
+// The cluster is named after the file, as far as a cluster's name allows.
+base::Result<std::string> clusterOfSituation(const QString& file) {
+    constexpr qsizetype kMaxStemLength = 34;
+    static const QRegularExpression kSeparators(QStringLiteral("[^a-z0-9]+"));
+    const QStringList words = QFileInfo(file).completeBaseName().toLower().split(kSeparators, Qt::SkipEmptyParts);
+    const QString stem = words.join(u'-').left(kMaxStemLength);
+    const bool isUsable = !stem.isEmpty() && !ExerciseRunner::isExerciseCluster(stem.toStdString());
+    const std::string name = control::unusedClusterName(isUsable ? stem.toStdString() : "situation");
+    if (auto imported = control::importSituation(file.toStdString(), name); !imported) return imported.error();
     return name;
 }
 
@@ -101,7 +115,8 @@ void Opening::listen() {
     connect(opener, &ClusterOpener::recordingSaved, this, [this](const QString& file) {
         remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}});
     });
-    connect(opener, &ClusterOpener::folderAsked, this, &Opening::openFolder);
+    connect(opener, &ClusterOpener::folderAsked, this, [this](const QString& folder) { openCopy(folder, copyOf); });
+    connect(opener, &ClusterOpener::situationRequested, this, &Opening::openSituation);
     connect(opener, &ClusterOpener::filesRequested, this, [this](const QStringList& paths, const QString& workspace) {
         if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
     });
@@ -184,10 +199,15 @@ void Opening::deleteCluster() {
         });
 }
 
-void Opening::openFolder(const QString& folder) {
-    m_parts.opener.say(tr("Copying %1").arg(folder), {});
+void Opening::openSituation(const QString& file) {
+    remember({PathKind::Situation, QFileInfo(file).absoluteFilePath(), {}});
+    openCopy(file, clusterOfSituation);
+}
+
+void Opening::openCopy(const QString& path, base::Result<std::string> (*create)(const QString&)) {
+    m_parts.opener.say(tr("Copying %1").arg(path), {});
     onPool(
-        this, [folder] { return copyOf(folder); },
+        this, [path, create] { return create(path); },
         [this](const base::Result<std::string>& name) {
             if (!name) return fail(say(name.error()));
             OpenRequest request;

@@ -41,6 +41,7 @@ public:
 
     void openCluster(const OpenRequest& request);
     base::Status openRecording(const QString& file);
+    void openSituation(const QString& file);
     // Opens files without a cluster (see resolveOfflinePaths()). If `workspace` is empty, the files decide it.
     base::Status openFiles(const QStringList& paths, const QString& workspace);
     // Connects as a client. If the password is missing or the attempt fails, the Open dialog asks the user.
@@ -64,7 +65,8 @@ private:
     void openNew(control::CreateOptions options, const QString& snapshot);
     void resetCluster();
     void deleteCluster();
-    void openFolder(const QString& folder);
+    // Creates a cluster from a folder or a situation, and opens it.
+    void openCopy(const QString& path, base::Result<std::string> (*create)(const QString&));
     void loadCaptions(const QString& file);
     bool somethingIsOpen() const;
     void fail(const QString& text);

@@ -17,9 +17,13 @@ struct KindName {
     PathKind kind;
     const char* name;
 };
-constexpr std::array kNames{KindName{PathKind::Cluster, "cluster"},   KindName{PathKind::Recording, "recording"},
-                            KindName{PathKind::Log, "log"},           KindName{PathKind::Address, "address"},
-                            KindName{PathKind::Snapshot, "snapshot"}, KindName{PathKind::Folder, "folders"}};
+constexpr std::array kNames{KindName{PathKind::Cluster, "cluster"},
+                            KindName{PathKind::Recording, "recording"},
+                            KindName{PathKind::Log, "log"},
+                            KindName{PathKind::Address, "address"},
+                            KindName{PathKind::Snapshot, "snapshot"},
+                            KindName{PathKind::Folder, "folders"},
+                            KindName{PathKind::Situation, "situation"}};
 constexpr QChar kBetween = u'\t';
 
 // An address is the same with and without its scheme.
@@ -31,7 +35,7 @@ bool isSameRecentItem(const RecentItem& a, const RecentItem& b) {
 
 QString RecentItem::title() const {
     if (kind == PathKind::Recording) return QFileInfo(place).completeBaseName();
-    if (kind == PathKind::Snapshot || kind == PathKind::Folder) {
+    if (kind == PathKind::Snapshot || kind == PathKind::Folder || kind == PathKind::Situation) {
         QStringList names;
         for (const QString& path : QStringList{place} + with) names.append(QFileInfo(path).fileName());
         return names.join(QLatin1String(", "));

@@ -194,6 +194,8 @@ base::Status Application::open() {
         return connectToCluster();
     } else if (!m_options.remote.join.isEmpty()) {
         m_opening->join(visitFrom(m_options.remote), m_options.remote.yes);
+    } else if (!m_options.situation.isEmpty()) {
+        m_opening->openSituation(m_options.situation);
     } else if (!m_options.replay.isEmpty()) {
         return openRecording();
     } else if (m_browserState.startScreen() != BrowserState::Stage) {

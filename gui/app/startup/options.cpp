@@ -64,7 +64,9 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
         // The name of a damaged or unsupported file decides which reader explains the problem.
         static const QRegularExpression kBackupName(QStringLiteral(R"([./](db|gz|tgz|zip|zst|xz|bz2|tar)$)"));
         const bool recording = kind == PathKind::Recording || (kind == PathKind::Other && !path.contains(kBackupName));
-        if (recording && options.replay.isEmpty()) {
+        if (kind == PathKind::Situation && positional.size() == 1) {
+            options.situation = path;
+        } else if (recording && options.replay.isEmpty()) {
             options.replay = path;
         } else {
             options.offlinePaths.append(path);
@@ -143,7 +145,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     parser.addPositionalArgument(
         QStringLiteral("path"),
         say(QT_TRANSLATE_NOOP("Options",
-                              "Recording to replay (same as --replay), or files to open (same as --offline).")),
+                              "Situation to open, recording to replay (same as --replay), or files to open (same "
+                              "as --offline).")),
         QStringLiteral("[path...]"));
 
     Options options;

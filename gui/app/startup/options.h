@@ -18,8 +18,9 @@ namespace raftarium::gui {
 inline constexpr int kWidthLeast = 900, kHeightLeast = 600;  // of the window
 
 struct Options {
-    QString open;              // cluster name; empty: the last one, or a new one
-    QString replay;            // trace file
+    QString open;    // cluster name; empty: the last one, or a new one
+    QString replay;  // trace file
+    QString situation;
     QString lesson;            // name, number or file of a lesson to begin with
     QString schedule;          // one to play in the laboratory
     int lessonStep = 1;        // and its step to begin at

@@ -187,7 +187,8 @@ Item {
     Binding {
         target: root.session.time
         property: "viewOnly"
-        value: root.mode.breakRaft || root.mode.sheet || (root.second?.session ?? null) !== null
+        value: root.mode.breakRaft || root.mode.sheet
+               || ((root.second?.session ?? null) !== null && root.second.branch === 0)
                || (root.mode.inLesson && root.lessons.playsSchedule)
     }
     Binding {

@@ -32,7 +32,8 @@ Item {
     property alias teaching: ring.teaching
     property bool offersActions: false
     readonly property bool hasBar: offersActions && session.controllable
-    readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
+    property real footerHeight: 0  // kept free at the bottom if there is no action bar
+    readonly property real barRoom: hasBar ? bar.height + Theme.gap : footerHeight
     property bool freePlay: false  // neither a lesson nor an exercise is open
     property bool hasActed: false  // on this cluster
     readonly property var hits: (spaceTime.item as SpaceTime)?.hits ?? []  // of its search
@@ -61,8 +62,11 @@ Item {
         corner: root.corner
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
-        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height) : Qt.size(0, 0)
-        showsHint: root.freePlay && bar.visible && !root.hasActed && root.session.summary.revision <= 1
+        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height)
+                             : Qt.size(0, root.footerHeight)
+        showsLegend: !pastHint.visible && root.footerHeight === 0
+        showsHint: root.freePlay && bar.visible && !root.hasActed && !pastHint.visible
+                   && root.session.summary.revision <= 1
     }
     // qmllint disable unqualified
     Rectangle {
@@ -122,6 +126,19 @@ Item {
             root.partitionTool = on
             root.current = ViewList.indexOf("ring")
         }
+    }
+    TextLabel {
+        id: pastHint
+        objectName: "pastHint"
+        anchors { left: bar.right; right: parent.right; margins: Theme.gapLarge; verticalCenter: bar.verticalCenter }
+        visible: bar.visible && text.length > 0 && width > 0 && !truncated
+        text: root.session.rewind.hint
+        color: root.session.rewind.continuesFromHere ? Theme.color.accent : Theme.color.warning
+        font.weight: Font.DemiBold
+        horizontalAlignment: Text.AlignRight
+        wrapMode: Text.Wrap
+        maximumLineCount: 2
+        lineHeight: 0.9
     }
     ViewSwitch {
         id: viewSwitch

@@ -23,7 +23,8 @@ Column {
 
     readonly property var kinds: ({
         [PathKind.Recording]: qsTr("recording"), [PathKind.Log]: qsTr("contains a WAL"),
-        [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Cluster]: qsTr("cluster")
+        [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Cluster]: qsTr("cluster"),
+        [PathKind.Situation]: qsTr("situation")
     })
 
     function enter(row: pathRow) {

@@ -3,6 +3,7 @@
 
 #include "gui/session/files/path_kind.h"
 
+#include "cluster/control/rewind/situation_file.h"
 #include "cluster/inspect/local_files.h"
 #include "cluster/inspect/offline/backup_file.h"
 #include "cluster/inspect/wal_files.h"
@@ -32,6 +33,7 @@ PathInfo seenFile(const QFileInfo& file) {
     const QByteArray head = opened.read(std::ssize(observe::kTraceMagic));
     if (head.startsWith(QByteArray(observe::kTraceMagic.data(), qsizetype(observe::kTraceMagic.size()))))
         return {PathKind::Recording, path};
+    if (control::looksLikeSituation(path.toStdString())) return {PathKind::Situation, path};
     if (inspect::BackupFile::isRecognized(path.toStdString())) return {PathKind::Snapshot, path};
     return {PathKind::Other, path};
 }

@@ -23,6 +23,7 @@ public:
         Recording,  // from the app or raftariumctl
         Log,        // a Raftarium or etcd write-ahead log or data directory
         Snapshot,   // a file from `etcdctl snapshot save`, or an etcd database
+        Situation,  // a cluster that was saved at one moment
         Cluster,    // a saved cluster's folder
         Address     // a remote cluster, which has no path
     };

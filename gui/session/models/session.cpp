@@ -55,6 +55,8 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     const auto again = [this] { keepMoving(0); };
     connect(&m_player, &Player::changed, this, again);
     connect(&m_time, &TimeControl::changed, this, again);
+    connect(&m_rewind, &RewindControl::changed, this, again);
+    connect(this, &Session::eventsArriving, &m_rewind, &RewindControl::noteEvents);
     connect(&m_actions, &Actions::started, this, again);
     connect(&m_selection, &Selection::changed, this, again);
     connect(&m_marks, &Marks::changed, this, again);
@@ -82,10 +84,17 @@ Session::~Session() = default;
 void Session::post(std::vector<observe::Event> events) { m_queue.push(std::move(events)); }
 
 void Session::reset() {
+    m_rewind.setCluster(nullptr);
+    m_time.setCluster(nullptr);
+    clearHistory();
+}
+
+void Session::clearHistory() {
     m_queue.take();
     m_recording.reset();
     m_readShare = 1;
     m_view = &m_nothing;
+    m_clients.setView(nullptr);
     m_roster.clear();
     observe::HistoryOptions options;
     options.folder = m_historyFolder;
@@ -101,7 +110,6 @@ void Session::reset() {
     m_beginNs = m_edgeNs = 0;
     m_beginFixed = false;
     ++m_viewCount;
-    m_time.setCluster(nullptr);
     m_cluster.reset();
     m_api.setEndpoints({});
     m_api.setClock(m_time.clock());
@@ -139,6 +147,8 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     enter(Live, clusterName, {});
     m_cluster = std::move(cluster);
     m_time.setCluster(m_cluster);
+    m_rewind.setCluster(m_cluster);
+    m_rewinds = m_time.clock()->rewinds();
     m_api.setClock(m_time.clock());
     m_actions.setCluster(clusterName, m_cluster);
     // A cluster of others is only looked at.
@@ -159,6 +169,26 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     emit phaseChanged();
 }
 
+void Session::restartLive(std::vector<observe::Event> events, const control::Past& past) {
+    const std::shared_ptr<control::Cluster> cluster = m_cluster;
+    const QString name = m_clusterName, marked = m_roster.marked();
+    Marks::Recorded marks;
+    for (const Marks::Mark& mark : m_marks.all())
+        if (past.seed == m_rewind.past().seed && mark.atNs <= clusterNow())
+            marks.emplace_back(mark.atNs, mark.name.toStdString());
+    clearHistory();
+    enter(Opening, name, {});
+    emit phaseChanged();
+    startLive(name, cluster);
+    m_marks.open(marks);
+    take(std::move(events));
+    advance(0);
+    m_roster.select(marked);
+    m_clients.resume();
+    m_rewind.setPast(past);
+    m_rewind.noteRestart(m_history->live());
+}
+
 void Session::beginAt(observe::TimeNs timeNs) {
     if (m_phase != Live) return;
     m_beginFixed = true;
@@ -169,8 +199,9 @@ void Session::beginAt(observe::TimeNs timeNs) {
 
 void Session::release(const QObject* follower) {
     for (const QObject* part : std::initializer_list<const QObject*>{
-             this, &m_player, &m_marks, &m_roster, &m_selection, &m_links, &m_why, &m_summary, &m_feed, &m_invariants,
-             &m_api, &m_offline, &m_actions, &m_clients, &m_faults, &m_load, &m_chaos, &m_views, &m_time})
+             this,       &m_player, &m_marks,      &m_roster, &m_selection, &m_links,   &m_why,
+             &m_summary, &m_feed,   &m_invariants, &m_api,    &m_offline,   &m_actions, &m_clients,
+             &m_faults,  &m_load,   &m_chaos,      &m_views,  &m_time,      &m_rewind})
         part->disconnect(follower);
 }
 
@@ -289,7 +320,8 @@ void Session::keepMoving(qreal seconds) {
 int Session::frameWaitMs() const {
     if (m_phase != Live && m_phase != Replay) return kAsleepMs;
     if (m_asked || m_movingS > 0 || m_player.catchingUp()) return 0;
-    if (m_queue.isBehind() || m_recording || m_awaitsEvents || m_time.needsFrequentRefresh()) return kSoonMs;
+    if (m_queue.isBehind() || m_recording || m_awaitsEvents || m_time.needsFrequentRefresh() || m_rewind.busy())
+        return kSoonMs;
     if (!m_player.moving()) return m_player.following() ? kPausedMs : kAsleepMs;
     const auto wall = [this](qreal seconds) {
         return static_cast<observe::TimeNs>(seconds * m_player.shownSpeed() * 1e9);
@@ -323,7 +355,7 @@ void Session::advance(qreal seconds) {
     }
     if (m_phase == Replay) eventsCame = takeRecorded();
     if (m_phase != Live && m_phase != Replay) return;
-    if (m_phase == Live) followLiveEdge(!skipsText);
+    if (m_phase == Live && m_time.clock()->rewinds() == m_rewinds) followLiveEdge(!skipsText);
     const bool changed = refresh(seconds, eventsCame);
     if (!skipsText)
         m_summary.refresh(*m_view, m_roster.nameOf(m_view->leader), m_history->live().revision, m_player.past());
@@ -355,6 +387,7 @@ void Session::followLiveEdge(bool releasesText) {
 bool Session::refresh(qreal seconds, bool eventsCame) {
     const bool moved = m_player.advance(seconds, m_beginNs, m_edgeNs);
     const observe::ClusterState* before = std::exchange(m_view, &m_history->show(m_player.atNs()));
+    m_clients.setView(m_view);
     const std::size_t position = m_history->positionAt(m_player.atNs());
     // What came may have happened before the playhead.
     const bool differs = position != m_viewPosition || (eventsCame && m_player.following());
@@ -385,6 +418,7 @@ void Session::retranslate() {
     m_why.retranslate();
     m_links.retranslate();
     m_offline.retranslate();
+    m_rewind.retranslate();
     emit m_time.changed();
     ++m_viewCount;
     emit phaseChanged();

@@ -16,6 +16,7 @@
 #include "gui/session/models/control/chaos_control.h"
 #include "gui/session/models/control/fault_settings.h"
 #include "gui/session/models/control/load_control.h"
+#include "gui/session/models/control/rewind_control.h"
 #include "gui/session/models/control/stage_clients.h"
 #include "gui/session/models/control/time_control.h"
 #include "gui/session/models/cross_links.h"
@@ -56,6 +57,7 @@ class Session : public QObject {
     Q_PROPERTY(qreal readShare READ readShare NOTIFY readOn)  // of the recording, taken in until now: 0..1
     Q_PROPERTY(raftarium::gui::Player* player READ player CONSTANT)
     Q_PROPERTY(raftarium::gui::TimeControl* time READ time CONSTANT)
+    Q_PROPERTY(raftarium::gui::RewindControl* rewind READ rewind CONSTANT)
     Q_PROPERTY(raftarium::gui::Marks* marks READ marks CONSTANT)
     Q_PROPERTY(raftarium::gui::Roster* roster READ roster CONSTANT)
     Q_PROPERTY(raftarium::gui::Selection* selection READ selection CONSTANT)
@@ -94,6 +96,8 @@ public:
     void opening(const QString& clusterName, const QString& text);
     // `cluster` may be null: then it can only be looked at.
     void startLive(const QString& clusterName, std::shared_ptr<control::Cluster> cluster);
+    // The live cluster was rewound, and these are its events up to the new present.
+    void restartLive(std::vector<observe::Event> events, const control::Past& past);
     void startReplay(const QString& name, std::vector<observe::Event> events, const Marks::Recorded& marks = {});
     // Plays from its beginning while the rest is read; recordingRead() follows.
     void startReplay(const QString& name, std::unique_ptr<observe::TraceReader> recording);
@@ -146,6 +150,8 @@ public:
     const Player* player() const { return &m_player; }
     TimeControl* time() { return &m_time; }
     const TimeControl* time() const { return &m_time; }
+    RewindControl* rewind() { return &m_rewind; }
+    const RewindControl* rewind() const { return &m_rewind; }
     Marks* marks() { return &m_marks; }
     const Marks* marks() const { return &m_marks; }
     Roster* roster() { return &m_roster; }
@@ -181,6 +187,7 @@ signals:
 
 private:
     void reset();
+    void clearHistory();
     void enter(Phase phase, const QString& clusterName, const QString& text);
     void take(std::vector<observe::Event> events);
     bool takeRecorded();  // true if events came
@@ -207,7 +214,8 @@ private:
     bool m_asked = true;          // for a frame
     bool m_awaitsEvents = false;  // something has happened on a paused cluster that is not all shown yet
     std::atomic<bool> m_writingSamples = false;
-    bool m_beginFixed = false;  // see beginAt()
+    bool m_beginFixed = false;    // see beginAt()
+    std::uint32_t m_rewinds = 0;  // of the clock; if it has another number, the history is about to be replaced
     Phase m_phase = Empty;
     QString m_phaseText, m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
@@ -231,7 +239,8 @@ private:
     FaultSettings m_faults;
     LoadControl m_load;
     ChaosControl m_chaos;
-    TimeControl m_time{m_player, m_actions};  // last, because the others may wait for a paused cluster when they end
+    TimeControl m_time{m_player, m_actions};  // late, because the others may wait for a paused cluster when they end
+    RewindControl m_rewind{m_player, m_actions, m_time};  // last, because the clock waits for a rewind
 };
 
 }  // namespace raftarium::gui

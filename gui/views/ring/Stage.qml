@@ -21,6 +21,7 @@ Rectangle {
     readonly property bool sheet: (looks & Look.Sheet) !== 0
     property bool teaching: false     // a lesson says what is shown, and a few signs are enough
     property size barSize: Qt.size(0, 0)  // kept free at the bottom left
+    property bool showsLegend: true
     property bool showsHint: false  // says what can be clicked, in place of the legend
     property alias messageFocus: stage.messageFocus  // which messages are shown
     signal wipeAsked(string node)
@@ -155,14 +156,14 @@ Rectangle {
         anchors { left: parent.left; right: slow.visible ? slow.left : parent.right; bottom: parent.bottom; margins: Theme.gapLarge; bottomMargin: Theme.gap }
         anchors.leftMargin: Theme.gapLarge + root.barSize.width
         height: Math.max(implicitHeight, root.barSize.height)
-        visible: !root.sheet && !hint.visible
+        visible: root.showsLegend && !root.sheet && !hint.visible
         kinds: stage.kinds
         few: root.teaching
         term: root.session.summary.term
     }
     PushButton {
         id: slow
-        visible: stage.slowMotion > 0 && !root.bare && !root.sheet && x > legend.x
+        visible: stage.slowMotion > 0 && root.showsLegend && !root.bare && !root.sheet && x > legend.x
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: legend.verticalCenter }
         height: legend.implicitHeight + Theme.gapSmall
         text: qsTr("Watch in slow motion")

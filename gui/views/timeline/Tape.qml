@@ -112,6 +112,7 @@ Item {
             }
         }
         MarkNames { anchors.fill: parent; tape: strip; session: root.session; onEditAsked: at => markField.edit(at) }
+        BranchFlags { anchors.fill: parent; tape: strip; session: root.session }
         PlayheadSign { tape: strip; session: root.session }
         MarkField { id: markField; tape: strip; session: root.session }
         Rectangle {

@@ -67,13 +67,13 @@ Item {
             required property real room
             required property string label
             required property string kind
-            visible: kind !== "mark"
+            visible: kind !== "mark" && kind !== "branch"
             x: place
             y: root.tape.notesTop
             width: room
             text: label
             horizontalAlignment: Text.AlignHCenter
-            color: kind === "behind" ? Theme.color.danger : Theme.color.dim
+            color: kind === "behind" ? Theme.color.danger : kind === "cutoff" ? Theme.color.warning : Theme.color.dim
             font.pixelSize: Theme.smallSize
             elide: Text.ElideNone
         }

@@ -19,6 +19,7 @@ Card {
     property real reserved: 0       // kept free at the right end of the first row, for a lesson's buttons
     property bool inLesson: false   // the lesson has its own Back and Next, and its stage needs the height
     property bool feedShown: false
+    property bool offersPanes: true  // the buttons for the event feed and the lanes
     signal backRequested()
     signal forwardRequested()  // to the next caption
     signal feedToggled()
@@ -154,7 +155,7 @@ Card {
         }
         Column {
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.tight
+            visible: !root.tight && root.offersPanes
             spacing: 2 * Theme.u
 
             PushButton {

@@ -18,13 +18,15 @@ struct TapeLabel {
     Q_PROPERTY(double term MEMBER term CONSTANT)
     Q_PROPERTY(QString kind MEMBER kind CONSTANT)
     Q_PROPERTY(qint64 time MEMBER atNs CONSTANT)
+    Q_PROPERTY(int branch MEMBER branch CONSTANT)
 public:
     qreal place = 0;  // left edge, pixels
     qreal room = 0;   // width it may take, 0 = as it needs
     QString text;     // of a term: the leader's name, if it has one
     double term = 0;
-    QString kind = {};  // of a note: "mark", "behind", "fold"
-    qint64 atNs = 0;    // of a mark
+    QString kind = {};  // of a note: "mark", "branch", "cutoff", "behind", "fold"
+    qint64 atNs = 0;    // of a mark, or where a branch begins
+    int branch = 0;
     friend bool operator==(const TapeLabel&, const TapeLabel&) = default;
 };
 

@@ -133,9 +133,30 @@ void TimelineItem::draw(ShapeList& shapes) {
         if (x >= 0 && x <= width())
             shapes.rect({x, tapeTop(), 1.5 * frame.unit, notesTop() + notes - tapeTop()}, frame.palette.accent);
     }
+    drawPast(shapes, frame);
     drawHits(shapes, frame);
     drawActions(shapes, frame);
     drawPlayhead(shapes, frame, m_thin ? height() : timesTop(), session()->player()->past());
+}
+
+// A dashed line runs below the moments that cannot be continued, and a solid one leads from each fork to its branch.
+void TimelineItem::drawPast(ShapeList& shapes, const TimelineFrame& frame) const {
+    const control::Past& past = session()->rewind()->past();
+    const qreal thickness = 2 * frame.unit, dash = 6 * frame.unit, bottom = tapeTop() + m_tapeHeight;
+    const auto drawDashes = [&](TimeNs fromNs, TimeNs toNs) {
+        const qreal left = std::max(0.0, frame.x(fromNs)), length = std::min(width(), frame.x(toNs)) - left;
+        for (int index = 0; (2 * index + 1) * dash < length; ++index)
+            shapes.rect({left + 2 * index * dash, bottom + frame.unit, dash, thickness}, frame.palette.warning);
+    };
+    if (past.cutoff) drawDashes(past.cutoff->atNs, frame.edgeNs);
+    if (past.restart != control::Past::Restart::none) drawDashes(frame.beginNs, past.beginNs);
+    for (const TapeLabel& note : m_notes.rows()) {
+        if (note.branch == 0) continue;
+        const qreal fork = std::max(0.0, frame.x(note.atNs)), y = notesTop() + textHeight() / 2;
+        const qreal flag = std::clamp(fork, note.place, note.place + note.room);
+        if (fork > 0) shapes.line({fork, tapeTop()}, {fork, y}, thickness, frame.palette.dim);
+        shapes.line({fork, y}, {flag, y}, thickness, frame.palette.dim);
+    }
 }
 
 // Those that fall on one pixel are one cross.

@@ -89,6 +89,7 @@ private:
     qreal xOf(observe::TimeNs time) const { return m_scale.x(m_axis.place(time)); }
     TimelineFrame frameNow() const;
     void drawFull(ShapeList& shapes, const TimelineFrame& frame);
+    void drawPast(ShapeList& shapes, const TimelineFrame& frame) const;
     void drawHits(ShapeList& shapes, const TimelineFrame& frame) const;
     void refreshTerms();
     void refreshTimes();

@@ -105,13 +105,14 @@ void TimelineItem::refreshNotes() {
     const QFontMetricsF metrics(font);
     const qreal gap = Theme::instance()->gap();
     std::vector<TapeLabel> notes;
-    const auto put = [&](qreal left, const QString& text, const QString& kind, TimeNs atNs = 0) {
+    const auto put = [&](qreal left, const QString& text, const QString& kind, TimeNs atNs = 0, int branch = 0) {
         const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
         const auto meets = [&](const TapeLabel& other) {
             return left < other.place + other.room + gap / 2 && other.place < left + room + gap / 2;
         };
-        if (left < 0 || left + room > width() || std::any_of(notes.begin(), notes.end(), meets)) return;
-        notes.push_back({left, room, text, 0, kind, atNs});
+        if (left < 0 || left + room > width() || std::any_of(notes.begin(), notes.end(), meets)) return false;
+        notes.push_back({left, room, text, 0, kind, atNs, branch});
+        return true;
     };
     const Player& player = *session()->player();
     for (const Marks::Mark& mark : session()->marks()->all())
@@ -119,6 +120,24 @@ void TimelineItem::refreshNotes() {
             const qreal room = std::ceil(metrics.horizontalAdvance(mark.name)) + gap;
             put(std::min(x, width() - room), mark.name, QStringLiteral("mark"), mark.atNs);
         }
+    // These notes take the nearest free place, and their short text if the long one has no room.
+    const auto putNear = [&](TimeNs atNs, const QStringList& texts, const QString& kind, int branch) {
+        for (const QString& text : texts) {
+            const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
+            const qreal wanted = std::max(0.0, std::min(xOf(atNs) + gap, width() - room));
+            for (int shift = 0; shift < width(); shift += static_cast<int>(gap))
+                for (const qreal left : {wanted + shift, wanted - shift})
+                    if (put(left, text, kind, atNs, branch)) return;
+        }
+    };
+    const RewindControl& rewind = *session()->rewind();
+    if (const auto& cutoff = rewind.past().cutoff; cutoff && xOf(cutoff->atNs) < width())
+        putNear(cutoff->atNs, {rewind.cutoffText(), tr("Can’t continue after this")}, QStringLiteral("cutoff"), 0);
+    const std::vector<control::Branch>& branches = rewind.past().branches;
+    for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch)  // the newest first
+        if (branch->seed == rewind.past().seed && xOf(branch->forkNs) < width())
+            putNear(branch->forkNs, {RewindControl::titleOf(*branch), tr("Branch %1").arg(branch->number)},
+                    QStringLiteral("branch"), branch->number);
     if (player.past()) {
         const qreal left = std::max(0.0, xOf(player.atNs())), right = std::min(width(), xOf(player.edgeNs()));
         const QString text = player.gapText();

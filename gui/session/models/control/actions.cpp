@@ -10,7 +10,9 @@
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
+#include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
+#include "gui/session/models/control/rewind_control.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -80,10 +82,16 @@ void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> 
 
 void Actions::act(control::Action action, Done done) {
     const QString command = m_player.past() ? lineOf(action) : QString();
-    whenAllowed(command, [this, action = std::move(action), done = std::move(done)] { start(action, done); });
+    const bool editsStore = std::visit([]<typename T>(const T&) { return control::StoreAction<T>; }, action);
+    whenAllowed(command, !editsStore,
+                [this, action = std::move(action), done = std::move(done)] { start(action, done); });
 }
 
-void Actions::whenAllowed(const QString& command, std::function<void()> perform) {
+bool Actions::rewindsFirst() const {
+    return m_rewind != nullptr && (m_rewind->busy() || m_rewind->continuesFromHere());
+}
+
+void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform) {
     if (!m_cluster) {
         emit toast(tr("This is a recording, so there is no cluster to control."), {}, true);
         return;
@@ -95,6 +103,7 @@ void Actions::whenAllowed(const QString& command, std::function<void()> perform)
         return;
     }
     emit requested();
+    if (mayRewind && rewindsFirst()) return m_rewind->continueFromHere(std::move(perform));
     if (!m_player.past()) return perform();
     m_pending = std::move(perform);
     emit pastActionAsked(command);
@@ -272,7 +281,7 @@ void Actions::hold(const QString& from, const QString& to) {
 void Actions::healAll() { act(control::HealAll{}); }
 
 void Actions::healEverything(bool startsNodes) {
-    whenAllowed(lineOf(control::HealAll{}), [this, startsNodes] {
+    whenAllowed(lineOf(control::HealAll{}), true, [this, startsNodes] {
         const control::ClusterStatus status = m_cluster->status();
         std::vector<control::Action> actions{control::HealAll{}};
         for (const control::NodeStatus& node : status.nodes)

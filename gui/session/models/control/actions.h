@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What a person does to the running cluster. Each action has the command line that does the same. While the past is
-// shown, nothing is done before the person agrees to go live.
+// shown, an action on the stage continues the cluster from there if it can, and any other waits for the person to agree
+// to go live.
 //
 // Threads: lives on the GUI thread; the actions run on worker threads of its own.
 #pragma once
@@ -35,6 +36,8 @@ class NamedClients;
 
 namespace raftarium::gui {
 
+class RewindControl;
+
 class Actions : public QObject {
     Q_OBJECT
     QML_ELEMENT
@@ -60,8 +63,11 @@ public:
     void setObjection(const QObject* owner, std::function<QString()> objection) {
         m_objections[owner] = std::move(objection);
     }
-    // Calls `perform` unless something objects. While the past is shown, the user is first asked about `command`.
-    void whenAllowed(const QString& command, std::function<void()> perform);
+    void setRewindControl(RewindControl* rewind) { m_rewind = rewind; }
+    bool rewindsFirst() const;  // an action on the stage would not apply to the present
+    // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
+    // and the moment allow it. Otherwise, the user is asked about `command`.
+    void whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform);
     // Applies the action on a worker thread. A toast shows its command line, or the error.
     void act(control::Action action) { act(std::move(action), {}); }
     using Outcome = base::Result<control::ActionOutcome>;
@@ -143,6 +149,7 @@ private:
     QString m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::NamedClients> m_clients;
+    RewindControl* m_rewind = nullptr;
     QString m_copy;
     bool m_both = false;
     std::function<void()> m_pending;                                  // until confirmPast()

@@ -43,6 +43,7 @@ StageClients::~StageClients() {
 
 void StageClients::reset(const observe::History* history) {
     m_history = history;
+    m_view = nullptr;
     for (auto& [client, stop] : std::exchange(m_inFlight, {})) stop.request_stop();
     m_workers.waitForDone();  // they keep the cluster open
     m_key = QStringLiteral("x");
@@ -53,8 +54,40 @@ void StageClients::reset(const observe::History* history) {
     emit defaultsChanged();
 }
 
+void StageClients::resume() {
+    observe::TimeNs lastWriteNs = 0;
+    for (const observe::ClientStatus& status : m_history->live().clients) {
+        const QString client = QString::fromStdString(status.name);
+        const auto continuation = m_actions.namedClients()->resume(status, kStageRequestTimeoutMs);
+        m_roles[client] = status.verb == observe::ClientVerb::read    ? Read
+                          : status.verb == observe::ClientVerb::watch ? Watch
+                          : status.verb == observe::ClientVerb::lock  ? Lock
+                                                                      : Write;
+        const observe::Operation& operation = status.operation;
+        if (status.verb == observe::ClientVerb::write && operation.kind == observe::OperationKind::put &&
+            status.sentNs > lastWriteNs) {
+            lastWriteNs = status.sentNs;
+            m_key = QString::fromStdString(operation.key);
+            m_value = incremented(QString::fromStdString(operation.value));
+        }
+        if (!continuation) continue;
+        const std::stop_token stop = m_inFlight[client].get_token();
+        m_workers.start([this, client, continuation, stop, owner = m_actions.namedClients()] {
+            continuation(stop);
+            QMetaObject::invokeMethod(this, [this, client, stop] {
+                if (!stop.stop_requested()) m_inFlight.erase(client);
+            });
+        });
+    }
+    emit defaultsChanged();
+}
+
+const observe::ClusterState& StageClients::targetState() const {
+    return m_view != nullptr && m_actions.rewindsFirst() ? *m_view : m_history->live();
+}
+
 QString StageClients::leader() const {
-    const observe::ClusterState& state = m_history->live();
+    const observe::ClusterState& state = targetState();
     const auto rank = [&state](const Roster::Endpoint& member) {
         return std::tuple(observe::canAcknowledge(state, member.id), observe::canCommit(state, member.id),
                           member.id == state.leader, observe::votersInReach(state, member.id).size());
@@ -64,7 +97,7 @@ QString StageClients::leader() const {
 }
 
 QString StageClients::follower() const {
-    const observe::ClusterState& state = m_history->live();
+    const observe::ClusterState& state = targetState();
     const auto rank = [&state, except = leader()](const Roster::Endpoint& member) {
         return std::tuple(observe::canAcknowledge(state, member.id),
                           std::ranges::count(state.configuration.voters, member.id), member.name != except,
@@ -76,9 +109,10 @@ QString StageClients::follower() const {
 
 std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& client) const {
     const auto& own = m_actions.namedClients();
-    const auto& shown = m_history->live().clients;
+    const auto& shown = targetState().clients;
     const auto status = std::ranges::find(shown, client.toStdString(), &observe::ClientStatus::name);
-    if (!own || status == shown.end() || !own->statusOf(status->name)) return std::nullopt;
+    if (!own || status == shown.end() || !(own->statusOf(status->name) || m_actions.rewindsFirst()))
+        return std::nullopt;
     const auto& guarded = status->operation.transaction->success;
     const observe::BasicOperation& operation = guarded.empty() ? status->operation : guarded.front();
     Request request{client, status->node == 0 ? leader() : m_roster.nameOf(status->node), Write,
@@ -160,12 +194,14 @@ void StageClients::sendLock(const QString& node, bool withRival) {
 }
 
 void StageClients::send(Kind kind, const QString& node) {
+    // The client, the node and the value depend on the moment, so they are chosen after the rewind.
+    if (m_actions.rewindsFirst()) return m_actions.whenAllowed({}, true, [this, kind, node] { send(kind, node); });
     if (kind == Lock) {
         if (m_api.readOnly())
             return m_actions.say(tr("This connection is read-only. You can allow writes from the cluster menu."), {},
                                  true);
         const bool isFirst = std::ranges::none_of(m_roles, [](const auto& client) { return client.second == Lock; });
-        return m_actions.whenAllowed({}, [this, node, isFirst] {
+        return m_actions.whenAllowed({}, false, [this, node, isFirst] {
             sendLock(node.isEmpty() ? (isFirst ? follower() : leader()) : node, isFirst && node.isEmpty());
         });
     }
@@ -192,10 +228,13 @@ QVariant StageClients::settingsOf(const QString& client) const {
 }
 
 void StageClients::change(const QString& client, Kind kind, const QString& key, const QString& value) {
+    if (m_actions.rewindsFirst())
+        return m_actions.whenAllowed({}, true, [this, client, kind, key, value] { change(client, kind, key, value); });
     if (const auto request = nextRequestOf(client)) submit({client, request->node, kind, key, value});
 }
 
 void StageClients::move(const QString& client, const QString& node) {
+    if (m_actions.rewindsFirst()) return m_actions.whenAllowed({}, true, [this, client, node] { move(client, node); });
     auto request = nextRequestOf(client);
     if (!request) return;
     if (request->kind == Lock) return m_actions.say(tr("A lock’s client stays with its node."), {}, false);
@@ -208,6 +247,7 @@ void StageClients::cancel(const QString& client) {
 }
 
 void StageClients::remove(const QString& client) {
+    if (m_actions.rewindsFirst()) return m_actions.whenAllowed({}, true, [this, client] { remove(client); });
     for (const auto& clients : {m_actions.namedClients(), m_mirror})
         if (clients) clients->remove(client.toStdString());
     cancel(client);
@@ -256,7 +296,7 @@ QString StageClients::commandOf(const Request& request) const {
 void StageClients::submit(const Request& request) {
     if (request.kind == Write && m_api.readOnly())
         return m_actions.say(tr("This connection is read-only. You can allow writes from the cluster menu."), {}, true);
-    if (!request.node.isEmpty()) m_actions.whenAllowed(commandOf(request), [this, request] { start(request); });
+    if (!request.node.isEmpty()) m_actions.whenAllowed(commandOf(request), false, [this, request] { start(request); });
 }
 
 // The revision is 0 if the compare failed. The next write then succeeds only if the key has been deleted.

@@ -39,6 +39,8 @@ public:
     StageClients(Actions& actions, const Roster& roster, const ClusterApi& api, const observe::History* history);
     ~StageClients() override;
     void reset(const observe::History* history);  // cancels the requests in flight
+    void resume();  // takes over the clients that the history has at its end, after a rewind
+    void setView(const observe::ClusterState* view) { m_view = view; }  // the state at the playhead
 
     QString key() const { return m_key; }
     QString value() const { return m_value; }
@@ -70,6 +72,7 @@ private:
         QString key, value;
         qint64 fromRevision = 0;
     };
+    const observe::ClusterState& targetState() const;  // the one that an action would apply to
     std::optional<Request> nextRequestOf(const QString& client) const;
     QString chooseClient(const Request& request, bool mayMove) const;
     QString unusedName(Kind kind) const;
@@ -85,6 +88,7 @@ private:
     const Roster& m_roster;
     const ClusterApi& m_api;
     const observe::History* m_history = nullptr;
+    const observe::ClusterState* m_view = nullptr;
     QString m_key, m_value;
     std::optional<Request> m_lastRead;
     std::map<QString, std::stop_source> m_inFlight;   // by client

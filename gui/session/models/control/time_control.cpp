@@ -49,7 +49,8 @@ void TimeControl::release() {
 }
 
 void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
-    release();
+    const bool wasRewound = cluster && cluster == m_cluster;
+    if (!wasRewound) release();
     m_cluster = std::move(cluster);
     m_clock = m_cluster ? m_cluster->clock() : clock::ClusterClock::realTime();
     m_horizon = clock::EventHorizon(m_clock);
@@ -59,7 +60,7 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     m_shown = {.running = state.running, .speed = state.speed};
     m_wantedRunning.reset();
     m_requestedSpeed = state.speed;
-    m_auto = state.speed == 1;
+    if (!wasRewound) m_auto = state.speed == 1;
     m_player.setLiveSpeed(state.speed, state.running);
     emit changed();
 }

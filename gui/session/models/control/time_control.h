@@ -44,7 +44,7 @@ public:
     TimeControl(Player& player, Actions& actions);
     ~TimeControl() override;
 
-    void setCluster(std::shared_ptr<control::Cluster> cluster);  // null if there is none
+    void setCluster(std::shared_ptr<control::Cluster> cluster);  // null if there is none; the same after a rewind
     // `ownRequests` says that the app may be waiting for a request that no named client has sent.
     void refresh(const observe::History& history, bool ownRequests);
     void followPlayhead(const observe::History& history, const observe::ClusterState& view, bool classroomPace);

@@ -109,7 +109,8 @@ void KeySource::detectReplacement() {
     QString store;
     if (session())
         store = session()->clusterName() + u'\n' + keyPrefixText() + u'\n' +
-                (recorded() ? QStringLiteral("recording") : session()->offline()->path());
+                (recorded() ? QStringLiteral("recording") : session()->offline()->path()) + u'\n' +
+                QString::number(session()->time()->clock()->rewinds() / 2);  // revisions are reused after a rewind
     if (m_selection && m_selection->state.store != store) {
         m_selection->state = {};
         m_selection->state.store = store;

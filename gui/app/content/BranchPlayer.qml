@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// BranchPlayer covers the window with the recording of one branch. The cluster behind it is not affected.
+import QtQuick
+import QtQuick.Templates as T
+import Raftarium.App
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Timeline
+
+T.Popup {
+    id: root
+    objectName: "branchPlayer"
+
+    required property SecondCluster second
+    required property Session session  // of the branch
+    required property RewindControl rewind
+    property alias picture: pictures.current
+    property alias looks: pictures.looks
+
+    parent: T.Overlay.overlay
+    width: parent.Window.width
+    height: parent.Window.height
+    padding: Theme.gapLarge
+    modal: true
+    focus: true
+    visible: true
+    closePolicy: T.Popup.NoAutoClose
+
+    background: Rectangle { color: Theme.color.window }
+    contentItem: Item {
+        FramePulse { id: pulse; session: root.session }
+        FrameAnimation { running: pulse.smooth; onTriggered: pulse.beat() }
+        Binding { target: root.session.time; property: "freePlay"; value: true }
+        Shortcut { sequence: "Esc"; onActivated: root.second.close() }
+        Shortcut { sequence: "Space"; onActivated: root.session.time.togglePause() }
+        Shortcut { sequence: "Left"; onActivated: band.story.goBack() }
+        Shortcut { sequence: "Right"; onActivated: band.story.goOn() }
+
+        TextLabel {
+            width: buttons.x - Theme.gapLarge
+            height: buttons.height
+            text: root.session.clusterName
+            isData: true
+            font.pixelSize: Theme.headingSize
+            font.weight: Font.DemiBold
+        }
+        Row {
+            id: buttons
+            anchors.right: parent.right
+            spacing: Theme.gap
+
+            PushButton {
+                text: qsTr("Go back to this branch")
+                hint: qsTr("Continue the cluster from the end of this branch. The current run is kept as a branch.")
+                onClicked: {
+                    root.rewind.goTo(root.second.branch)
+                    root.second.close()
+                }
+            }
+            PushButton { text: qsTr("Close"); primary: true; onClicked: root.second.close() }
+        }
+        CaptionBand {
+            id: band
+            anchors { left: parent.left; right: parent.right; top: buttons.bottom; topMargin: Theme.gap }
+            low: root.height < 800 * Theme.u
+            session: root.session
+        }
+        Pictures {
+            id: pictures
+            anchors { left: parent.left; right: parent.right; top: band.bottom; bottom: timeline.top }
+            anchors { topMargin: Theme.gap; bottomMargin: Theme.gap }
+            session: root.session
+        }
+        Timeline {
+            id: timeline
+            anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
+            thin: true
+            offersPanes: false
+            session: root.session
+            onBackRequested: band.story.goBack()
+            onForwardRequested: band.story.goOn()
+        }
+    }
+}
