@@ -12,7 +12,6 @@
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
-#include "gui/session/models/control/rewind_control.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -87,9 +86,7 @@ void Actions::act(control::Action action, Done done) {
                 [this, action = std::move(action), done = std::move(done)] { start(action, done); });
 }
 
-bool Actions::rewindsFirst() const {
-    return m_rewind != nullptr && (m_rewind->busy() || m_rewind->continuesFromHere());
-}
+bool Actions::rewindsFirst() const { return m_rewinder.isNeeded && m_rewinder.isNeeded(); }
 
 void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform) {
     if (!m_cluster) {
@@ -103,7 +100,7 @@ void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<
         return;
     }
     emit requested();
-    if (mayRewind && rewindsFirst()) return m_rewind->continueFromHere(std::move(perform));
+    if (mayRewind && rewindsFirst()) return m_rewinder.rewindThen(std::move(perform));
     if (!m_player.past()) return perform();
     m_pending = std::move(perform);
     emit pastActionAsked(command);

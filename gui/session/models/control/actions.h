@@ -36,8 +36,6 @@ class NamedClients;
 
 namespace raftarium::gui {
 
-class RewindControl;
-
 class Actions : public QObject {
     Q_OBJECT
     QML_ELEMENT
@@ -63,7 +61,11 @@ public:
     void setObjection(const QObject* owner, std::function<QString()> objection) {
         m_objections[owner] = std::move(objection);
     }
-    void setRewindControl(RewindControl* rewind) { m_rewind = rewind; }
+    struct Rewinder {
+        std::function<bool()> isNeeded;
+        std::function<void(std::function<void()> perform)> rewindThen;
+    };
+    void setRewinder(Rewinder rewinder) { m_rewinder = std::move(rewinder); }
     bool rewindsFirst() const;  // an action on the stage would not apply to the present
     // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
@@ -149,7 +151,7 @@ private:
     QString m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::NamedClients> m_clients;
-    RewindControl* m_rewind = nullptr;
+    Rewinder m_rewinder;
     QString m_copy;
     bool m_both = false;
     std::function<void()> m_pending;                                  // until confirmPast()
