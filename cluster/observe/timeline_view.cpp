@@ -124,7 +124,12 @@ void TimelineView::addFullState(const Event& event, const FullState& full, RoleS
     now.role = full.role;
     now.term = full.term;
     now.known = !full.evidence.isEmpty();
-    term(event.atNs, now.term, full.role == Role::leader ? event.node : full.leader);
+    // A follower still names its leader for a while after that leader has died.
+    const auto named = m_lanes.find(full.leader);
+    const bool isDead =
+        named != m_lanes.end() && !named->second.empty() && named->second.back().process == ProcessState::stopped;
+    const NodeId followed = isDead ? 0 : full.leader;
+    term(event.atNs, now.term, full.role == Role::leader ? event.node : followed);
     cuts(event.atNs, event.node, full.faults);
 }
 

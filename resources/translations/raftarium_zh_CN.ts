@@ -477,16 +477,12 @@
 <context>
     <name>BranchFlags</name>
     <message>
-        <source>This run was set aside when you went back. Click to watch it, compare it or return to it.</source>
-        <translation>回退时保留下来的一段运行。点击可以观看、对比或回到它。</translation>
+        <source>This run was set aside when you went back. Click to replay it, compare it or return to it.</source>
+        <translation>回退时保留下来的一段运行。点击可以回放、对比或回到它。</translation>
     </message>
 </context>
 <context>
     <name>BranchMenu</name>
-    <message>
-        <source>Watch it</source>
-        <translation>观看</translation>
-    </message>
     <message>
         <source>Show side by side</source>
         <translation>并排显示</translation>
@@ -506,6 +502,10 @@
     <message>
         <source>Delete…</source>
         <translation>删除…</translation>
+    </message>
+    <message>
+        <source>Replay it</source>
+        <translation>回放</translation>
     </message>
 </context>
 <context>
@@ -2860,10 +2860,6 @@
         <translation>局面只能保存由普通 Raftarium 节点组成的本地集群</translation>
     </message>
     <message>
-        <source>it is not a regular file</source>
-        <translation>它不是普通文件</translation>
-    </message>
-    <message>
         <source>cannot save {0}: {1}</source>
         <translation>无法保存 {0}：{1}</translation>
     </message>
@@ -2878,6 +2874,14 @@
     <message>
         <source>cluster {0} cannot be rewindable, because it has etcd nodes or belongs to a lesson, an exercise or Break Raft</source>
         <translation>集群 {0} 不能设为可回退，因为它含有 etcd 节点，或属于课程、练习或“破坏 Raft”</translation>
+    </message>
+    <message>
+        <source>it exists and is not a situation, so choose another name</source>
+        <translation>它已存在且不是局面文件，请换一个名字</translation>
+    </message>
+    <message>
+        <source>its folder does not exist</source>
+        <translation>它所在的文件夹不存在</translation>
     </message>
 </context>
 <context>
@@ -10422,10 +10426,6 @@
         <translation>取消</translation>
     </message>
     <message>
-        <source>Choose a recording, a WAL, a snapshot or a cluster folder.</source>
-        <translation>请选择录像、WAL、快照或集群文件夹。</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>创建</translation>
     </message>
@@ -10434,16 +10434,20 @@
         <translation>加入…</translation>
     </message>
     <message>
-        <source>Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.</source>
-        <translation>打开录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
-    </message>
-    <message>
         <source>Stop connecting</source>
         <translation>停止连接</translation>
     </message>
     <message>
         <source>Connect</source>
         <translation>连接</translation>
+    </message>
+    <message>
+        <source>Choose a situation, a recording, a WAL, a snapshot or a cluster folder.</source>
+        <translation>请选择局面、录像、WAL、快照或集群文件夹。</translation>
+    </message>
+    <message>
+        <source>Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.</source>
+        <translation>打开局面、录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
     </message>
 </context>
 <context>
@@ -12276,7 +12280,7 @@
     </message>
     <message>
         <source>After this moment, the data was changed in Keys or by another program. Going back undoes those changes too. They are kept in a branch.</source>
-        <translation>这一刻之后，数据在“键”页面或被其他程序修改过。回退也会撤销这些修改。它们会保留在分支中。</translation>
+        <translation>这一刻之后，有人在“键”页面或通过其他程序修改了数据。回退也会撤销这些修改。它们会保留在分支中。</translation>
     </message>
     <message>
         <source>Go back</source>
@@ -20472,16 +20476,8 @@
 <context>
     <name>raftarium::gui::RewindControl</name>
     <message>
-        <source>Can’t continue after this: %1</source>
-        <translation>此后无法继续：%1</translation>
-    </message>
-    <message>
         <source>Going back…</source>
         <translation>正在回退…</translation>
-    </message>
-    <message>
-        <source>An action continues from here. What followed is kept as a branch.</source>
-        <translation>做任何操作都会从这里继续。之后发生的事会保留为分支。</translation>
     </message>
     <message>
         <source>This moment cannot be continued, because %1.</source>
@@ -20510,6 +20506,14 @@
     <message>
         <source>The situation was saved. Its nodes will restart from their disks, because this moment cannot be repeated.</source>
         <translation>局面已保存。由于这一刻无法重现，打开时节点会从磁盘重启。</translation>
+    </message>
+    <message>
+        <source>Can’t go back to here: %1</source>
+        <translation>无法回退到这里：%1</translation>
+    </message>
+    <message>
+        <source>Act now, and the cluster continues from here. What followed becomes a branch.</source>
+        <translation>现在操作，集群就会从这里继续。之后发生的事会保留为分支。</translation>
     </message>
 </context>
 <context>
@@ -20944,12 +20948,12 @@
         <translation>看不到客户端请求</translation>
     </message>
     <message>
-        <source>Can’t continue after this</source>
-        <translation>此后无法继续</translation>
-    </message>
-    <message>
         <source>Branch %1</source>
         <translation>分支 %1</translation>
+    </message>
+    <message>
+        <source>Can’t go back to here</source>
+        <translation>无法回退到这里</translation>
     </message>
 </context>
 <context>

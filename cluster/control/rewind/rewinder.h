@@ -69,7 +69,7 @@ private:
     Past pastNow() const;
     Run runUpToNow();
     base::Status rewindTo(base::Nanoseconds stampNs, bool mayUndoOthersWrites);
-    base::Status switchToBranch(int number);
+    base::Status switchToBranch(int number, bool mayUndoOthersWrites);
     base::Status resumeSituation();
     base::Status replaceRun(const Target& target, const Run& current, base::Nanoseconds forkStampNs);
     base::Status keepAsBranch(const Run& old, const SharedPast& shared);

@@ -16,6 +16,11 @@ namespace {
 
 base::Nanoseconds lastStampOf(base::Nanoseconds instantNs) { return instantNs + clock::kInstantNs - 1; }
 
+base::Error wouldUndoOthersWrites() {
+    return base::sayError(base::Errc::exists,
+                          {RAFTARIUM_TEXT("Control", "going back would undo the writes of another program"), {}});
+}
+
 SharedPast wholeRecordingOf(const std::string& directory, const Run& run) {
     return {recordingOf(directory), lastStampOf(run.endNs), lastStampOf(run.endNs)};
 }
@@ -25,7 +30,8 @@ SharedPast wholeRecordingOf(const std::string& directory, const Run& run) {
 base::Status Rewinder::rewind(const RewindRequest& request) {
     const Exclusive exclusive(*this);
     if (!m_recorder) return notRewindable();  // the cluster has been stopped
-    return request.branch != 0 ? switchToBranch(request.branch) : rewindTo(request.toNs, request.mayUndoOthersWrites);
+    return request.branch != 0 ? switchToBranch(request.branch, request.mayUndoOthersWrites)
+                               : rewindTo(request.toNs, request.mayUndoOthersWrites);
 }
 
 base::Status Rewinder::rewindTo(base::Nanoseconds stampNs, bool mayUndoOthersWrites) {
@@ -43,14 +49,13 @@ base::Status Rewinder::rewindTo(base::Nanoseconds stampNs, bool mayUndoOthersWri
     if (instantNs >= current.endNs && !current.cutoff) return m_parts.clock.setRunning(false);
     // The writes after a cutoff are not known.
     if (!mayUndoOthersWrites && (current.cutoff || m_driver.lastOthersWriteNs() > instantNs))
-        return base::sayError(base::Errc::exists,
-                              {RAFTARIUM_TEXT("Control", "going back would undo the writes of another program"), {}});
+        return wouldUndoOthersWrites();
     const std::string parked = parkedDirectory(m_directory);
     return replaceRun({parked, current.upTo(instantNs), {recordingOf(parked), lastStampOf(instantNs), stampNs}},
                       current, stampNs);
 }
 
-base::Status Rewinder::switchToBranch(int number) {
+base::Status Rewinder::switchToBranch(int number, bool mayUndoOthersWrites) {
     const auto branch = findBranch(m_directory, number);
     if (!branch) return branch.error();
     auto run = readRun(runFileOf(branch->directory));
@@ -58,6 +63,8 @@ base::Status Rewinder::switchToBranch(int number) {
     const Run current = runUpToNow();
     const SharedPast past = wholeRecordingOf(branch->directory, *run);
     const base::Nanoseconds forkNs = branch->seed == current.seed ? branch->forkNs : current.beginNs;
+    if (!mayUndoOthersWrites && (current.cutoff || m_driver.lastOthersWriteNs() > forkNs))
+        return wouldUndoOthersWrites();
     if (auto replaced = replaceRun({branch->directory, std::move(*run), past, true}, current, forkNs); !replaced)
         return replaced;
     base::Status removed = removeBranch(m_directory, number);

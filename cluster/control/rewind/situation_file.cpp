@@ -205,9 +205,12 @@ base::Status writeSituation(const std::string& path, const ClusterSpec& spec, co
     base::Status status;
     if (bytes > kMaxBytes || sources.size() > kMaxFiles)
         status = tooLarge();
-    else if (fs::exists(path, error) && !fs::is_regular_file(path, error))
+    else if (fs::exists(path, error) && !looksLikeSituation(path))
         status =
-            base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "it is not a regular file"), {}});
+            base::sayError(base::Errc::invalidArgument,
+                           {RAFTARIUM_TEXT("Control", "it exists and is not a situation, so choose another name"), {}});
+    else if (!fs::is_directory(fs::absolute(path, error).parent_path(), error))
+        status = base::sayError(base::Errc::notFound, {RAFTARIUM_TEXT("Control", "its folder does not exist"), {}});
     else
         status = archive::writeZip(path, sources);
     if (status) return status;

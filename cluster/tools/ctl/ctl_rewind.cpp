@@ -13,6 +13,7 @@
 #include "cluster/tools/ctl/progress_line.h"
 
 #include <absl/strings/numbers.h>
+#include <absl/strings/str_split.h>
 #include <absl/strings/strip.h>
 #include <nlohmann/json.hpp>
 
@@ -30,13 +31,17 @@ struct Arguments {
 
 double secondsOf(base::Nanoseconds ns) { return static_cast<double>(ns) / static_cast<double>(base::kSecond); }
 
-// Accepts "12.5", and also "12.5s" or "12.5 s", which is how the time is printed.
+// Accepts "12.5", and also the printed forms: "12.5 s" on the command line, and "00:12.5" in the app.
 base::Result<base::Nanoseconds> parseClusterTime(const std::string& text) {
     constexpr double kMaxSeconds = 1e9, kInstantsPerSecond = 1e6;
     double seconds = 0;
-    if (!absl::SimpleAtod(absl::StripSuffix(text, "s"), &seconds) || !(seconds >= 0 && seconds <= kMaxSeconds))
-        return usage("cannot rewind to \"" + text +
-                     "\": give the cluster time in seconds, as 'raftariumctl cluster clock' prints it");
+    for (const auto field : absl::StrSplit(absl::StripSuffix(text, "s"), absl::MaxSplits(':', 2))) {
+        double number = 0;
+        if (!absl::SimpleAtod(field, &number) || !(number >= 0 && 60 * seconds + number <= kMaxSeconds))
+            return usage("cannot rewind to \"" + text +
+                         "\": give the cluster time in seconds, as 'raftariumctl cluster clock' prints it");
+        seconds = 60 * seconds + number;
+    }
     return std::llround(seconds * kInstantsPerSecond) * clock::kInstantNs;
 }
 
@@ -93,7 +98,7 @@ nlohmann::json branchesToJson(const std::vector<control::Branch>& branches) {
 }
 
 std::string branchesText(const control::Past& past) {
-    std::vector<std::vector<std::string>> rows{{"BRANCH", "FROM", "TO", "FIRST ACTION", "FILES"}};
+    std::vector<std::vector<std::string>> rows{{"BRANCH", "FROM", "TO", "NAME", "FILES"}};
     for (const control::Branch& branch : past.branches) {
         const bool isEarlier = past.rewindable && branch.seed != past.seed;
         rows.push_back({std::to_string(branch.number), control::secondsText(branch.forkNs - branch.originNs) + " s",

@@ -27,6 +27,7 @@ Item {
         session: root.session
         current: root.picture
         second: true
+        titleWidth: root.second.branch > 0 ? Math.max(0, title.x + title.width + Theme.gap - cornerWidth) : 0
         footerHeight: root.second.branch > 0 ? 2.8 * Theme.bodySize : 0
         offersActions: !root.inLesson
         teaching: root.inLesson
@@ -40,6 +41,7 @@ Item {
         session: root.session
     }
     Row {
+        id: title
         x: Theme.gapLarge
         y: Theme.gapLarge
         height: Theme.controlHeight

@@ -40,6 +40,7 @@ std::unique_ptr<Session> SecondCluster::createSession() {
     session->setHistoryFolder(m_historyFolder);
     // What it has to say is said where the window says everything.
     connect(session->actions(), &Actions::toast, m_first.actions(), &Actions::toast);
+    connect(m_first.rewind(), &RewindControl::changed, session.get(), &Session::retranslate);  // also on a new language
     return session;
 }
 

@@ -28,7 +28,7 @@ T.Popup {
         if (page === OpenDialog.Saved)
             return saved.chosen.length > 0 ? "" : qsTr("Choose a cluster.")
         if (page === OpenDialog.File)
-            return browser.canOpen ? "" : qsTr("Choose a recording, a WAL, a snapshot or a cluster folder.")
+            return browser.canOpen ? "" : qsTr("Choose a situation, a recording, a WAL, a snapshot or a cluster folder.")
         return page === OpenDialog.NewCluster ? form.validationError : opener.remoteForm.validationError
     }
 
@@ -192,10 +192,10 @@ T.Popup {
                     TextLabel {
                         id: about
                         width: parent.width
-                        text: qsTr("Open a recording, a snapshot, a cluster folder, or a WAL or data directory from "
-                            + "Raftarium or etcd. For a post-mortem, open the parent folder of several data "
-                            + "directories. You can also drag a file or folder onto the window. The original is never "
-                            + "modified.")
+                        text: qsTr("Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data "
+                            + "directory from Raftarium or etcd. For a post-mortem, open the parent folder of several "
+                            + "data directories. You can also drag a file or folder onto the window. The original is "
+                            + "never modified.")
                         quiet: true
                         wrapMode: Text.Wrap
                         elide: Text.ElideNone

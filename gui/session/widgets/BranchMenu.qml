@@ -20,7 +20,7 @@ PopupMenu {
     heading: number > 0 ? rewind.titleOf(number) : ""
 
     MenuEntry {
-        text: qsTr("Watch it")
+        text: qsTr("Replay it")
         onChosen: root.rewind.show(root.number, false)
     }
     MenuEntry {

@@ -169,6 +169,12 @@ ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) 
         return {QCoreApplication::translate("Ring", "no response"), cause, ClientTone::bad};
     if (client.findings.fate == observe::EntryFate::committed)
         return {QCoreApplication::translate("Ring", "committed after all"), cause, ClientTone::good};
+    // A dead leader keeps the entry on its disk, where nothing can overwrite it yet.
+    if (const observe::NodeState* node = state.node(client.findings.appendedBy);
+        client.findings.fate == observe::EntryFate::superseded && node != nullptr &&
+        node->process == observe::ProcessState::stopped)
+        return {QCoreApplication::translate("Ring", "lost"), QCoreApplication::translate("Ring", "never acknowledged"),
+                ClientTone::bad};
     return {QCoreApplication::translate("Ring", "outcome unknown"), cause, ClientTone::doubtful};
 }
 

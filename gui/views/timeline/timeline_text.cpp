@@ -132,7 +132,7 @@ void TimelineItem::refreshNotes() {
     };
     const RewindControl& rewind = *session()->rewind();
     if (const auto& cutoff = rewind.past().cutoff; cutoff && xOf(cutoff->atNs) < width())
-        putNear(cutoff->atNs, {rewind.cutoffText(), tr("Can’t continue after this")}, QStringLiteral("cutoff"), 0);
+        putNear(cutoff->atNs, {rewind.cutoffText(), tr("Can’t go back to here")}, QStringLiteral("cutoff"), 0);
     const std::vector<control::Branch>& branches = rewind.past().branches;
     for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch)  // the newest first
         if (branch->seed == rewind.past().seed && xOf(branch->forkNs) < width())

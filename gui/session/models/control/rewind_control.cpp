@@ -39,7 +39,8 @@ RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time
     connect(&time, &TimeControl::changed, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::availableChanged);
     connect(this, &RewindControl::changed, this, &RewindControl::availableChanged);
-    actions.setRewindControl(this);
+    actions.setRewinder({[this] { return busy() || continuesFromHere(); },
+                         [this](std::function<void()> perform) { continueFromHere(std::move(perform)); }});
 }
 
 RewindControl::~RewindControl() { m_work.cancel(); }
@@ -112,7 +113,7 @@ bool RewindControl::continuesFromHere() const {
 }
 
 QString RewindControl::cutoffText() const {
-    return m_past.cutoff ? tr("Can’t continue after this: %1").arg(say(control::cutoffText(m_past.cutoff->reason)))
+    return m_past.cutoff ? tr("Can’t go back to here: %1").arg(say(control::cutoffText(m_past.cutoff->reason)))
                          : QString();
 }
 
@@ -121,7 +122,7 @@ void RewindControl::refreshHint() {
     if (busy())
         hint = tr("Going back…");
     else if (continuesFromHere())
-        hint = tr("An action continues from here. What followed is kept as a branch.");
+        hint = tr("Act now, and the cluster continues from here. What followed becomes a branch.");
     else if (available() && m_player.past() && m_past.cutoff && m_player.atNs() > m_past.cutoff->atNs)
         hint = tr("This moment cannot be continued, because %1.").arg(say(control::cutoffText(m_past.cutoff->reason)));
     else if (available() && m_player.past())
@@ -142,12 +143,12 @@ void RewindControl::continueFromHere(std::function<void()> perform) {
 void RewindControl::goTo(int number) {
     if (!m_cluster || busy()) return;
     m_runsAfterward = false;
-    start({0, number});
+    start({0, number, false});
 }
 
 void RewindControl::confirmUndo(bool undo) {
     if (!busy()) return;
-    if (undo) return start({m_request->toNs});
+    if (undo) return start({m_request->toNs, m_request->branch});
     m_request.reset();
     m_pending.clear();
     refreshHint();
