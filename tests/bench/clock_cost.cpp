@@ -70,6 +70,39 @@ base::Status timeRounds(const std::shared_ptr<control::Cluster>& cluster, std::v
     return {};
 }
 
+// The session repeats the writes, kills and restarts of timeRounds().
+base::Status measureRewinds(const std::string& nodeProgram, double ordinaryPercent) {
+    constexpr base::Nanoseconds kMinute = 60 * base::kSecond;
+    const auto own = control::TemporaryCluster::create({.name = "bench", .nodes = 5}, nodeProgram, true);
+    if (!own) return own.error();
+    const std::shared_ptr<control::Cluster> cluster = (*own)->cluster();
+    const clock::ClusterClock& clock = *cluster->clock();
+    {
+        control::LiveFeed::Observer observer;
+        observer.onEvents = [](const std::vector<observe::Event>&) {};
+        const control::LiveFeed feed(cluster, observer);
+        // Restarts spread the nodes' ticks, which costs more than ticks at the same instant.
+        if (const auto started = cluster->apply(control::StartAll{}); !started) return started.error();
+        std::vector<double> unused;
+        if (auto played = timeRounds(cluster, unused); !played) return played;
+        if (const auto resumed = cluster->apply(control::RunClock{}); !resumed) return resumed.error();
+        if (const auto written = cluster->apply(control::Put{.key = "x", .value = "0"}); !written)
+            return written.error();
+        const double percent = percentOfACore(*cluster);
+        std::printf("  rewindable and idle: %.2f%% of a core, which is %.2f more\n", percent,
+                    percent - ordinaryPercent);
+        while (clock.monotonicNow() - clock.originNs() < 20 * kMinute)
+            if (auto played = timeRounds(cluster, unused); !played) return played;
+    }
+    for (const int minutes : {20, 10, 5}) {
+        const auto start = std::chrono::steady_clock::now();
+        if (auto rewound = cluster->rewind({clock.originNs() + minutes * kMinute}); !rewound) return rewound;
+        std::printf("  rewinding to minute %d: %.2f s\n", minutes,
+                    Seconds(std::chrono::steady_clock::now() - start).count());
+    }
+    return {};
+}
+
 }  // namespace clock_cost
 
 base::Status measureClock(const std::string& nodeProgram) {
@@ -97,7 +130,8 @@ base::Status measureClock(const std::string& nodeProgram) {
     std::printf("  %zu steps: median %.1f ms, p90 %.1f ms, slowest %.1f ms\n", stepsMs.size(),
                 stepsMs[stepsMs.size() / 2], stepsMs[stepsMs.size() * 9 / 10], stepsMs.back());
     std::printf("  CPU of all processes: %.2f%% of a core when paused, %.2f%% when running idle\n", paused, running);
-    return {};
+    control::killNodes(*cluster);
+    return measureRewinds(nodeProgram, running);
 }
 
 }  // namespace raftarium::bench

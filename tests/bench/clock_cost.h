@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This benchmark measures how long a step of the cluster clock takes, and how much CPU a paused cluster uses.
+// This benchmark measures how long a step of the cluster clock takes, how much CPU an idle cluster uses, and
+// how long a rewind takes.
 #pragma once
 
 #include "cluster/base/result.h"

@@ -20,7 +20,9 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_members.cpp
   cluster_mixed_faults.cpp
   cluster_recovery.cpp
+  cluster_rewind.cpp
   cluster_rewind_random.cpp
+  cluster_situations.cpp
   cluster_storage_events.cpp
   cluster_store.cpp
   cluster_tls.cpp
@@ -72,7 +74,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   observed_cluster.cpp
   peers.cpp
   random_requests.cpp
-  DEPS raftarium_control raftarium_inspect raftarium_keys raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
+  DEPS raftarium_archive raftarium_control raftarium_inspect raftarium_keys raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.

@@ -32,8 +32,9 @@ struct EndpointsFixture {
         request.set_alarm(type);
         std::promise<void> done;
         const std::uint64_t id = node.nextRequestId();
-        node.propose(id, wire::wrapRequest(wire::RequestField::alarm, request, id),
-                     [&](const base::Result<node::Applied>&) { done.set_value(); });
+        node.propose(
+            id, wire::wrapRequest(wire::RequestField::alarm, request, id),
+            [&](const base::Result<node::Applied>&) { done.set_value(); }, 0);
         done.get_future().wait();
     }
     void raise(etcdserverpb::AlarmType type) { alarm(type, etcdserverpb::AlarmRequest::ACTIVATE); }

@@ -246,8 +246,9 @@ struct MetricsFixture {
         request.set_alarm(etcdserverpb::NOSPACE);
         std::promise<void> done;
         const std::uint64_t id = node.nextRequestId();
-        node.propose(id, wire::wrapRequest(wire::RequestField::alarm, request, id),
-                     [&](const base::Result<node::Applied>&) { done.set_value(); });
+        node.propose(
+            id, wire::wrapRequest(wire::RequestField::alarm, request, id),
+            [&](const base::Result<node::Applied>&) { done.set_value(); }, 0);
         done.get_future().wait();
     }
     const rpc::Method& put() { return *methods.find("/etcdserverpb.KV/Put"); }

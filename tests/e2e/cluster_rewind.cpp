@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests rewind clusters of real nodes, and use their branches.
+#include "cluster/base/rng.h"
+#include "cluster/control/progress.h"
+#include "cluster/control/requests/named_clients.h"
+#include "tests/e2e/rewindable_cluster.h"
+#include "tests/runner/test_class.h"
+
+#include <QProcess>
+#include <QTemporaryDir>
+
+#include <csignal>
+
+namespace cluster_rewind_test {
+
+using namespace raftarium;
+using control::Cutoff;
+using e2e::RewindableCluster;
+using telemetry::ClientPhase;
+
+std::shared_ptr<control::Cluster> sharedOf(RewindableCluster& fixture) {
+    return {fixture.cluster.get(), [](auto*) {}};
+}
+
+control::ClientRequest requestAt(const std::string& node, control::ClientRequest::Verb verb,
+                                 const std::string& client) {
+    control::ClientRequest request;
+    request.verb = verb;
+    request.node = node;
+    request.client = request.name = client;
+    request.key = "x";
+    if (verb == control::ClientRequest::Verb::put) request.value = "2";
+    return request;
+}
+
+class TestClusterRewind : public QObject {
+    Q_OBJECT
+
+private slots:
+    void theMomentComesBackAndSoDoesItsBranch() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        QVERIFY(fixture.apply(control::CutLink{leader, fixture.others({leader}).front()}));
+        QVERIFY(fixture.stepUntil([&] { return !fixture.cluster->held()->empty(); }));
+        const base::Nanoseconds thenNs = fixture.now();
+        const std::string then = fixture.describe();
+
+        // These happen during the same pause, and must still be undone.
+        QVERIFY(fixture.apply(control::KillNode{leader}) && fixture.apply(control::HealAll{}));
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        const std::string later = fixture.describe();
+        QCOMPARE(fixture.cluster->rewind({thenNs, 0, false}).error().code, base::Errc::exists);
+        QCOMPARE(fixture.describe(), later);
+
+        VERIFY_OK(fixture.cluster->rewind({thenNs}));
+        QCOMPARE(fixture.describe(), then);
+        QVERIFY(fixture.cluster->clock()->isPaused());
+        QCOMPARE(fixture.past().branches.at(0).name, "kill " + leader);
+        QVERIFY(fixture.apply(control::HealAll{}) && fixture.write("3") && fixture.awaitEverywhere("3"));
+        QCOMPARE(fixture.leaderAmong(fixture.up()), leader);
+
+        QCOMPARE(fixture.cluster->rewind({0, 1, false}).error().code, base::Errc::exists);
+        VERIFY_OK(fixture.cluster->rewind({0, 1}));
+        QCOMPARE(fixture.describe(), later);
+        QCOMPARE(fixture.past().branches.size(), 1U);
+        QCOMPARE(fixture.past().branches.front().number, 2);
+        QCOMPARE(fixture.past().branches.front().name, "heal");
+        VERIFY_OK(fixture.cluster->deleteBranch(2));
+        QVERIFY(fixture.past().branches.empty());
+        QCOMPARE(fixture.cluster->deleteBranch(2).error().code, base::Errc::notFound);
+        QCOMPARE(fixture.cluster->rewind({fixture.now() + base::kSecond}).error().code, base::Errc::outOfRange);
+    }
+
+    void waitingClientsGetTheirResponsesWithoutASecondWrite() {
+        using Verb = control::ClientRequest::Verb;
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        std::vector<telemetry::ClientStatus> statuses;
+        base::Nanoseconds thenNs = 0;
+        {
+            control::NamedClients clients(sharedOf(fixture));
+            VERIFY_OK(clients.send(requestAt("n3", Verb::watch, "Carol"), 15'000));
+            const std::jthread writer(
+                [&](std::stop_token stop) { (void)clients.send(requestAt("n1", Verb::put, "Alice"), 15'000, stop); });
+            const std::jthread reader(
+                [&](std::stop_token stop) { (void)clients.send(requestAt("n2", Verb::get, "Bob"), 15'000, stop); });
+            const std::jthread locker([&](std::stop_token stop) { clients.lock("Dave", "n3", 15'000, stop, [] {}); });
+            for (const char* node : {"n1", "n2", "n3"})
+                QVERIFY(e2e::waitUntil([&] { return fixture.waitingRequestsAt(node) == 1; }));
+            QVERIFY(e2e::waitUntil([&] { return clients.statusOf("Carol")->phase == ClientPhase::answered; }));
+            thenNs = fixture.now();
+            for (const char* name : {"Alice", "Bob", "Carol", "Dave"}) statuses.push_back(*clients.statusOf(name));
+            QVERIFY(fixture.stepUntil([&] { return clients.statusOf("Dave")->actsAsLockHolder(); }));
+        }
+        VERIFY_OK(fixture.cluster->rewind({thenNs + clock::kInstantNs - 1, 0, false}));
+        QCOMPARE(fixture.valueAt("n1"), "1");
+
+        control::NamedClients clients(sharedOf(fixture));
+        std::vector<std::jthread> resumed;
+        for (const telemetry::ClientStatus& status : statuses) resumed.emplace_back(clients.resume(status, 15'000));
+        QVERIFY(fixture.apply(control::SetClockSpeed{4}) && fixture.apply(control::RunClock{}));
+        QVERIFY(e2e::waitUntil([&] { return clients.statusOf("Dave")->actsAsLockHolder(); }));
+        QVERIFY(e2e::waitUntil([&] { return clients.statusOf("Carol")->count == 1; }));
+        QCOMPARE(clients.statusOf("Alice")->phase, ClientPhase::answered);
+        QCOMPARE(clients.statusOf("Bob")->phase, ClientPhase::answered);
+        QCOMPARE(clients.statusOf("Dave")->operation.lease, statuses.back().operation.lease);
+        QCOMPARE(fixture.clientOf("n1")->range("x")->kvs.at(0).version, 2);
+        QCOMPARE(fixture.clientOf("n1")->leases()->size(), 1U);
+    }
+
+    void aCanceledRewindReturnsToTheOldDisks() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        const base::Nanoseconds thenNs = fixture.now();
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        QVERIFY(fixture.apply(control::KillNode{"n3"}) && fixture.apply(control::DelayLink{"n1", "n2", 7}));
+        {
+            const control::ProgressTold canceled([](std::int64_t, std::int64_t) { return false; });
+            QCOMPARE(fixture.cluster->rewind({thenNs}).error().code, base::Errc::aborted);
+        }
+        QVERIFY(fixture.past().branches.empty());
+        QCOMPARE(fixture.up(), (std::vector<std::string>{"n1", "n2"}));
+        QCOMPARE(fixture.cluster->status().faults.size(), 1U);
+        QVERIFY(fixture.awaitEverywhere("2"));
+
+        // The restart is part of the run, so the moments after it can be repeated too.
+        QVERIFY(fixture.write("3"));
+        const base::Nanoseconds laterNs = fixture.now();
+        const std::string later = fixture.describe();
+        QVERIFY(fixture.apply(control::StepClock{}));
+        VERIFY_OK(fixture.cluster->rewind({laterNs}));
+        QCOMPARE(fixture.describe(), later);
+    }
+
+    void aKillFromOutsideIsRepeated() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        QCOMPARE(::kill(fixture.cluster->status().nodes.back().pid, SIGKILL), 0);
+        QVERIFY(e2e::waitUntil([&] { return fixture.running() == 2; }));
+        QVERIFY(fixture.write("2"));
+        const base::Nanoseconds thenNs = fixture.now();
+        const std::string then = fixture.describe();
+        QVERIFY(fixture.apply(control::StartAll{}));
+        VERIFY_OK(fixture.cluster->rewind({thenNs}));
+        QCOMPARE(fixture.describe(), then);
+    }
+
+    void onlyMomentsBeforeACutoffCanBeContinued_data() {
+        QTest::addColumn<int>("reason");
+        QTest::newRow("frozen") << static_cast<int>(Cutoff::Reason::frozenNode);
+        QTest::newRow("member") << static_cast<int>(Cutoff::Reason::membershipChange);
+        QTest::newRow("defragment") << static_cast<int>(Cutoff::Reason::defragmentation);
+        QTest::newRow("snapshot") << static_cast<int>(Cutoff::Reason::snapshotTransfer);
+        QTest::newRow("load") << static_cast<int>(Cutoff::Reason::load);
+    }
+
+    void onlyMomentsBeforeACutoffCanBeContinued() {
+        QFETCH(int, reason);
+        const auto expected = static_cast<Cutoff::Reason>(reason);
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin({.name = "demo", .nodes = 3, .snapshotCount = 5}));
+        const base::Nanoseconds thenNs = fixture.now();
+        const std::string then = fixture.describe();
+        for (const control::Action& action : std::vector<control::Action>{
+                 control::SetPace{control::paceOf(control::PacePreset::etcd)}, control::RunClock{}})
+            QVERIFY(fixture.apply(action));
+        if (expected == Cutoff::Reason::frozenNode)
+            QCOMPARE(::kill(fixture.cluster->status().nodes.back().pid, SIGSTOP), 0);
+        if (expected == Cutoff::Reason::membershipChange) VERIFY_OK(fixture.cluster->apply(control::AddNode{true}));
+        if (expected == Cutoff::Reason::defragmentation) QVERIFY(fixture.apply(control::Defragment{"n1"}));
+        if (expected == Cutoff::Reason::snapshotTransfer)
+            QVERIFY(fixture.apply(control::KillNode{"n3"}) && fixture.putSome("n1", 25) &&
+                    fixture.apply(control::StartAll{}));
+        if (expected == Cutoff::Reason::load) {
+            const auto client = fixture.clientOf("n1");
+            std::vector<std::jthread> readers(8);
+            for (std::jthread& reader : readers)
+                reader = std::jthread([&](const std::stop_token& stop) {
+                    while (!stop.stop_requested()) (void)client->range("x");
+                });
+            QVERIFY(e2e::waitUntil([&] { return fixture.past().cutoff.has_value(); }));
+        }
+        QVERIFY(e2e::waitUntil([&] { return fixture.past().cutoff.has_value(); }));
+        QCOMPARE(fixture.past().cutoff->reason, expected);
+        QVERIFY(e2e::waitUntil([&] { return fixture.clientOf("n1")->put("x", "2").ok(); }));  // it runs on
+        const base::Status refused = fixture.cluster->rewind({fixture.now()});
+        QVERIFY2(refused.error().text.ends_with(control::cutoffText(expected).english()), refused.error().text.c_str());
+
+        const std::size_t members = fixture.names().size();
+        VERIFY_OK(fixture.cluster->rewind({thenNs}));
+        QCOMPARE(fixture.describe(), then);
+        QVERIFY(!fixture.past().cutoff);
+        VERIFY_OK(fixture.cluster->rewind({0, 1}));
+        QCOMPARE(fixture.past().restart, control::Past::Restart::notRepeatable);
+        QCOMPARE(fixture.names().size(), members);
+        QVERIFY(fixture.awaitEverywhere("2"));
+    }
+
+    void theCommandLineRewindsAndSaves() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string then = fixture.describe();
+        const QString seconds = QString::fromStdString(then.substr(0, then.find('\n')));
+        const auto outputOf = [](const QStringList& arguments) {
+            QProcess ctl;
+            ctl.setProcessChannelMode(QProcess::MergedChannels);
+            ctl.start(QString::fromStdString(RewindableCluster::binary("raftariumctl")),
+                      QStringList{"cluster"} + arguments + QStringList{"--cluster", "demo"});
+            return ctl.waitForFinished(e2e::kWithinMs) ? QString::fromUtf8(ctl.readAll()) : QString();
+        };
+        for (const QString& typed : {seconds, QString(seconds + " s"), QString("00:" + seconds)}) {
+            QVERIFY(fixture.apply(control::KillNode{"n2"}));
+            QVERIFY(outputOf({"rewind", typed}).startsWith("paused at " + seconds + " s, speed 1\nthe previous"));
+            QCOMPARE(fixture.describe(), then);
+        }
+        for (const char* typed : {"soon", "nan", "1:", "1:2:3:4", "1e30"})
+            QVERIFY2(outputOf({"rewind", typed}).contains("give the cluster time in seconds"), typed);
+        QVERIFY(outputOf({"branches", "--delete", "2"}).startsWith("deleted branch 2"));
+        QCOMPARE(outputOf({"branches"}).count("kill n2"), 2);
+        const QTemporaryDir folder;
+        QVERIFY(outputOf({"save", folder.filePath("a.situation")}).startsWith("saved"));
+    }
+
+    void aCrashDuringARewindLeavesOneWholeRun() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        fixture.cluster.reset();
+        const QString ctl = QString::fromStdString(RewindableCluster::binary("raftariumctl"));
+        base::Rng rng(1);
+        std::string previous = "1";
+        for (int round = 0; round < (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 200 : 4); ++round) {
+            QProcess supervisor, rewind;
+            supervisor.start(ctl, {"cluster", "start", "demo", "--rewindable"});
+            QVERIFY(e2e::waitUntil([&] {
+                auto joined = control::joinCluster("demo");
+                if (joined) fixture.cluster = std::move(*joined);
+                return joined && fixture.running() == 3;
+            }));
+            QVERIFY(fixture.apply(control::StopClock{}) && fixture.awaitEverywhere(previous));
+            const QString then =
+                QString::fromStdString(control::secondsText(fixture.now() - fixture.cluster->clock()->originNs()));
+            const std::string next = "round " + std::to_string(round);
+            QVERIFY(fixture.write(next) && fixture.awaitEverywhere(next));
+            const std::size_t branches = fixture.past().branches.size();
+
+            // The delay is the random input here: it chooses the step of the rewind that is interrupted.
+            rewind.start(ctl, {"cluster", "rewind", then, "--cluster", "demo"});
+            QVERIFY(e2e::waitUntil([&] { return fixture.cluster->clock()->rewinds() > 2U * round; }));
+            std::this_thread::sleep_for(std::chrono::microseconds(rng.below(rng.below(2) == 0 ? 30'000 : 300'000)));
+            supervisor.kill();
+            QVERIFY(supervisor.waitForFinished() &&
+                    (rewind.state() == QProcess::NotRunning || rewind.waitForFinished()));
+
+            auto reopened = control::openCluster("demo", fixture.program, true);
+            VERIFY_OK(reopened);
+            fixture.cluster = std::move(*reopened);
+            QVERIFY(fixture.apply(control::StopClock{}) && fixture.apply(control::StartAll{}));
+            if (fixture.past().branches.size() == branches) previous = next;
+            QVERIFY(fixture.stepUntil([&] { return !fixture.leaderAmong(fixture.names()).empty(); }));
+            QVERIFY2(fixture.awaitEverywhere(previous), fixture.describe().c_str());
+            control::killNodes(*fixture.cluster);
+            fixture.cluster.reset();
+        }
+    }
+};
+
+}  // namespace cluster_rewind_test
+
+using cluster_rewind_test::TestClusterRewind;
+RAFTARIUM_TEST_CLASS(TestClusterRewind)
+#include "cluster_rewind.moc"
