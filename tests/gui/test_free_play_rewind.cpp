@@ -11,12 +11,6 @@
 #include <QTest>
 
 using namespace raftarium;
-#define AWAIT(c)                                                 \
-    do {                                                         \
-        if (!QTest::qWaitFor([&] { return (c); }, 20000)) {      \
-            user.window()->grabWindow().save("/tmp/s/fail.png"); \
-            QFAIL(#c);                                           \
-        }
 
 namespace free_play_rewind_test {
 
