@@ -2809,7 +2809,7 @@
     </message>
     <message>
         <source>only moments up to {0} s can be continued, because {1}</source>
-        <translation>只能从 {0} 秒及之前的时刻继续，因为{1}</translation>
+        <translation>只能从 {0} 秒及之前的时刻继续：{1}</translation>
     </message>
     <message>
         <source>cannot go back to {0} s, because the cluster time is only {1} s</source>
@@ -10488,6 +10488,10 @@
         <source>A situation, a recording, a snapshot, a WAL, data directories or a cluster folder</source>
         <translation>局面、录像、快照、WAL、数据目录或集群文件夹</translation>
     </message>
+    <message>
+        <source>file</source>
+        <translation>文件</translation>
+    </message>
 </context>
 <context>
     <name>Opening</name>
@@ -12304,7 +12308,7 @@
     </message>
     <message>
         <source>%1 This action will apply to the live cluster.</source>
-        <translation>%1此操作将作用于实时集群。</translation>
+        <translation>%1（此操作将作用于实时集群）</translation>
     </message>
     <message>
         <source>All keys, logs and branches will be deleted, and the nodes will start again empty. This cannot be undone.</source>
@@ -20481,7 +20485,7 @@
     </message>
     <message>
         <source>This moment cannot be continued, because %1.</source>
-        <translation>无法从这一刻继续，因为%1。</translation>
+        <translation>无法从这一刻继续：%1。</translation>
     </message>
     <message>
         <source>This moment cannot be continued, because the nodes restarted from their disks afterward.</source>

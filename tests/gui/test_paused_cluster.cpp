@@ -148,7 +148,7 @@ private slots:
         AWAIT_CARD("Bob", "write x = 2 | waiting");
         AWAIT(inFlight(user, MessageKind::append).size() == 4);
         QCOMPARE(inFlight(user, MessageKind::proposal).size(), 1);
-        QCOMPARE(clockOf(user).seconds(), seconds);
+        QCOMPARE(clockOf(user).seconds(), seconds + 2e-6);  // in a rewindable cluster, a request takes a microsecond
 
         // The follower must forward its write, so the later click is earlier in the log.
         QVERIFY(runFast(user));

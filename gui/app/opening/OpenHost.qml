@@ -42,7 +42,13 @@ Item {
         ready: situationFile.text.trim().length > 0
         onAccepted: root.session.rewind.save(situationFile.text)
 
-        PathField { id: situationFile; width: parent.width; saves: true; onAccepted: situation.accept() }
+        PathField {
+            id: situationFile
+            width: parent.width
+            saves: true
+            placeholderText: qsTr("file")
+            onAccepted: situation.accept()
+        }
     }
     Dialog {
         id: writing
