@@ -28,7 +28,8 @@ T.Popup {
         if (page === OpenDialog.Saved)
             return saved.chosen.length > 0 ? "" : qsTr("Choose a cluster.")
         if (page === OpenDialog.File)
-            return browser.canOpen ? "" : qsTr("Choose a situation, a recording, a WAL, a snapshot or a cluster folder.")
+            return browser.canOpen ? ""
+                                   : qsTr("Choose a situation, a recording, a WAL, a snapshot or a cluster folder.")
         return page === OpenDialog.NewCluster ? form.validationError : opener.remoteForm.validationError
     }
 
