@@ -3,6 +3,8 @@
 
 #include "cluster/node/lockstep/request_queue.h"
 
+#include "cluster/base/api_error.h"
+
 #include <algorithm>
 
 namespace raftarium::node {
@@ -12,7 +14,7 @@ void RequestQueue::add(Request request) {
     if (found == m_replayed.end()) return m_waiting.push_back(std::move(request));
     Replayed& replayed = *found->second;
     if (std::exchange(replayed.isClaimed, true))
-        request.fail(mvcc::makeError(mvcc::ApiError::timeout));  // this client cannot learn the outcome
+        request.fail(base::makeError(base::ApiError::timeout));  // this client cannot learn the outcome
     else if (replayed.result)
         request.done(std::move(*replayed.result));
     else
