@@ -55,7 +55,11 @@ void Loop::submit(RequestQueue::Request request) {
     m_lockstep->requests.add(std::move(request));
 }
 
-void Loop::submit(ClientInput input, ReadDone done) { submit({std::move(input), asProposalDone(std::move(done))}); }
+void Loop::submit(ClientInput input, ReadDone done) {
+    RequestQueue::Request request{std::move(input), {}};
+    request.done = asProposalDone(std::move(done));
+    submit(std::move(request));
+}
 
 void Loop::perform(RequestQueue::Request request) {
     const std::uint64_t id = request.input.id;
