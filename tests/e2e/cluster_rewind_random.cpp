@@ -41,6 +41,11 @@ public:
         m_nodes = cluster->status().spec.nodes;
         m_clients.emplace(std::shared_ptr<control::Cluster>(cluster.get(), [](auto*) {}));
         apply(control::SetClockSpeed{isClassroom ? 4.0 : 1.0});
+        // A single node sends no messages, and a fault may stop it before any random request arrives.
+        if (m_nodes.size() == 1)
+            for (const char* const key : {"k0", "k1", "k2"})
+                if (const auto written = clientOf(m_nodes.front().name)->put(key, "first"); !written)
+                    return written.error().text;
         for (int step = 0; step < 12; ++step) apply(control::StepClock{});
         for (int move = 0; move < 60; ++move) playMove();
         apply(control::StopClock{});
