@@ -35,6 +35,13 @@ void go(std::vector<RoleSpan>& spans, TimeNs at, RoleSpan changed) {
     spans.push_back(changed);
 }
 
+// A follower still names its leader for a while after that leader has died.
+NodeId unlessStopped(NodeId leader, const std::map<NodeId, std::vector<RoleSpan>>& lanes) {
+    const auto lane = lanes.find(leader);
+    if (lane == lanes.end() || lane->second.empty()) return leader;
+    return lane->second.back().process == ProcessState::stopped ? 0 : leader;
+}
+
 }  // namespace
 
 void TimelineView::tick(const Event& event, TickKind kind) {
@@ -124,12 +131,7 @@ void TimelineView::addFullState(const Event& event, const FullState& full, RoleS
     now.role = full.role;
     now.term = full.term;
     now.known = !full.evidence.isEmpty();
-    // A follower still names its leader for a while after that leader has died.
-    const auto named = m_lanes.find(full.leader);
-    const bool isDead =
-        named != m_lanes.end() && !named->second.empty() && named->second.back().process == ProcessState::stopped;
-    const NodeId followed = isDead ? 0 : full.leader;
-    term(event.atNs, now.term, full.role == Role::leader ? event.node : followed);
+    term(event.atNs, now.term, full.role == Role::leader ? event.node : unlessStopped(full.leader, m_lanes));
     cuts(event.atNs, event.node, full.faults);
 }
 
@@ -147,7 +149,7 @@ void TimelineView::addRole(const Event& event, const RoleChanged& change, RoleSp
         return found->second.back().process == ProcessState::unreachable;
     };
     const TermSpan before = m_terms.empty() ? TermSpan{} : m_terms.back();
-    const NodeId leader = change.role == Role::leader ? event.node : change.leader;
+    const NodeId leader = change.role == Role::leader ? event.node : unlessStopped(change.leader, m_lanes);
     if (leader == 0 && change.term == before.term && isUnseen(before.leader)) leaderGone(at, before.leader);
     term(at, change.term, leader);
     const bool isNews = change.term >= before.term && (change.term > before.term || leader != before.leader);
