@@ -5,6 +5,9 @@
 
 #include "gui/session/models/text/say.h"
 
+#include <QCoreApplication>
+#include <QEvent>
+
 #include <utility>
 
 namespace raftarium::gui {
@@ -40,8 +43,14 @@ std::unique_ptr<Session> SecondCluster::createSession() {
     session->setHistoryFolder(m_historyFolder);
     // What it has to say is said where the window says everything.
     connect(session->actions(), &Actions::toast, m_first.actions(), &Actions::toast);
-    connect(m_first.rewind(), &RewindControl::changed, session.get(), &Session::retranslate);  // also on a new language
+    QCoreApplication::instance()->installEventFilter(this);
     return session;
+}
+
+bool SecondCluster::eventFilter(QObject* object, QEvent* event) {
+    if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance() && m_session)
+        m_session->retranslate();
+    return QObject::eventFilter(object, event);
 }
 
 void SecondCluster::openBranch(int number, bool beside) {
@@ -94,6 +103,7 @@ void SecondCluster::openRequest(const OpenRequest& request) {
 
 void SecondCluster::close() {
     if (!m_session) return;
+    QCoreApplication::instance()->removeEventFilter(this);
     m_first.actions()->setBoth(false);
     m_shared.reset();
     // They go when nothing on the screen and no event that waits holds them any more.

@@ -46,6 +46,9 @@ signals:
     void opened();
     void failed(const QString& message);
 
+protected:
+    bool eventFilter(QObject* object, QEvent* event) override;
+
 private:
     void openBranch(int number, bool beside);
     std::unique_ptr<Session> createSession();
