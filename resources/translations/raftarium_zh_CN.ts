@@ -12283,8 +12283,8 @@
         <translation>回退还会撤销之后在“键”页面做的修改和其他程序的写入（如果有）。它们会保留在分支中。</translation>
     </message>
     <message>
-        <source>After this moment, the data was changed in Keys or by another program. Going back undoes those changes too. They are kept in a branch.</source>
-        <translation>这一刻之后，有人在“键”页面或通过其他程序修改了数据。回退也会撤销这些修改。它们会保留在分支中。</translation>
+        <source>The current run has edits from Keys or writes from another program, and going back undoes them too. They are kept in a branch.</source>
+        <translation>当前的运行包含在“键”页面所做的修改或其他程序的写入，回退会把它们一并撤销。它们会保留在分支中。</translation>
     </message>
     <message>
         <source>Go back</source>

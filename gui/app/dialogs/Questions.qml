@@ -58,8 +58,8 @@ Item {
         body: root.session.rewind.hasCutoff
               ? qsTr("Going back also undoes any later edits in Keys and writes from other programs. They are kept "
                      + "in a branch.")
-              : qsTr("After this moment, the data was changed in Keys or by another program. Going back undoes those "
-                     + "changes too. They are kept in a branch.")
+              : qsTr("The current run has edits from Keys or writes from another program, and going back undoes "
+                     + "them too. They are kept in a branch.")
         yes: qsTr("Go back")
         onAccepted: root.session.rewind.confirmUndo(true)
         onRejected: root.session.rewind.confirmUndo(false)

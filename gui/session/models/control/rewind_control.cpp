@@ -119,7 +119,8 @@ QString RewindControl::cutoffText() const {
 
 void RewindControl::refreshHint() {
     QString hint;
-    if (busy())
+    const bool awaitsConfirmation = busy() && !m_work.active() && !m_result;
+    if (busy() && !awaitsConfirmation)
         hint = tr("Going back…");
     else if (continuesFromHere())
         hint = tr("Act now, and the cluster continues from here. What followed becomes a branch.");
@@ -157,7 +158,6 @@ void RewindControl::confirmUndo(bool undo) {
 void RewindControl::start(const control::RewindRequest& request) {
     m_request = request;
     m_result.reset();
-    refreshHint();
     runInBackground(
         [request, progress = m_work.begin()](control::Cluster& cluster) {
             const control::ProgressTold told(progress);
@@ -165,10 +165,14 @@ void RewindControl::start(const control::RewindRequest& request) {
         },
         [this](const base::Status& status) {
             m_work.end();
-            if (!status && status.error().code == base::Errc::exists) return emit undoConfirmationRequested();
+            if (!status && status.error().code == base::Errc::exists) {
+                refreshHint();
+                return emit undoConfirmationRequested();
+            }
             m_result = status;
             finishIfReady();
         });
+    refreshHint();
 }
 
 void RewindControl::noteRestart(const observe::ClusterState& live) {
