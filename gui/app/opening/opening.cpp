@@ -199,17 +199,16 @@ void Opening::deleteCluster() {
         });
 }
 
-void Opening::openSituation(const QString& file) {
-    remember({PathKind::Situation, QFileInfo(file).absoluteFilePath(), {}});
-    openCopy(file, clusterOfSituation);
-}
+void Opening::openSituation(const QString& file) { openCopy(file, clusterOfSituation); }
 
 void Opening::openCopy(const QString& path, base::Result<std::string> (*create)(const QString&)) {
     m_parts.opener.say(tr("Copying %1").arg(path), {});
     onPool(
         this, [path, create] { return create(path); },
-        [this](const base::Result<std::string>& name) {
+        [this, path](const base::Result<std::string>& name) {
             if (!name) return fail(say(name.error()));
+            // A cluster folder is not listed, because its copy is.
+            if (const QFileInfo file(path); file.isFile()) remember({PathKind::Situation, file.absoluteFilePath(), {}});
             OpenRequest request;
             request.name = *name;
             request.firstWrites = false;
