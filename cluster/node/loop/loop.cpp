@@ -156,8 +156,8 @@ base::Nanoseconds Loop::step() {
     const bool listened = listening();
     m_telemetry.begin(m_realNow);
     if (listening() != listened) m_store.setTracing(listening());
-    // Under load rules are told of some steps only: the budget is for messages and requests. In lockstep, the core must
-    // do the same whether or not anybody listens.
+    // Under load, only a sample of steps reports the Raft rules that fired, which leaves the telemetry budget to
+    // messages and requests. In lockstep, the core must do the same work whether or not there is a subscriber.
     m_raft.setRuleTracing(inLockstep || (listening() && (!m_telemetry.loaded() || ++m_loadedSteps % kRuleSteps == 0)));
     base::Nanoseconds nextRunNs = kNever;
     if (inLockstep) {
