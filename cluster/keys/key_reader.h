@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/client/key_past.h"
-#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/offline_values.h"
 #include "cluster/keys/key_page.h"
 #include "cluster/keys/key_search.h"
 

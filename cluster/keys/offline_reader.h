@@ -4,7 +4,7 @@
 // OfflineReader reads keys from a data directory or a snapshot file. Several threads may use it at once.
 #pragma once
 
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/keys/key_reader.h"
 
 #include <memory>

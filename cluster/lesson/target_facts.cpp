@@ -8,7 +8,7 @@
 #include "cluster/client/users_client.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/tls_report.h"
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/telemetry/operation.h"
 #include "cluster/telemetry/secret_key.h"
 

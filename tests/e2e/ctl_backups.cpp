@@ -4,9 +4,9 @@
 // These tests read files that etcd 3.6 and 3.7 wrote, plain and compressed. Each member in the test data was killed
 // after: put a 1, put a 2, put gone x, del gone, put leased v (with a lease), compact 3, snapshot save, put a 3, put
 // last w. keys.txt is etcdctl's list of all keys at that moment.
-#include "cluster/inspect/offline/backup_file.h"
-#include "cluster/inspect/offline/member_files.h"
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/database/backup_file.h"
+#include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "tests/e2e/node_cluster.h"
 #include "tests/runner/paths.h"

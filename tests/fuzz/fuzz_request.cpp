@@ -6,7 +6,7 @@
 // store twice over, which must agree.
 
 #include "cluster/base/audit.h"
-#include "cluster/inspect/request_dump.h"
+#include "cluster/inspect/listing/request_dump.h"
 #include "cluster/mvcc/store.h"
 #include "cluster/raft/raw_node.h"
 #include "cluster/wire/message_codec.h"

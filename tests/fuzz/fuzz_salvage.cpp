@@ -3,7 +3,7 @@
 
 // This target damages a member's database and WAL, examines the member, and builds every option's snapshot, which must
 // be sound and have the predicted revision. The first byte chooses the member; then each four bytes describe one edit.
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/inspect/fake_member.h"

@@ -9,9 +9,9 @@
 // it.
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/wal_bits.h"
-#include "cluster/inspect/wal_files.h"
-#include "cluster/inspect/wal_marks.h"
+#include "cluster/inspect/listing/wal_bits.h"
+#include "cluster/inspect/wal/wal_files.h"
+#include "cluster/inspect/wal/wal_marks.h"
 #include "cluster/storage/wal/wal.h"
 #include "cluster/storage/wal/wal_reader.h"
 #include "tests/fuzz/fuzz_target.h"

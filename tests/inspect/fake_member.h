@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/offline/replayed_store.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/raft/conf/conf_change_codec.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/inspect/database_dump.h"
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/listing/database_dump.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/storage/backend/lmdb_view.h"
 #include "tests/inspect/fake_member.h"

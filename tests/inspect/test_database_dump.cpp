@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/database_dump.h"
+#include "cluster/inspect/listing/database_dump.h"
 #include "cluster/storage/backend/lmdb_backend.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"

@@ -4,8 +4,8 @@
 // Logs that a real etcd wrote, read and continued by us; ours, read by etcd's tool.
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/wal_dump.h"
-#include "cluster/inspect/wal_files.h"
+#include "cluster/inspect/listing/wal_dump.h"
+#include "cluster/inspect/wal/wal_files.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 #include "cluster/storage/wal/wal.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"

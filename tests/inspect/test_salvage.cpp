@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover the post-mortem's rarer paths. test_damaged_recovery lets real etcd judge the common ones.
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/postmortem/report_format.h"
 #include "tests/inspect/fake_member.h"

@@ -3,9 +3,9 @@
 
 // The meaning of each byte, on bytes that a real etcd wrote, and the short marks of a long log.
 
-#include "cluster/inspect/wal_bits.h"
-#include "cluster/inspect/wal_files.h"
-#include "cluster/inspect/wal_marks.h"
+#include "cluster/inspect/listing/wal_bits.h"
+#include "cluster/inspect/wal/wal_files.h"
+#include "cluster/inspect/wal/wal_marks.h"
 #include "cluster/storage/wal/wal.h"
 #include "tests/runner/test_class.h"
 #include "tests/support/memory_file_system.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/base/rng.h"
-#include "cluster/inspect/wal_dump.h"
-#include "cluster/inspect/wal_files.h"
-#include "cluster/inspect/wal_overwrites.h"
+#include "cluster/inspect/listing/wal_dump.h"
+#include "cluster/inspect/wal/wal_files.h"
+#include "cluster/inspect/wal/wal_overwrites.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "proto/etcd/raft_internal.pb.h"

@@ -4,12 +4,12 @@
 // These tests cover what the WAL workspace and `wal dump` say about records: summaries, filters, trees and the index.
 #include "cluster/base/protobuf_fields.h"
 #include "cluster/base/rng.h"
-#include "cluster/inspect/wal_bits.h"
-#include "cluster/inspect/wal_dump.h"
-#include "cluster/inspect/wal_files.h"
-#include "cluster/inspect/wal_filter.h"
-#include "cluster/inspect/wal_mark_list.h"
-#include "cluster/inspect/wal_overview.h"
+#include "cluster/inspect/listing/wal_bits.h"
+#include "cluster/inspect/listing/wal_dump.h"
+#include "cluster/inspect/listing/wal_filter.h"
+#include "cluster/inspect/wal/wal_files.h"
+#include "cluster/inspect/wal/wal_mark_list.h"
+#include "cluster/inspect/wal/wal_overview.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/history/history_builder.h"
 
-#include "cluster/inspect/offline/row_arena.h"
+#include "cluster/inspect/database/row_arena.h"
 #include "cluster/mvcc/index/string_table.h"
 
 #include <absl/container/flat_hash_set.h>

@@ -4,7 +4,7 @@
 // These plain values describe the history of a whole store (see store_history.h).
 #pragma once
 
-#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/offline_values.h"
 
 #include <cstdint>
 #include <map>

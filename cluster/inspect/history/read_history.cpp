@@ -5,11 +5,11 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/history/wal_versions.h"
-#include "cluster/inspect/offline/backup_fit.h"
-#include "cluster/inspect/offline/replayed_store.h"
-#include "cluster/inspect/offline/row_comparison.h"
+#include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/inspect/history/store_history.h"
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 
 namespace raftarium::inspect {
 

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/history/store_history.h"
 
-#include "cluster/inspect/offline/database_file.h"
-#include "cluster/inspect/offline/offline_store.h"
-#include "cluster/inspect/offline/row_arena.h"
+#include "cluster/inspect/database/database_file.h"
+#include "cluster/inspect/database/row_arena.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 
 #include <algorithm>
 #include <set>

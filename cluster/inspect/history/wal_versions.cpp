@@ -3,10 +3,10 @@
 
 #include "cluster/inspect/history/wal_versions.h"
 
-#include "cluster/inspect/history/inference.h"
-#include "cluster/inspect/history/write_log_reader.h"
-#include "cluster/inspect/offline/log_chain.h"
-#include "cluster/inspect/offline/replayed_store.h"
+#include "cluster/inspect/outcomes/inference.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/outcomes/write_log_reader.h"
+#include "cluster/inspect/wal/log_chain.h"
 #include "cluster/mvcc/index/key_index.h"
 
 #include <algorithm>

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "cluster/inspect/history/history_builder.h"
-#include "cluster/inspect/offline/member_log.h"
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
+#include "cluster/inspect/wal/member_log.h"
 
 namespace raftarium::inspect::history {
 

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/outcomes/outcome_replay.h"
 
-#include "cluster/inspect/offline/member_database.h"
-#include "cluster/inspect/offline/replayed_store.h"
-#include "cluster/inspect/wal_walk.h"
+#include "cluster/inspect/database/member_database.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/wal/wal_walk.h"
 #include "cluster/storage/files/posix_file_system.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // revisions nor the branch that a transaction took. It changes no file. Use it on one thread at a time.
 #pragma once
 
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/outcomes/outcome_table.h"
 
 #include <memory>

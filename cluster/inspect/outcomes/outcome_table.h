@@ -6,8 +6,8 @@
 #pragma once
 
 #include "cluster/base/text.h"
-#include "cluster/inspect/offline/offline_values.h"
-#include "cluster/inspect/wal_search.h"
+#include "cluster/inspect/listing/wal_search.h"
+#include "cluster/inspect/offline_values.h"
 
 #include <cstdint>
 #include <deque>

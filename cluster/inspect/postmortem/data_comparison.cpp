@@ -3,9 +3,9 @@
 
 // This file decides which databases can be trusted. A database has no checksums, but the WAL does, so the WAL decides
 // first, then the majority of the databases, and then etcd's CORRUPT alarm, which can name the wrong member.
-#include "cluster/inspect/offline/backup_fit.h"
-#include "cluster/inspect/offline/replayed_store.h"
-#include "cluster/inspect/offline/row_comparison.h"
+#include "cluster/inspect/database/row_comparison.h"
+#include "cluster/inspect/outcomes/backup_fit.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file gives each member its verdict for the cluster's etcd release, and decides whether a restart is safe.
-#include "cluster/inspect/offline/member_database.h"
+#include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 #include "cluster/inspect/postmortem/startup.h"

@@ -4,8 +4,8 @@
 #include "cluster/inspect/postmortem/evidence.h"
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/offline/member_database.h"
-#include "cluster/inspect/offline/replayed_store.h"
+#include "cluster/inspect/database/member_database.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/wire/members/membership_json.h"
 
 namespace raftarium::inspect {

@@ -4,8 +4,8 @@
 // MemberEvidence holds what one data directory shows, before and after it is compared with the others.
 #pragma once
 
-#include "cluster/inspect/offline/database_file.h"
-#include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/database/database_file.h"
+#include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/postmortem/membership_history.h"
 #include "cluster/inspect/postmortem/report.h"
 

@@ -5,9 +5,9 @@
 // and each is defined in the file that its comment names.
 #pragma once
 
-#include "cluster/inspect/offline/log_chain.h"
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/evidence.h"
+#include "cluster/inspect/wal/log_chain.h"
 
 #include <algorithm>
 #include <memory>

@@ -4,7 +4,7 @@
 // MembershipHistory reconstructs the configurations of a cluster from one member's snapshots, log and database.
 #pragma once
 
-#include "cluster/inspect/offline/member_log.h"
+#include "cluster/inspect/wal/member_log.h"
 #include "cluster/wire/members/member.h"
 
 #include <cstdint>

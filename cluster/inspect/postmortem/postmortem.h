@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
-#include "cluster/inspect/offline/load_progress.h"
+#include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/postmortem/report.h"
 
 #include <string>

@@ -5,7 +5,7 @@
 // URLs come from the examined files. The commands write only to paths that do not exist yet.
 #include "cluster/base/shell_word.h"
 #include "cluster/base/url.h"
-#include "cluster/inspect/offline/member_database.h"
+#include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/mvcc/store_types.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file works out the ways to recover a cluster, and why the usual ways fail if they do.
-#include "cluster/inspect/offline/member_database.h"
+#include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/base/text.h"
-#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/offline_values.h"
 #include "cluster/telemetry/operation.h"
 
 #include <array>

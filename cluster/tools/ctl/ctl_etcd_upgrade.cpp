@@ -6,7 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/base/version.h"
 #include "cluster/control/etcd_program.h"
-#include "cluster/inspect/offline/member_log.h"
+#include "cluster/inspect/wal/member_log.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/wire/requests.h"
 

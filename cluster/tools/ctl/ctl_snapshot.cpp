@@ -3,7 +3,7 @@
 
 // raftariumctl snapshot save, status, restore.
 #include "cluster/base/coding.h"
-#include "cluster/inspect/offline/backup_file.h"
+#include "cluster/inspect/database/backup_file.h"
 #include "cluster/node/start/restore.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"

@@ -3,8 +3,8 @@
 
 // raftariumctl wal dump, db dump, db damage, db relocate.
 #include "cluster/base/url.h"
-#include "cluster/inspect/database_dump.h"
-#include "cluster/inspect/wal_dump.h"
+#include "cluster/inspect/listing/database_dump.h"
+#include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/node/start/damage_store.h"
 #include "cluster/node/start/relocate.h"
 #include "cluster/storage/files/posix_file_system.h"

@@ -3,8 +3,8 @@
 
 // This file implements "raftariumctl db changes".
 #include "cluster/base/byte_text.h"
-#include "cluster/inspect/offline/backup_file.h"
-#include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/database/backup_file.h"
+#include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/keys/key_exporter.h"
 #include "cluster/storage/files/posix_file_system.h"

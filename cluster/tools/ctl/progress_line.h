@@ -4,7 +4,7 @@
 // ProgressLine shows the progress of long work on standard error, if that is a terminal, and erases it afterward.
 #pragma once
 
-#include "cluster/inspect/offline/load_progress.h"
+#include "cluster/inspect/load_progress.h"
 
 #include <array>
 #include <chrono>

@@ -4,9 +4,9 @@
 #include "gui/session/files/path_kind.h"
 
 #include "cluster/control/rewind/situation_file.h"
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/offline/backup_file.h"
-#include "cluster/inspect/wal_files.h"
+#include "cluster/inspect/database/backup_file.h"
+#include "cluster/inspect/wal/local_files.h"
+#include "cluster/inspect/wal/wal_files.h"
 #include "cluster/observe/trace/trace_format.h"
 
 #include <QDir>

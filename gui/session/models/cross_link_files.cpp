@@ -3,8 +3,8 @@
 
 // This file completes the cross-links from a member's files: the exact position of a record, the entry in it, and the
 // revision of an entry that was written before the app started.
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/wal_search.h"
+#include "cluster/inspect/listing/wal_search.h"
+#include "cluster/inspect/wal/local_files.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/entry_outcomes.h"
 #include "gui/session/models/on_pool.h"

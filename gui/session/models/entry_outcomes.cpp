@@ -3,9 +3,9 @@
 
 #include "gui/session/models/entry_outcomes.h"
 
-#include "cluster/inspect/local_files.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
-#include "cluster/inspect/wal_files.h"
+#include "cluster/inspect/wal/local_files.h"
+#include "cluster/inspect/wal/wal_files.h"
 #include "gui/session/models/offline_source.h"
 #include "gui/session/models/progress_task.h"
 #include "gui/session/models/text/say.h"

@@ -5,7 +5,7 @@
 // transaction took, or the error. It replays the log in the background, on demand. Use it on the GUI thread.
 #pragma once
 
-#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/offline_values.h"
 #include "cluster/observe/subject.h"
 
 #include <QObject>

@@ -4,7 +4,7 @@
 // LoadMonitor connects a thread that reads files with the GUI thread, which polls the progress and can cancel the work.
 #pragma once
 
-#include "cluster/inspect/offline/load_progress.h"
+#include "cluster/inspect/load_progress.h"
 
 #include <atomic>
 #include <cstdlib>

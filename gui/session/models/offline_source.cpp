@@ -3,9 +3,9 @@
 
 #include "gui/session/models/offline_source.h"
 
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/offline/member_files.h"
-#include "cluster/inspect/wal_files.h"
+#include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/wal/local_files.h"
+#include "cluster/inspect/wal/wal_files.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/session/models/offline_paths.h"
 #include "gui/session/models/progress_task.h"

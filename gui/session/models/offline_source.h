@@ -5,7 +5,7 @@
 // of them at a time in the background, and never changes a file. Use it on the GUI thread.
 #pragma once
 
-#include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 
 #include <QObject>
 #include <QStringList>

@@ -5,8 +5,8 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/control/supervisor/trial_start.h"
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/wal_tree.h"
+#include "cluster/inspect/listing/wal_tree.h"
+#include "cluster/inspect/wal/local_files.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 

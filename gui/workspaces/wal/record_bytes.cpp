@@ -5,8 +5,8 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/wal_bits.h"
+#include "cluster/inspect/listing/wal_bits.h"
+#include "cluster/inspect/wal/local_files.h"
 #include "gui/session/models/text/say.h"
 
 #include <algorithm>

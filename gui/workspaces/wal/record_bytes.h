@@ -5,7 +5,7 @@
 // secrets. Its rows are those of the panel: eight bytes each, because frames are aligned to eight, with their meaning.
 #pragma once
 
-#include "cluster/inspect/wal_tree.h"
+#include "cluster/inspect/listing/wal_tree.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/workspaces/wal/wal_model.h"
 

@@ -5,9 +5,9 @@
 // views of one folder share one WalLog. Use it on the GUI thread; it reads the files on pool threads.
 #pragma once
 
-#include "cluster/inspect/wal_files.h"
-#include "cluster/inspect/wal_mark_list.h"
-#include "cluster/inspect/wal_overview.h"
+#include "cluster/inspect/wal/wal_files.h"
+#include "cluster/inspect/wal/wal_mark_list.h"
+#include "cluster/inspect/wal/wal_overview.h"
 #include "gui/workspaces/wal/wal_summaries.h"
 
 #include <QObject>

@@ -3,8 +3,8 @@
 
 #include "gui/workspaces/wal/wal_summaries.h"
 
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/wal_record.h"
+#include "cluster/inspect/wal/local_files.h"
+#include "cluster/inspect/wal/wal_record.h"
 #include "gui/session/models/on_pool.h"
 
 #include <algorithm>

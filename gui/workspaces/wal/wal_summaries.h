@@ -4,8 +4,8 @@
 // WalSummaries reads the summaries of the records that are on screen, in the background, and caches them.
 #pragma once
 
-#include "cluster/inspect/wal_marks.h"
-#include "cluster/inspect/wal_summary.h"
+#include "cluster/inspect/listing/wal_summary.h"
+#include "cluster/inspect/wal/wal_marks.h"
 #include "gui/session/models/latest_task.h"
 
 #include <QObject>

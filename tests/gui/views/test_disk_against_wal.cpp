@@ -4,8 +4,8 @@
 // This test runs a real node and compares the Disk view's model with the WAL on disk and with what a restart does.
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
-#include "cluster/inspect/local_files.h"
-#include "cluster/inspect/wal_files.h"
+#include "cluster/inspect/wal/local_files.h"
+#include "cluster/inspect/wal/wal_files.h"
 #include "cluster/observe/storage/disk_verdict.h"
 #include "cluster/telemetry/hanging_disk.h"
 #include "tests/e2e/cluster_fixture.h"

@@ -4,7 +4,7 @@
 #include "gui/workspaces/wal/workspace/record_details.h"
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/wal_bits.h"
+#include "cluster/inspect/listing/wal_bits.h"
 #include "gui/session/models/text/say.h"
 
 namespace raftarium::gui {

@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/wal/workspace/record_list.h"
 
-#include "cluster/inspect/local_files.h"
+#include "cluster/inspect/wal/local_files.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 

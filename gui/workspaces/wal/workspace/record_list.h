@@ -5,8 +5,8 @@
 // batch at a time, and continues with the records that a live node appends.
 #pragma once
 
-#include "cluster/inspect/record_set.h"
-#include "cluster/inspect/wal_filter.h"
+#include "cluster/inspect/listing/wal_filter.h"
+#include "cluster/inspect/wal/record_set.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/session/models/row_model.h"
 #include "gui/workspaces/wal/wal_model.h"

@@ -5,7 +5,7 @@
 // Open branches and the selected field are remembered by path, so they carry over to the next record.
 #pragma once
 
-#include "cluster/inspect/wal_tree.h"
+#include "cluster/inspect/listing/wal_tree.h"
 #include "gui/session/models/row_model.h"
 #include "gui/workspaces/wal/record_bytes.h"
 #include "gui/workspaces/wal/workspace/row_window.h"

@@ -4,7 +4,7 @@
 // A WalSpan is a run of plain text with one style. SpanLine.qml shows a list of them.
 #pragma once
 
-#include "cluster/inspect/styled_text.h"
+#include "cluster/inspect/listing/styled_text.h"
 
 #include <QList>
 #include <QObject>

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/listing/wal_annotations.h"
+
+#include "cluster/base/coding.h"
+
+#include <filesystem>
+
+namespace raftarium::inspect {
+
+void WalAnnotations::add(const WalSeen& seen) {
+    const WalMark mark = markOf(seen);
+    if (!mark.crcOk) return;
+    if (mark.kind == WalRecordKind::metadata) {
+        if (const auto metadata = storage::decodeWalMetadata(seen.frame.data)) {
+            nodeId = base::hexId(metadata->nodeId);
+            clusterId = base::hexId(metadata->clusterId);
+        }
+    }
+    if (mark.kind == WalRecordKind::state) state = mark;
+    if (mark.kind != WalRecordKind::entry || mark.index == 0) return;
+    overwrites.add({mark.segment, mark.offset}, mark.index);
+    collectMemberName(seen.frame.data, names);
+}
+
+void WalAnnotations::replay(const std::string& walDirectory) {
+    for (const bool wholeLog : {true, false}) {
+        auto loaded = OfflineStore::load(walDirectory, {.wholeLog = wholeLog});
+        if (!loaded) continue;
+        // A copy of a WAL may lie next to another member's files, whose results would be wrong for it.
+        std::error_code ignored;
+        if (std::filesystem::equivalent((*loaded)->info().walDirectory, walDirectory, ignored))
+            store = std::move(*loaded);
+        return;
+    }
+}
+
+AnnotatedRecord WalAnnotations::annotate(const WalRecordInfo& record) const {
+    AnnotatedRecord out;
+    out.summary = summarizeRecord(record.kind, record.dataBytes(), names);
+    if (record.kind == WalRecordKind::entry && record.crcOk) {
+        out.overwritten = overwrites.isOverwritten({record.sequence, record.offset}, record.index);
+        if (store && !out.overwritten) out.outcome = store->outcome(record.index);
+    }
+    out.result = resultText(out.summary.type, out.outcome, out.overwritten);
+    return out;
+}
+
+}  // namespace raftarium::inspect

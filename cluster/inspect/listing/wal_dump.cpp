@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/listing/wal_dump.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/inspect/listing/wal_filter.h"
+#include "cluster/inspect/listing/wal_lines.h"
+#include "cluster/inspect/wal/wal_files.h"
+#include "cluster/inspect/wal/wal_marks.h"
+#include "cluster/inspect/wal/wal_overwrites.h"
+#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/storage/snapshot/snapshot_files.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace raftarium::inspect {
+
+namespace {
+
+using storage::WalSegment;
+
+constexpr std::size_t kAllRecords = SIZE_MAX;
+constexpr std::size_t kPieceBytes = 64 << 10;
+constexpr std::array<std::string_view, 12> kEntryTypes = {
+    "ConfigChange",   "Normal", "Request",       "InternalRaftRequest", "IRRRange",       "IRRPut",
+    "IRRDeleteRange", "IRRTxn", "IRRCompaction", "IRRLeaseGrant",       "IRRLeaseRevoke", "IRRLeaseCheckpoint"};
+
+// What is to be dumped: the segments, and what to call them.
+struct Source {
+    std::string name;
+    std::vector<WalSegment> segments;
+    std::string snapshots;  // the directory of the .snap files that belong to them
+};
+
+std::string parentOf(const std::string& path) {
+    const std::size_t slash =
+        path.find_last_not_of('/') == std::string::npos ? 0 : path.rfind('/', path.find_last_not_of('/'));
+    return slash == std::string::npos ? "." : path.substr(0, std::max<std::size_t>(slash, 1));
+}
+
+base::Result<Source> sourceOf(base::FileSystem& fs, const std::string& path, const std::string& walDir) {
+    if (walDir.empty() && !fs.list(path) && fs.exists(path)) {
+        const std::string name = path.substr(path.rfind('/') + 1);
+        const auto parsed = storage::parseWalSegmentName(name);  // a copy may have any name
+        return Source{path, {{parsed.value_or(storage::WalSegmentName()), path}}, parentOf(parentOf(path)) + "/snap"};
+    }
+    const auto directory = findWalDirectory(fs, walDir.empty() ? path : walDir);
+    if (!directory) return directory.error();
+    auto segments = storage::listWalSegments(fs, *directory);
+    if (!segments) return segments.error();
+    return Source{*directory, std::move(*segments),
+                  walDir.empty() || path.empty() ? parentOf(*directory) + "/snap" : path + "/member/snap"};
+}
+
+// The newest readable .snap file; etcd-dump-logs begins with it, too.
+std::string snapshotText(const std::string& directory) {
+    base::FileSystem& fs = storage::posixFileSystem();
+    const auto names = fs.list(directory);
+    if (!names) return "empty\n";
+    for (auto name = names->rbegin(); name != names->rend(); ++name) {
+        if (!name->ends_with(".snap")) continue;
+        const auto snapshot = storage::readSnapshotFile(fs, directory + "/" + *name);
+        if (!snapshot) continue;
+        std::string nodes;
+        for (const auto id : snapshot->metadata.confState.voters) nodes += (nodes.empty() ? "" : " ") + base::hexId(id);
+        return "term=" + std::to_string(snapshot->metadata.term) +
+               " index=" + std::to_string(snapshot->metadata.index) + " nodes=[" + nodes + "]\n";
+    }
+    return "empty\n";
+}
+
+// The dump on its way out.
+class DumpOutput {
+public:
+    explicit DumpOutput(const WalDumpSink& take) : m_take(take) {}
+    base::Status add(std::string_view text) {
+        m_waiting += text;
+        if (m_begun && m_waiting.size() < kPieceBytes) return {};
+        return flush();
+    }
+    base::Status flush() {
+        m_begun = true;
+        const std::string piece = std::exchange(m_waiting, {});
+        return piece.empty() ? base::Status() : m_take(piece);
+    }
+
+private:
+    const WalDumpSink& m_take;
+    std::string m_waiting;
+    bool m_begun = false;
+};
+
+class WalDump {
+public:
+    WalDump(base::FileSystem& fs, const WalDumpOptions& options, WalFilter filter, Source source,
+            const WalDumpSink& take)
+        : m_fs(fs), m_options(options), m_filter(std::move(filter)), m_source(std::move(source)), m_out(take) {}
+
+    base::Result<std::size_t> run() {
+        auto done = m_options.json ? json() : m_options.raw ? raw() : m_options.summary ? summaries() : text();
+        if (done) done = m_out.flush();
+        if (!done) return done.error();
+        return static_cast<std::size_t>(std::count_if(m_problems.begin(), m_problems.end(),
+                                                      [](const WalProblem& each) { return !each.unfinished; }));
+    }
+
+private:
+    // All records, and then what is wrong with them.
+    base::Status walk(const WalVisitor& visit) {
+        auto walked = walkSegments(m_fs, m_source.segments, {}, kAllRecords, visit);
+        if (!walked) return walked.error();
+        m_problems = std::move(walked->problems);
+        m_end = walked->next;
+        const auto lost = findLostPart(m_fs, m_source.segments, m_end, OffsetFormat::decimal);
+        if (!lost) return lost.error();
+        if (!*lost) return {};
+        // This problem is more exact than the one that reading found at the same place.
+        std::erase_if(m_problems, [&](const WalProblem& each) {
+            return each.sequence == (*lost)->sequence && each.offset == (*lost)->offset;
+        });
+        m_problems.push_back(**lost);
+        return {};
+    }
+
+    bool isInRange(std::uint64_t index) const { return index >= m_options.startIndex && index < m_options.endIndex; }
+
+    base::Status survey() {
+        return walk([this](const WalSeen& seen) -> base::Result<WalNext> {
+            m_log.add(seen);
+            return WalNext::goOn;
+        });
+    }
+
+    // Plain JSON needs neither names nor results, so it streams in one pass.
+    base::Status records(const std::function<base::Status(const WalRecordInfo&)>& show) {
+        if (!m_options.json || m_options.summary || !m_filter.empty()) {
+            if (auto surveyed = survey(); !surveyed) return surveyed;
+        }
+        if (m_options.summary) m_log.replay(m_source.name);
+        return walk([&](const WalSeen& seen) -> base::Result<WalNext> {
+            const WalMark mark = markOf(seen);
+            if (!m_filter.matches(mark, seen.frame.data, m_log.names)) return WalNext::goOn;
+            if (mark.kind == WalRecordKind::entry) {
+                if (!isInRange(mark.index)) return WalNext::goOn;
+                if (!m_options.entryTypes.empty() && !entryLine(seen.frame.data).isOneOf(m_options.entryTypes))
+                    return WalNext::goOn;
+            }
+            const auto record = readSeen(seen);
+            if (!record) return record.error();
+            if (auto shown = show(*record); !shown) return shown.error();
+            return WalNext::goOn;
+        });
+    }
+
+    base::Status problems() {
+        for (const WalProblem& problem : m_problems)
+            if (auto said = m_out.add(problemText(problem) + '\n'); !said) return said;
+        return {};
+    }
+
+    base::Status raw() {
+        auto shown = records(
+            [this](const WalRecordInfo& record) { return m_out.add(rawLine(record, m_log.annotate(record)) + '\n'); });
+        return shown ? problems() : shown;
+    }
+
+    base::Status summaries() {
+        if (auto begun = m_out.add(kSummaryHeading); !begun) return begun;
+        auto shown = records([this](const WalRecordInfo& record) -> base::Status {
+            if (record.kind == WalRecordKind::state && !m_filter.requests(WalType::hardState)) return {};
+            return m_out.add(summaryLine(record, m_log.annotate(record)) + '\n');
+        });
+        return shown ? problems() : shown;
+    }
+
+    base::Status json() {
+        const auto text = [](const nlohmann::json& json) {
+            return json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+        };
+        const auto inList = [&](const nlohmann::json& json, bool first) {
+            std::string out = (first ? "\n" : ",\n") + text(json);
+            for (std::size_t at = out.find('\n'); at != std::string::npos; at = out.find('\n', at + 1))
+                out.insert(at + 1, "    ");
+            return out;
+        };
+        if (auto begun = m_out.add("{\n  \"directory\": " + text(m_source.name) + ",\n  \"records\": ["); !begun)
+            return begun;
+        bool first = true;
+        auto shown = records([&](const WalRecordInfo& record) {
+            nlohmann::json json = recordJson(record);
+            if (m_options.summary) addSummaryJson(record, m_log.annotate(record), json);
+            return m_out.add(inList(json, std::exchange(first, false)));
+        });
+        if (!shown) return shown;
+        std::string end = std::string(first ? "" : "\n  ") + "],\n  \"problems\": [";
+        for (const WalProblem& problem : m_problems) end += inList(problemJson(problem), &problem == m_problems.data());
+        return m_out.add(end + (m_problems.empty() ? "" : "\n  ") + "]\n}\n");
+    }
+
+    // Of an entry that was written again later only the last stands, and the lines before the entries say how the log
+    // ends: so it is read twice.
+    base::Status text() {
+        const std::uint64_t from = m_options.startIndex;
+        const std::string start = from == 0 ? "Start dumping log entries from the oldest one.\n"
+                                            : "Start dumping log entries from index " + std::to_string(from) + ".\n";
+        if (auto begun = m_out.add("Snapshot:\n" + snapshotText(m_source.snapshots) + start); !begun) return begun;
+        if (auto surveyed = survey(); !surveyed) return surveyed;
+        const WalAnnotations& log = m_log;
+        if (auto said = m_out.add("WAL metadata:\nnodeID=" + log.nodeId + " clusterID=" + log.clusterId + " term=" +
+                                  std::to_string(log.state.term) + " commitIndex=" + std::to_string(log.state.index) +
+                                  " vote=" + base::hexId(log.state.vote) + "\nWAL entries:\nlastIndex=" +
+                                  std::to_string(log.overwrites.lastIndex()) + "\nterm\t     index\ttype\tdata\n");
+            !said)
+            return said;
+        std::size_t count = 0;
+        if (auto shown = entries(count); !shown) return shown;
+        std::string types;
+        for (const std::string& type : m_options.entryTypes) types += (types.empty() ? "" : ",") + type;
+        if (auto said = m_out.add("\nEntry types (" + types + ") count is : " + std::to_string(count) + "\n"); !said)
+            return said;
+        return problems();
+    }
+
+    base::Status entries(std::size_t& count) {
+        const auto walked =
+            walkSegments(m_fs, m_source.segments, {}, kAllRecords, [&](const WalSeen& seen) -> base::Result<WalNext> {
+                const WalMark mark = markOf(seen);
+                const WalOverwrites::Place place{mark.segment, mark.offset};
+                // The log may have grown meanwhile.
+                if (place >= WalOverwrites::Place{m_end.sequence, m_end.offset}) return WalNext::stop;
+                if (mark.kind != WalRecordKind::entry || !mark.crcOk || mark.index == 0 ||
+                    m_log.overwrites.isOverwritten(place, mark.index) ||
+                    !m_filter.matches(mark, seen.frame.data, m_log.names) || !isInRange(mark.index))
+                    return WalNext::goOn;
+                const EntryLine line = entryLine(seen.frame.data);
+                if (!line.isOneOf(m_options.entryTypes)) return WalNext::goOn;
+                ++count;
+                if (auto said = m_out.add(line.line()); !said) return said.error();
+                return WalNext::goOn;
+            });
+        return walked ? base::Status() : walked.error();
+    }
+
+    base::FileSystem& m_fs;
+    const WalDumpOptions& m_options;
+    WalFilter m_filter;
+    const Source m_source;
+    WalAnnotations m_log;
+    DumpOutput m_out;
+    std::vector<WalProblem> m_problems;
+    WalPosition m_end;
+};
+
+}  // namespace
+
+base::Result<std::size_t> dumpWal(const std::string& path, const WalDumpOptions& options, const WalDumpSink& take) {
+    for (const std::string& type : options.entryTypes) {
+        if (std::find(kEntryTypes.begin(), kEntryTypes.end(), type) != kEntryTypes.end()) continue;
+        return base::Error{base::Errc::invalidArgument, "unknown entry type " + type};
+    }
+    auto filter = WalFilter::parse(options.filter);
+    if (!filter) return filter.error();
+    base::FileSystem& fs = storage::posixFileSystem();
+    auto source = sourceOf(fs, path, options.walDir);
+    if (!source) return source.error();
+    if (auto prepared = filter->prepare(fs.list(source->name) ? source->name : parentOf(source->name), UINT64_MAX);
+        !prepared)
+        return prepared.error();
+    return WalDump(fs, options, std::move(*filter), std::move(*source), take).run();
+}
+
+}  // namespace raftarium::inspect
