@@ -6,6 +6,7 @@
 #include "cluster/control/temporary_cluster.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/schedule/schedule_file.h"
+#include "cluster/storage/files/atomic_write.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <absl/strings/ascii.h>
@@ -92,8 +93,7 @@ base::Status recordSteps(laboratory::Player& player, const std::string& file) {
         if (!report->happened) continue;
         written.steps.push_back(*step);
         written.breaks = report->broken ? std::optional(report->broken->property) : std::nullopt;
-        if (!(std::ofstream(file) << schedule::writeSchedule(written)).flush())
-            return control::ioError("cannot write " + file, errno);
+        if (auto saved = storage::writeTextAtomically(file, schedule::writeSchedule(written)); !saved) return saved;
     }
     if (written.steps.empty()) return usage("no steps were recorded, so " + file + " was not written");
     return print(absl::StrCat(file, ": ", written.steps.size(), " steps\n"));

@@ -8,6 +8,7 @@
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/library.h"
 #include "cluster/page/page.h"
+#include "cluster/storage/files/atomic_write.h"
 #include "cluster/tools/ctl/ctl_page_pictures.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -46,20 +47,6 @@ std::optional<observe::TimeNs> timeOf(const std::string& text) {
     return rest ? std::optional(seconds * 1'000'000'000 + *rest) : std::nullopt;
 }
 
-base::Status save(const std::string& path, const std::string& page) {
-    // Write to a temporary file, so that the old page survives a full disk and stays intact for its readers.
-    const std::string unfinished = path + ".part";
-    std::ofstream out(unfinished, std::ios::binary);
-    out << page;
-    out.close();
-    std::error_code failed;
-    if (out) std::filesystem::rename(unfinished, path, failed);
-    if (out && !failed) return {};
-    const std::string why = failed ? failed.message() : std::strerror(errno);
-    std::filesystem::remove(unfinished, failed);
-    return base::Error{base::Errc::ioError, "cannot write " + path + ": " + why};
-}
-
 base::Status makePage(const PageArguments& arguments) {
     page::PageOptions options;
     options.lesson = arguments.lesson;
@@ -82,7 +69,7 @@ base::Status makePage(const PageArguments& arguments) {
     if (arguments.output == "-") return print(*page);
     std::string output = arguments.output;
     if (output.empty()) output = std::filesystem::path(arguments.recording).replace_extension(".html").string();
-    if (auto saved = save(output, *page); !saved) return saved;
+    if (auto saved = storage::writeTextAtomically(output, *page); !saved) return saved;
     return print("wrote " + output + ", " + std::to_string((page->size() + 1023) / 1024) +
                  " KiB; open it in any browser\n");
 }

@@ -15,6 +15,7 @@
 #include <QFileInfo>
 #include <QImageWriter>
 #include <QPainter>
+#include <QSaveFile>
 #include <QSvgGenerator>
 
 #include <algorithm>
@@ -79,7 +80,8 @@ void Exporter::picture(QQuickItem* item, const QString& typed, int times) {
 void Exporter::drawing(QQuickItem* item, const QString& typed) {
     if (!item || busy()) return;
     const QString path = writtenTo(typed);
-    QFile file(path);
+    QSaveFile file(path);
+    file.setDirectWriteFallback(true);
     if (!file.open(QIODevice::WriteOnly)) return end(cannotWrite(path));
     beginCapture(0);
     polishScene(*item);
@@ -92,7 +94,7 @@ void Exporter::drawing(QQuickItem* item, const QString& typed) {
         QPainter painter(&svg);
         paintScene(*item, painter);
     }
-    end(file.flush() ? base::Status{} : cannotWrite(path));
+    end(file.commit() ? base::Status{} : cannotWrite(path));
 }
 
 void Exporter::film(QQuickItem* item, const QString& typed, qreal seconds, qreal speed, int times) {
