@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/database/member_files.h"
 
+#include "cluster/inspect/database/unknown_format.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 
@@ -104,6 +105,7 @@ base::Result<MemberFiles> findMemberFiles(const std::string& path) {
         return base::Error{base::Errc::ioError, names.error().text};
     if (const auto names = storage::posixFileSystem().list(real); !names && std::filesystem::is_directory(real, error))
         return base::Error{base::Errc::unavailable, names.error().text};
+    if (auto sqlite = explainSqliteStore(path)) return std::move(*sqlite);
     return base::sayError(
         base::Errc::notFound,
         {RAFTARIUM_TEXT("Offline",

@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/inspect/database/unknown_format.h"
 #include "cluster/inspect/postmortem/examination.h"
 
 #include <algorithm>
@@ -39,6 +40,7 @@ base::Result<std::set<std::string>> directoriesToExamine(const std::vector<std::
         if (const auto files = findMemberFiles(path);
             !files && (files.error().code != base::Errc::notFound || !std::filesystem::exists(path, error)))
             return files.error();
+        if (auto sqlite = explainSqliteStore(path)) return std::move(*sqlite);
         return base::sayError(
             base::Errc::notFound,
             {RAFTARIUM_TEXT(

@@ -9,6 +9,9 @@
 #include "cluster/storage/wal/wal_hole.h"
 #include "cluster/storage/wal/wal_reader.h"
 
+#include <cerrno>
+#include <unistd.h>
+
 namespace raftarium::inspect {
 
 namespace {
@@ -124,6 +127,10 @@ base::Result<std::string> findWalDirectory(base::FileSystem& fs, const std::stri
         const auto segments = storage::listWalSegments(fs, candidate);
         if (segments && !segments->empty()) return candidate;
     }
+    // A folder that cannot be reached may well have a log.
+    for (const std::string& candidate : {path, path + "/member/wal"})
+        if (::access(candidate.c_str(), R_OK) != 0 && errno == EACCES)
+            if (const auto names = fs.list(candidate); !names) return names.error();
     return base::sayError(
         base::Errc::notFound,
         {RAFTARIUM_TEXT("Wal", "{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)"),

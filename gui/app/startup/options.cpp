@@ -56,11 +56,11 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
     for (const QString& argument : positional) {
         const QString path = pathOfArgument(argument);
         const PathKind kind = inspectPath(QFileInfo(path).absoluteFilePath()).kind;
-        // A word that is not a path was meant for an option.
+        // A single word may also have been meant for an option.
         if (kind == PathKind::Missing && !argument.contains(QLatin1Char('/')))
-            return base::sayError(
-                base::Errc::invalidArgument,
-                {RAFTARIUM_TEXT("Options", "unknown option “{0}”; see --help"), {argument.toStdString()}});
+            return base::sayError(base::Errc::invalidArgument,
+                                  {RAFTARIUM_TEXT("Options", "there is no file or folder named “{0}”; see --help"),
+                                   {argument.toStdString()}});
         // The name of a damaged or unsupported file decides which reader explains the problem.
         static const QRegularExpression kBackupName(QStringLiteral(R"([./](db|gz|tgz|zip|zst|xz|bz2|tar)$)"));
         const bool recording = kind == PathKind::Recording || (kind == PathKind::Other && !path.contains(kBackupName));
