@@ -176,7 +176,7 @@ private slots:
         QVERIFY(!manifest.add("d", object("v1 Pod", "", ",'ownerReferences':[{'controller':true}]")));
         QVERIFY(!manifest.add("e", object("apiextensions.k8s.io/v1beta1 CustomResourceDefinition", "")));
         QVERIFY(!manifest.add("f", "k8s:enc:aescbc:v1:key:abc") && !manifest.add("g", "text"));
-        QCOMPARE(manifest.notes().size(), std::size_t{4});
+        QCOMPARE(manifest.notes().size(), std::size_t{5});
         std::string yaml;
         QVERIFY(manifest
                     .write([&](const std::string& text) {

@@ -20,10 +20,32 @@ bool haveSameContent(const DecodedField& a, const DecodedField& b) {
 
 }  // namespace
 
-KubernetesKey KubernetesKey::parse(std::string_view key) {
+// The key is ROOT/[GROUP/]RESOURCE/[NAMESPACE/]NAME. Only custom resources have the group, and services have one more
+// level.
+std::string_view KubernetesKey::rootOf(std::string_view key, std::string_view value) {
+    if (identifyValue(value).kind.empty()) return {};
+    const DecodedValue object = decodeValue(value);
+    const auto takeLast = [&key](const std::string& part) {
+        const bool matches = !part.empty() && key.ends_with("/" + part);
+        if (matches) key.remove_suffix(part.size() + 1);
+        return matches;
+    };
+    if (!takeLast(fieldValue(object.fields, {"metadata", "name"}))) return {};
+    const std::string namespaceName = fieldValue(object.fields, {"metadata", "namespace"});
+    if (!namespaceName.empty() && !takeLast(namespaceName)) return {};
+    if (!takeLast("services/specs") && !takeLast("services/endpoints") &&
+        !takeLast(std::string(key.substr(key.rfind('/') + 1))))
+        return {};
+    takeLast(object.apiVersion.substr(0, object.apiVersion.find('/')));
+    return {key.data(), key.size() + 1};
+}
+
+KubernetesKey KubernetesKey::parse(std::string_view key, std::span<const std::string> otherRoots) {
     KubernetesKey parts;
     for (const std::string_view root : {"/registry/", "/kubernetes.io/", "/openshift.io/"})
         if (key.starts_with(root)) parts.root = root;
+    for (const std::string& root : otherRoots)
+        if (root.size() > parts.root.size() && key.starts_with(root)) parts.root = key.substr(0, root.size());
     if (parts.root.empty()) return parts;
     key.remove_prefix(parts.root.size());
     const auto takeFolder = [&key] {

@@ -7,11 +7,15 @@
 #include "cluster/inspect/values/decoded_field.h"
 
 #include <initializer_list>
+#include <span>
 
 namespace raftarium::inspect {
 
 struct KubernetesKey {
-    static KubernetesKey parse(std::string_view key);  // all parts are empty for any other key
+    // All parts are empty unless the key starts with a usual root or one of `otherRoots`.
+    static KubernetesKey parse(std::string_view key, std::span<const std::string> otherRoots = {});
+    // Returns the API server's --etcd-prefix with a final slash, or nothing unless the key is that of the object.
+    static std::string_view rootOf(std::string_view key, std::string_view value);
 
     bool isEvent() const { return resource == "events"; }
     bool isLease() const {

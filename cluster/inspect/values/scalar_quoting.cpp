@@ -48,15 +48,19 @@ bool isYamlKeyword(std::string_view text) {
 }
 
 // Returns true for anything that a parser may read as a number or a date, but not for "100m", "10.0.0.1" or a UID.
-bool mayBeNumberOrDate(std::string_view text) {
+bool mayBeNumberOrDate(std::string_view original) {
+    // kubectl drops all underscores first, so "0_x1" is a number too.
+    std::string digits(original);
+    std::erase(digits, '_');
+    std::string_view text = digits;
     const auto consistsOf = [](std::string_view part, std::string_view characters) {
         return part.find_first_not_of(characters) == std::string_view::npos;
     };
     if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
-    if (!consistsOf(text.substr(0, 1), "0123456789._")) return false;
+    if (!consistsOf(text.substr(0, 1), "0123456789.")) return false;
     if (text.size() > 2 && text[0] == '0' && consistsOf(text.substr(1, 1), "xXoObB"))
-        return consistsOf(text.substr(2), "0123456789abcdefABCDEF_");
-    return std::count(text.begin(), text.end(), '.') <= 1 && consistsOf(text, "0123456789._:+-eEtTZ ");
+        return consistsOf(text.substr(2), "0123456789abcdefABCDEF+-");
+    return std::count(text.begin(), text.end(), '.') <= 1 && consistsOf(text, "0123456789.:+-eEtTZ ");
 }
 
 bool isPlainYaml(std::string_view text) {
