@@ -33,9 +33,6 @@ enum class DatabaseMode : std::uint8_t {
 inline constexpr std::array kDatabaseModeNames{"auto", "current", "previous", "none", "readable"};
 
 struct OfflineOptions {
-    // Replays the log from index 1 over an empty store, so that the entries in the database get outcomes too. replay()
-    // fails with Errc::outOfRange if the WAL no longer starts there, or if the cluster was restored from a snapshot.
-    bool wholeLog = false;
     std::uint64_t lastIndex = std::numeric_limits<std::uint64_t>::max();  // replay() stops after this entry
     DatabaseMode database = DatabaseMode::automatic;
     std::string backup{};              // a snapshot file that takes the place of the database
@@ -73,8 +70,13 @@ struct OfflineInfo {
     DatabaseSize size;
     std::uint64_t liveKeys = 0;
     std::uint64_t leases = 0;
-    bool incomplete = false;  // rows were lost with damaged pages, or entries were skipped
-    std::uint64_t skippedEntries = 0;
+    bool authEnabled = false;
+    bool needsRecovery = false;      // the files are damaged or do not fit together, or the member was removed
+    bool incomplete = false;         // rows were lost with damaged pages, or entries were skipped
+    std::uint64_t doubtfulKeys = 0;  // see OfflineStore::visitDoubts()
+    // This is set if the replay began with a backup or an empty store, and could be compared with the member's
+    // database.
+    std::optional<bool> matchesDatabase;
     std::vector<RevisionGap> gaps;
     std::vector<base::Text> caveats;   // the warnings that cast doubt on the keys as of `replayedIndex`
     std::vector<base::Text> warnings;  // reasons why the store may be incomplete
@@ -86,6 +88,18 @@ struct KeyVersion {
     std::int64_t createRevision = 0, modRevision = 0, version = 0, lease = 0;
     ChangeOrigin origin = ChangeOrigin::database;
     std::uint64_t entryIndex = 0;  // the log entry that made the change; 0 if that entry was not replayed
+};
+
+// KeyDoubt says that a key may have had another state than the one that a result gives it.
+struct KeyDoubt {
+    struct State {
+        std::optional<std::string> value;  // nullopt if the key does not exist
+        std::uint64_t entryIndex = 0;      // 0 if the state does not come from a log entry
+    };
+
+    std::string key;
+    std::vector<State> others{};  // newest first
+    bool mayBeUnknown = false;    // it may also have had a state that no file records
 };
 
 struct RangeQuery {
@@ -104,14 +118,28 @@ struct KeyPage {
 
 enum class TxnBranch : std::uint8_t { none, success, failure };
 
+// Without a database, nothing bounds the revision. Inferred limits stay close to this number.
+inline constexpr std::int64_t kNoRevisionLimit = std::int64_t{1} << 62;
+
 struct EntryOutcome {
+    enum class Kind : std::uint8_t { applied, rejected, unknown };
+    Kind kind() const {
+        if (!error.empty()) return Kind::rejected;
+        return mayBeRejected || mayChangeKeys ? Kind::unknown : Kind::applied;
+    }
+    bool knowsRevision() const { return maxRevision <= revision; }
+    bool hasRevisionLimit() const { return maxRevision < kNoRevisionLimit / 2; }
+
     std::uint64_t index = 0;
-    std::int64_t revision = 0;  // of the store after the entry
+    std::int64_t revision = 0;  // of the store after the entry; the lowest possible one if it is not known
     bool changedKeys = false;   // the entry created `revision`
     TxnBranch branch = TxnBranch::none;
     std::uint32_t deletedKeys = 0;  // by a DeleteRange request; deletions inside a transaction don't count
-    std::string error;              // etcd's message if the request failed, such as "etcdserver: permission denied"
+    std::string error{};            // etcd's message if the request failed, such as "etcdserver: permission denied"
     ChangeOrigin origin = ChangeOrigin::database;
+    // Only an entry that could not be replayed has these (see outcomes/log_model.h).
+    std::int64_t maxRevision = 0;
+    bool mayChangeKeys = false, mayBeRejected = false;
 };
 
 }  // namespace raftarium::inspect

@@ -4,26 +4,36 @@
 #include "cluster/keys/key_exporter.h"
 
 #include "cluster/control/store/key_file.h"
+#include "cluster/inspect/database/row_comparison.h"
 
 namespace raftarium::keys {
 
-base::Status KeyExporter::add(std::string_view key, std::string_view value, std::int64_t lease) {
-    if (m_format == Format::json || m_manifest.add(key, value)) ++m_count;
+base::Status KeyExporter::add(std::string_view key, std::string_view value, std::int64_t lease,
+                              const inspect::ObjectFate& fate) {
+    if (m_format == Format::json || m_manifest.add(key, value, fate)) ++m_count;
     return m_format == Format::json ? m_sink(control::keyFileLine(key, value, lease)) : base::Status();
 }
 
 base::Status KeyExporter::add(const inspect::ChangeSet& set, const inspect::KeyChange& change) {
     if (!change.recovered) {
-        ++m_withoutValue;
+        if (++m_withoutValue <= inspect::kMaxListedKeys + 1) m_firstWithoutValue.emplace_back(change.key);
         return {};
     }
     const inspect::StoreHistory& history = set.ownerOfRecovered(change);
     const auto value = history.value(*change.recovered);
     if (!value) return value.error();
+    const inspect::HistoryVersion* lastPut = m_format == Format::json ? nullptr : set.lastPutOf(change);
+    const auto laterValue = lastPut && lastPut != change.recovered ? set.newer->value(*lastPut) : std::string();
+    if (!laterValue) return laterValue.error();
+    const auto doubt = set.doubtOf(change);
+    if (!doubt) return doubt.error();
+
     const std::size_t before = m_count;
-    base::Status added = add(change.key, *value, history.lease(*change.recovered));
+    base::Status added = add(change.key, *value, history.lease(*change.recovered), {*laterValue, doubt->has_value()});
+    if (m_count == before) return added;
     if (m_format == Format::json && inspect::isTerminating(*value)) ++m_terminating;
-    if (!change.recoveredIsAtA) m_lastKnown += m_count - before;
+    if (!change.recoveredIsAtA) ++m_lastKnown;
+    if (*doubt && ++m_doubtful <= inspect::kMaxListedKeys + 1) m_firstDoubtful.emplace_back(change.key);
     return added;
 }
 
@@ -32,13 +42,16 @@ std::vector<base::Text> KeyExporter::notes() const {
     if (m_withoutValue > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
                                         "Skipped {0} of the keys, because their values are older than the known "
-                                        "history. An older backup may have them."),
-                         {m_withoutValue}});
+                                        "history. An older backup may have them: {1}"),
+                         {m_withoutValue, inspect::keyListText(m_firstWithoutValue)}});
     if (m_lastKnown > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
                                         "Exported the last known value for {0} of the keys, because no value is known "
                                         "at the starting revision."),
                          {m_lastKnown}});
+    if (m_doubtful > 0)
+        notes.push_back({RAFTARIUM_TEXT("History", "The value of {0} of the exported keys is doubtful: {1}"),
+                         {m_doubtful, inspect::keyListText(m_firstDoubtful)}});
     if (m_terminating > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
                                         "Kubernetes had already marked {0} of the objects for deletion, and would "

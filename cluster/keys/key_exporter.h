@@ -17,7 +17,8 @@ public:
     KeyExporter(Format format, Sink sink)
         : m_format(format), m_sink(std::move(sink)), m_manifest(format == Format::yamlWithOwned) {}
 
-    base::Status add(std::string_view key, std::string_view value, std::int64_t lease);
+    base::Status add(std::string_view key, std::string_view value, std::int64_t lease,
+                     const inspect::ObjectFate& fate = {});
     base::Status add(const inspect::ChangeSet& set, const inspect::KeyChange& change);  // its recovered value
     base::Status finish() const { return m_manifest.write(m_sink); }
 
@@ -28,7 +29,8 @@ private:
     Format m_format;
     Sink m_sink;
     inspect::KubernetesManifest m_manifest;
-    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0, m_terminating = 0;
+    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0, m_terminating = 0, m_doubtful = 0;
+    std::vector<std::string> m_firstDoubtful, m_firstWithoutValue;
 };
 
 }  // namespace raftarium::keys

@@ -5549,10 +5549,6 @@
         <translation>修订版本 {0} 晚于 {1}；请把较早的放在前面</translation>
     </message>
     <message>
-        <source>Uncertain: {0}</source>
-        <translation>不确定：{0}</translation>
-    </message>
-    <message>
         <source>Revision {0}</source>
         <translation>修订版本 {0}</translation>
     </message>
@@ -5579,10 +5575,6 @@
     <message>
         <source>{0}, from the WAL</source>
         <translation>{0}，来自 WAL</translation>
-    </message>
-    <message>
-        <source>{0}, from WAL entry {1}, which may have had no effect</source>
-        <translation>{0}，来自 WAL 条目 {1}，该条目可能未生效</translation>
     </message>
     <message>
         <source>{0}, recovered from WAL entry {1}</source>
@@ -5725,10 +5717,6 @@
         <translation>{0}（{1} 个）：{2}</translation>
     </message>
     <message>
-        <source>rev: needs the whole WAL or the member’s database: {0}</source>
-        <translation>rev: 需要完整的 WAL 或该成员的数据库：{0}</translation>
-    </message>
-    <message>
         <source>the store was compacted during the scan</source>
         <translation>扫描期间存储被压缩了</translation>
     </message>
@@ -5793,10 +5781,6 @@
         <translation>修订版本 {0} 到 {1} 之间的变更可能不全，因为 WAL 和备份都没有完整覆盖这一段。</translation>
     </message>
     <message>
-        <source>Range deletions or lease revocations, starting with WAL entry {0}, may have deleted keys that are older than the WAL. Only a backup can list those keys.</source>
-        <translation>从 WAL 条目 {0} 起的范围删除或租约撤销可能删除了比 WAL 更早的键。只有备份才能列出这些键。</translation>
-    </message>
-    <message>
         <source>Deleted and recreated: {0}</source>
         <translation>删除后重新创建：{0}</translation>
     </message>
@@ -5817,16 +5801,128 @@
         <translation>NOSPACE 告警已触发：有成员超出了配额，集群因此拒绝写入。请先释放空间或提高配额，再运行 etcdctl alarm disarm。</translation>
     </message>
     <message>
-        <source>Skipped {0} of the keys, because their values are older than the known history. An older backup may have them.</source>
-        <translation>跳过了 {0} 个键，因为它们的值早于已知的历史。更早的备份中可能有这些值。</translation>
-    </message>
-    <message>
         <source>Exported the last known value for {0} of the keys, because no value is known at the starting revision.</source>
         <translation>有 {0} 个键导出的是最后已知的值，因为它们在起始修订版本没有已知的值。</translation>
     </message>
     <message>
         <source>Kubernetes had already marked {0} of the objects for deletion, and would delete them again. Start at an earlier revision, or export YAML.</source>
         <translation>有 {0} 个对象已被 Kubernetes 标记为删除，恢复后会再次被删除。请从更早的修订版本开始，或导出 YAML。</translation>
+    </message>
+    <message>
+        <source>Deleted; its last write may not have happened, so its value is doubtful</source>
+        <translation>已删除；最后一次写入可能没有生效，因此它的值存疑</translation>
+    </message>
+    <message>
+        <source>Happened at an unknown revision, perhaps outside this range: {0}</source>
+        <translation>确已发生，但修订版本未知，可能不在此范围内：{0}</translation>
+    </message>
+    <message>
+        <source>May not have happened: {0}</source>
+        <translation>可能没有发生：{0}</translation>
+    </message>
+    <message>
+        <source>absent</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot;</source>
+        <translation>“{0}”</translation>
+    </message>
+    <message>
+        <source>{0} (WAL entry {1})</source>
+        <translation>{0}（WAL 条目 {1}）</translation>
+    </message>
+    <message>
+        <source>one of {0} older values</source>
+        <translation>更早的 {0} 个值之一</translation>
+    </message>
+    <message>
+        <source>something that the files do not show</source>
+        <translation>文件中没有记录的状态</translation>
+    </message>
+    <message>
+        <source>{0}, {1}</source>
+        <translation>{0}、{1}</translation>
+    </message>
+    <message>
+        <source>{0} or {1}</source>
+        <translation>{0}，或者 {1}</translation>
+    </message>
+    <message>
+        <source>{0} leases take up at least {1} of “Other”. Compacting does not remove them; they have to expire or be revoked.</source>
+        <translation>{0} 个租约在“其他”中至少占 {1}。压缩不会删除租约，只能等它们过期或将其撤销。</translation>
+    </message>
+    <message>
+        <source>Users and roles take up at least {0} of “Other”. Compacting does not remove them.</source>
+        <translation>用户和角色在“其他”中至少占 {0}。压缩不会删除它们。</translation>
+    </message>
+    <message>
+        <source>Members and alarms take up at least {0} of “Other”. Compacting does not remove them.</source>
+        <translation>成员和告警在“其他”中至少占 {0}。压缩不会删除它们。</translation>
+    </message>
+    <message>
+        <source>The WAL takes up another {0}, which neither the quota nor a compaction affects.</source>
+        <translation>WAL 另占 {0}，它不计入配额，也不受压缩影响。</translation>
+    </message>
+    <message>
+        <source>The .snap files, which hold the keys of the v2 API, take up another {0}.</source>
+        <translation>保存 v2 API 键的 .snap 文件另占 {0}。</translation>
+    </message>
+    <message>
+        <source>Other files in the data directory take up {0}. The largest is {1}.</source>
+        <translation>数据目录中的其他文件占 {0}，最大的是 {1}。</translation>
+    </message>
+    <message>
+        <source>Skipped, because the Job or Pod had finished, and would run again</source>
+        <translation>已跳过，因为该 Job 或 Pod 已经结束，导入后会再次运行</translation>
+    </message>
+    <message>
+        <source>Exported although a controller owns it, because its data cannot be recreated</source>
+        <translation>虽然由控制器管理，但其数据无法重建，因此已导出</translation>
+    </message>
+    <message>
+        <source>Exported as {0}, which Kubernetes 1.{1} removed; convert it for a newer cluster</source>
+        <translation>已按 {0} 导出，但 Kubernetes 1.{1} 已移除该版本；用于更新的集群前请先转换</translation>
+    </message>
+    <message>
+        <source>This claim stays Pending, because it names its old volume. If that volume was retained, remove claimRef.uid from the volume. Otherwise, remove volumeName from the claim, which then gets an empty volume</source>
+        <translation>该 PVC 指定了原来的卷，因此会一直处于 Pending 状态。如果该卷被保留，请删除卷上的 claimRef.uid；否则请删除 PVC 中的 volumeName，它会得到一个空卷</translation>
+    </message>
+    <message>
+        <source>Load the file with “kubectl apply --server-side -f FILE”. Without that flag, kubectl rejects objects above 256 KiB.</source>
+        <translation>请用“kubectl apply --server-side -f FILE”导入该文件。不加此参数时，kubectl 会拒绝大于 256 KiB 的对象。</translation>
+    </message>
+    <message>
+        <source>Range deletions or lease revocations, starting with WAL entry {0}, may have deleted keys that are older than the WAL. Only a backup from just before can list those keys.</source>
+        <translation>从 WAL 条目 {0} 起的范围删除或租约撤销可能删除了比 WAL 更早的键。只有紧挨在此之前的备份才能列出这些键。</translation>
+    </message>
+    <message>
+        <source>{0}, from WAL entry {1}, which may have had no effect on this key</source>
+        <translation>{0}，来自 WAL 条目 {1}，该条目可能没有改变这个键</translation>
+    </message>
+    <message>
+        <source>another version ({0})</source>
+        <translation>另一个版本（{0}）</translation>
+    </message>
+    <message>
+        <source>Skipped, because the files do not show whether the Pod had finished</source>
+        <translation>已跳过，因为从文件中无法得知该 Pod 是否已经结束</translation>
+    </message>
+    <message>
+        <source>Exported with “suspend: true”, because the files do not show whether the Job had finished</source>
+        <translation>导出时加上了“suspend: true”，因为从文件中无法得知该 Job 是否已经结束</translation>
+    </message>
+    <message>
+        <source>Load this object with “kubectl create” instead, because a server-side apply rejects or changes its control characters</source>
+        <translation>请改用“kubectl create”导入该对象，因为服务端 apply 会拒绝或改动其中的控制字符</translation>
+    </message>
+    <message>
+        <source>Skipped {0} of the keys, because their values are older than the known history. An older backup may have them: {1}</source>
+        <translation>跳过了 {0} 个键，因为它们的值早于已知的历史。更早的备份中可能有这些值：{1}</translation>
+    </message>
+    <message>
+        <source>The value of {0} of the exported keys is doubtful: {1}</source>
+        <translation>导出的键中有 {0} 个的值存疑：{1}</translation>
     </message>
 </context>
 <context>
@@ -10094,10 +10190,6 @@
         <translation>修订版本 {0} 已被压缩；可用的最早修订版本是 {1}</translation>
     </message>
     <message>
-        <source>cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store</source>
-        <translation>无法仅凭 {0} 的 WAL 重建存储，因为日志没有追溯到空的存储</translation>
-    </message>
-    <message>
         <source>The database is missing, so all keys come from the WAL.</source>
         <translation>数据库缺失，因此所有键都来自 WAL。</translation>
     </message>
@@ -10190,10 +10282,6 @@
         <translation>{0} 不是数据库或快照，或者其开头几页已损坏</translation>
     </message>
     <message>
-        <source>The WAL does not go back to an empty store, so older entries cannot be replayed.</source>
-        <translation>WAL 无法追溯到空存储，因此无法重放更早的条目。</translation>
-    </message>
-    <message>
         <source>{0} changed while it was being read; open it again</source>
         <translation>{0} 在读取期间发生了变化；请重新打开</translation>
     </message>
@@ -10242,10 +10330,6 @@
         <translation>WAL 在索引 {0} 之后损坏（{1}），但重放到达了索引 {2}。</translation>
     </message>
     <message>
-        <source>Whether the transaction at index {0} takes effect depends on etcd’s release, so keys and revisions from there on may differ from etcd’s.</source>
-        <translation>索引 {0} 处的事务是否生效取决于 etcd 的版本，因此此后的键和修订版本可能与 etcd 不同。</translation>
-    </message>
-    <message>
         <source>The changes after revision {0} and before revision {1} were on damaged pages.</source>
         <translation>修订版本 {0} 之后、{1} 之前的更改位于损坏的页上。</translation>
     </message>
@@ -10268,18 +10352,6 @@
     <message>
         <source>Rows are missing from these buckets: {0}.</source>
         <translation>以下 bucket 缺少部分行：{0}。</translation>
-    </message>
-    <message>
-        <source>The WAL cannot be replayed after revision {0}. Later changes are missing, except for simple writes to keys from index {1} on.</source>
-        <translation>修订版本 {0} 之后无法重放 WAL。之后的更改都会缺失，只保留从索引 {1} 起对键的简单写入。</translation>
-    </message>
-    <message>
-        <source>Keys set to their last write in the WAL, at new revisions: {0}.</source>
-        <translation>已按 WAL 中的最后一次写入重写（使用新的修订版本）的键：{0} 个。</translation>
-    </message>
-    <message>
-        <source>For {0} of them, that write was conditional, and is assumed to have succeeded.</source>
-        <translation>其中 {0} 个的写入带有条件，这里假定它已成功。</translation>
     </message>
     <message>
         <source>the backup and the WAL disagree about {0}</source>
@@ -10316,6 +10388,82 @@
     <message>
         <source>the backup is at index {0}, but the log ends at index {1}</source>
         <translation>备份位于索引 {0}，而日志止于索引 {1}</translation>
+    </message>
+    <message>
+        <source>the database was restored from a snapshot, and does not belong to this WAL</source>
+        <translation>该数据库是从快照恢复的，不属于这份 WAL</translation>
+    </message>
+    <message>
+        <source>{0} is a SQLite database, not an etcd store; k3s uses SQLite unless it was started with --cluster-init</source>
+        <translation>{0} 是 SQLite 数据库，不是 etcd 存储；除非启动时加了 --cluster-init，否则 k3s 使用 SQLite</translation>
+    </message>
+    <message>
+        <source>{0} is not a database or snapshot of etcd; its format is {1}</source>
+        <translation>{0} 不是 etcd 的数据库或快照；它的格式是 {1}</translation>
+    </message>
+    <message>
+        <source>{0} is not a database or snapshot: the file contains text</source>
+        <translation>{0} 不是数据库或快照：文件内容是文本</translation>
+    </message>
+    <message>
+        <source>The cluster’s requests name users, but its users and roles are lost, so this store has authentication disabled. After a restore, any client can read and write all keys.</source>
+        <translation>集群的请求带有用户名，但用户和角色已经丢失，因此这份存储没有启用认证。恢复之后，任何客户端都能读写所有键。</translation>
+    </message>
+    <message>
+        <source>Any users and roles are lost, so this store has authentication disabled.</source>
+        <translation>如果原来有用户和角色，它们都已丢失，因此这份存储没有启用认证。</translation>
+    </message>
+    <message>
+        <source>Users, roles and passwords are as of revision {0}, and later changes are lost.</source>
+        <translation>用户、角色和密码是修订版本 {0} 时的状态，之后的修改已丢失。</translation>
+    </message>
+    <message>
+        <source>Whether the request at index {0} takes effect depends on etcd’s release, so keys and revisions from there on may differ from etcd’s.</source>
+        <translation>索引 {0} 处的请求是否生效取决于 etcd 的发行版本，因此此后的键和修订版本可能与 etcd 的不同。</translation>
+    </message>
+    <message>
+        <source>This store ends at revision {0}, but the cluster had probably gone further. Restore it with --bump-revision, or restart every client that remembers a revision.</source>
+        <translation>这份存储止于修订版本 {0}，但集群很可能已经更靠后。请在恢复时加上 --bump-revision，或者重启所有记录了修订版本的客户端。</translation>
+    </message>
+    <message>
+        <source>The TTL of {0} of the leases is lost, so they expire after one hour.</source>
+        <translation>有 {0} 个租约的 TTL 已丢失，因此它们会在一小时后过期。</translation>
+    </message>
+    <message>
+        <source>The value of {0} of the keys is doubtful: {1}</source>
+        <translation>有 {0} 个键的值存疑：{1}</translation>
+    </message>
+    <message>
+        <source>cannot rebuild revision {0}, because a replay of the WAL does not lead to the member’s database; `db get --from-wal` shows what is known</source>
+        <translation>无法重建修订版本 {0}，因为重放 WAL 的结果与该成员的数据库不一致；可用 `db get --from-wal` 查看已知的内容</translation>
+    </message>
+    <message>
+        <source>The replay does not lead to the member’s database, so one of them is wrong. Keys that differ: {0}</source>
+        <translation>重放的结果与该成员的数据库不一致，二者必有一个有误。不一致的键：{0}</translation>
+    </message>
+    <message>
+        <source>This is older than the part of the WAL that leads to the database.</source>
+        <translation>它早于 WAL 中与数据库衔接的部分。</translation>
+    </message>
+    <message>
+        <source>The log entries between revision {0} and the WAL’s entry {1} are lost. Keys and leases that they wrote are missing or outdated, unless the WAL writes them again.</source>
+        <translation>修订版本 {0} 与 WAL 条目 {1} 之间的日志条目已丢失。它们写入的键和租约会缺失或过时，除非 WAL 再次写入了这些键和租约。</translation>
+    </message>
+    <message>
+        <source>The repair wrote {0} of the keys again from the WAL, so they have new revisions.</source>
+        <translation>修复时根据 WAL 重新写入了 {0} 个键，因此它们的修订版本是新的。</translation>
+    </message>
+    <message>
+        <source>The backup was not used, because it is older than the WAL, and the member’s database is not. To use it anyway, add --database current.</source>
+        <translation>没有使用该备份，因为它早于 WAL，而该成员的数据库与 WAL 是衔接的。如果仍要使用它，请加上 --database current。</translation>
+    </message>
+    <message>
+        <source>cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store; add a backup with --base, or --repair to get the keys that the WAL writes</source>
+        <translation>无法仅凭 {0} 的 WAL 重建存储，因为日志没有追溯到空的存储；请用 --base 添加备份，或用 --repair 取回 WAL 写入的键</translation>
+    </message>
+    <message>
+        <source>the backup ends at index {0}, but the log starts at index {1}</source>
+        <translation>备份止于索引 {0}，但日志从索引 {1} 开始</translation>
     </message>
 </context>
 <context>
@@ -10650,10 +10798,6 @@
         <translation>--{0} {1}：应为 {2}</translation>
     </message>
     <message>
-        <source>unknown option “{0}”; see --help</source>
-        <translation>未知选项“{0}”；见 --help</translation>
-    </message>
-    <message>
         <source>a number of seconds from 0 to 3600</source>
         <translation>0 到 3600 之间的秒数</translation>
     </message>
@@ -10856,6 +11000,10 @@
     <message>
         <source>Situation to open, recording to replay (same as --replay), or files to open (same as --offline).</source>
         <translation>要打开的局面、要回放的录像（同 --replay），或要打开的文件（同 --offline）。</translation>
+    </message>
+    <message>
+        <source>there is no file or folder named “{0}”; see --help</source>
+        <translation>没有名为“{0}”的文件或文件夹；请查看 --help</translation>
     </message>
 </context>
 <context>
@@ -11956,6 +12104,50 @@
     <message>
         <source>The readable entries in the WAL of {1}</source>
         <translation>{1} 的 WAL 中可读的条目</translation>
+    </message>
+    <message>
+        <source>Unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>It was removed from the cluster.</source>
+        <translation>它已被移出集群。</translation>
+    </message>
+    <message>
+        <source>It was removed from the cluster, so it exits when it reaches another member.</source>
+        <translation>它已被移出集群，因此一连上其他成员就会退出。</translation>
+    </message>
+    <message>
+        <source>{0} was removed from the cluster, so it lacks any later writes. Its data is used because no current member’s data is here.</source>
+        <translation>{0} 已被移出集群，因此没有此后的写入。由于这里没有现任成员的数据，只能使用它的数据。</translation>
+    </message>
+    <message>
+        <source>all v2 keys</source>
+        <translation>所有 v2 键</translation>
+    </message>
+    <message>
+        <source>{0}, and all v2 keys</source>
+        <translation>{0}，以及所有 v2 键</translation>
+    </message>
+    <message>
+        <source>A restore drops all keys of the v2 API, because only the .snap files and the WAL have them. To keep them, restart a member instead.</source>
+        <translation>从快照恢复会丢掉 v2 API 的所有键，因为它们只保存在 .snap 文件和 WAL 中。要保留它们，请改为重启成员。</translation>
+    </message>
+    <message>
+        <source>The revision goes back from {0} to {1}, so restart every client that watches keys or remembers a revision.</source>
+        <translation>修订版本会从 {0} 退回到 {1}，因此请重启所有正在 watch 或记录了修订版本的客户端。</translation>
+    </message>
+    <message>
+        <source>Its WAL has a v2 request at index {0}, after its snapshot.</source>
+        <translation>它的 WAL 在快照之后的索引 {0} 处有一个 v2 请求。</translation>
+    </message>
+    <message>
+        <source>It has keys of the v2 API.</source>
+        <translation>它含有 v2 API 的键。</translation>
+    </message>
+    <message>
+        <source>The WAL of {0} could not be read ({1}), so its state is unknown. Examine it again as a user who can read it.</source>
+        <translation>无法读取 {0} 的 WAL（{1}），因此它的状态未知。请换用有读取权限的用户重新检查。</translation>
     </message>
 </context>
 <context>
@@ -17710,6 +17902,18 @@
         <source>unknown filter &quot;{0}:&quot;; use key:, type:, user:, rev:, term: or index:, or put the text in quotes</source>
         <translation>未知的筛选条件“{0}:”；请使用 key:、type:、user:、rev:、term: 或 index:，或给文本加上引号</translation>
     </message>
+    <message>
+        <source>rev: needs the whole WAL, or the member’s undamaged database</source>
+        <translation>rev: 需要完整的 WAL，或该成员未损坏的数据库</translation>
+    </message>
+    <message>
+        <source>may have had no effect</source>
+        <translation>可能没有生效</translation>
+    </message>
+    <message>
+        <source>applied, rev unknown</source>
+        <translation>已生效，rev 未知</translation>
+    </message>
 </context>
 <context>
     <name>WalHeader</name>
@@ -18924,6 +19128,10 @@
         <source>Marked for deletion after revision %1</source>
         <translation>在修订版本 %1 之后被标记为删除</translation>
     </message>
+    <message>
+        <source>Possible at A</source>
+        <translation>在 A 处可能是</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::ChangeRecovery</name>
@@ -19553,6 +19761,14 @@
     <message>
         <source>The WAL has not been replayed this far.</source>
         <translation>WAL 尚未重放到此处。</translation>
+    </message>
+    <message>
+        <source>The files do not show which revision this entry created, if any.</source>
+        <translation>从文件中无法得知该条目是否产生了修订版本，以及是哪一个。</translation>
+    </message>
+    <message>
+        <source>The files do not show which entry created this revision.</source>
+        <translation>从文件中无法得知是哪个条目产生了该修订版本。</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "tests/inspect/fake_member.h"
 
 #include <random>
+#include <set>
 
 namespace raftarium::fixture {
 
@@ -18,6 +19,7 @@ public:
     std::int64_t revision() const { return m_store.store().revision(); }
 
     void addAnyRequest() {
+        if (m_hasUsers && below(25) == 0) changeUsers();
         const int choice = below(100);
         if (choice < 25)
             add(Field::put, put(key()));
@@ -59,6 +61,30 @@ public:
         request.set_revision(upTo);
         add(Field::compaction, request);
     }
+
+    // Afterward, requests come from root, from two users who may write some of the keys, or from nobody.
+    void enableAuth() {
+        for (const char* name : {"root", "alice", "bob"}) {
+            etcdserverpb::AuthUserAddRequest user;
+            user.set_name(name);
+            user.mutable_options()->set_no_password(true);
+            addAsAdmin(Field::userAdd, user);
+            etcdserverpb::AuthRoleAddRequest role;
+            role.set_name(name);
+            addAsAdmin(Field::roleAdd, role);
+            etcdserverpb::AuthUserGrantRoleRequest grant;
+            grant.set_user(name);
+            grant.set_role(name);
+            addAsAdmin(Field::userGrantRole, grant);
+        }
+        grantPermission("alice", "k", "l");
+        grantPermission("bob", "k", key());
+        addAsAdmin(Field::authEnable, etcdserverpb::AuthEnableRequest());
+        m_hasUsers = true;
+    }
+
+    const inspect::ReplayedStore& store() const { return m_store; }
+    bool hadAlarmAfter(raft::Index index) const { return m_alarmed.contains(index); }
 
     bool hasAlarms = false;
     FakeLog log{1};
@@ -137,10 +163,52 @@ private:
     void add(Field field, const google::protobuf::MessageLite& request) {
         if (!m_store.store().validate(wire::RequestDecoder().decode(wire::wrapRequest(field, request, 1)).store))
             return;
-        const raft::Index index = log.request(field, request);
+        auth::Caller caller;
+        if (m_hasUsers) {
+            constexpr std::array kUsers{"root", "root", "root", "alice", "alice", "alice", "bob", "bob", ""};
+            caller.user = kUsers[static_cast<std::size_t>(below(kUsers.size()))];
+            // A request that was in flight during a change has the revision from before it.
+            if (!caller.user.empty())
+                caller.revision = m_store.users().revision() - (m_followsChange && below(2) == 0 ? 1 : 0);
+        }
+        m_followsChange = false;
+        apply(log.request(field, request, caller));
+    }
+
+    void addAsAdmin(Field field, const google::protobuf::MessageLite& request) {
+        const std::uint64_t before = m_store.users().revision();
+        apply(log.request(field, request, m_store.users().asRoot()));
+        m_followsChange = m_store.users().revision() > before;
+    }
+
+    void grantPermission(const char* role, const std::string& first, const std::string& end) {
+        etcdserverpb::AuthRoleGrantPermissionRequest grant;
+        grant.set_name(role);
+        grant.mutable_perm()->set_permtype(authpb::Permission::READWRITE);
+        grant.mutable_perm()->set_key(first);
+        grant.mutable_perm()->set_range_end(end);
+        addAsAdmin(Field::roleGrantPermission, grant);
+    }
+
+    // Granting a role twice, or revoking it twice, changes nothing.
+    void changeUsers() {
+        etcdserverpb::AuthUserGrantRoleRequest grant;
+        etcdserverpb::AuthUserRevokeRoleRequest revocation;
+        grant.set_user("bob");
+        grant.set_role(below(2) == 0 ? "alice" : "bob");
+        revocation.set_name("bob");
+        revocation.set_role(grant.role());
+        const int choice = below(3);
+        if (choice == 0) grantPermission("bob", key(), "");
+        if (choice == 1) addAsAdmin(Field::userGrantRole, grant);
+        if (choice == 2) addAsAdmin(Field::userRevokeRole, revocation);
+    }
+
+    void apply(raft::Index index) {
         const mvcc::RowKey next({revision() + 1, 0}, false);
         while (m_store.store().consistentIndex() < index)
             RAFTARIUM_CHECK(m_store.apply(log.entries[m_store.store().consistentIndex()]).ok());
+        if (!m_store.store().alarms().empty()) m_alarmed.insert(index);
         m_store.backend().scan(mvcc::Bucket::key, next.view(), {}, [&](std::string_view, std::string_view record) {
             mvcc::KeyValueView kv;
             RAFTARIUM_CHECK(mvcc::decodeKeyValue(record, kv));
@@ -154,6 +222,8 @@ private:
     const int m_keys = 3 + below(40), m_values = below(2) == 0 ? 2 : 1'000'000;
 
     inspect::ReplayedStore m_store{nullptr};
+    bool m_hasUsers = false, m_followsChange = false;
+    std::set<raft::Index> m_alarmed;
 };
 
 }  // namespace raftarium::fixture

@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(valueOf(*store, "a", 2), "revision 2 has been compacted; the oldest available revision is 3");
         QCOMPARE(valueOf(*store, "a", 6), "revision 6 is a future revision; the latest revision is 5");
         QCOMPARE(OfflineStore::load(path(), {.lastIndex = leased}).value()->leaseTtlSeconds(7).value_or(0), 60);
-        QCOMPARE(OfflineStore::load(path(), {.wholeLog = true}).value()->outcome(stored)->revision, 2);
+        QCOMPARE(OfflineStore::load(path(), {.database = DatabaseMode::none}).value()->outcome(stored)->revision, 2);
     }
 
     void alarmsAndPermissionsRejectWrites() {
@@ -253,7 +253,7 @@ private Q_SLOTS:
         auto store = OfflineStore::load(member.write(path())).value();
         QVERIFY(warns(*store, "the database ends at index 5, but the log starts at index 11"));
         QCOMPARE(store->info().revision, 2);
-        QCOMPARE(OfflineStore::load(path(), {.wholeLog = true}).error().code, base::Errc::outOfRange);
+        QCOMPARE(OfflineStore::load(path(), {.database = DatabaseMode::none}).error().code, base::Errc::outOfRange);
         QVERIFY(storage::saveSnapshotFile(storage::posixFileSystem(), path("m/member/snap"), {{}, {{}, 10, 2}}));
         member.writeDatabase(path("m/member/snap/000000000000000a.snap.db"), 10);
         store = OfflineStore::load(path()).value();

@@ -5,6 +5,7 @@
 #include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/postmortem/report_format.h"
+#include "cluster/storage/files/atomic_write.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 
@@ -277,7 +278,96 @@ private slots:
         m_log.request(wire::RequestField::txn, txn);
         write(1, false);
         const auto store = OfflineStore::load(path("m1")).value();
-        QVERIFY(store->count({"kept"}).value() == 1 && store->info().warnings.size() == 1);
+        QCOMPARE(store->count({"kept"}).value(), 1);
+        QCOMPARE(store->info().doubtfulKeys, 1U);
+    }
+
+    void anOlderBackupIsContinuedWithTheWal() {
+        write(1, true);
+        std::filesystem::remove(database(1));
+        fixture::FakeMember{.log = m_log}.writeDatabase(path("old.db"), 10);
+        QCOMPARE(keysAfter(examine()), 20U);
+        QCOMPARE(keysAfter(examine(path("old.db"))), 26U);
+        QVERIFY(says(examine(path("old.db")), "The value of 6 of the keys is doubtful: k10, k5,"));
+    }
+
+    void anOlderBackupDoesNotReplaceBetterData() {
+        write(1, true);
+        fixture::FakeMember{.log = m_log}.writeDatabase(path("old.db"), 10);
+        QCOMPARE(OfflineStore::load(path("m1"), {.backup = path("old.db"), .repair = true}).value()->info().liveKeys,
+                 96U);
+        zeroPageWith(database(1), "value40.");
+        QCOMPARE(examine(path("old.db")).options.at(0).source.database, DatabaseMode::readable);
+    }
+
+    void aRemovedMemberDoesNotStartButItsDataIsUsed() {
+        m_log.change(raft::ConfChangeType::removeNode, 1);
+        write(1, false, 101);
+        const PostMortemReport report = examine();
+        QCOMPARE(report.members[0].diagnosis.verdict, StartVerdict::willNotStart);
+        QCOMPARE(report.options.at(0).kind, RecoveryKind::databaseOnly);
+        fixture::FakeMember{.id = 2, .log = m_log, .commit = 101, .applied = 101}.write(path("m2"));
+        QVERIFY(examine().members[0].excluded);
+    }
+
+    void aRestoredDatabaseDoesNotContinueAnOldWal() {
+        write(1, false);
+        ReplayedStore restored(nullptr);
+        QVERIFY(restored.open().ok());
+        for (raft::Index i = 0; i < 50; ++i) QVERIFY(restored.apply(m_log.entries[i]).ok());
+        for (const auto& [name, value] : {std::pair<const char*, std::uint64_t>("consistent_index", 3), {"term", 1}}) {
+            std::string bytes;
+            base::putFixed64Be(bytes, value);
+            restored.backend().put(mvcc::Bucket::meta, name, bytes);
+        }
+        std::filesystem::remove(database(1));
+        QVERIFY(storage::writeSnapshotDatabase(*restored.backend().readView(), storage::posixFileSystem(), database(1))
+                    .ok());
+        const OfflineInfo info = OfflineStore::load(path("m1")).value()->info();
+        QCOMPARE(info.revision, 47);
+        QVERIFY(info.needsRecovery);
+        QVERIFY(says(examine(), "does not belong to this WAL"));
+        QCOMPARE(examine().options.at(0).revision.value(), 97);
+    }
+
+    void v2DataChangesTheAdvice() {
+        setVersion("3.5.0");
+        m_log.add(wire::encodeV2Put(1, "/1/service", "precious"));
+        write(3, false, 101);
+        QVERIFY(says(examine(), "Loses all v2 keys"));
+        QVERIFY(says(examine(), "--enable-v2"));
+        QVERIFY(!says(examine(), "depends on the release"));
+        init();
+        m_log.add(wire::encodeV2Put(1, wire::kClusterVersionPath, "3.5.0"));
+        write(1, true);
+        QVERIFY(!says(examine(), "3.7 would start"));
+    }
+
+    void aLowerRevisionIsNamed() {
+        write(3, false);
+        QVERIFY(says(examine(), "The revision goes back from 97 to 92"));
+    }
+
+    void filesOfAnotherKindAreNotCalledDamaged() {
+        std::filesystem::create_directories(path("server/db"));
+        fixture::writeWholeFile(path("server/db/state.db"), std::string("SQLite format 3\0\x10", 17));
+        fixture::writeWholeFile(path("notes.db"), "apiVersion: v1\n");
+        QVERIFY(examineCluster({path("server")}).error().text.find("SQLite") != std::string::npos);
+        QVERIFY(OfflineStore::load(path("server/db/state.db")).error().text.find("SQLite") != std::string::npos);
+        QVERIFY(OfflineStore::load(path("notes.db")).error().text.ends_with("the file contains text"));
+    }
+
+    void aFailedExportLeavesNoFile() {
+        const auto failHalfway = [&](const std::string& partial) -> base::Status {
+            fixture::writeWholeFile(partial, "half");
+            return base::Error{std::filesystem::exists(path("out")) ? base::Errc::exists : base::Errc::aborted, {}};
+        };
+        QCOMPARE(storage::writeAtomically(path("out"), failHalfway).error().code, base::Errc::aborted);
+        QVERIFY(std::filesystem::is_empty(path()));
+        QVERIFY(storage::writeTextAtomically(path("out"), "old").ok());
+        std::filesystem::create_symlink(path("out"), path("link"));
+        QVERIFY(storage::writeTextAtomically(path("link"), "new").ok());
+        QCOMPARE(fixture::readWholeFile(path("out")), "new");
     }
 };
 

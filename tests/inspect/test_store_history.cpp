@@ -4,8 +4,8 @@
 // These tests check the history of a store against a replay of the whole log. test_ctl_history lets real etcd judge it.
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/values/change_summary.h"
-#include "cluster/inspect/values/kubernetes_manifest.h"
 #include "tests/inspect/history_check.h"
+#include "tests/inspect/kubernetes_json.h"
 #include "tests/inspect/random_log.h"
 #include "tests/runner/test_class.h"
 
@@ -26,14 +26,6 @@ class TestStoreHistory : public QObject {
         return readHistory(OfflineStore::load(member.write(path)).value(),
                            {.backup = backup > 0 ? path + "/backup" : ""})
             .value();
-    }
-
-    static std::string object(const std::string& type, const std::string& rest, const std::string& metadata = {}) {
-        std::string json = "{'apiVersion':'" + type.substr(0, type.find(' ')) + "','kind':'" +
-                           type.substr(type.find(' ') + 1) + "','metadata':{'name':'x','uid':'1'" + metadata + "}" +
-                           rest + "}";
-        std::ranges::replace(json, '\'', '"');
-        return json;
     }
 
 private slots:
@@ -151,8 +143,9 @@ private slots:
     }
 
     void aRecreatedNamespaceStillCountsAsDeleted() {
-        const std::string key = "/registry/namespaces/x", active = object("v1 Namespace", ""),
-                          terminating = object("v1 Namespace", "", ",'deletionTimestamp':'2026-01-01T00:00:00Z'");
+        const std::string key = "/registry/namespaces/x", active = fixture::objectJson("v1 Namespace", ""),
+                          terminating =
+                              fixture::objectJson("v1 Namespace", "", ",'deletionTimestamp':'2026-01-01T00:00:00Z'");
         fixture::FakeLog log(1);
         for (const std::string& value : {active, terminating, terminating}) log.put(key, value);
         etcdserverpb::DeleteRangeRequest deletion;
@@ -167,31 +160,67 @@ private slots:
         QVERIFY(isTerminating(terminating) && !isTerminating(active));
     }
 
-    void manifestHasOnlyWhatCanBeApplied() {
-        KubernetesManifest manifest;
-        QVERIFY(
-            manifest.add("a", object("v1 Service", ",'spec':{'clusterIP':'10.0.0.9','type':'ClusterIP'},'status':{}")));
-        QVERIFY(manifest.add("b", object("v1 Service", ",'spec':{'clusterIP':'None'}")));
-        QVERIFY(manifest.add("c", object("v1 Namespace", "", ",'deletionTimestamp':'2026-01-01T00:00:00Z'")));
-        QVERIFY(!manifest.add("d", object("v1 Pod", "", ",'ownerReferences':[{'controller':true}]")));
-        QVERIFY(!manifest.add("e", object("apiextensions.k8s.io/v1beta1 CustomResourceDefinition", "")));
-        QVERIFY(!manifest.add("f", "k8s:enc:aescbc:v1:key:abc") && !manifest.add("g", "text"));
-        QCOMPARE(manifest.notes().size(), std::size_t{5});
-        std::string yaml;
-        QVERIFY(manifest
-                    .write([&](const std::string& text) {
-                        yaml += text;
-                        return base::Status();
-                    })
-                    .ok());
-        const std::string service = "---\napiVersion: v1\nkind: Service\nmetadata:\n  name: x\nspec:\n";
-        QCOMPARE(yaml, "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: x\n" + service + "  type: ClusterIP\n" +
-                           service + "  clusterIP: None\n");
+    void aLaterUncertainWriteMakesTheValueDoubtful() {
+        fixture::RandomLog random(0);
+        const raft::Index purged = random.log.put("old", "1");
+        etcdserverpb::TxnRequest txn;
+        auto* compare = txn.add_compare();
+        compare->set_key("old");
+        compare->set_target(etcdserverpb::Compare::VALUE);
+        compare->set_value("1");
+        auto* put = txn.add_success()->mutable_request_put();
+        put->set_key("a");
+        put->set_value("v2");
+        etcdserverpb::DeleteRangeRequest deletion;
+        random.log.put("a", "v1");
+        random.log.request(wire::RequestField::txn, txn);
+        for (const char* key : {"absent", "old", "a"}) {
+            deletion.set_key(key);
+            random.log.request(wire::RequestField::deleteRange, deletion);
+        }
+        random.log.put("y", "1");
+        random.compact(7);
+        const auto history = historyOf({.log = random.log, .applied = random.log.entries.size()}, purged);
+        const ChangeSet set = ChangeSet::between(history, "a", 5, 7).value();
+        const KeyChange& change = set.changes.at(0);
+        QCOMPARE(history->value(*change.recovered).value(), "v2");
+        QVERIFY(!change.isProven());
+        QCOMPARE(set.doubtOf(change).value().value().others.at(0).value.value(), "v1");
+    }
+
+    void namespacesAreFoundUnderAnyPrefix() {
+        fixture::FakeLog log(1);
+        log.put("/app/services/web", "not Kubernetes");
+        log.put("/k8s/prod/services/specs/shop/x", fixture::objectJson("v1 Service", "", ",'namespace':'shop'"));
+        log.put("/k8s/prod/zoo.example.com/cats/shop/x", "encrypted");
+        log.put("/registry/b/example.com/widgets/shop/x",
+                fixture::objectJson("example.com/v1 Widget", "", ",'namespace':'shop'"));
+        const ChangeSet set = ChangeSet::between(historyOf({.log = log, .applied = 6}, 0), "", 1, 5).value();
+        std::string namespaces;
+        for (const KeyChange& change : set.changes)
+            namespaces += std::string(set.partsOf(change.key).namespaceName) + ",";
+        QCOMPARE(namespaces, ",shop,shop,shop,");
+    }
+
+    void usageNamesLeasesAndDoesNotPromiseToFreeThem() {
+        fixture::FakeLog log(1);
+        etcdserverpb::LeaseGrantRequest grant;
+        grant.set_ttl(86400);
+        for (std::int64_t id = 1; id <= 30'000; ++id) {
+            grant.set_id(id << 40);
+            log.request(wire::RequestField::leaseGrant, grant);
+        }
+        for (int i = 0; i < 100; ++i) log.put("k", std::string(9999, 'x'));
+        const UsageReport report = reportUsage(*historyOf({.log = log, .applied = log.entries.size()}, 0), "", 1);
+        QVERIFY(report.notes.at(0).english().starts_with("30000 leases take up"));
+        const UsageFinding& remedy = report.findings.at(1);
+        QVERIFY2(remedy.title.english().ends_with("about 1.2 MiB."), remedy.title.english().c_str());
+        QVERIFY(remedy.target.find("--command-timeout 1h compact --physical 101; ") != std::string::npos);
     }
 
     void diffHidesSecrets() {
-        const std::string before = object("v1 Secret", ",'data':{'a':'b2xk'}"),
-                          after = object("v1 Secret", ",'data':{'a':'bmV3'}");
+        const std::string before = fixture::objectJson("v1 Secret", ",'data':{'a':'b2xk'}"),
+                          after = fixture::objectJson("v1 Secret", ",'data':{'a':'bmV3'}");
         QCOMPARE(diffLines(&before, &after), std::vector<std::string>({"  data:", "-   a: ***", "+   a: ***"}));
     }
 };

@@ -50,6 +50,9 @@ set(NO_QT base clock archive tls raft mvcc auth telemetry wire storage node rpc 
 set(WHERE_SERVICES "a service's header stands only in the sources that serve or call it")
 set(TESTS_WITH_SERVICES bench client control e2e rpc)
 
+# A folder of cluster/inspect may use only those before it.
+set(INSPECT_GROUPS values wal database outcomes history listing postmortem)
+
 set(problems "")
 file(GLOB_RECURSE files RELATIVE ${ROOT} ${ROOT}/cluster/*.h ${ROOT}/cluster/*.cpp ${ROOT}/gui/*.h ${ROOT}/gui/*.cpp)
 foreach(file IN LISTS files)
@@ -90,6 +93,13 @@ foreach(file IN LISTS files)
       # The trace file is observe's one door to the disk.
       if(NOT (file MATCHES "^cluster/observe/trace/" AND target STREQUAL "fstream"))
         set(why "layer ${layer} is pure: no threads, clocks, IO")
+      endif()
+    endif()
+    if("${file} ${target}" MATCHES "^cluster/inspect/([a-z]+)/.* cluster/inspect/([a-z]+)/")
+      list(FIND INSPECT_GROUPS ${CMAKE_MATCH_1} level)
+      list(FIND INSPECT_GROUPS ${CMAKE_MATCH_2} other_level)
+      if(other_level GREATER level)
+        set(why "inspect/${CMAKE_MATCH_1} must not use inspect/${CMAKE_MATCH_2}")
       endif()
     endif()
     # Headers of client and control expose plain structs.

@@ -267,15 +267,4 @@ std::int64_t DatabaseFile::compactRevision() {
     return revision;
 }
 
-base::Result<std::int64_t> DatabaseFile::readRevision(const ProgressCallback& progress) {
-    std::int64_t revision = 1;
-    const auto scanned = withProgress(progress, [&] {
-        scan(mvcc::Bucket::key, {}, {}, [](std::string_view, std::string_view) { return true; });
-        revision = std::max(m_scannedRevision, compactRevision());  // a compaction may have removed the newest rows
-        return base::Status();
-    });
-    if (!scanned) return scanned.error();
-    return revision;
-}
-
 }  // namespace raftarium::inspect

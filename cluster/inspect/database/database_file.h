@@ -79,9 +79,6 @@ public:
     // Makes reads include these rows, whose values point into this file or into `owner`.
     void addRows(const std::vector<Row>& rows, std::shared_ptr<DatabaseFile> owner = nullptr);
 
-    // Scans all rows, but needs no key index.
-    base::Result<std::int64_t> readRevision(const ProgressCallback& progress);
-
     // Runs `work`, which scans this file, and reports its progress. After a cancellation all scans end at once.
     base::Status withProgress(const ProgressCallback& progress, const std::function<base::Status()>& work);
     // Scans on other threads do not report their progress, so `work` calls this function between them.

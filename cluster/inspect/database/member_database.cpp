@@ -3,14 +3,29 @@
 
 #include "cluster/inspect/database/member_database.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_checksum.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 
+#include <algorithm>
 #include <charconv>
 
 namespace raftarium::inspect {
+
+namespace {
+
+std::optional<raft::Snapshot> readNewestSnapshot(const MemberFiles& files) {
+    base::FileSystem& fs = storage::posixFileSystem();
+    const auto newest = storage::newestSnapshotFile(fs, files.snapDirectory);
+    if (!newest || !*newest) return std::nullopt;
+    auto snapshot = storage::readSnapshotFile(fs, files.snapDirectory + "/" + base::hexDigits((*newest)->term, 16) +
+                                                      "-" + base::hexDigits((*newest)->index, 16) + ".snap");
+    return snapshot ? std::optional(std::move(*snapshot)) : std::nullopt;
+}
+
+}  // namespace
 
 base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files, DatabaseMode mode) {
     if (files.database.empty())
@@ -75,6 +90,36 @@ std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consiste
     if (logged == 0 || consistentTerm == 0 || logged == consistentTerm) return std::nullopt;
     return base::Text{RAFTARIUM_TEXT("Offline", "entry {0} has term {1} in the database, but term {2} in the log"),
                       {consistentIndex, consistentTerm, logged}};
+}
+
+// A restore leaves its database at one of the entries that add the first members, which are the only ones of term 1. In
+// a cluster that was not restored, the store is still empty there.
+std::optional<base::Text> restoreMismatch(DatabaseFile& database, std::int64_t revision, const MemberLog& log) {
+    const bool isJustRestored =
+        revision > 1 && (database.consistentTerm() == 1 || log.termAt(database.consistentIndex()) == 1);
+    const bool listsMember = database.get(mvcc::Bucket::members, base::hexId(log.metadata.nodeId)).has_value();
+    bool listsAny = false;
+    database.scan(mvcc::Bucket::members, {}, {},
+                  [&](std::string_view, std::string_view) { return !(listsAny = true); });
+    const bool hasOtherMembers = listsAny && !listsMember && log.metadata.nodeId != 0;
+    const bool logOutgrewIt = std::ranges::any_of(log.snapshots, [](const auto& each) { return each.second > 1; });
+    if (!isJustRestored || (log.restored && !hasOtherMembers && !logOutgrewIt)) return std::nullopt;
+    return base::Text{
+        RAFTARIUM_TEXT("Offline", "the database was restored from a snapshot, and does not belong to this WAL"), {}};
+}
+
+bool hasV2Keys(const MemberFiles& files, const MemberLog* log) {
+    const auto snapshot = readNewestSnapshot(files);
+    // The store is JSON, in which a value cannot contain these unescaped quotes.
+    if (snapshot && snapshot->data.view().find(R"("Path":"/1/)") != std::string_view::npos) return true;
+    if (log != nullptr || files.walDirectory.empty()) return log != nullptr && log->writesV2Keys;
+    const auto read = MemberLog::read(files.walDirectory, snapshot ? snapshot->metadata.index : 0, {});
+    return read && read->writesV2Keys;
+}
+
+bool lacksSnapshotFile(const MemberFiles& files, const MemberLog& log) {
+    const bool isPurged = !log.segments.empty() && log.segments.front().name.index > 1;
+    return isPurged && !readNewestSnapshot(files);
 }
 
 int minorVersionOf(std::string_view clusterVersion) {

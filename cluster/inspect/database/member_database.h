@@ -31,4 +31,12 @@ std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consiste
 // Returns 5 for the cluster version "3.5.0", and 0 if the version is unknown.
 int minorVersionOf(std::string_view clusterVersion);
 
+// Returns a reason if the database was restored from a snapshot and then copied next to the WAL of another cluster.
+std::optional<base::Text> restoreMismatch(DatabaseFile& database, std::int64_t revision, const MemberLog& log);
+
+// The v2 API keeps its keys in .snap files and the WAL, so no database or backup has them. `log` may be null.
+bool hasV2Keys(const MemberFiles& files, const MemberLog* log = nullptr);
+// Returns true if the log was purged, and the .snap file that replaces its start is missing or damaged.
+bool lacksSnapshotFile(const MemberFiles& files, const MemberLog& log);
+
 }  // namespace raftarium::inspect

@@ -34,6 +34,7 @@ public:
     mvcc::BackendSize size() const override { return {}; }
     base::Status defragment() override { return {}; }
 
+    mvcc::ReadView* database() const { return m_database; }  // without the changes
     void releasePages() { m_arena.releasePages(); }
     const base::Status& status() const { return m_status; }  // fails once a row could not be stored
 

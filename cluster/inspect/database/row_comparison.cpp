@@ -3,6 +3,8 @@
 
 #include "cluster/inspect/database/row_comparison.h"
 
+#include "cluster/base/byte_text.h"
+
 #include <unordered_map>
 
 namespace raftarium::inspect {
@@ -48,6 +50,14 @@ std::string_view keyInRecord(std::string_view record) {
 }
 
 }  // namespace
+
+std::string keyListText(const std::vector<std::string>& keys) {
+    constexpr std::size_t kMaxKeyBytes = 120;
+    std::string list;
+    for (std::size_t i = 0; i < std::min(keys.size(), kMaxListedKeys); ++i)
+        list += (i > 0 ? ", " : "") + base::byteTextEnds(keys[i], kMaxKeyBytes);
+    return list + (keys.size() > kMaxListedKeys ? ", …" : "");
+}
 
 RowDifferences compareRows(mvcc::ReadView& a, mvcc::ReadView& b, const ComparedRevisions& revisions) {
     RowDifferences differences;

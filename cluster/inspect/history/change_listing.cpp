@@ -19,7 +19,7 @@ ChangeListing ChangeListing::of(std::shared_ptr<const ChangeSet> set, const Chan
         const KeyChange& change = set->changes[i];
         if (change.key.find(filter.text) == std::string_view::npos || (filter.onlyDeleted && !change.wasDeleted()))
             continue;
-        const auto parts = KubernetesKey::parse(change.key);
+        const auto parts = set->partsOf(change.key);
         listing.kubernetes = listing.kubernetes || !parts.root.empty();
         listing.leases += parts.isLease() ? 1 : 0;
         listing.events += parts.isEvent() ? 1 : 0;

@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/history/change_set.h"
 
+#include "cluster/base/check.h"
 #include "cluster/base/lease_id.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/inspect/values/decoded_value.h"
@@ -22,7 +23,7 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
     const HistoryVersion *first = nullptr, *lastPut = nullptr, *deletedPut = nullptr;
     for (const HistoryVersion& version : history.versions(id)) {
         if (version.revision > to) continue;
-        if (version.hasValue() && (!lastPut || lastPut->uncertain || !version.uncertain)) lastPut = &version;
+        if (version.hasValue()) lastPut = &version;
         if (version.maxRevision() <= from) continue;
         if (!first) first = &version;
         change.last = &version;
@@ -47,7 +48,9 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
     change.recreated = change.recreated && !gone;
     if (change.recreated && deletedPut) lastPut = deletedPut;
     change.recoveredIsAtA = a.put && a.certain;
-    change.recovered = change.recoveredIsAtA || (!gone && a.put && a.put->hasValue()) ? a.put : lastPut;
+    // Prefer the value at revision A. If that is uncertain, use it only while the key still exists.
+    const bool useValueAtA = change.recoveredIsAtA || (!gone && a.put && a.put->hasValue());
+    change.recovered = useValueAtA ? a.put : lastPut;
     return change;
 }
 
@@ -63,7 +66,8 @@ const HistoryVersion* previousPut(const StoreHistory& history, const HistoryVers
 std::int64_t terminatingFrom(const StoreHistory& history, const HistoryVersion& last) {
     const StoreHistory::Versions versions = history.versions(last.keyId);
     std::size_t i = versions.size() - 1;
-    while (&versions[i] != &last) --i;
+    while (i > 0 && &versions[i] != &last) --i;
+    RAFTARIUM_CHECK(&versions[i] == &last);
     while (i > 0 && !versions[i].deleted) --i;
     std::int64_t revision = 0;
     while (i-- > 0) {
@@ -72,6 +76,28 @@ std::int64_t terminatingFrom(const StoreHistory& history, const HistoryVersion& 
         revision = versions[i].revision;
     }
     return revision;
+}
+
+// Only a value can show which --etcd-prefix an API server used, so this reads one value in each folder of keys.
+void findKubernetesRoots(const StoreHistory& history, std::vector<std::string>& roots) {
+    constexpr int kMaxSamples = 1000;
+    StoreHistory::KeyRange keys = history.find({}, true);
+    std::string_view folder;  // of the last sample
+    for (int samples = 0; keys.begin < keys.end && samples < kMaxSamples;) {
+        const StoreHistory::KeyId id = keys.begin++;
+        const std::string_view key = history.key(id), parent = key.substr(0, key.rfind('/') + 1);
+        if (parent.size() < 2 || parent == folder) continue;
+        const StoreHistory::Versions versions = history.versions(id);
+        const auto put = std::ranges::find_if(versions, &HistoryVersion::hasValue);
+        if (put == versions.end()) continue;
+        ++samples;
+        folder = parent;
+        const auto value = history.value(*put);
+        if (const std::string_view root = value ? KubernetesKey::rootOf(key, *value) : ""; !root.empty()) {
+            roots.emplace_back(root);
+            keys.begin = history.find(root, true).end;
+        }
+    }
 }
 
 // Tells whether the store with the higher revision can have grown out of the other one.
@@ -118,6 +144,9 @@ base::Text summaryOf(const KeyChange& change, const ChangeDetails& details) {
     if (change.kind == transient) return {RAFTARIUM_TEXT("History", "Created and deleted"), {}};
     if (change.kind == deleted && !details.before)
         return {RAFTARIUM_TEXT("History", "Deleted; its value is older than the known history"), {}};
+    if (change.kind == deleted && !change.uncertain && !change.isProven())
+        return {RAFTARIUM_TEXT("History", "Deleted; its last write may not have happened, so its value is doubtful"),
+                {}};
     if (change.kind == deleted)
         return {change.recoveredIsAtA ? RAFTARIUM_TEXT("History", "Deleted")
                                       : RAFTARIUM_TEXT("History", "Deleted; only its last known value is available"),
@@ -150,10 +179,12 @@ std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_v
                (deletion.rangeEnd.empty() || prefix < deletion.rangeEnd);
     };
     if (const auto first = std::ranges::find_if(info.untracedDeletions, applies); first != info.untracedDeletions.end())
-        notes.push_back({RAFTARIUM_TEXT("History",
-                                        "Range deletions or lease revocations, starting with WAL entry {0}, may have "
-                                        "deleted keys that are older than the WAL. Only a backup can list those keys."),
-                         {first->index}});
+        notes.push_back(
+            {RAFTARIUM_TEXT(
+                 "History",
+                 "Range deletions or lease revocations, starting with WAL entry {0}, may have "
+                 "deleted keys that are older than the WAL. Only a backup from just before can list those keys."),
+             {first->index}});
     return notes;
 }
 
@@ -167,6 +198,7 @@ base::Result<ChangeSet> ChangeSet::between(const SharedHistory& history, std::st
             {RAFTARIUM_TEXT("History", "revision {0} is later than revision {1}; start with the earlier one"),
              {from, to}});
     ChangeSet set{history, history, from, to, {}, whyIncomplete(*history, prefix, from, to)};
+    history::findKubernetesRoots(*history, set.kubernetesRoots);
     for (auto keys = history->find(prefix, true); keys.begin < keys.end; ++keys.begin)
         if (const auto change = history::changeOfKey(*history, keys.begin, from, to)) set.changes.push_back(*change);
     return set;
@@ -180,6 +212,7 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
     if (partial)
         set.notes.push_back(
             {RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
+    for (const SharedHistory& each : {older, newer}) history::findKubernetesRoots(*each, set.kubernetesRoots);
     history::Ancestry ancestry(set.from, set.to);
     for (auto a = older->find(prefix, true), b = newer->find(prefix, true); a.begin < a.end || b.begin < b.end;) {
         if (progress && !progress({LoadPhase::readingDatabase, a.begin, a.end})) return loadCanceled();
@@ -211,6 +244,26 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
     return set;
 }
 
+const HistoryVersion* ChangeSet::lastPutOf(const KeyChange& change) const {
+    if (change.last == nullptr || change.last->hasValue()) return change.last;
+    return history::previousPut(*newer, *change.last);
+}
+
+base::Result<std::optional<KeyDoubt>> ChangeSet::doubtOf(const KeyChange& change) const {
+    using Doubt = std::optional<KeyDoubt>;
+    if (older != newer || change.recoveredIsAtA || !change.recovered) return Doubt();
+    const StoreHistory::KeyId id = change.recovered->keyId;
+    const auto value = older->value(*change.recovered);
+    if (!value) return value.error();
+    KeyDoubt doubt{std::string(change.key)};
+    base::Status status =
+        older->stateAt(id, from).certain ? base::Status() : older->addOtherStates(doubt, id, from, *value);
+    if (status && change.recovered->uncertain)
+        status = older->addOtherStates(doubt, id, change.recovered->maxRevision(), *value);
+    if (!status) return status.error();
+    return doubt.others.empty() && !doubt.mayBeUnknown ? Doubt() : Doubt(std::move(doubt));
+}
+
 base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
     base::Status status;
     const auto read = [&status](const StoreHistory& owner,
@@ -228,7 +281,12 @@ base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
     details.summary = history::summaryOf(change, details);
     if (change.recreated && change.kind != KeyChange::Kind::added)
         details.summary = {RAFTARIUM_TEXT("History", "Deleted and recreated: {0}"), {details.summary}};
-    if (change.uncertain) details.summary = {RAFTARIUM_TEXT("History", "Uncertain: {0}"), {details.summary}};
+    if (change.uncertain)
+        details.summary = {
+            change.writes > 0 && !change.last->uncertain
+                ? RAFTARIUM_TEXT("History", "Happened at an unknown revision, perhaps outside this range: {0}")
+                : RAFTARIUM_TEXT("History", "May not have happened: {0}"),
+            {details.summary}};
     // A deletion is never attributed to the last writer.
     if (change.last && change.last->deleted == change.isDeletion()) {
         details.user = newer->user(*change.last);
@@ -258,8 +316,9 @@ base::Text provenanceOf(const StoreHistory& history, const HistoryVersion& versi
     if (version.origin == ChangeOrigin::walBeyondCommit)
         return {RAFTARIUM_TEXT("History", "{0}, from the WAL, which records no commit for it"), values};
     if (version.entryId == 0) return {RAFTARIUM_TEXT("History", "{0}, from the WAL"), values};
-    return {version.uncertain ? RAFTARIUM_TEXT("History", "{0}, from WAL entry {1}, which may have had no effect")
-                              : RAFTARIUM_TEXT("History", "{0}, recovered from WAL entry {1}"),
+    return {version.uncertain
+                ? RAFTARIUM_TEXT("History", "{0}, from WAL entry {1}, which may have had no effect on this key")
+                : RAFTARIUM_TEXT("History", "{0}, recovered from WAL entry {1}"),
             values};
 }
 

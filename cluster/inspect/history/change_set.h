@@ -47,15 +47,20 @@ struct ChangeSet {
                                             std::string_view prefix, const ProgressCallback& progress = {});
 
     base::Result<ChangeDetails> details(const KeyChange& change) const;
+    // Returns nullopt if the recovered value is the key's value at A, or its last value if it did not exist at A.
+    base::Result<std::optional<KeyDoubt>> doubtOf(const KeyChange& change) const;
+    const HistoryVersion* lastPutOf(const KeyChange& change) const;  // in the newer store, up to B; may be null
+    KubernetesKey partsOf(std::string_view key) const { return KubernetesKey::parse(key, kubernetesRoots); }
     const StoreHistory& ownerOfRecovered(const KeyChange& change) const {
         return change.recovered == change.after ? *newer : *older;
     }
 
     SharedHistory older, newer;  // the same one, unless two stores are compared
     std::int64_t from = 0, to = 0;
-    std::deque<KeyChange> changes{};     // in key order
-    std::vector<base::Text> notes{};     // why the list may be incomplete
-    std::vector<base::Text> warnings{};  // why the two stores may be the wrong pair
+    std::deque<KeyChange> changes{};             // in key order
+    std::vector<base::Text> notes{};             // why the list may be incomplete
+    std::vector<base::Text> warnings{};          // why the two stores may be the wrong pair
+    std::vector<std::string> kubernetesRoots{};  // as the values show them
 };
 
 std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_view prefix, std::int64_t from,

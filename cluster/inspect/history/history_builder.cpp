@@ -3,39 +3,12 @@
 
 #include "cluster/inspect/history/history_builder.h"
 
+#include "cluster/auth/users.h"
 #include "cluster/inspect/database/row_arena.h"
-#include "cluster/mvcc/index/string_table.h"
-
-#include <absl/container/flat_hash_set.h>
 
 #include <algorithm>
-#include <numeric>
 
 namespace raftarium::inspect {
-
-struct HistoryBuilder::Tables {
-    // The set holds only IDs, and looks their keys up.
-    struct ByKey {
-        std::size_t operator()(std::uint32_t id) const { return std::hash<std::string_view>()((*names)[id]); }
-        bool operator()(std::uint32_t a, std::uint32_t b) const { return (*names)[a] == (*names)[b]; }
-        const std::vector<std::string_view>* names;
-    };
-    explicit Tables(const std::vector<std::string_view>& names) : keys(0, ByKey{&names}, ByKey{&names}) {}
-
-    absl::flat_hash_set<std::uint32_t, ByKey, ByKey> keys;
-    absl::flat_hash_map<std::int64_t, std::uint32_t> leases;
-    mvcc::StringTable<std::uint16_t> users;
-};
-
-HistoryBuilder::HistoryBuilder(std::size_t expectedKeys)
-    : m_history(std::make_shared<StoreHistory>()), m_tables(std::make_unique<Tables>(m_history->m_keys)) {
-    m_tables->keys.reserve(expectedKeys);
-}
-HistoryBuilder::~HistoryBuilder() = default;
-
-base::Result<std::string_view> HistoryBuilder::copyValue(std::string_view value) {
-    return m_history->m_arena->add(value);
-}
 
 base::Status HistoryBuilder::add(const KeyVersion& stored) {
     const auto value = copyValue(stored.value);
@@ -49,51 +22,6 @@ base::Status HistoryBuilder::add(const KeyVersion& stored) {
                                         .leaseId = leaseId(stored.lease),
                                         .deleted = stored.version == 0});
     return {};
-}
-
-std::uint32_t HistoryBuilder::keyId(std::string_view key, bool outlivesHistory) {
-    constexpr std::size_t kChunkBytes = 256 << 10;
-    auto& keys = m_history->m_keys;
-    keys.push_back(key);
-    const auto [id, added] = m_tables->keys.insert(static_cast<std::uint32_t>(keys.size() - 1));
-    if (added && outlivesHistory) return *id;
-    keys.pop_back();
-    if (!added) return *id;
-    auto& chunks = m_history->m_keyBytes;
-    if (chunks.empty() || chunks.back().size() + key.size() > chunks.back().capacity())
-        chunks.emplace_back().reserve(std::max(kChunkBytes, key.size()));
-    chunks.back() += key;
-    keys.push_back(std::string_view(chunks.back()).substr(chunks.back().size() - key.size()));
-    return *id;
-}
-
-void HistoryBuilder::freeKeyTable() {
-    m_tables->keys.clear();
-    m_tables->keys.rehash(0);
-}
-
-const std::vector<std::uint32_t>& HistoryBuilder::keysInOrder() {
-    if (m_order.size() == keyCount()) return m_order;
-    m_order.resize(keyCount());
-    std::iota(m_order.begin(), m_order.end(), 0);
-    std::ranges::stable_sort(m_order, {}, [this](std::uint32_t id) { return key(id); });
-    return m_order;
-}
-
-std::uint32_t HistoryBuilder::leaseId(std::int64_t lease) {
-    if (lease == 0) return 0;
-    const auto [known, added] =
-        m_tables->leases.try_emplace(lease, static_cast<std::uint32_t>(m_history->m_leases.size()));
-    if (added) m_history->m_leases.push_back(lease);
-    return known->second;
-}
-
-std::uint16_t HistoryBuilder::userId(std::string_view user) {
-    auto& users = m_history->m_users;
-    if (const auto known = m_tables->users.find(user); known != m_tables->users.end()) return known->second;
-    if (user.empty() || users.size() > UINT16_MAX) return 0;
-    users.emplace_back(user);
-    return m_tables->users[users.back()] = static_cast<std::uint16_t>(users.size() - 1);
 }
 
 // This is a counting sort in place, because a second copy of the versions would double the memory.
@@ -111,7 +39,7 @@ void HistoryBuilder::sortVersions() {
         total += std::exchange(next[id], total);
     }
     m_history->m_firstVersion.push_back(total);
-    m_history->m_keys = std::move(keys);
+    m_keys = std::move(keys);
     for (const auto layer : {olderBackup, inferred, stored})
         for (std::size_t i = 0; i < total; ++i)
             if (versions()[i].layer == layer) target[i] = next[versions()[i].keyId]++;
@@ -142,6 +70,8 @@ void HistoryBuilder::completeKey(std::size_t first, std::size_t end) {
             version.version = newer->version - 1;
             version.createRevision = newer->createRevision;
         }
+        // etcd revokes an expired lease in root's name, so that name does not show that anyone sent a request.
+        if (version.cause == DeletionCause::lease && user(version.userId) == auth::kRoot) version.userId = 0;
         version.existed = version.existed || version.deleted || version.version > 1;
     }
     for (std::size_t i = first + 1; i < end; ++i) {
@@ -163,7 +93,7 @@ void HistoryBuilder::completeKey(std::size_t first, std::size_t end) {
 }
 
 std::shared_ptr<const StoreHistory> HistoryBuilder::finish() {
-    m_tables.reset();
+    freeKeyTable();
     sortVersions();
     StoreHistory& history = *m_history;
     for (std::uint32_t id = 0; id < keyCount(); ++id) {
@@ -171,9 +101,17 @@ std::shared_ptr<const StoreHistory> HistoryBuilder::finish() {
         for (std::size_t i = first; i < end; ++i) versions()[i].keyId = id;
         completeKey(first, end);
     }
+    history.m_keyBytes = std::move(m_keyBytes);
+    history.m_keys = std::move(m_keys);
+    history.m_versions = std::move(m_versions);
+    history.m_leases = std::move(m_leases);
+    history.m_users = std::move(m_users);
+    history.m_indexBase = m_indexBase;
+    history.m_arena = std::move(m_arena);
+
     constexpr std::size_t kStep = StoreHistory::kVersionsPerTotal;
     history.m_runningTotals.emplace_back();
-    for (std::size_t i = 0; i + kStep <= versions().size(); i += kStep)
+    for (std::size_t i = 0; i + kStep <= history.m_versions.size(); i += kStep)
         history.m_runningTotals.push_back(history.addUsage(history.m_runningTotals.back(), i, i + kStep));
     history.m_arena->releasePages();
     return std::move(m_history);

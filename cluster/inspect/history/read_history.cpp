@@ -4,12 +4,13 @@
 #include "cluster/inspect/history/read_history.h"
 
 #include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
 #include "cluster/inspect/database/row_comparison.h"
+#include "cluster/inspect/history/other_usage.h"
 #include "cluster/inspect/history/wal_versions.h"
 #include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/outcomes/store_evidence.h"
 
 #include <algorithm>
 
@@ -53,8 +54,9 @@ public:
           m_info(m_builder.info()) {
         m_info.revision = m_files.revision;
         m_info.compactRevision = m_files.compactRevision;
-        m_info.databaseRevision = m_files.databaseRevision;
+        m_info.databaseRevision = m_store->options().backup.empty() ? m_files.databaseRevision : 0;
         m_info.size = m_files.size;
+        m_info.otherUsage = measureOtherUsage(*m_store);
         m_info.quotaBytes = options.quotaBytes;
         m_info.partial = m_files.incomplete;
         (void)m_store->withStore([this](ReplayedStore& replayed) {
@@ -72,6 +74,8 @@ public:
         const auto from = addRows(source, Layer::stored);
         if (!from) return from.error();
         m_info.oldestRevision = m_info.completeFrom = *from;
+        if (auto marked = m_files.doubtfulKeys > 0 ? markDoubtfulRows() : base::Status(); !marked)
+            return marked.error();
         const std::size_t rowCount = m_builder.versions().size();
         if (!source->options().backup.empty()) {
             m_info.backupFrom = *from;
@@ -80,7 +84,7 @@ public:
             if (auto added = addOlderBackup(); !added) return added.error();
         }
         if (m_info.usesWal)
-            if (auto added = addWalVersions(m_builder, rowCount, *source, logs(), m_backupIndex, m_progress); !added)
+            if (auto added = addWalVersions(m_builder, rowCount, *source, logs(), m_backup.get(), m_progress); !added)
                 return added.error();
         addUnseenDeletions();
         if (!m_options.backup.empty() && m_info.compactRevision > 1 && m_info.backupFrom >= m_info.compactRevision) {
@@ -96,20 +100,11 @@ public:
 
 private:
     base::Status readLogs() {
-        auto log = MemberLog::read(m_files.walDirectory, 0, m_progress);
-        if (!log) return log.error();
-        auto fragments = log->readFragments(m_progress);
-        if (!fragments) return fragments.error();
-        m_logs = std::move(*fragments);
-        m_logs.push_back(std::move(*log));
-        return {};
+        auto logs = readLogWithFragments(m_files.walDirectory, m_progress);
+        if (logs) m_logs = std::move(*logs);
+        return logs ? base::Status() : logs.error();
     }
-
-    std::vector<const MemberLog*> logs() const {
-        std::vector<const MemberLog*> all(m_logs.size());
-        std::transform(m_logs.rbegin(), m_logs.rend(), all.begin(), [](const MemberLog& log) { return &log; });
-        return all;
-    }
+    std::vector<const MemberLog*> logs() const { return pointersTo(m_logs); }
 
     // A replay from an empty store or from the backup leaves nothing to infer. Returns null if neither leads to the
     // store.
@@ -122,6 +117,7 @@ private:
             options.backup = m_options.backup;
         else
             return SharedStore();
+        m_store->releasePages();
         auto replayed = OfflineStore::load(m_files.walDirectory, options, m_progress);
         if (!replayed && replayed.error().code == base::Errc::aborted) return replayed.error();
         if (!replayed) return SharedStore();
@@ -129,84 +125,31 @@ private:
         if (info.revision != m_files.revision || info.liveKeys != m_files.liveKeys ||
             info.compactRevision != m_files.compactRevision)
             return SharedStore();
-        const auto differences = compareStores(**replayed, *m_store);
+        const auto differences = info.matchesDatabase ? RowDifferences() : compareStores(**replayed, *m_store);
         if (!differences) return differences.error();
-        if (!differences->keys.empty()) return SharedStore();
+        if (!differences->keys.empty() || !info.matchesDatabase.value_or(true)) return SharedStore();
         m_info.warnings = info.caveats;
         return SharedStore(std::move(*replayed));
     }
 
-    // Returns the oldest revision at which the rows describe every key.
     base::Result<std::int64_t> addRows(const SharedStore& store, Layer layer) {
-        constexpr std::size_t kRowsPerLock = 4096;
         m_builder.keepAlive(store);
-        const ChangeOrigin fileOrigin = store == m_store ? ChangeOrigin::database : ChangeOrigin::backup;
-        const std::int64_t fileRevision = store->options().wholeLog ? 1 : store->info().databaseRevision,
-                           committed = std::max(m_files.commitRevision, m_options.committedRevision);
-        auto& versions = m_builder.versions();
-        const std::size_t first = versions.size();
-        std::int64_t compacted = 0;
-        std::string next;
-        std::size_t rows = 0;
-        const mvcc::Store* index = nullptr;
-        const auto visit = [&](std::string_view rowKey, std::string_view record) {
-            if (++rows % kRowsPerLock == 0) {
-                next = rowKey;
-                return false;
-            }
-            const auto row = mvcc::decodeRevision(rowKey);
-            mvcc::KeyValueView kv;
-            if (!row || !mvcc::decodeKeyValue(record, kv) || kv.key.empty()) return true;
-            const std::int64_t revision = row->revision.main;
-            const ChangeOrigin origin = revision <= fileRevision ? fileOrigin
-                                        : revision <= committed  ? ChangeOrigin::walCommitted
-                                                                 : ChangeOrigin::walBeyondCommit;
-            const std::string_view indexed = index->indexedKey(kv.key);
-            versions.push_back(
-                HistoryVersion{.value = row->tombstone     ? nullptr
-                                        : kv.value.empty() ? ""
-                                                           : kv.value.data(),
-                               .revision = revision,
-                               .createRevision = kv.createRevision,
-                               .version = static_cast<std::uint32_t>(kv.version),
-                               .valueBytes = static_cast<std::uint32_t>(kv.value.size()),
-                               .valueHash = m_info.usesWal && revision <= fileRevision ? base::crc32c(0, kv.value) : 0,
-                               .keyId = indexed.empty() ? m_builder.keyId(kv.key) : m_builder.keyId(indexed, true),
-                               .leaseId = m_builder.leaseId(kv.lease),
-                               .origin = origin,
-                               .layer = layer,
-                               .deleted = row->tombstone,
-                               .uncertain = origin == ChangeOrigin::walBeyondCommit});
-            return true;
-        };
-        do {
-            const auto scanned = store->withStore([&](ReplayedStore& replayed) {
-                index = &replayed.store();
-                compacted = replayed.startCompactRevision();
-                replayed.backend().scan(mvcc::Bucket::key, std::exchange(next, {}), {}, visit);
-            });
-            if (!scanned) return scanned.error();
-            const std::uint64_t expected = m_files.liveKeys + static_cast<std::uint64_t>(m_files.revision - compacted);
-            if (m_progress &&
-                !m_progress({LoadPhase::readingDatabase, std::min<std::uint64_t>(rows, expected), expected}))
-                return loadCanceled();
-        } while (!next.empty());
-        store->releasePages();
-        dropLeftovers(first, compacted);
-        return std::max<std::int64_t>(1, compacted);
+        return addStoreRows(
+            m_builder, *store,
+            {layer, store == m_store && store->options().backup.empty() ? ChangeOrigin::database : ChangeOrigin::backup,
+             std::max(m_files.commitRevision, m_options.committedRevision), m_info.usesWal},
+            m_progress);
     }
 
-    // An unfinished compaction leaves some rows behind, which would look like a complete history.
-    void dropLeftovers(std::size_t first, std::int64_t compactRevision) {
-        auto& versions = m_builder.versions();
-        std::vector<bool> seen(m_builder.keyCount());
-        for (std::size_t i = versions.size(); i-- > first;) {
-            HistoryVersion& row = versions[i];
-            if (row.revision > compactRevision) continue;
-            row.compacted = seen[row.keyId] || (row.deleted && row.revision < compactRevision);
-            seen[row.keyId] = true;
-        }
-        std::erase_if(versions, [](const HistoryVersion& row) { return row.compacted; });
+    // A repair writes the most likely value of a doubtful key, which the key may never have had.
+    base::Status markDoubtfulRows() {
+        std::vector<HistoryVersion*> last(m_builder.keyCount());
+        for (HistoryVersion& row : m_builder.versions()) last[row.keyId] = &row;
+        const std::string all(1, '\0');
+        return m_store->visitDoubts({all, all}, [&](const KeyDoubt& doubt) {
+            const auto id = m_builder.findKey(doubt.key);
+            if (id && last[*id] && last[*id]->revision > m_files.databaseRevision) last[*id]->uncertain = true;
+        });
     }
 
     // Adds a backup that the WAL does not continue.
@@ -246,7 +189,7 @@ private:
         m_info.backupRevision = info.revision;
         m_info.oldestRevision = std::min(m_info.oldestRevision, *from);
         if (!m_info.hasGap()) m_info.completeFrom = m_info.oldestRevision;
-        m_backupIndex = fit->mismatch ? 0 : info.consistentIndex;
+        if (!fit->mismatch) m_backup = backup;
         return {};
     }
 
@@ -282,7 +225,7 @@ private:
     HistoryBuilder m_builder;
     HistoryInfo& m_info;
     std::vector<MemberLog> m_logs;
-    raft::Index m_backupIndex = 0;
+    SharedStore m_backup;  // if it is older than the log, and from the same sequence of indexes
 };
 
 }  // namespace
@@ -317,6 +260,7 @@ base::Result<std::unique_ptr<OfflineStore>> loadStoreAt(const std::string& path,
     if (info.databaseRevision == revision) return store;
     options.database = DatabaseMode::none;
     auto fromEmpty = OfflineStore::load(path, options, progress);
+    if (!fromEmpty && fromEmpty.error().code == base::Errc::corruption) return fromEmpty;
     return std::move(fromEmpty && (*fromEmpty)->info().revision == revision ? fromEmpty : store);
 }
 

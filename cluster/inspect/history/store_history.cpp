@@ -18,7 +18,7 @@ struct StoreHistory::Reads {
     std::set<std::uintptr_t> regions;  // that were read since the last release
 };
 
-StoreHistory::StoreHistory() : m_arena(std::make_unique<RowArena>(1)), m_reads(std::make_unique<Reads>()) {}
+StoreHistory::StoreHistory() : m_reads(std::make_unique<Reads>()) {}
 StoreHistory::~StoreHistory() = default;
 
 base::Status StoreHistory::checkRevision(std::int64_t revision) const {
@@ -57,31 +57,78 @@ StoreHistory::Versions StoreHistory::versions(KeyRange keys) const {
     return {m_versions.begin() + m_firstVersion[keys.begin], m_versions.begin() + m_firstVersion[keys.end]};
 }
 
+template <typename Visitor>
+void StoreHistory::visitCandidates(KeyId id, std::int64_t revision, Visitor visit) const {
+    const Versions all = versions(id);
+    for (std::size_t i = all.size(); i-- > 0;) {
+        const HistoryVersion& version = all[i];
+        if (version.revision > revision || (revision >= m_info.compactRevision && version.compacted)) continue;
+        const bool applies = !version.uncertain && version.maxRevision() <= revision;
+        if (!visit(i, applies) || applies) return;
+    }
+}
+
+// Between the older backup and the WAL, a key can have changed without a trace.
+bool StoreHistory::mayBeStale(const Versions& all, std::size_t position, std::int64_t revision) const {
+    const bool inBackup = revision >= m_info.backupFrom && revision <= m_info.backupRevision;
+    return all[position].layer == HistoryVersion::Layer::olderBackup && !inBackup &&
+           !(position + 1 < all.size() && all[position + 1].followsBackup);
+}
+
 StoreHistory::KeyState StoreHistory::stateAt(KeyId id, std::int64_t revision) const {
+    const Versions all = versions(id);
+    KeyState state;
+    bool decided = false;
+    visitCandidates(id, revision, [&](std::size_t i, bool applies) {
+        state.certain = state.certain && applies && !mayBeStale(all, i, revision);
+        if (!all[i].deleted) state = {&all[i], state.certain && all[i].hasValue()};
+        decided = applies || !all[i].deleted;
+        return !decided;
+    });
+    return decided ? state : KeyState{nullptr, state.certain && isAbsentBeforeVersions(id, revision)};
+}
+
+base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_t revision,
+                                          const std::optional<std::string>& shown) const {
+    std::set<std::optional<std::string>> listed{shown};
+    for (const KeyDoubt::State& state : doubt.others) listed.insert(state.value);
+    const auto add = [&](KeyDoubt::State state) {
+        if (listed.insert(state.value).second) doubt.others.push_back(std::move(state));
+    };
+    const Versions all = versions(id);
+    base::Status status;
+    bool decided = false;
+    visitCandidates(id, revision, [&](std::size_t i, bool applies) {
+        decided = applies;
+        const auto bytes = value(all[i]);
+        if (!bytes) status = bytes.error();
+        if (bytes && all[i].hasValue()) add({*bytes, entryIndex(all[i])});
+        if (all[i].deleted) add({std::nullopt, entryIndex(all[i])});
+        if (mayBeStale(all, i, revision) || (!all[i].deleted && !all[i].hasValue())) doubt.mayBeUnknown = true;
+        return status.ok();
+    });
+    if (!decided && isAbsentBeforeVersions(id, revision))
+        add({});
+    else if (!decided)
+        doubt.mayBeUnknown = true;
+    return status;
+}
+
+// Returns true if the key cannot have existed at a revision, provided that none of its known versions was current.
+bool StoreHistory::isAbsentBeforeVersions(KeyId id, std::int64_t revision) const {
     const Versions all = versions(id);
     const bool stored = revision >= m_info.compactRevision,
                inBackup = revision >= m_info.backupFrom && revision <= m_info.backupRevision;
-    bool certain = true;
-    for (std::size_t i = all.size(); i-- > 0;) {
-        const HistoryVersion& version = all[i];
-        if (version.revision > revision || (stored && version.compacted)) continue;
-        const bool applies = !version.uncertain && version.maxRevision() <= revision;
-        const bool mayBeStale = version.layer == HistoryVersion::Layer::olderBackup && !inBackup &&
-                                !(i + 1 < all.size() && all[i + 1].followsBackup);
-        certain = certain && applies && !mayBeStale;
-        if (!version.deleted) return {&version, certain && version.hasValue()};
-        if (applies) return {nullptr, certain};
-    }
     const auto mayHaveDeleted = [&](const UntracedDeletion& deletion) {
         return deletion.maxRevision > revision && deletion.minRevision <= all[0].maxRevision() &&
                key(id) >= deletion.key && (deletion.rangeEnd.empty() || key(id) < deletion.rangeEnd);
     };
-    if (all[0].createRevision > 0 && all[0].createRevision <= revision) return {nullptr, false};
-    if (revision == 1 || (!m_info.partial && (stored || inBackup))) return {nullptr, certain};
+    if (all[0].createRevision > 0 && all[0].createRevision <= revision && revision < all[0].revision) return false;
+    if (revision == 1 || (!m_info.partial && (stored || inBackup))) return true;
     constexpr std::size_t kMaxChecked = 256;
     const bool createdLater = m_info.untracedDeletions.size() <= kMaxChecked && all[0].version == 1 &&
                               !all[0].uncertain && revision >= m_info.completeFrom;
-    return {nullptr, certain && createdLater && std::ranges::none_of(m_info.untracedDeletions, mayHaveDeleted)};
+    return createdLater && std::ranges::none_of(m_info.untracedDeletions, mayHaveDeleted);
 }
 
 Usage StoreHistory::addUsage(Usage total, std::size_t first, std::size_t end) const {

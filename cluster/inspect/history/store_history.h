@@ -51,6 +51,9 @@ public:
     Versions versions(KeyRange keys) const;  // by key, oldest first
     Versions versions(KeyId id) const { return versions({id, id + 1}); }
     KeyState stateAt(KeyId id, std::int64_t revision) const;
+    // Adds the states other than `shown` that a key may have had at a revision. `shown` is nullopt for an absent key.
+    base::Status addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_t revision,
+                                const std::optional<std::string>& shown) const;
     Usage usage(KeyRange keys) const;  // takes constant time
 
     base::Result<std::string> value(const HistoryVersion& version) const;  // empty if it has none
@@ -66,6 +69,12 @@ private:
     friend class HistoryBuilder;
     static constexpr std::size_t kVersionsPerTotal = 64;
 
+    // Visits the versions that may have been current at a revision, newest first, until `visit` returns false. It gets
+    // a position in versions(), and true for the last one, which had taken effect by then.
+    template <typename Visitor>
+    void visitCandidates(KeyId id, std::int64_t revision, Visitor visit) const;
+    bool mayBeStale(const Versions& all, std::size_t position, std::int64_t revision) const;
+    bool isAbsentBeforeVersions(KeyId id, std::int64_t revision) const;
     Usage addUsage(Usage total, std::size_t first, std::size_t end) const;
 
     HistoryInfo m_info;

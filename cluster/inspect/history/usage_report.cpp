@@ -54,18 +54,25 @@ void listChildren(const StoreHistory& history, std::size_t limit, UsageReport& r
 void addReclaimable(const HistoryInfo& info, const Usage& all, UsageReport& report) {
     constexpr std::uint64_t kRowBytes = 50, kEmptyBytes = 20 << 10, kKeptPercent = 70, kCompactedPercent = 90;
     if (!report.freeBytes) return;
-    // The overhead is assumed to shrink with the rows.
-    const double share = static_cast<double>(all.latestBytes + kRowBytes * all.keys) /
-                         static_cast<double>(all.bytes() + kRowBytes * (all.keys + all.oldVersions) + 1);
+    // The overhead of keys is assumed to shrink with the rows. bbolt leaves a page at least about half full, so
+    // anything beyond twice their size is something else, which stays. Defragmenting fills pages to 90%.
+    const OtherUsage other = info.otherUsage.value_or(OtherUsage());
+    const std::uint64_t rowBytes = all.bytes() + kRowBytes * (all.keys + all.oldVersions) + 1,
+                        fixedBytes = other.leaseBytes + other.userBytes + other.memberBytes,
+                        keyOverhead = std::min(report.otherBytes - std::min(report.otherBytes, fixedBytes * 10 / 9),
+                                               2 * rowBytes + kEmptyBytes),
+                        staying = info.otherUsage ? fixedBytes * 10 / 9 : report.otherBytes - keyOverhead;
+    const double share = static_cast<double>(all.latestBytes + kRowBytes * all.keys) / static_cast<double>(rowBytes);
     const std::uint64_t defragmented = report.sizeBytes - *report.freeBytes,
-                        compacted = kEmptyBytes + all.latestBytes +
-                                    static_cast<std::uint64_t>(share * static_cast<double>(report.otherBytes));
+                        compacted = kEmptyBytes + all.latestBytes + staying +
+                                    static_cast<std::uint64_t>(share * static_cast<double>(keyOverhead));
     const bool compacts =
         all.oldVersions > 0 && percent(compacted + *report.freeBytes, report.sizeBytes) < kCompactedPercent;
     const std::uint64_t kept = compacts ? compacted : defragmented;
     if (percent(kept, report.sizeBytes) >= (info.noSpaceAlarm ? kCompactedPercent : kKeptPercent)) return;
 
-    const std::string etcdctl = R"(etcdctl --endpoints "${ENDPOINTS:?}" )";
+    // etcdctl gives up after 5 seconds by default. A repeated compaction fails, which must not stop the other commands.
+    const std::string etcdctl = R"(etcdctl --endpoints "${ENDPOINTS:?}" --command-timeout 1h )";
     report.findings.push_back(
         {UsageFinding::Kind::reclaimable,
          {compacts
@@ -77,8 +84,45 @@ void addReclaimable(const HistoryInfo& info, const Usage& all, UsageReport& repo
                                     "save a snapshot first.")
                    : RAFTARIUM_TEXT("History", "Old versions take up {0}, and free pages {1}."),
           {binarySize(all.oldBytes), binarySize(*report.freeBytes)}},
-         (compacts ? etcdctl + "compact --physical " + std::to_string(info.revision) + " && " : "") + etcdctl +
-             "defrag" + (info.noSpaceAlarm ? " && " + etcdctl + "alarm disarm" : "")});
+         (compacts ? etcdctl + "compact --physical " + std::to_string(info.revision) + "; " : "") + etcdctl + "defrag" +
+             (info.noSpaceAlarm ? " && " + etcdctl + "alarm disarm" : "")});
+}
+
+void noteOtherUsage(const OtherUsage& other, UsageReport& report) {
+    constexpr std::uint64_t kLargeBytes = 100 << 10, kLargePercent = 5, kLargeFileBytes = 1 << 20;
+    const auto isLarge = [&](std::uint64_t bytes) {
+        return bytes >= kLargeBytes &&
+               (percent(bytes, report.sizeBytes) >= kLargePercent || bytes >= 100 * kLargeBytes);
+    };
+    if (isLarge(other.leaseBytes))
+        report.notes.push_back({RAFTARIUM_TEXT("History",
+                                               "{0} leases take up at least {1} of “Other”. Compacting does not remove "
+                                               "them; they have to expire or be revoked."),
+                                {other.leases, binarySize(other.leaseBytes)}});
+    if (isLarge(other.userBytes))
+        report.notes.push_back(
+            {RAFTARIUM_TEXT("History",
+                            "Users and roles take up at least {0} of “Other”. Compacting does not remove them."),
+             {binarySize(other.userBytes)}});
+    if (isLarge(other.memberBytes))
+        report.notes.push_back(
+            {RAFTARIUM_TEXT("History",
+                            "Members and alarms take up at least {0} of “Other”. Compacting does not remove them."),
+             {binarySize(other.memberBytes)}});
+    constexpr std::uint64_t kUsualWalBytes = 7 * 64'000'000;  // five segments, the open one and a spare
+    if (other.walBytes > kUsualWalBytes)
+        report.notes.push_back(
+            {RAFTARIUM_TEXT("History",
+                            "The WAL takes up another {0}, which neither the quota nor a compaction affects."),
+             {binarySize(other.walBytes)}});
+    if (other.snapBytes >= kLargeFileBytes)
+        report.notes.push_back(
+            {RAFTARIUM_TEXT("History", "The .snap files, which hold the keys of the v2 API, take up another {0}."),
+             {binarySize(other.snapBytes)}});
+    if (other.otherFileBytes >= kLargeFileBytes)
+        report.notes.push_back(
+            {RAFTARIUM_TEXT("History", "Other files in the data directory take up {0}. The largest is {1}."),
+             {binarySize(other.otherFileBytes), base::byteText(other.largestOtherFile)}});
 }
 
 void addFindings(const StoreHistory& history, const Usage& all, UsageReport& report) {
@@ -156,6 +200,7 @@ UsageReport reportUsage(const StoreHistory& history, const std::string& prefix, 
         report.notes.push_back(
             {RAFTARIUM_TEXT("History", "The sizes of keys include writes that are not in the database file yet."), {}});
 
+    if (info.otherUsage) usage::noteOtherUsage(*info.otherUsage, report);
     report.prefix = report.level = prefix;
     const usage::KeyRange keys = history.find(prefix, true);
     report.total = history.usage(keys);
@@ -191,6 +236,9 @@ std::string usageText(const UsageReport& report, const HistoryInfo& info) {
         binarySize(report.total.bytes()) + " with old versions)\nWrites" +
         (info.compactRevision > 0 ? " since the compaction at revision " + std::to_string(info.compactRevision) : "") +
         ": " + atLeast + std::to_string(report.total.writes) + "\n";
+    if (const auto& other = info.otherUsage; other && other->walBytes > 0)
+        text += "Besides the database: " + binarySize(other->walBytes) + " of WAL, " + binarySize(other->snapBytes) +
+                " of .snap files, and " + binarySize(other->otherFileBytes) + " of other files\n";
     for (const base::Text& note : report.notes) text += note.english() + "\n";
     for (const UsageFinding& finding : report.findings)
         text += "\n" + finding.title.english() + "\n  " + finding.evidence.english() +

@@ -3,10 +3,7 @@
 
 #include "cluster/inspect/history/wal_versions.h"
 
-#include "cluster/inspect/outcomes/inference.h"
-#include "cluster/inspect/outcomes/replayed_store.h"
-#include "cluster/inspect/outcomes/write_log_reader.h"
-#include "cluster/inspect/wal/log_chain.h"
+#include "cluster/inspect/outcomes/store_evidence.h"
 #include "cluster/mvcc/index/key_index.h"
 
 #include <algorithm>
@@ -35,87 +32,73 @@ public:
     WalVersions(HistoryBuilder& builder, std::size_t rowCount, const OfflineStore& store,
                 const ProgressCallback& progress)
         : m_builder(builder), m_info(builder.info()), m_rowCount(rowCount), m_store(store), m_progress(progress) {
-        (void)store.withStore([this](ReplayedStore& replayed) {
-            m_index = replayed.startIndex();
-            m_revision = replayed.startRevision();
-            m_compactRevision = replayed.startCompactRevision();
-            m_dropsVersions = replayed.backend().get(mvcc::Bucket::keyBounds, "dropped").has_value();
-        });
         for (std::size_t i = rowCount; i < builder.versions().size(); ++i)
             m_backupRevisions[builder.versions()[i].keyId] = builder.versions()[i].revision;
     }
 
-    base::Status run(std::vector<const MemberLog*> logs, raft::Index backupIndex) {
-        const raft::Index last = m_store.info().replayedIndex;
-        const LogChain chain = LogChain::through(last, logs);
-        raft::Index first = chain.spans.empty() ? last + 1 : chain.spans.front().first;
-        for (const auto& [from, to] : chain.discarded())
-            if (from <= m_index) first = std::max(first, to + 1);
-        for (const LogSpan& span : chain.spans)
-            m_info.termStarts.insert(span.log->termStarts.begin(), span.log->termStarts.end());
-        m_builder.indexBase() = last - std::min<raft::Index>(last, UINT32_MAX - 1);
+    base::Status run(const std::vector<const MemberLog*>& logs, const OfflineStore* backup) {
+        DatabaseLog main(m_builder, m_store, logs, backup, true);
 
         // The committed entries before a gap cannot be placed, but their values are still worth offering.
-        LogChain fragments{{}, std::max({raft::Index{1}, backupIndex, m_builder.indexBase()})};
-        std::ranges::sort(logs, {}, &MemberLog::firstIndex);
-        for (const MemberLog* log : logs) {
-            const LogSpan span{log, std::max(log->firstIndex, fragments.lastIndex + 1),
-                               std::min({log->lastIndex, first - 1, m_index})};
-            if (span.first > span.last || m_compactRevision == 0) continue;
-            fragments.spans.push_back(span);
-            fragments.lastIndex = span.last;
-        }
-        auto early =
-            fragments.spans.empty() ? WriteLog() : read(fragments, fragments.spans.front().first, fragments.lastIndex);
-        if (!early) return early.error();
-        auto log = read(chain, first, last);
-        if (!log) return log.error();
-
+        const LogChain fragments = fragmentsBefore(main, logs, backup ? backup->info().consistentIndex : 0);
+        LogModel early(m_builder, {.assumes = false}, true);
+        base::Status status =
+            fragments.spans.empty() ? base::Status() : early.read(fragments, 0, fragments.lastIndex, m_progress);
+        if (status)
+            status = main.read(m_progress, [&](raft::Index index, const wire::DecodedRequest& request) {
+                if (const auto outcome = index > main.last ? m_store.outcome(index) : std::nullopt)
+                    attributeReplayed(static_cast<std::uint32_t>(index - m_builder.indexBase()), request, *outcome);
+            });
+        if (!status) return status;
         m_builder.freeKeyTable();
-        const bool startsEmpty = first <= 2 && LogChain::after(0, 0, logs).lastIndex >= last;
-        Inference inference(*log, m_builder, m_revision, m_compactRevision);
-        const auto consistent = m_info.partial || m_dropsVersions ? false : inference.run(startsEmpty, m_progress);
+
+        const auto consistent = main.infer(m_progress);
         if (!consistent) return consistent.error();
+        const WriteLog& log = main.model->log();
         if (*consistent) {
-            m_info.completeFrom = std::min(m_info.completeFrom, log->entries.front().maxRevision);
-            m_info.oldestRevision = std::min(m_info.oldestRevision, log->entries.front().minRevision);
-        } else if (!log->ops.empty()) {
+            m_info.completeFrom = std::min(m_info.completeFrom, log.entries.front().maxRevision);
+            m_info.oldestRevision = std::min(m_info.oldestRevision, log.entries.front().minRevision);
+        } else if (!log.ops.empty()) {
             m_info.warnings.push_back({RAFTARIUM_TEXT("History",
                                                       "The WAL does not account for the rows in the database, so the "
                                                       "outcome of its older writes is unknown."),
                                        {}});
         }
-        if (!early->ops.empty())
+        if (!early.log().ops.empty())
             m_info.warnings.push_back(
                 {RAFTARIUM_TEXT("History",
                                 "The WAL has a gap before index {0}, so the outcome of earlier writes is unknown."),
-                 {first}});
-        addUnplaced(*early, inference);
-        *consistent ? addInferred(*log, inference) : addUnplaced(*log, inference);
+                 {main.first}});
+        const bool placesAll = *consistent && early.log().ops.empty();
+        const auto storedFrom = placesAll ? std::vector<std::int64_t>() : firstStoredRevisions(main);
+        addUnplaced(early.log(), storedFrom);
+        *consistent ? addInferred(log, main.model->inference()) : addUnplaced(log, storedFrom);
         return {};
     }
 
 private:
-    base::Result<WriteLog> read(const LogChain& chain, raft::Index first, raft::Index last) {
-        WriteLogReader reader(m_builder, m_store);
-        wire::RequestDecoder decoder;
-        base::Status status;
-        const auto visited = chain.visitEntries(first, last, [&](const raft::Entry& entry) {
-            const wire::DecodedRequest& request =
-                decoder.decode(entry.type == raft::EntryType::normal ? entry.data.view() : "");
-            const auto entryId = static_cast<std::uint32_t>(entry.index - m_builder.indexBase());
-            if (m_progress && !m_progress({LoadPhase::readingWal, entry.index - first, last - first + 1})) {
-                status = loadCanceled();
-            } else if (entry.index <= m_index) {
-                status = reader.add(entryId, request);
-            } else {
-                reader.noteLater(entryId, request);
-                if (const auto outcome = m_store.outcome(entry.index)) attributeReplayed(entryId, request, *outcome);
-            }
-            return status.ok();
-        });
-        if (!visited || !status) return (visited ? status : visited).error();
-        return reader.finish();
+    LogChain fragmentsBefore(const DatabaseLog& main, std::vector<const MemberLog*> logs,
+                             raft::Index backupIndex) const {
+        LogChain fragments{{}, std::max({raft::Index{1}, backupIndex, m_builder.indexBase()})};
+        std::ranges::sort(logs, {}, &MemberLog::firstIndex);
+        for (const MemberLog* log : logs) {
+            const LogSpan span{log, std::max(log->firstIndex, fragments.lastIndex + 1),
+                               std::min({log->lastIndex, main.first - 1, main.last})};
+            if (span.first > span.last || main.compactRevision == 0) continue;
+            fragments.spans.push_back(span);
+            fragments.lastIndex = span.last;
+        }
+        return fragments;
+    }
+
+    // Returns, for each key, the revision from which the database has its versions.
+    std::vector<std::int64_t> firstStoredRevisions(const DatabaseLog& main) const {
+        std::vector<std::int64_t> revisions(m_builder.keyCount(), main.compactRevision + 1);
+        for (std::size_t i = 0; i < m_rowCount; ++i) {
+            const HistoryVersion& row = m_builder.versions()[i];
+            revisions[row.keyId] = std::min(revisions[row.keyId], row.revision);
+        }
+        return revisions;
     }
 
     template <typename Visitor>
@@ -131,6 +114,7 @@ private:
         if (!outcome.changedKeys) return;
         visitRowsAt(outcome.revision, [&](HistoryVersion& row) {
             row.entryId = entryId;
+            row.uncertain = row.uncertain || outcome.mayBeRejected;
             row.userId = m_builder.userId(request.caller.user);
             if (row.deleted) row.cause = causeOfDeletion(request.store, outcome.branch, m_builder.key(row.keyId));
             if (const auto* revocation = std::get_if<mvcc::LeaseRevokeOp>(&request.store))
@@ -190,16 +174,15 @@ private:
         return &m_builder.versions().back();
     }
 
-    void addUnplaced(const WriteLog& log, const Inference& inference) {
+    void addUnplaced(const WriteLog& log, const std::vector<std::int64_t>& storedFrom) {
         const std::int64_t start = m_info.hasGap() ? m_info.backupRevision : 1;
         for (const KeyOp& op : log.ops)
-            if (op.kind != KeyOp::Kind::compare &&
-                addVersion(op, log.entries[op.entry], start + 1,
-                           std::min(m_info.completeFrom, inference.storedFrom(op.keyId) - 1), false))
+            if (op.mayWrite() && addVersion(op, log.entries[op.entry], start + 1,
+                                            std::min(m_info.completeFrom, storedFrom[op.keyId] - 1), false))
                 m_info.oldestRevision = std::min(m_info.oldestRevision, start);
     }
 
-    void addInferred(WriteLog& log, const Inference& inference) {
+    void addInferred(const WriteLog& log, const Inference& inference) {
         for (std::uint32_t position = 1; position < log.entries.size(); ++position)
             attributeInferred(log, position, inference);
         for (std::uint32_t i = 0; i < log.ops.size(); ++i) {
@@ -218,12 +201,11 @@ private:
             version->version = 1;
             if (version->exact()) version->createRevision = version->revision;
         }
-        for (auto& [position, deletion] : log.untraced) {
+        for (const auto& [position, deletion] : log.untraced) {
             const WriteEntry& entry = log.entries[position];
             if (entry.changed == Known::no || (entry.untraced & entry.outcomes) == 0) continue;
             m_info.untracedDeletions.push_back({m_builder.indexBase() + entry.entryId, inference.minCreated(position),
-                                                inference.maxCreated(position), std::move(deletion.key),
-                                                std::move(deletion.rangeEnd)});
+                                                inference.maxCreated(position), deletion.key, deletion.rangeEnd});
         }
     }
 
@@ -232,10 +214,6 @@ private:
     std::size_t m_rowCount, m_nextRow = 0;
     const OfflineStore& m_store;
     const ProgressCallback& m_progress;
-    // These describe the store's database. Later entries were replayed, so their outcomes are known.
-    raft::Index m_index = 0;
-    std::int64_t m_revision = 1, m_compactRevision = 0;
-    bool m_dropsVersions = false;
     std::unordered_map<std::uint32_t, std::int64_t> m_backupRevisions;  // of each key's last version there
     std::vector<bool> m_wasPut;
 };
@@ -243,9 +221,9 @@ private:
 }  // namespace
 
 base::Status addWalVersions(HistoryBuilder& builder, std::size_t rowCount, const OfflineStore& store,
-                            const std::vector<const MemberLog*>& logs, raft::Index backupIndex,
+                            const std::vector<const MemberLog*>& logs, const OfflineStore* backup,
                             const ProgressCallback& progress) {
-    return WalVersions(builder, rowCount, store, progress).run(logs, backupIndex);
+    return WalVersions(builder, rowCount, store, progress).run(logs, backup);
 }
 
 }  // namespace raftarium::inspect::history

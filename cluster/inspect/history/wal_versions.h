@@ -11,10 +11,10 @@
 
 namespace raftarium::inspect::history {
 
-// The builder's versions must start with the `rowCount` rows of `store`, in revision order. Entries up to `backupIndex`
-// are skipped if they cannot be placed.
+// The builder's versions must start with the `rowCount` rows of `store`, in revision order. Entries that the older
+// `backup`, which may be null, has applied are skipped if they cannot be placed.
 base::Status addWalVersions(HistoryBuilder& builder, std::size_t rowCount, const OfflineStore& store,
-                            const std::vector<const MemberLog*>& logs, raft::Index backupIndex,
+                            const std::vector<const MemberLog*>& logs, const OfflineStore* backup,
                             const ProgressCallback& progress);
 
 }  // namespace raftarium::inspect::history

@@ -5,8 +5,6 @@
 
 #include "cluster/base/coding.h"
 
-#include <filesystem>
-
 namespace raftarium::inspect {
 
 void WalAnnotations::add(const WalSeen& seen) {
@@ -24,24 +22,13 @@ void WalAnnotations::add(const WalSeen& seen) {
     collectMemberName(seen.frame.data, names);
 }
 
-void WalAnnotations::replay(const std::string& walDirectory) {
-    for (const bool wholeLog : {true, false}) {
-        auto loaded = OfflineStore::load(walDirectory, {.wholeLog = wholeLog});
-        if (!loaded) continue;
-        // A copy of a WAL may lie next to another member's files, whose results would be wrong for it.
-        std::error_code ignored;
-        if (std::filesystem::equivalent((*loaded)->info().walDirectory, walDirectory, ignored))
-            store = std::move(*loaded);
-        return;
-    }
-}
-
 AnnotatedRecord WalAnnotations::annotate(const WalRecordInfo& record) const {
     AnnotatedRecord out;
     out.summary = summarizeRecord(record.kind, record.dataBytes(), names);
     if (record.kind == WalRecordKind::entry && record.crcOk) {
         out.overwritten = overwrites.isOverwritten({record.sequence, record.offset}, record.index);
-        if (store && !out.overwritten) out.outcome = store->outcome(record.index);
+        if (outcomes != nullptr && !out.overwritten && outcomes->termAt(record.index) == record.term)
+            out.outcome = outcomes->outcome(record.index);
     }
     out.result = resultText(out.summary.type, out.outcome, out.overwritten);
     return out;

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/listing/wal_summary.h"
-#include "cluster/inspect/outcomes/offline_store.h"
+#include "cluster/inspect/outcomes/outcome_table.h"
 #include "cluster/inspect/wal/wal_marks.h"
 #include "cluster/inspect/wal/wal_overwrites.h"
 
@@ -28,11 +28,9 @@ struct WalAnnotations {
     WalMark state;  // the last HardState
     WalOverwrites overwrites;
     MemberNames names;
-    std::unique_ptr<OfflineStore> store;  // null if the results are unknown
+    const OutcomeTable* outcomes = nullptr;  // null if the results are unknown
 
     void add(const WalSeen& seen);  // call it for each record, in order
-    // Replays the whole log if possible, and otherwise the entries that the database does not have yet.
-    void replay(const std::string& walDirectory);
     AnnotatedRecord annotate(const WalRecordInfo& record) const;
 };
 

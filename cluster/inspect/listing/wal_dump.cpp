@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_lines.h"
+#include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_marks.h"
 #include "cluster/inspect/wal/wal_overwrites.h"
@@ -139,7 +140,9 @@ private:
         if (!m_options.json || m_options.summary || !m_filter.empty()) {
             if (auto surveyed = survey(); !surveyed) return surveyed;
         }
-        if (m_options.summary) m_log.replay(m_source.name);
+        // A single file may not belong to the WAL in its folder.
+        if (m_options.summary && localFiles().list(m_source.name))
+            if (const auto outcomes = m_filter.outcomes()) m_log.outcomes = *outcomes;
         return walk([&](const WalSeen& seen) -> base::Result<WalNext> {
             const WalMark mark = markOf(seen);
             if (!m_filter.matches(mark, seen.frame.data, m_log.names)) return WalNext::goOn;

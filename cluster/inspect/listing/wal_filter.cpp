@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/numbers.h"
+#include "cluster/inspect/outcomes/outcome_replay.h"
 
 #include <algorithm>
 #include <optional>
@@ -144,19 +145,10 @@ base::Status WalFilter::Condition::read(std::string_view name, std::string_view 
     return {};
 }
 
-bool WalFilter::Condition::holds(const WalMark& mark, std::string_view data, const MemberNames& names,
-                                 const EntryRevisions& revisions) const {
+bool WalFilter::Condition::holds(const WalMark& mark, std::string_view data, const MemberNames& names) const {
     const bool entry = mark.kind == WalRecordKind::entry;
-    if (revokesKey) return true;
-    if (field == Field::revision) {
-        const auto created = entry ? revisions.of(mark) : std::nullopt;
-        return created && std::ranges::any_of(ranges, [&](const auto& range) {
-                   return range.first <= created->second && created->first <= range.second;
-               });
-    }
-    constexpr std::uint32_t kHeaderField = 100, kUserField = 2;
-    if (field == Field::user)
-        return entry && protoBytes(protoBytes(entryPayload(data).data, kHeaderField), kUserField) == text;
+    if (field == Field::revision) return false;  // see holdsByOutcome()
+    if (field == Field::user) return entry && userOfEntry(data) == text;
     if (field == Field::term || field == Field::index) {
         // The index of a HardState is its commit index, which is not its position in the log.
         const bool applies = entry || mark.kind == WalRecordKind::snapshot ||
@@ -207,18 +199,46 @@ bool WalFilter::requests(WalType type) const {
 
 base::Status WalFilter::prepare(const std::string& walDirectory, std::uint64_t lastIndex,
                                 const std::shared_ptr<const OfflineStore>& store) {
-    for (Condition& each : m_conditions)
-        if (each.field == Condition::Field::key && !each.leased)
-            each.leased.emplace(each.text).addFromDatabase(walDirectory);
-    const bool usesRevisions = std::ranges::count(m_conditions, Condition::Field::revision, &Condition::field) > 0;
-    return usesRevisions ? m_revisions.update(walDirectory, lastIndex, store) : base::Status();
+    if (!m_replay) {
+        m_outcomes = std::make_shared<OutcomeTable>();
+        m_replay = std::make_shared<OutcomeReplay>(walDirectory, m_outcomes);
+    }
+    if (std::exchange(m_lastIndex, lastIndex) < lastIndex) m_read.reset();
+    m_store = store;
+    if (std::ranges::count(m_conditions, Condition::Field::revision, &Condition::field) == 0) return {};
+    if (const auto read = outcomes(); !read) return read.error();
+    if (m_outcomes->coverage().hasRevisions) return {};
+    return base::sayError(base::Errc::notFound,
+                          {RAFTARIUM_TEXT("Wal", "rev: needs the whole WAL, or the member’s undamaged database"), {}});
+}
+
+base::Result<const OutcomeTable*> WalFilter::outcomes() {
+    if (const auto store = m_store.lock(); !m_read)
+        m_read = store ? m_replay->readOnce(store.get(), {}) : m_replay->catchUp({});
+    if (!*m_read) return m_read->error();
+    return m_outcomes.get();
+}
+
+// A record does not show which revision it created, or which keys a lease had.
+bool WalFilter::holdsByOutcome(const Condition& condition, const WalMark& mark, std::string_view data) {
+    const bool asksRevision = condition.field == Condition::Field::revision;
+    const bool asksLease =
+        condition.field == Condition::Field::key && walTypeOf(mark.kind, data) == WalType::leaseRevoke;
+    if (!m_replay || mark.kind != WalRecordKind::entry || (!asksRevision && !asksLease)) return false;
+    if (!outcomes()) return asksLease;  // it may have deleted the key
+    const auto outcome = m_outcomes->termAt(mark.index) == mark.term ? m_outcomes->outcome(mark.index) : std::nullopt;
+    if (!outcome || (!outcome->changedKeys && !outcome->mayChangeKeys)) return false;
+    if (asksLease) return m_outcomes->revokesKey(mark.index, condition.text);
+    const auto before = outcome->mayChangeKeys ? m_outcomes->outcome(mark.index - 1) : std::nullopt;
+    const auto first = static_cast<std::uint64_t>(std::max(outcome->revision, before ? before->revision + 1 : 0));
+    const auto last = static_cast<std::uint64_t>(std::max(outcome->revision, outcome->maxRevision));
+    return std::ranges::any_of(condition.ranges,
+                               [&](const auto& range) { return range.first <= last && first <= range.second; });
 }
 
 bool WalFilter::matches(const WalMark& mark, std::string_view data, const MemberNames& names) {
-    for (Condition& each : m_conditions)
-        each.revokesKey = each.leased && mark.kind == WalRecordKind::entry && each.leased->follow(entryPayload(data));
     return std::all_of(m_conditions.begin(), m_conditions.end(), [&](const Condition& each) {
-        return each.holds(mark, data, names, m_revisions) != each.excludes;
+        return (each.holds(mark, data, names) || holdsByOutcome(each, mark, data)) != each.excludes;
     });
 }
 

@@ -15,11 +15,12 @@
 #pragma once
 
 #include "cluster/base/result.h"
-#include "cluster/inspect/listing/wal_filter_context.h"
 #include "cluster/inspect/listing/wal_summary.h"
 #include "cluster/inspect/wal/wal_marks.h"
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,17 +28,24 @@
 
 namespace raftarium::inspect {
 
+class OfflineStore;
+class OutcomeReplay;
+class OutcomeTable;
+
 class WalFilter {
 public:
     static base::Result<WalFilter> parse(std::string_view text);
 
     bool empty() const { return m_conditions.empty(); }
     bool requests(WalType type) const;  // a type: condition without a minus names this type
-    // Reads what key: and rev: need for the entries up to `lastIndex`, which can take seconds. Pass the member's store
+    // Reads what rev: needs for the entries up to `lastIndex`, which can take seconds. Pass the member's store
     // if it is loaded.
     base::Status prepare(const std::string& walDirectory, std::uint64_t lastIndex,
                          const std::shared_ptr<const OfflineStore>& store = nullptr);
-    // Pass every record once, in order. `data` is the data field of the record.
+    // Returns what the entries did, and reads the files for that if no condition has needed it yet. Call prepare()
+    // first.
+    base::Result<const OutcomeTable*> outcomes();
+    // `data` is the data field of the record.
     bool matches(const WalMark& mark, std::string_view data, const MemberNames& names);
 
 private:
@@ -48,17 +56,20 @@ private:
         std::string text;
         std::vector<WalType> types;
         std::vector<std::pair<std::uint64_t, std::uint64_t>> ranges;  // inclusive
-        std::optional<LeasedKeys> leased;
-        bool revokesKey = false;  // the current record
 
         base::Status read(std::string_view name, std::string_view value);
         base::Status addItem(std::string_view name, std::string_view item);
-        bool holds(const WalMark& mark, std::string_view data, const MemberNames& names,
-                   const EntryRevisions& revisions) const;
+        bool holds(const WalMark& mark, std::string_view data, const MemberNames& names) const;
     };
 
+    bool holdsByOutcome(const Condition& condition, const WalMark& mark, std::string_view data);
+
     std::vector<Condition> m_conditions;
-    EntryRevisions m_revisions;
+    std::weak_ptr<const OfflineStore> m_store;
+    std::shared_ptr<OutcomeTable> m_outcomes;
+    std::shared_ptr<OutcomeReplay> m_replay;
+    std::uint64_t m_lastIndex = 0;
+    std::optional<base::Status> m_read;  // of the outcomes up to m_lastIndex
 };
 
 }  // namespace raftarium::inspect

@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/listing/wal_lines.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/inspect/listing/request_dump.h"
 #include "cluster/storage/wal/wal_format.h"
@@ -111,8 +112,17 @@ void addSummaryJson(const WalRecordInfo& record, const AnnotatedRecord& annotate
     json["summary"] = annotated.summary.text.english();
     if (annotated.result) json["result"] = annotated.result->english();
     if (record.kind == WalRecordKind::entry) json["overwritten"] = annotated.overwritten;
+    if (const auto user = record.kind == WalRecordKind::entry ? userOfEntry(record.dataBytes()) : ""; !user.empty())
+        json["user"] = base::byteText(user);
     if (const auto& outcome = annotated.outcome) {
-        if (outcome->changedKeys) json["revision"] = outcome->revision;
+        constexpr std::array kOutcomeNames{"applied", "rejected", "unknown"};
+        if (annotated.result) json["outcome"] = kOutcomeNames[static_cast<std::size_t>(outcome->kind())];
+        if (outcome->changedKeys && outcome->knowsRevision()) {
+            json["revision"] = outcome->revision;
+        } else if (outcome->changedKeys && outcome->hasRevisionLimit()) {
+            json["min_revision"] = outcome->revision;
+            json["max_revision"] = outcome->maxRevision;
+        }
         if (outcome->deletedKeys > 0) json["deleted"] = outcome->deletedKeys;
         if (outcome->branch != TxnBranch::none) json["succeeded"] = outcome->branch == TxnBranch::success;
         if (!outcome->error.empty()) json["error"] = outcome->error;

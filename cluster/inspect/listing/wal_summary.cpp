@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/listing/wal_summary.h"
 
+#include "cluster/auth/users.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/inspect/listing/styled_text.h"
@@ -50,6 +51,15 @@ std::optional<base::Text> snapshotRecordText(std::string_view data, const Member
         list = untranslated("{0}, {1}", {list, memberText(voters[i], names)});
     if (voters.size() > 9) list = untranslated("{0}, …", {list});
     return base::Text{RAFTARIUM_TEXT("Wal", "{0}, voters {1}"), {text, list}};
+}
+
+base::Text effectText(const EntryOutcome& outcome) {
+    if (outcome.mayChangeKeys || (outcome.changedKeys && outcome.mayBeRejected))
+        return {RAFTARIUM_TEXT("Wal", "may have had no effect"), {}};
+    if (!outcome.changedKeys) return {RAFTARIUM_TEXT("Wal", "no change"), {}};
+    if (outcome.knowsRevision()) return untranslated("rev {0}", {outcome.revision});
+    if (outcome.hasRevisionLimit()) return untranslated("rev {0}–{1}", {outcome.revision, outcome.maxRevision});
+    return {RAFTARIUM_TEXT("Wal", "applied, rev unknown"), {}};
 }
 
 std::optional<base::Text> otherRecordText(WalRecordKind kind, std::string_view data, const MemberNames& names) {
@@ -107,6 +117,12 @@ WalType walTypeOf(WalRecordKind kind, std::string_view data) {
     return WalType::unknown;
 }
 
+std::string_view userOfEntry(std::string_view data) {
+    constexpr std::uint32_t kHeaderField = 100, kUserField = 2;
+    const std::string_view user = protoBytes(protoBytes(entryPayload(data).data, kHeaderField), kUserField);
+    return user == auth::kRoot && walTypeOf(WalRecordKind::entry, data) == WalType::leaseRevoke ? "" : user;
+}
+
 WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const MemberNames& names) {
     const base::Text undecodable{RAFTARIUM_TEXT("Wal", "cannot be decoded"), {}};
     if (kind != WalRecordKind::entry)
@@ -126,8 +142,7 @@ std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutc
     if (type != WalType::put && type != WalType::txn && type != WalType::deleteRange && type != WalType::leaseRevoke)
         return std::nullopt;
     if (!outcome) return base::Text{RAFTARIUM_TEXT("Wal", "unknown"), {}};
-    base::Text text = outcome->changedKeys ? untranslated("rev {0}", {outcome->revision})
-                                           : base::Text{RAFTARIUM_TEXT("Wal", "no change"), {}};
+    base::Text text = effectText(*outcome);
     if (outcome->deletedKeys == 1) text = {RAFTARIUM_TEXT("Wal", "1 key, {0}"), {text}};
     if (outcome->deletedKeys > 1) text = {RAFTARIUM_TEXT("Wal", "{0} keys, {1}"), {outcome->deletedKeys, text}};
     if (outcome->branch == TxnBranch::success)

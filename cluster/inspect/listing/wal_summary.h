@@ -40,10 +40,13 @@ struct WalSummary {
 
 // `data` is the data field of the record.
 WalType walTypeOf(WalRecordKind kind, std::string_view data);
+// Returns the etcd user who sent the request, if that is known. etcd revokes expired leases in root's name, so a
+// revocation by root has no user.
+std::string_view userOfEntry(std::string_view data);
 WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const MemberNames& names);
 
-// Returns "rev 5", "success, rev 4", "2 keys, rev 6", an error, "overwritten" or "unknown". Returns nullopt for a
-// record that has no result worth showing, such as a HardState.
+// Returns "rev 5", "rev 5–7", "success, rev 4", "2 keys, rev 6", an error, "overwritten" or "unknown". Returns nullopt
+// for a record that has no result worth showing, such as a HardState.
 std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, bool overwritten);
 
 }  // namespace raftarium::inspect

@@ -5,10 +5,16 @@
 // clusters with the same flags have the same member IDs, so only the data can confirm that it does.
 #pragma once
 
-#include "cluster/inspect/database/database_file.h"
+#include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/wal/member_log.h"
 
 namespace raftarium::inspect {
+
+// Checks the newest version of each key against a log that does not go back far enough for a replay. Returns nullopt if
+// the log allows no conclusion about any key. Defined in write_comparison.cpp.
+base::Result<std::optional<RowDifferences>> compareWithWrites(DatabaseFile& database,
+                                                              const std::vector<const MemberLog*>& logs,
+                                                              const ProgressCallback& progress);
 
 struct BackupFit {
     std::optional<base::Text> mismatch;  // why the logs do not continue the backup

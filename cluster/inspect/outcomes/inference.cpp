@@ -6,17 +6,17 @@
 #include <algorithm>
 #include <numeric>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
-Inference::Inference(WriteLog& log, HistoryBuilder& builder, std::int64_t revision, std::int64_t compactRevision)
+Inference::Inference(WriteLog& log, VersionTable& table, std::int64_t revision, std::int64_t compactRevision)
     : m_entries(log.entries),
       m_ops(log.ops),
-      m_builder(builder),
-      m_versions(builder.versions()),
+      m_table(table),
+      m_versions(table.versions()),
       m_revision(revision),
       m_compactRevision(compactRevision) {
     const auto group = [&](const auto& all, const auto& wanted) {
-        ByKey grouped{std::vector<std::uint32_t>(builder.keyCount() + 2), {}};
+        ByKey grouped{std::vector<std::uint32_t>(table.keyCount() + 2), {}};
         for (const auto& each : all)
             if (wanted(each)) ++grouped.starts[each.keyId + 2];
         std::partial_sum(grouped.starts.begin(), grouped.starts.end(), grouped.starts.begin());
@@ -26,23 +26,33 @@ Inference::Inference(WriteLog& log, HistoryBuilder& builder, std::int64_t revisi
         return grouped;
     };
     m_isLastUse.resize(m_ops.size());
-    std::vector<bool> seen(builder.keyCount());
+    std::vector<bool> seen(table.keyCount());
     for (std::size_t i = m_ops.size(); i-- > 0; seen[m_ops[i].keyId] = true) m_isLastUse[i] = !seen[m_ops[i].keyId];
     m_writes = group(m_ops, [](const KeyOp& op) { return op.kind != KeyOp::Kind::compare; });
     m_rows = group(m_versions, [&](const HistoryVersion& row) {
-        return row.layer == HistoryVersion::Layer::stored && row.revision <= revision;
+        return row.layer == HistoryVersion::Layer::stored && row.revision <= revision && revision != kNoRevisionLimit;
     });
 }
 
-base::Result<bool> Inference::run(bool startsEmpty, const ProgressCallback& progress) {
-    std::int64_t min = m_revision;
+base::Result<bool> Inference::run(const LogEvidence& evidence, const ProgressCallback& progress) {
+    std::int64_t min = m_revision == kNoRevisionLimit ? 1 : m_revision;
     for (auto entry = m_entries.rbegin(); entry != m_entries.rend(); ++entry) {
         entry->minRevision = std::max<std::int64_t>(1, min--);
         entry->maxRevision = m_revision;
     }
-    if (startsEmpty) narrow(0, 1, 1);
-    if (!converge(progress) || (!m_contradiction && !assumeGuardRuns(progress))) return loadCanceled();
-    return !m_contradiction;
+    if (evidence.startsEmpty) narrow(0, 1, 1);
+    if (!converge(progress) || (evidence.assumes && !m_contradiction && !assumeGuardRuns(progress)))
+        return loadCanceled();
+    if (!m_contradiction) return true;
+
+    for (WriteEntry& entry : m_entries) {
+        entry.outcomes = kSuccess | kFailure | kRejected;
+        entry.changed = Known::maybe;
+        entry.minRevision = 1;
+        entry.maxRevision = m_revision;
+    }
+    for (KeyOp& op : m_ops) op.found = {};
+    return false;
 }
 
 bool Inference::converge(const ProgressCallback& progress) {
@@ -178,4 +188,4 @@ bool Inference::canCreate(std::uint32_t op, std::int64_t revision, const History
            write.found.existed != (row->version == 1 ? Known::yes : Known::no);
 }
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

@@ -11,23 +11,25 @@
 // ../HISTORY.md lists the assumptions.
 #pragma once
 
-#include "cluster/inspect/history/history_builder.h"
 #include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/outcomes/possible_key.h"
+#include "cluster/inspect/outcomes/rejection_tracker.h"
+#include "cluster/inspect/outcomes/version_table.h"
 
 #include <span>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 class Inference {
 public:
-    // The builder's stored versions up to `revision` are the database after the last entry. It has every row after
-    // `compactRevision`, and the row of each key that was current then.
-    Inference(WriteLog& log, HistoryBuilder& builder, std::int64_t revision, std::int64_t compactRevision);
+    // The table's stored versions up to `revision` are the database after the last entry. It has every row after
+    // `compactRevision`, and the row of each key that was current then. Without a database, both are kNoRevisionLimit.
+    Inference(WriteLog& log, VersionTable& table, std::int64_t revision, std::int64_t compactRevision);
 
-    // Returns false if the log cannot have led to the database. The findings are then meaningless.
-    base::Result<bool> run(bool startsEmpty, const ProgressCallback& progress);
+    // Returns false if the log cannot have led to the database. Every outcome is then unknown.
+    base::Result<bool> run(const LogEvidence& evidence, const ProgressCallback& progress);
 
+    std::span<const std::uint32_t> writesOf(std::uint32_t keyId) const { return m_writes[keyId]; }
     std::int64_t guardOf(std::uint32_t op) const;        // the mod revision that a write requires of its key, or 0
     std::int64_t storedFrom(std::uint32_t keyId) const;  // the database has the key's versions from this revision on
     // These two bound the revision that an entry created, if it created one.
@@ -73,7 +75,7 @@ private:
     void forward();
     void refreshKey(std::uint32_t keyId, std::uint32_t entry);
     std::int64_t leaseOf(const PossibleKey& key) const {
-        return key.leaseId == PossibleKey::kUnknown ? 0 : m_builder.lease(key.leaseId);
+        return key.leaseId == PossibleKey::kUnknown ? 0 : m_table.lease(key.leaseId);
     }
     bool guardWasUsed(const KeyOp& compare) const;
     void decideBranch(std::uint32_t entry);
@@ -88,7 +90,7 @@ private:
 
     std::deque<WriteEntry>& m_entries;
     std::deque<KeyOp>& m_ops;
-    const HistoryBuilder& m_builder;
+    const VersionTable& m_table;
     const std::deque<HistoryVersion>& m_versions;
     std::int64_t m_revision, m_compactRevision;
     ByKey m_writes, m_rows;
@@ -99,4 +101,4 @@ private:
     bool m_learned = false, m_contradiction = false;
 };
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

@@ -6,14 +6,15 @@
 
 #include <algorithm>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 void Inference::backward() {
     const auto end = static_cast<std::uint32_t>(m_entries.size());
     m_certainRevisions.assign(end, 0);
     for (std::uint32_t entry = 1; entry < end; ++entry)
         m_certainRevisions[entry] = m_certainRevisions[entry - 1] + (m_entries[entry].changed == Known::yes ? 1 : 0);
-    for (std::uint32_t keyId = 0; keyId < m_builder.keyCount(); ++keyId) requireDeletion(keyId);
+    for (std::uint32_t keyId = 0; m_revision != kNoRevisionLimit && keyId < m_table.keyCount(); ++keyId)
+        requireDeletion(keyId);
 
     for (std::uint32_t entry = end - 1; entry > 0 && !m_contradiction; --entry) {
         bool mayChange = m_entries[entry].untraced != 0;
@@ -28,6 +29,7 @@ void Inference::backward() {
         countRevisions(entry);
     }
 
+    if (m_revision == kNoRevisionLimit) return;
     std::uint32_t beforeEntry = end;
     for (auto row = m_versions.rbegin(); row != m_versions.rend() && !m_contradiction; ++row) {
         if (row->layer != HistoryVersion::Layer::stored || row->revision > m_revision ||
@@ -116,4 +118,4 @@ void Inference::requireDeletion(std::uint32_t keyId) {
     }
 }
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

@@ -6,10 +6,10 @@
 
 #include <algorithm>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 void Inference::forward() {
-    m_keys = PossibleKeys(m_builder.keyCount());
+    m_keys = PossibleKeys(m_table.keyCount());
     m_previousOldRevocation = 0;
     for (std::uint32_t position = 1; position < m_entries.size() && !m_contradiction; ++position) {
         WriteEntry& entry = m_entries[position];
@@ -163,4 +163,4 @@ void Inference::applyWrite(KeyOp& op, PossibleKey& key, BranchEffect& effect) {
         key.include(written);
 }
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

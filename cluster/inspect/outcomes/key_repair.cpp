@@ -3,151 +3,137 @@
 
 #include "cluster/inspect/outcomes/key_repair.h"
 
-#include "cluster/mvcc/index/key_index.h"
-#include "cluster/mvcc/txn/txn_walk.h"
+#include "cluster/inspect/outcomes/log_model.h"
 
 #include <algorithm>
-#include <map>
 
 namespace raftarium::inspect {
+namespace repair {
 namespace {
 
-class KeyRepair {
-public:
-    explicit KeyRepair(ReplayedStore& store) : m_store(store) {}
+using Value = std::optional<std::string_view>;  // nullopt if the key does not exist
 
-    // The first pass finds the last write of each key.
-    void note(raft::Index index, const wire::DecodedRequest& request) {
-        m_index = index;
-        const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store);
-        if (alarm != nullptr && alarm->action == mvcc::AlarmAction::activate) m_alarmed = true;
-        if (alarm != nullptr && alarm->action == mvcc::AlarmAction::deactivate) {
-            m_alarmed = false;
-            m_trustedFrom = index;  // the alarm may have rejected any earlier write
+bool setsValue(const KeyOp* op) { return op->kind == KeyOp::Kind::deletion || op->value != nullptr; }
+Value valueOf(const KeyOp* op) { return op->value != nullptr ? Value({op->value, op->valueBytes}) : std::nullopt; }
+
+struct Repairer {
+    // Clients rarely send a request that fails, so a write is likely unless the files speak against it.
+    bool isLikely(const KeyOp* op, const std::optional<mvcc::KeyValue>& row) const {
+        const WriteLog& log = model.log();
+        const WriteEntry& entry = log.entries[op->entry];
+        if (entry.probablyRejected && (entry.outcomes & kRejected) != 0) return false;
+        if ((entry.outcomes & kSuccess) == 0 || (entry.outcomes & kFailure) == 0) return true;
+        // A key never returns to an earlier mod revision. But it can be deleted in a gap, which makes that revision 0.
+        const bool mayBeDeletedInGap = options.followsGap && store.startIndex() > 0;
+        const auto expectsOlderRow = [&](const KeyOp& each) {
+            return each.keyId == op->keyId && each.result == mvcc::CompareResult::equal &&
+                   each.target == mvcc::CompareTarget::mod && each.number < row->modRevision &&
+                   (each.number > 0 || !mayBeDeletedInGap);
+        };
+        const bool fails = row && row->modRevision <= store.startRevision() &&
+                           std::any_of(log.ops.begin() + log.entries[op->entry - 1].endOp,
+                                       log.ops.begin() + entry.endOp, expectsOlderRow);
+        return fails == op->inFailure;
+    }
+
+    void write(std::string_view key, const Value& value, std::int64_t lease) {
+        constexpr std::int64_t kUnknownTtlSeconds = 3600;
+        if (lease != 0 && store.applyOutsideLog(mvcc::LeaseGrantOp{lease, kUnknownTtlSeconds})) ++repairs.unknownLeases;
+        const bool written = value ? store.applyOutsideLog(mvcc::PutOp{key, *value, lease})
+                                   : store.applyOutsideLog(mvcc::DeleteOp{{key, {}}});
+        if (written) ++repairs.keys;
+    }
+
+    void repairKey(std::uint32_t id) {
+        const LogModel::LastWrites last = model.lastWrites(id);
+        if (last.ops.empty()) return;
+        const std::string_view key = table.key(id);
+        const auto row = currentRow(store.store(), key);
+        const Value stored = row ? Value(row->value) : std::nullopt;
+
+        // A database knows the outcomes that the log leaves open, provided that it has the key's last row.
+        const bool hasLastRow = row && !doubts.isStale(row->modRevision) && row->modRevision <= store.startRevision() &&
+                                model.indexOf(*last.ops.front()) <= store.startIndex();
+        const auto isStored = [&](const KeyOp* op) { return setsValue(op) && valueOf(op) == stored; };
+        if ((options.isComplete || hasLastRow) && (last.mayBeOlder || std::ranges::any_of(last.ops, isStored))) return;
+
+        Value value = stored;
+        std::int64_t lease = row ? row->lease : 0;
+        for (auto op = last.ops.rbegin(); options.changesStore && op != last.ops.rend(); ++op) {
+            if (!isLikely(*op, row) && (last.mayBeOlder || op != last.ops.rbegin())) continue;
+            if (setsValue(*op)) value = valueOf(*op);
+            if (!(*op)->keepsLease) lease = value ? table.lease((*op)->leaseId) : 0;
         }
-        if (!m_alarmed) m_trustedTo = index;
-        const Write write = writeOf(request);
-        if (write.guard) return noteSwap(write, *write.guard);
-        if (write.put) m_puts[std::string(write.key)] = {index};
-        if (write.deletion) forget(write.deletion->range);
-        if (const auto* txn = std::get_if<mvcc::TxnOp>(&request.store)) (void)mvcc::walkTxn(*txn, *this);
+        if (value != stored || (row && lease != row->lease)) write(key, value, value ? lease : 0);
+
+        KeyDoubt doubt{std::string(key), {}, last.mayBeOlder};
+        std::set<Value> listed{value};
+        for (const KeyOp* op : last.ops)
+            if (setsValue(op) && listed.insert(valueOf(op)).second)
+                doubt.others.push_back({std::optional<std::string>(valueOf(op)), model.indexOf(*op)});
+        if (last.mayBeOlder && !listed.contains(stored)) doubt.others.push_back({std::optional<std::string>(stored)});
+        doubts.set(std::move(doubt), last.mayBeOlder);
     }
 
-    // The second pass repeats those writes where the store disagrees.
-    void repair(raft::Index index, const wire::DecodedRequest& request) {
-        if (index > m_replayed && (std::holds_alternative<mvcc::LeaseGrantOp>(request.store) ||
-                                   std::holds_alternative<mvcc::LeaseRevokeOp>(request.store)))
-            m_store.applyOutsideLog(request.store);
-        const Write write = writeOf(request);
-        if (index < m_trustedFrom || index > m_trustedTo || (m_store.authEnabled() && request.caller.user != "root"))
-            return;
-        const auto lastWriteOf = [this](std::string_view key) {
-            const auto put = m_puts.find(key), other = m_others.find(key);
-            return std::max(put == m_puts.end() ? 0 : put->second.index,
-                            other == m_others.end() ? 0 : other->second.index);
-        };
-        if ((!write.put && !write.deletion) || ((write.put || write.guard) && lastWriteOf(write.key) != index)) return;
-        const auto stored = m_store.store().range(
-            {.range = write.put ? mvcc::KeyRange{write.key, {}} : write.deletion->range, .keysOnly = !write.put});
-        if (!stored || (write.guard && !stored->kvs.empty() && stored->kvs.front().modRevision > *write.guard)) return;
-        const auto apply = [&](const mvcc::Request& change) {
-            if (!m_store.applyOutsideLog(change)) return;  // its lease may have been revoked
-            ++result.keys;
-            result.assumed += write.guard ? 1 : 0;
-        };
-        if (write.put && !write.put->ignoreValue &&
-            (stored->kvs.empty() || stored->kvs.front().value != write.put->value))
-            apply(*write.put);
-        for (const mvcc::KeyValue& kv : stored->kvs)
-            if (write.deletion && lastWriteOf(kv.key) <= index) apply(mvcc::DeleteOp{{kv.key, {}}});
-    }
-
-    // walkTxn() calls these three. Any other transaction leaves its keys as the store has them.
-    static base::Status enter(const mvcc::TxnOp&) { return {}; }
-    static void leave(const mvcc::TxnOp&, bool) {}
-    base::Status visit(const mvcc::Operation& operation, bool) {
-        if (const auto* put = std::get_if<mvcc::PutOp>(&operation.op)) m_puts[std::string(put->key)] = {m_index};
-        if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&operation.op)) forget(deletion->range);
-        return {};
-    }
-
-    KeyRepairs result;
-
-private:
-    struct Write {
-        const mvcc::PutOp* put = nullptr;
-        const mvcc::DeleteOp* deletion = nullptr;
-        std::string_view key{};
-        std::optional<std::int64_t> guard{};  // the key's revision that a compare-and-swap expects
-    };
-    struct LastWrite {
-        raft::Index index = 0;
-        std::int64_t guard = 0;
-    };
-
-    static Write writeIn(const auto& variant) {
-        Write write{std::get_if<mvcc::PutOp>(&variant), std::get_if<mvcc::DeleteOp>(&variant)};
-        write.key = write.put ? write.put->key : write.deletion ? write.deletion->range.key : "";
-        return write;
-    }
-
-    // Recognizes a plain write, and the compare-and-swap of one key that Kubernetes uses for all writes.
-    static Write writeOf(const wire::DecodedRequest& request) {
-        const auto* txn = std::get_if<mvcc::TxnOp>(&request.store);
-        if (txn == nullptr) return writeIn(request.store);
-        const auto reads = [](const mvcc::Operation& each) { return std::holds_alternative<mvcc::RangeOp>(each.op); };
-        if (txn->compares.size() != 1 || txn->success.size() != 1 || !std::ranges::all_of(txn->failure, reads))
-            return {};
-        const mvcc::Compare& compare = txn->compares.front();
-        Write write = writeIn(txn->success.front().op);
-        write.guard = compare.number;
-        const bool oneKey = compare.range.key == write.key && compare.range.end.empty() &&
-                            (write.put || (write.deletion && write.deletion->range.end.empty()));
-        return oneKey && compare.target == mvcc::CompareTarget::mod && compare.result == mvcc::CompareResult::equal
-                   ? write
-                   : Write();
-    }
-
-    // Of the writes that expect the same revision, only the first can succeed.
-    void noteSwap(const Write& write, std::int64_t guard) {
-        const auto put = m_puts.find(write.key);
-        if (put != m_puts.end() ? guard <= put->second.guard : guard != 0 && m_others.contains(write.key)) return;
-        if (put != m_puts.end()) m_puts.erase(put);
-        (write.put ? m_puts : m_others)[std::string(write.key)] = {m_index, guard};
-    }
-
-    void forget(const mvcc::KeyRange& range) {
-        for (auto put = m_puts.lower_bound(range.key); put != m_puts.end() && mvcc::contains(range, put->first);
-             put = m_puts.erase(put))
-            m_others[put->first] = {m_index};
-    }
-
-    ReplayedStore& m_store;
-    raft::Index m_replayed = m_store.store().consistentIndex();
-    std::map<std::string, LastWrite, std::less<>> m_puts, m_others;  // the second has the keys that may be deleted
-    raft::Index m_index = 0, m_trustedFrom = 0, m_trustedTo = 0;
-    bool m_alarmed = false;
+    ReplayedStore& store;
+    const VersionTable& table;
+    const LogModel& model;
+    const RepairOptions& options;
+    KeyDoubts& doubts;
+    KeyRepairs& repairs;
 };
 
-}  // namespace
+void setAlarms(ReplayedStore& store, const std::vector<mvcc::Alarm>& alarms, mvcc::AlarmAction action) {
+    for (const mvcc::Alarm& alarm : alarms) store.applyOutsideLog(mvcc::AlarmOp{action, alarm.member, alarm.type});
+}
 
-base::Result<KeyRepairs> repairKeys(ReplayedStore& store, const LogChain& chain, const ProgressCallback& progress) {
-    KeyRepair repair(store);
-    wire::RequestDecoder decoder;
-    const raft::Index first = chain.spans.front().first;
-    for (const auto pass : {&KeyRepair::note, &KeyRepair::repair}) {
-        bool canceled = false;
-        const base::Status read = chain.visitEntries(first, chain.lastIndex, [&](const raft::Entry& entry) {
-            const wire::DecodedRequest& request =
-                decoder.decode(entry.type == raft::EntryType::normal ? entry.data.view() : "");
-            if (request.kind == wire::DecodedRequest::Kind::store) (repair.*pass)(entry.index, request);
-            canceled = progress && !progress({LoadPhase::replaying, entry.index - first, chain.lastIndex - first + 1});
-            return !canceled;
-        });
-        if (canceled || !read) return canceled ? loadCanceled() : read.error();
-    }
-    if (!store.backend().status()) return store.backend().status().error();
-    return repair.result;
+}  // namespace
+}  // namespace repair
+
+base::Status repairKeys(ReplayedStore& store, const LogChain& chain, const RepairOptions& options, KeyDoubts& doubts,
+                        KeyRepairs& repairs, const ProgressCallback& progress) {
+    // Range deletions and revocations also affect keys that the log does not name.
+    VersionTable table;
+    table.setLastIndex(chain.lastIndex);
+    const base::Status listed = visitKeys(store.store(), kAllKeys, [&](const mvcc::KeyValueView& kv) {
+        const std::uint32_t id = table.keyId(kv.key);
+        if (kv.lease != 0)
+            table.versions().push_back(
+                {.keyId = id, .leaseId = table.leaseId(kv.lease), .layer = HistoryVersion::Layer::olderBackup});
+    });
+    if (!listed) return listed;
+
+    LogEvidence evidence;
+    (options.followsGap ? evidence.earlier : evidence.later) =
+        LogEvidence::withoutKeys(store.backend().readView().get());
+    LogModel model(table, std::move(evidence), true);
+    std::map<std::int64_t, std::optional<std::int64_t>> leases;  // the TTL, or nullopt after a revocation
+    const auto noteLease = [&](raft::Index, const wire::DecodedRequest& request) {
+        if (!options.followsGap) return;
+        const auto* grant = std::get_if<mvcc::LeaseGrantOp>(&request.store);
+        if (grant != nullptr && !leases[grant->id]) leases[grant->id] = grant->ttlSeconds;
+        if (const auto* revocation = std::get_if<mvcc::LeaseRevokeOp>(&request.store)) leases[revocation->id].reset();
+    };
+    if (auto read = model.read(chain, chain.spans.front().first, chain.lastIndex, progress, noteLease); !read)
+        return read;
+    if (const auto inferred = model.infer(progress); !inferred) return inferred.error();
+
+    // The store's own alarms would reject the repairs.
+    const auto alarms = options.changesStore ? store.store().alarms() : std::vector<mvcc::Alarm>();
+    repair::setAlarms(store, alarms, mvcc::AlarmAction::deactivate);
+    for (const auto& [id, ttlSeconds] : leases)
+        if (ttlSeconds) store.applyOutsideLog(mvcc::LeaseGrantOp{id, *ttlSeconds});
+    repair::Repairer repairer{store, table, model, options, doubts, repairs};
+    for (const std::uint32_t id : table.keysInOrder()) repairer.repairKey(id);
+    for (const auto& [id, ttlSeconds] : leases)
+        if (const auto lease = store.store().lease(id, 0, !ttlSeconds); !ttlSeconds && lease && lease->keys.empty())
+            store.applyOutsideLog(mvcc::LeaseRevokeOp{id});
+    repair::setAlarms(store, alarms, mvcc::AlarmAction::activate);
+
+    repairs.knowsUsers = !options.followsGap || model.rejections().knowsUsers();
+    repairs.authEnabled = model.rejections().authEnabled();
+    if (options.followsGap && repairs.knowsUsers) return store.copyUsersFrom(model.earlierStore());
+    return store.backend().status();
 }
 
 }  // namespace raftarium::inspect

@@ -48,14 +48,12 @@ base::Status OfflineStore::State::openAs(DatabaseMode mode, const ProgressCallba
     database = std::move(*opened);
     if (auto salvaged = mode == DatabaseMode::readable ? salvage(progress) : base::Status(); !salvaged) return salvaged;
     database->checkSmallBuckets();
-    replayed = std::make_unique<ReplayedStore>(options.wholeLog ? nullptr : database.get());
+    replayed = std::make_unique<ReplayedStore>(database.get());
     if (auto indexed = database->withProgress(progress, [&] { return replayed->open(); }); !indexed) return indexed;
-    const auto revision = options.wholeLog ? database->readRevision(progress) : replayed->store().revision();
-    if (!revision) return revision.error();
     info.databasePath = database->path();
     info.format = database->format();
     info.consistentIndex = database->consistentIndex();
-    info.databaseRevision = *revision;
+    info.databaseRevision = replayed->store().revision();
     info.size = database->size();
     if (mode == DatabaseMode::readable) return {};
     for (const base::Text& warning : databaseWarnings(*database)) addCaveat(warning);
@@ -64,6 +62,7 @@ base::Status OfflineStore::State::openAs(DatabaseMode mode, const ProgressCallba
 
 // Prefers a complete store, provided that the WAL brings it as far as the damaged database was.
 base::Status OfflineStore::State::openDamaged(const base::Error& damage, const ProgressCallback& progress) {
+    info.needsRecovery = true;
     if (auto read = readLogs(0, progress); !read) return read;
     const auto readable = openMemberDatabase(files, DatabaseMode::readable),
                previous = openMemberDatabase(files, DatabaseMode::previous);
@@ -85,7 +84,31 @@ base::Status OfflineStore::State::openDamaged(const base::Error& damage, const P
     return damage;
 }
 
+// Returns true if the WAL does not continue the backup, but does continue the member's own database.
+base::Result<bool> OfflineStore::State::backupEndsBeforeLog(const ProgressCallback& progress) {
+    const auto own = openMemberDatabase(files), backup = DatabaseFile::open(options.backup, false);
+    if (!own || !backup || files.walDirectory.empty()) return false;
+    if (auto read = readLogs(0, progress); !read) return read.error();
+    const raft::Index index = (*own)->consistentIndex(), older = (*backup)->consistentIndex();
+    return older < index && index + 1 >= logs.front().firstIndex && chainAfter(older, 0).spans.empty();
+}
+
 base::Status OfflineStore::State::openDatabase(const ProgressCallback& progress) {
+    if (options.database == DatabaseMode::automatic && !options.backup.empty() &&
+        options.lastRevision == OfflineOptions().lastRevision) {
+        const auto isTooOld = backupEndsBeforeLog(progress);
+        if (!isTooOld) return isTooOld.error();
+        const std::string backup = std::exchange(options.backup, {});
+        if (*isTooOld && openAs(DatabaseMode::current, progress)) {
+            info.warnings.push_back(
+                {RAFTARIUM_TEXT("Offline",
+                                "The backup was not used, because it is older than the WAL, and the "
+                                "member’s database is not. To use it anyway, add --database current."),
+                 {}});
+            return {};
+        }
+        options.backup = backup;
+    }
     if (options.database != DatabaseMode::automatic || !options.backup.empty())
         return openAs(options.database, progress);
     if (files.database.empty()) {

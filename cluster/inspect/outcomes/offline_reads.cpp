@@ -6,6 +6,7 @@
 #include "cluster/inspect/outcomes/offline_store_state.h"
 #include "cluster/inspect/outcomes/rewound_view.h"
 #include "cluster/mvcc/index/row_key.h"
+#include "cluster/storage/files/atomic_write.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
 
@@ -97,9 +98,11 @@ OfflineInfo OfflineStore::info() const {
     OfflineInfo info = m_state->info;
     if (info.replayedIndex == 0) info.replayedIndex = store.consistentIndex();  // a repair sets its own
     info.commitRevision = m_state->replayed->revisionAfter(std::max(info.commit, info.consistentIndex));
+    if (m_state->options.repair && info.replayedIndex <= info.commit) info.commitRevision = store.revision();
     info.revision = store.revision();
     info.compactRevision = store.compactRevision();
     info.liveKeys = store.figures().liveKeys;
+    info.authEnabled = m_state->replayed->authEnabled();
     info.leases = store.leases(0).size();
     return info;
 }
@@ -161,10 +164,18 @@ std::optional<std::int64_t> OfflineStore::leaseTtlSeconds(std::int64_t lease) co
     return view ? std::optional(view->grantedTtlSeconds) : std::nullopt;
 }
 
+base::Status OfflineStore::visitDoubts(const RangeQuery& query,
+                                       const std::function<void(const KeyDoubt&)>& visit) const {
+    const std::lock_guard lock(m_state->mutex);
+    return m_state->doubts.visit(m_state->replayed->store(), {query.key, query.rangeEnd}, visit);
+}
+
 std::optional<EntryOutcome> OfflineStore::outcome(std::uint64_t index) const {
     const std::lock_guard lock(m_state->mutex);
     auto outcome = m_state->replayed->outcome(index);
-    if (outcome) outcome->origin = m_state->originOf(index);
+    if (!outcome) return outcome;
+    outcome->origin = m_state->originOf(index);
+    if (index <= m_state->confirmedIndex) outcome->mayBeRejected = false;
     return outcome;
 }
 
@@ -175,11 +186,10 @@ base::Status OfflineStore::writeSnapshot(const std::string& path, std::int64_t r
     const auto view =
         revision == 0 ? m_state->replayed->backend().readView() : RewoundView::of(*m_state->replayed, revision);
     if (!view) return m_state->explain(view.error(), revision);
-    const auto written = storage::writeSnapshotDatabase(**view, fs, path);
-    if (!written) return m_state->explain(written.error(), 0);
-    base::Status complete = m_state->databaseStatus();
-    if (!complete) static_cast<void>(fs.remove(path));
-    return complete;
+    return storage::writeAtomically(path, [&](const std::string& partial) {
+        const auto written = storage::writeSnapshotDatabase(**view, fs, partial);
+        return written ? m_state->databaseStatus() : m_state->explain(written.error(), 0);
+    });
 }
 
 const OfflineOptions& OfflineStore::options() const { return m_state->options; }

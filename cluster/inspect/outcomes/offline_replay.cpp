@@ -2,11 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the methods of OfflineStore that replay the WAL.
+#include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/outcomes/backup_fit.h"
-#include "cluster/inspect/outcomes/key_repair.h"
 #include "cluster/inspect/outcomes/offline_store_state.h"
+#include "cluster/inspect/outcomes/rejection_tracker.h"
 
 #include <algorithm>
 
@@ -18,7 +19,8 @@ base::Error wholeLogUnavailable(const MemberFiles& files) {
         base::Errc::outOfRange,
         {RAFTARIUM_TEXT(
              "Offline",
-             "cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store"),
+             "cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store; "
+             "add a backup with --base, or --repair to get the keys that the WAL writes"),
          {files.dataDirectory.empty() ? files.database : files.dataDirectory}});
 }
 
@@ -89,14 +91,27 @@ base::Status OfflineStore::State::checkBackup(const ProgressCallback& progress) 
                               "This assumes that the cluster was restored from this backup. The files show a restore, "
                               "but not its source."),
                {}});
-    info.consistentIndex = fit->restoreIndex;
-    replayed = std::make_unique<ReplayedStore>(database.get());
-    for (const auto& [name, value] : {std::pair("consistent_index", fit->restoreIndex), {"term", 1}}) {
+    info.consistentIndex = restoreIndex = fit->restoreIndex;
+    return restartReplay();
+}
+
+base::Result<std::unique_ptr<ReplayedStore>> OfflineStore::State::storeBeforeReplay() const {
+    auto store = std::make_unique<ReplayedStore>(database.get());
+    for (const auto& [name, value] : {std::pair("consistent_index", restoreIndex), {"term", 1}}) {
         std::string bytes;
         base::putFixed64Be(bytes, value);
-        replayed->backend().put(mvcc::Bucket::meta, name, bytes);
+        if (restoreIndex != 0) store->backend().put(mvcc::Bucket::meta, name, bytes);
     }
-    return replayed->open();
+    if (auto opened = store->open(); !opened) return opened.error();
+    return store;
+}
+
+base::Status OfflineStore::State::restartReplay() {
+    replayed.reset();  // two key indexes would double the memory
+    auto store = storeBeforeReplay();
+    replayed = store ? std::move(*store) : LogEvidence::withoutKeys(nullptr);
+    ambiguousIndex = 0;
+    return store ? base::Status() : store.error();
 }
 
 base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
@@ -104,14 +119,16 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
     if (auto read = readLogs(needsAll ? 0 : replayed->store().consistentIndex(), progress); !read) return read;
     if (auto fits = checkBackup(progress); !fits) return fits;
     const mvcc::Store& store = replayed->store();
-    const bool lacksIndex = store.consistentIndex() == 0 && store.revision() > 1;
+    const auto foreign = database && options.backup.empty() && !logs.empty()
+                             ? restoreMismatch(*database, store.revision(), logs.front())
+                             : std::nullopt;
+    const bool lacksIndex = (store.consistentIndex() == 0 && store.revision() > 1) || foreign;
     LogChain planned = lacksIndex ? LogChain() : chainAfter(store.consistentIndex(), store.consistentTerm());
-    if ((options.wholeLog || !database) && planned.spans.empty() && !options.repair) return wholeLogUnavailable(files);
+    if (!database && planned.spans.empty() && !options.repair) return wholeLogUnavailable(files);
     if (auto verified = logs.empty() || !options.backup.empty() ? verifyChecksum(progress) : base::Status(); !verified)
         return verified;
 
     const std::lock_guard lock(mutex);
-    if (!files.database.ends_with(".lmdb")) replayed->followEtcd();
     if (!logs.empty()) {
         const MemberLog& own = logs.front();
         for (const MemberLog& log : logs) {
@@ -121,12 +138,20 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
         info.clusterId = own.metadata.clusterId;
         info.memberId = own.metadata.nodeId;
         const MemberLog& newest = *std::ranges::max_element(logs, {}, &MemberLog::logEnd);
-        const auto mismatch =
-            planned.spans.empty() && !options.repair
-                ? logMismatch(newest, store.consistentIndex(), store.consistentTerm(), store.revision())
-                : std::nullopt;
+        auto mismatch = planned.spans.empty() && !options.repair
+                            ? logMismatch(newest, store.consistentIndex(), store.consistentTerm(), store.revision())
+                            : std::nullopt;
+        if (foreign) mismatch = foreign;
+        if (mismatch && !options.backup.empty() && store.consistentIndex() + 1 < newest.firstIndex)
+            mismatch = {RAFTARIUM_TEXT("Offline", "the backup ends at index {0}, but the log starts at index {1}"),
+                        {store.consistentIndex(), newest.firstIndex}};
         if (mismatch && !options.backup.empty() && info.consistentIndex <= info.lastIndex)
             return backupNotContinued(options, *mismatch, true);
+        const bool removed = database && database->get(mvcc::Bucket::membersRemoved, base::hexId(info.memberId));
+        // A member without a database replays its whole log, unless it has taken a snapshot.
+        const bool lacksDatabase = files.database.empty() && !own.snapshots.empty() && own.snapshots.back().first > 0;
+        info.needsRecovery = !files.inUse && (info.needsRecovery || mismatch || own.damage || removed ||
+                                              lacksDatabase || lacksSnapshotFile(files, own));
         // The tail of a WAL that is being written often looks torn.
         if (const auto& problem = own.damage || files.inUse ? own.damage : own.tornTail)
             info.warnings.push_back(
@@ -157,93 +182,123 @@ base::Status OfflineStore::State::verifyChecksum(const ProgressCallback& progres
     return {};
 }
 
+unsigned OfflineStore::State::laxAt(raft::Index index) const {
+    if (files.database.ends_with(".lmdb")) return 0;
+    return index <= databaseIndex ? laxInDatabase : ReplayedStore::kLaxAll;
+}
+
 base::Status OfflineStore::State::applyNext(const raft::Entry& entry) {
     const auto lock = mutex.lockAfterReaders();
+    replayed->followEtcd(laxAt(entry.index));
     const base::Status applied = replayed->apply(entry);
-    if (replayed->firstAmbiguousEntry() == entry.index)
-        addCaveat({RAFTARIUM_TEXT("Offline",
-                                  "Whether the transaction at index {0} takes effect depends on etcd’s release, so "
-                                  "keys and revisions from there on may differ from etcd’s."),
-                   {entry.index}});
-    if (!applied) {
-        replayEnded = true;
-        if (applied.error().code != base::Errc::unimplemented) return explain(applied.error(), 0);
-        info.warnings.push_back(
-            {RAFTARIUM_TEXT("Offline", "The replay stopped early, because {0}."), {reasonOf(applied.error())}});
-    } else if (entry.index == info.consistentIndex && replayed->store().revision() != info.databaseRevision) {
-        replayEnded = true;
-        return wholeLogUnavailable(files);
-    }
+    if (ambiguousIndex == 0 && entry.index > confirmedIndex && replayed->lastAmbiguousEntry() == entry.index)
+        ambiguousIndex = entry.index;
+    if (applied) return {};
+    replayStopped = true;
+    if (applied.error().code != base::Errc::unimplemented) return explain(applied.error(), 0);
+    info.warnings.push_back(
+        {RAFTARIUM_TEXT("Offline", "The replay stopped early, because {0}."), {reasonOf(applied.error())}});
     return {};
 }
 
-base::Status OfflineStore::State::repair(const ProgressCallback& progress) {
-    const raft::Index reached = replayed->store().consistentIndex();
-    const std::int64_t revision = replayed->store().revision();
-    const LogChain tail =
-        logs.empty() ? LogChain()
-                     : LogChain::through(std::ranges::max_element(logs, {}, &MemberLog::logEnd)->lastIndex, allLogs());
-    if (tail.spans.empty() || tail.lastIndex < reached) return {};
-    replayEnded = true;
-    // The stretches between several gaps are also newer than the store.
-    LogChain readable = tail;
-    raft::Index readableEntries = 0;
-    while (reached > 0 || revision <= 1) {
-        const raft::Index next = readable.spans.front().first;
-        LogSpan earlier{nullptr, 0, reached};
-        for (const MemberLog& log : logs)
-            if (const raft::Index last = std::min({log.lastIndex, log.state.commit, next - 1});
-                last > earlier.last && last >= log.firstIndex)
-                earlier = {&log, std::max(log.firstIndex, reached + 1), last};
-        if (!earlier.log) break;
-        readable.spans.insert(readable.spans.begin(), earlier);
-        readableEntries += earlier.last - earlier.first + 1;
+// Only this thread changes the store, so it can read the index and the revision without the lock.
+base::Status OfflineStore::State::applyUpTo(raft::Index index, std::int64_t revision,
+                                            const ProgressCallback& progress) {
+    constexpr raft::Index kEntriesPerReport = 1024, kLargeEntryBytes = 16 << 10;
+    const raft::Index first = replayed->store().consistentIndex() + 1;
+    base::Status status;
+    const auto visited = chain->visitEntries(first, index, [&](const raft::Entry& entry) {
+        if (replayStopped || replayed->store().revision() >= revision) return false;
+        const raft::Index done = entry.index - first;
+        const bool canceled = progress && (done % kEntriesPerReport == 0 || entry.data.size() > kLargeEntryBytes) &&
+                              !progress({LoadPhase::replaying, done, index - first + 1});
+        status = canceled ? loadCanceled() : applyNext(entry);
+        return status.ok();
+    });
+    return visited ? status : visited;
+}
+
+// A replay that did not begin with the member's database has to arrive at it. That also settles the requests whose
+// effect depends on etcd's release: if applying them leads elsewhere, they are replayed again as rejected.
+base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& progress) {
+    const bool startsElsewhere = options.database == DatabaseMode::none || !options.backup.empty();
+    if (!startsElsewhere || restoreIndex != 0 || files.database.empty() || logs.empty()) return {};
+    const auto opened = openMemberDatabase(files);
+    if (!opened) return {};
+    DatabaseFile& own = **opened;
+    const raft::Index index = own.consistentIndex();
+    if (index <= info.consistentIndex || index > std::min(options.lastIndex, chain->lastIndex)) return {};
+    // This is complete once compare() has scanned the rows. A compaction may have removed the newest ones.
+    const auto ownRevision = [&own] { return std::max(own.lastRowRevision(), own.compactRevision()); };
+
+    const auto compare = [&]() -> base::Result<RowDifferences> {
+        if (auto applied = applyUpTo(index, INT64_MAX, progress); !applied) return applied.error();
+        const std::lock_guard lock(mutex);
+        const ComparedRevisions revisions{std::max(own.compactRevision(), replayed->startCompactRevision()),
+                                          kNoRevisionLimit, !own.get(mvcc::Bucket::keyBounds, "dropped")};
+        return compareRows(own, *replayed->backend().readView(), revisions);
+    };
+    const auto restartWith = [&](unsigned lax) {
+        const std::lock_guard lock(mutex);
+        laxInDatabase = lax;
+        return restartReplay();
+    };
+    const auto matches = [&](const base::Result<RowDifferences>& found) {
+        return found && found->keys.empty() && replayed->store().revision() == ownRevision();
+    };
+    databaseIndex = index;
+    auto found = compare();
+    const bool isAmbiguous = ambiguousIndex != 0 || laxInDatabase != ReplayedStore::kLaxAll;
+    for (const unsigned lax : {ReplayedStore::kLaxNoSpace, ReplayedStore::kLaxTxn, 0U}) {
+        if (!found || matches(found) || !isAmbiguous) break;
+        if (auto restarted = restartWith(lax); !restarted) return restarted;
+        found = compare();
     }
-    const auto repairs = repairKeys(*replayed, readable, progress);
-    if (!repairs) return repairs.error();
-    info.replayedIndex = tail.lastIndex;
-    if (const raft::Index first = tail.spans.front().first; tail.lastIndex > reached) {
-        info.incomplete = true;
-        info.skippedEntries = reached == 0 && revision > 1 ? 0 : first - std::min(first, reached + 1) - readableEntries;
-        if (info.gaps.empty() || info.gaps.back().before != 0) info.gaps.push_back({revision, 0});
-        addCaveat({RAFTARIUM_TEXT("Offline",
-                                  "The WAL cannot be replayed after revision {0}. Later changes are missing, except "
-                                  "for simple writes to keys from index {1} on."),
-                   {revision, first}});
+    if (!found) return found.error();
+    if (replayStopped) return {};
+    if (!own.status() || restoreMismatch(own, ownRevision(), logs.front())) return restartWith(ReplayedStore::kLaxAll);
+
+    const bool matched = matches(found);
+    if (matched) {
+        const std::lock_guard lock(mutex);
+        confirmedIndex = index;
+        ambiguousIndex = 0;
     }
-    if (repairs->keys > 0)
-        addCaveat({RAFTARIUM_TEXT("Offline", "Keys set to their last write in the WAL, at new revisions: {0}."),
-                   {repairs->keys}});
-    if (repairs->assumed > 0)
-        addCaveat({RAFTARIUM_TEXT("Offline",
-                                  "For {0} of them, that write was conditional, and is assumed to have succeeded."),
-                   {repairs->assumed}});
+    if (!matched && options.lastRevision < std::max(ownRevision(), replayed->store().revision()))
+        return base::sayError(base::Errc::corruption,
+                              {RAFTARIUM_TEXT("Offline",
+                                              "cannot rebuild revision {0}, because a replay of the WAL does not lead "
+                                              "to the member’s database; `db get --from-wal` shows what is known"),
+                               {options.lastRevision}});
+    if (replayed->store().revision() > options.lastRevision || (!matched && isAmbiguous))
+        if (auto restarted = restartWith(matched ? laxInDatabase : ReplayedStore::kLaxAll); !restarted)
+            return restarted;
+
+    const std::lock_guard lock(mutex);
+    info.matchesDatabase = matched;
+    if (!matched)
+        info.warnings.push_back(
+            {RAFTARIUM_TEXT("Offline",
+                            "The replay does not lead to the member’s database, so one of them is wrong. Keys that "
+                            "differ: {0}"),
+             {keyListText(found->keys)}});
     return {};
 }
 
 base::Status OfflineStore::replay(const ProgressCallback& progress) {
-    constexpr raft::Index kEntriesPerReport = 1024, kLargeEntryBytes = 16 << 10;
     State& state = *m_state;
     const std::lock_guard replaying(state.replayMutex);
-    if (!state.chain) {
-        if (auto planned = state.planReplay(progress); !planned) return planned;
-    }
+    if (auto planned = state.chain ? base::Status() : state.planReplay(progress); !planned) return planned;
     if (state.replayEnded) return {};
-    // Only this thread changes the store, so it can read the index without the lock.
-    const raft::Index first = state.replayed->store().consistentIndex() + 1;
+    if (auto checked = state.isChecked ? base::Status() : state.checkAgainstDatabase(progress); !checked)
+        return checked;
+    state.isChecked = true;
     const raft::Index last = std::min(state.options.lastIndex, state.chain->lastIndex);
-    base::Status status;
-    const auto visited = state.chain->visitEntries(first, last, [&](const raft::Entry& entry) {
-        if (state.replayed->store().revision() >= state.options.lastRevision) return false;
-        const raft::Index done = entry.index - first;
-        const bool canceled = progress && (done % kEntriesPerReport == 0 || entry.data.size() > kLargeEntryBytes) &&
-                              !progress({LoadPhase::replaying, done, last - first + 1});
-        status = canceled ? loadCanceled() : state.applyNext(entry);
-        return status && !state.replayEnded;
-    });
-    if (!visited || !status) return visited ? status : visited;
+    if (auto applied = state.applyUpTo(last, state.options.lastRevision, progress); !applied) return applied;
+
     const std::lock_guard lock(state.mutex);
-    if (auto repaired = state.options.repair ? state.repair(progress) : base::Status(); !repaired) return repaired;
+    if (auto found = state.findDoubts(progress); !found) return found;
+    state.replayEnded = true;
     return state.databaseStatus();
 }
 

@@ -54,6 +54,9 @@ public:
     base::Result<KeyPage> changes(std::int64_t fromRevision, std::size_t limit) const;
     std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const;  // as granted; nullopt if it was revoked
 
+    // Visits each key in the query's range that may differ from what etcd had at the end of the replay.
+    base::Status visitDoubts(const RangeQuery& query, const std::function<void(const KeyDoubt&)>& visit) const;
+
     // Returns nullopt for an entry that was not replayed. The outcome is that of the entry in the final log, not of an
     // earlier record with the same index that was overwritten.
     std::optional<EntryOutcome> outcome(std::uint64_t index) const;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This is the private state of an OfflineStore, shared by offline_loading.cpp, offline_replay.cpp and
-// offline_reads.cpp.
+// This is the private state of an OfflineStore, shared by the offline_*.cpp files.
 #pragma once
 
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/outcomes/key_doubts.h"
 #include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/wal/log_chain.h"
@@ -41,18 +41,28 @@ private:
 
 struct OfflineStore::State {
     base::Status openDatabase(const ProgressCallback& progress);
+    base::Result<bool> backupEndsBeforeLog(const ProgressCallback& progress);
     base::Status openAs(DatabaseMode mode, const ProgressCallback& progress);
     base::Status openDamaged(const base::Error& damage, const ProgressCallback& progress);
     base::Status salvage(const ProgressCallback& progress);
     base::Status readLogs(raft::Index fromIndex, const ProgressCallback& progress);
     std::vector<const MemberLog*> allLogs() const;
     LogChain chainAfter(raft::Index index, raft::Term term) const { return LogChain::after(index, term, allLogs()); }
-    base::Status repair(const ProgressCallback& progress);
     base::Status planReplay(const ProgressCallback& progress);
     base::Status checkBackup(const ProgressCallback& progress);
     void addCaveat(const base::Text& text);
     base::Status verifyChecksum(const ProgressCallback& progress);
+    base::Result<std::unique_ptr<ReplayedStore>> storeBeforeReplay() const;
+    base::Status restartReplay();
+    unsigned laxAt(raft::Index index) const;
     base::Status applyNext(const raft::Entry& entry);
+    base::Status applyUpTo(raft::Index index, std::int64_t revision, const ProgressCallback& progress);
+    base::Status checkAgainstDatabase(const ProgressCallback& progress);
+
+    // These are defined in offline_doubts.cpp.
+    base::Status findDoubts(const ProgressCallback& progress);
+    base::Status compareWithStrictReplay(const ProgressCallback& progress);
+    base::Status repair(const ProgressCallback& progress);
     ChangeOrigin originOf(raft::Index index) const;
     base::Status databaseStatus() const { return database ? database->status() : base::Status(); }
     base::Result<KeyPage> finishPage(KeyPage page) const;
@@ -61,15 +71,21 @@ struct OfflineStore::State {
 
     OfflineOptions options;
     MemberFiles files;
-    std::mutex replayMutex;      // held during replay(); guards the next three
+    std::mutex replayMutex;      // held during replay(); guards this group
     std::deque<MemberLog> logs;  // the member's own log comes first
     std::optional<LogChain> chain;
-    bool replayEnded = false;
+    bool isChecked = false, replayStopped = false, replayEnded = false;
+    raft::Index restoreIndex = 0;                     // see BackupFit
+    raft::Index databaseIndex = 0;                    // of the member's database, if the replay is checked against it
+    unsigned laxInDatabase = ReplayedStore::kLaxAll;  // up to that index
+    raft::Index ambiguousIndex = 0;  // the first unconfirmed entry whose effect depends on etcd's release
 
     ReadersFirstMutex mutex;  // guards the rest
     OfflineInfo info;
     std::unique_ptr<DatabaseFile> database;
     std::unique_ptr<ReplayedStore> replayed;
+    KeyDoubts doubts;
+    raft::Index confirmedIndex = 0;  // the member's database has confirmed the replay up to here
 };
 
 }  // namespace raftarium::inspect

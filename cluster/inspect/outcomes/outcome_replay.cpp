@@ -4,11 +4,12 @@
 #include "cluster/inspect/outcomes/outcome_replay.h"
 
 #include "cluster/inspect/database/member_database.h"
-#include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/outcomes/store_evidence.h"
 #include "cluster/inspect/wal/wal_walk.h"
 #include "cluster/storage/files/posix_file_system.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <limits>
 
 namespace raftarium::inspect {
@@ -17,6 +18,10 @@ namespace {
 constexpr raft::Index kOutcomesPerReport = 1024;
 
 bool startsFromEmptyStore(const MemberLog& log) { return log.firstIndex == 1 && !log.restored; }
+
+base::Text logStartsTooLate() {
+    return {RAFTARIUM_TEXT("Offline", "This is older than the part of the WAL that leads to the database."), {}};
+}
 
 // Reading can continue only with the running CRC, so this reads the last segment once more.
 base::Result<WalPosition> positionAtEnd(const MemberLog& log) {
@@ -33,95 +38,180 @@ base::Result<WalPosition> positionAtEnd(const MemberLog& log) {
 
 struct OutcomeReplay::State {
     void release();
-    base::Status start(const ProgressCallback& progress);
-    base::Status startFromDatabase(const MemberLog& log, const ProgressCallback& progress);
-    base::Status replay(const MemberLog& log, const ProgressCallback& progress);
+    base::Status read(const OfflineStore* given, const ProgressCallback& progress);
+    base::Status start(const OfflineStore* given, const ProgressCallback& progress);
+    base::Status replayFromEmptyStore(const MemberLog& log, const ProgressCallback& progress);
+    base::Result<bool> load(const MemberLog& log, DatabaseMode mode, const ProgressCallback& progress);
+    base::Status readWithStore(const OfflineStore& source, const ProgressCallback& progress);
+    base::Status readWithoutStore(const MemberLog& log, const ProgressCallback& progress);
+    void addInferred(const LogModel& model, const VersionTable& versions, const LogChain& chain, raft::Index first,
+                     raft::Index last) const;
+    void addReplayed(const OfflineStore& source, const MemberLog& log) const;
+    void end(base::Text reason);
     bool apply(const raft::Entry& entry);
     base::Result<bool> readNewRecords(const ProgressCallback& progress);
 
     std::string directory;
     std::shared_ptr<OutcomeTable> table;
-    std::unique_ptr<DatabaseFile> database;
-    std::unique_ptr<ReplayedStore> store;  // null before the first replay
-    bool ended = false;                    // the table says why no more entries can be applied
+    std::vector<MemberLog> logs;  // during read()
+    // One of the first two owns the third, to which new entries are applied. All are null if that is not possible.
+    std::unique_ptr<OfflineStore> loaded;
+    std::unique_ptr<ReplayedStore> empty;
+    ReplayedStore* store = nullptr;
+    bool ended = false;  // the table says why no more entries can be applied
     WalPosition next;
     raft::Index lastIndex = 0;  // of the log at `next`
 };
 
 void OutcomeReplay::State::release() {
-    store.reset();
-    database.reset();
+    store = nullptr;
+    loaded.reset();
+    empty.reset();
+}
+
+void OutcomeReplay::State::end(base::Text reason) {
+    table->end(std::move(reason));
+    ended = true;
 }
 
 bool OutcomeReplay::State::apply(const raft::Entry& entry) {
     if (const base::Status applied = store->apply(entry); !applied) {
-        table->end({RAFTARIUM_TEXT("Offline", "The replay stopped early, because {0}."), {reasonOf(applied.error())}});
-        ended = true;
+        end({RAFTARIUM_TEXT("Offline", "The replay stopped early, because {0}."), {reasonOf(applied.error())}});
     } else if (const auto outcome = store->outcome(entry.index)) {
+        for (const std::string& key : store->revokedKeys(entry.index)) table->addRevokedKey(entry.index, key);
         table->append(*outcome, entry.term);
     }
     return !ended;
 }
 
-base::Status OutcomeReplay::State::startFromDatabase(const MemberLog& log, const ProgressCallback& progress) {
-    const auto files = findMemberFiles(directory);
-    if (!files || files->database.empty()) {
-        table->restart(log.lastIndex + 1, std::numeric_limits<std::int64_t>::max(), logStartsTooLate());
-        table->end(logStartsTooLate());
-        ended = true;
-        return {};
+base::Status OutcomeReplay::State::replayFromEmptyStore(const MemberLog& log, const ProgressCallback& progress) {
+    empty = std::make_unique<ReplayedStore>(nullptr);
+    store = empty.get();
+    if (auto opened = store->open(); !opened) return opened;
+    table->restart(1, store->store().revision(), {});
+    bool canceled = false;
+    const base::Status visited = log.visitEntries(1, log.lastIndex, [&](const raft::Entry& entry) {
+        canceled = progress && entry.index % kOutcomesPerReport == 1 &&
+                   !progress({LoadPhase::replaying, entry.index - 1, log.lastIndex});
+        return !canceled && apply(entry);
+    });
+    return canceled ? loadCanceled() : visited;
+}
+
+void OutcomeReplay::State::addInferred(const LogModel& model, const VersionTable& versions, const LogChain& chain,
+                                       raft::Index first, raft::Index last) const {
+    const WriteLog& log = model.log();
+    table->restart(first, log.entries.front().minRevision, logStartsTooLate());
+    for (const KeyOp& op : log.ops)
+        if (op.cause == DeletionCause::lease && op.mayWrite())
+            table->addRevokedKey(model.indexOf(op), versions.key(op.keyId));
+    std::uint32_t position = 1;
+    for (const LogSpan& span : chain.spans) {
+        for (raft::Index index = std::max(first, span.first); index <= std::min(last, span.last); ++index) {
+            // An entry that the model left out writes no key, but it may still have failed.
+            const WriteEntry& before = log.entries[position - 1];
+            const bool isModeled =
+                position < log.entries.size() && versions.indexBase() + log.entries[position].entryId == index;
+            table->append(isModeled ? model.outcome(position++)
+                                    : EntryOutcome{.revision = before.minRevision,
+                                                   .maxRevision = before.maxRevision,
+                                                   .mayBeRejected = true},
+                          span.log->termAt(index));
+        }
     }
-    auto opened = openMemberDatabase(*files);
-    if (!opened) return opened.error();
-    database = std::move(*opened);
-    store = std::make_unique<ReplayedStore>(database.get());
-    if (auto indexed = database->withProgress(progress, [&] { return store->open(); }); !indexed) return indexed;
-    const raft::Index index = store->store().consistentIndex();
-    table->restart(index + 1, store->store().revision(), logStartsTooLate());
-    // The database of a running member can get ahead of the log that was read before it.
-    if (files->inUse && index > log.lastIndex) return {};
-    if (const auto mismatch = logMismatch(log, index, store->store().consistentTerm(), store->store().revision())) {
-        table->end({RAFTARIUM_TEXT("Offline", "The WAL was not replayed, because {0}."), {*mismatch}});
-        ended = true;
+}
+
+void OutcomeReplay::State::addReplayed(const OfflineStore& source, const MemberLog& log) const {
+    const OfflineInfo info = source.info();
+    table->setPositions(info.consistentIndex, info.commit);
+    raft::Index index = info.consistentIndex + 1;
+    for (; const auto outcome = source.outcome(index); ++index) {
+        (void)source.withStore([&](ReplayedStore& replayed) {
+            for (const std::string& key : replayed.revokedKeys(index)) table->addRevokedKey(index, key);
+        });
+        table->append(*outcome, log.termAt(index));
     }
+    if (index <= log.lastIndex && !info.warnings.empty()) table->end(info.warnings.back());
+}
+
+base::Status OutcomeReplay::State::readWithStore(const OfflineStore& source, const ProgressCallback& progress) {
+    const OfflineInfo info = source.info();
+    table->restart(info.consistentIndex + 1, info.databaseRevision, logStartsTooLate());
+    VersionTable versions(info.liveKeys);
+    DatabaseLog older(versions, source, pointersTo(logs), nullptr, false);
+    if (older.first <= older.last) {
+        if (const auto rows = addStoreRows(versions, source, {}, progress); !rows) return rows.error();
+        if (auto status = older.read(progress); !status) return status;
+        versions.freeKeyTable();
+        if (const auto inferred = older.infer(progress); !inferred) return inferred.error();
+        addInferred(*older.model, versions, older.chain, older.first, older.last);
+    }
+    addReplayed(source, logs.front());
     return {};
 }
 
-base::Status OutcomeReplay::State::replay(const MemberLog& log, const ProgressCallback& progress) {
-    const raft::Index first = store->store().consistentIndex() + 1;
-    bool canceled = false;
-    const base::Status visited = log.visitEntries(first, log.lastIndex, [&](const raft::Entry& entry) {
-        const raft::Index done = entry.index - first;
-        canceled = progress && done % kOutcomesPerReport == 0 &&
-                   !progress({LoadPhase::replaying, done, log.lastIndex - first + 1});
-        return !canceled && apply(entry);
-    });
-    if (canceled) return loadCanceled();
-    if (log.damage && !ended) {
-        table->end({RAFTARIUM_TEXT("Offline", "The WAL is readable only up to index {0} ({1})."),
-                    {log.lastIndex, *log.damage}});
-        ended = true;
-    }
-    return visited;
+base::Status OutcomeReplay::State::readWithoutStore(const MemberLog& log, const ProgressCallback& progress) {
+    const LogChain chain = LogChain::through(log.lastIndex, pointersTo(logs));
+    const raft::Index first = chain.firstLeadingTo(log.lastIndex);
+    VersionTable versions;
+    versions.setLastIndex(chain.lastIndex);
+    LogModel model(versions, {}, false);
+    if (auto status = model.read(chain, first, chain.lastIndex, progress); !status) return status;
+    if (const auto inferred = model.infer(progress); !inferred) return inferred.error();
+    addInferred(model, versions, chain, first, chain.lastIndex);
+    return {};
 }
 
-base::Status OutcomeReplay::State::start(const ProgressCallback& progress) {
+// Returns false if this way of loading the member's store does not lead to the log.
+base::Result<bool> OutcomeReplay::State::load(const MemberLog& log, DatabaseMode mode,
+                                              const ProgressCallback& progress) {
+    auto result = OfflineStore::load(directory, {.lastIndex = log.lastIndex, .database = mode}, progress);
+    if (!result) return result.error().code == base::Errc::aborted ? base::Result<bool>(result.error()) : false;
+    const OfflineInfo info = (*result)->info();
+    if (info.incomplete || !info.matchesDatabase.value_or(true) || info.replayedIndex + 1 < log.firstIndex)
+        return false;
+    loaded = std::move(*result);
+    (void)loaded->withStore([this](ReplayedStore& replayed) { store = &replayed; });
+    ended = info.replayedIndex < log.lastIndex;
+    return true;
+}
+
+base::Status OutcomeReplay::State::start(const OfflineStore* given, const ProgressCallback& progress) {
     release();
-    const auto log = MemberLog::read(directory, 0, progress);
-    if (!log) return log.error();
-    table->setPositions(0, log->state.commit);
-    const auto end = positionAtEnd(*log);
-    if (!end) return end.error();
-    next = *end;
-    lastIndex = log->lastIndex;
-    if (startsFromEmptyStore(*log)) {
-        store = std::make_unique<ReplayedStore>(nullptr);
-        if (auto opened = store->open(); !opened) return opened;
-        table->restart(1, store->store().revision(), {});
-    } else if (auto opened = startFromDatabase(*log, progress); !opened) {
-        return opened;
-    }
-    return ended ? base::Status() : replay(*log, progress);
+    auto all = readLogWithFragments(directory, progress);
+    if (!all) return all.error();
+    logs = std::move(*all);
+    const MemberLog& log = logs.front();
+    table->setPositions(0, log.state.commit);
+    const auto position = positionAtEnd(log);
+    if (!position) return position.error();
+    next = *position;
+    lastIndex = log.lastIndex;
+
+    // A copy of a WAL may lie next to another member's files, whose results would be wrong for it.
+    std::error_code error;
+    const auto files = findMemberFiles(directory);
+    const bool isMember = files && std::filesystem::equivalent(files->walDirectory, directory, error);
+    if (given != nullptr && given->info().incomplete) given = nullptr;
+    const bool replaysAll = startsFromEmptyStore(log) && (given == nullptr || given->info().consistentIndex > 0);
+    // A running member's database is expensive to copy, so its replay is not checked.
+    if (replaysAll && (!isMember || files->inUse)) return replayFromEmptyStore(log, progress);
+
+    auto found = replaysAll ? load(log, DatabaseMode::none, progress) : false;
+    if (found && !*found && given == nullptr && isMember) found = load(log, DatabaseMode::automatic, progress);
+    if (!found) return found.error();
+    const OfflineStore* source = *found ? loaded.get() : given;
+    if (source != nullptr) return readWithStore(*source, progress);
+    return readWithoutStore(log, progress);
+}
+
+base::Status OutcomeReplay::State::read(const OfflineStore* given, const ProgressCallback& progress) {
+    base::Status status = start(given, progress);
+    if (status && logs.front().damage)
+        end({RAFTARIUM_TEXT("Offline", "The WAL is readable only up to index {0} ({1})."),
+             {lastIndex, *logs.front().damage}});
+    logs = {};
+    return status;
 }
 
 // Returns false if an entry does not continue the log that was replayed.
@@ -160,12 +250,6 @@ bool OutcomeReplay::hasFirstSegment(const std::string& directory) {
     return segments && !segments->empty() && segments->front().name.index <= 1;
 }
 
-base::Text OutcomeReplay::logStartsTooLate() {
-    return {
-        RAFTARIUM_TEXT("Offline", "The WAL does not go back to an empty store, so older entries cannot be replayed."),
-        {}};
-}
-
 base::Status OutcomeReplay::catchUp(const ProgressCallback& progress) {
     State& state = *m_state;
     if (state.ended) return {};
@@ -174,40 +258,25 @@ base::Status OutcomeReplay::catchUp(const ProgressCallback& progress) {
     if (!continued) {
         status = continued.error();
     } else if (!*continued) {
-        status = state.start(progress);
+        status = state.read(nullptr, progress);
     }
     if (!status || state.ended) state.release();
     return status;
 }
 
-base::Result<bool> OutcomeReplay::replayWholeLog(const OfflineInfo& database, const ProgressCallback& progress) {
-    State& state = *m_state;
-    if (!hasFirstSegment(state.directory)) return false;
-    const auto log = MemberLog::read(state.directory, 0, progress);
-    if (!log) return log.error();
-    if (!startsFromEmptyStore(*log) || log->lastIndex < database.consistentIndex) return false;
-    state.store = std::make_unique<ReplayedStore>(nullptr);
-    base::Status status = state.store->open();
-    state.table->restart(1, state.store->store().revision(), {});
-    state.table->setPositions(database.consistentIndex, log->state.commit);
-    if (status) status = state.replay(*log, progress);
-    const bool matches = state.store->revisionAfter(database.consistentIndex) == database.databaseRevision;
-    state.release();
-    if (!status) return status.error();
-    return matches;
+base::Status OutcomeReplay::readOnce(const OfflineStore* store, const ProgressCallback& progress) {
+    base::Status status = m_state->read(store, progress);
+    m_state->release();
+    return status;
 }
 
 base::Status OutcomeReplay::copyFrom(const OfflineStore& store, base::Text whyNoEarlier,
                                      const ProgressCallback& progress) {
     const OfflineInfo info = store.info();
-    OutcomeTable& table = *m_state->table;
-    table.restart(info.consistentIndex + 1, info.databaseRevision, std::move(whyNoEarlier));
-    table.setPositions(info.consistentIndex, info.commit);
     const auto log = MemberLog::read(m_state->directory, info.consistentIndex, progress);
     if (!log) return log.error();
-    for (raft::Index index = info.consistentIndex + 1; const auto outcome = store.outcome(index); ++index)
-        table.append(*outcome, log->termAt(index));
-    if (!info.warnings.empty()) table.end(info.warnings.back());
+    m_state->table->restart(info.consistentIndex + 1, info.databaseRevision, std::move(whyNoEarlier));
+    m_state->addReplayed(store, *log);
     return {};
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// OutcomeReplay fills an OutcomeTable by applying a member's WAL to a store in memory, because the WAL records neither
-// revisions nor the branch that a transaction took. It changes no file. Use it on one thread at a time.
+// OutcomeReplay fills an OutcomeTable for a member's WAL, which records neither revisions nor the branch that a
+// transaction took. It replays the entries that it can, and asks a LogModel about the others, so callers need not know
+// whether the WAL was purged. It changes no file. Use it on one thread at a time.
 #pragma once
 
 #include "cluster/inspect/outcomes/offline_store.h"
@@ -18,19 +19,15 @@ public:
     OutcomeReplay(std::string walDirectory, std::shared_ptr<OutcomeTable> table);
     ~OutcomeReplay();
 
-    // The first call replays the log from index 1. If the log starts later, it replays from the member's database.
-    // Later calls read only the new records, unless a new leader has replaced entries.
+    // The first call reads the whole log. Later calls read only the new records, unless a new leader has replaced
+    // entries.
     base::Status catchUp(const ProgressCallback& progress);
-
-    // Replays the log from index 1 and checks the result against the database that `database` describes. Returns false
-    // if the log does not lead to that database.
-    base::Result<bool> replayWholeLog(const OfflineInfo& database, const ProgressCallback& progress);
-
-    // Copies the outcomes of the entries that `store` has replayed, which needs no second store.
+    // Reads the whole log, and keeps no store in memory. Pass the member's store if it is loaded.
+    base::Status readOnce(const OfflineStore* store, const ProgressCallback& progress);
+    // Copies only the outcomes of the entries that `store` has replayed, which is quick even for a large store.
     base::Status copyFrom(const OfflineStore& store, base::Text whyNoEarlier, const ProgressCallback& progress);
 
     static bool hasFirstSegment(const std::string& directory);  // reads only file names
-    static base::Text logStartsTooLate();                       // the usual value of `whyNoEarlier`
 
 private:
     struct State;

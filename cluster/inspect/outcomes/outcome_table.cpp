@@ -13,15 +13,33 @@ void OutcomeTable::restart(std::uint64_t firstIndex, std::int64_t startRevision,
     m_coverage = {firstIndex, firstIndex - 1, startRevision, std::move(whyNoEarlier), {}};
     m_rows.clear();
     m_termStarts.clear();
+    m_revokedKeys.clear();
 }
 
 void OutcomeTable::append(const EntryOutcome& outcome, std::uint64_t term) {
     const std::lock_guard lock(m_mutex);
     const auto error = static_cast<std::uint16_t>(std::ranges::find(m_errors, outcome.error) - m_errors.begin());
     if (error == m_errors.size()) m_errors.push_back(outcome.error);
-    m_rows.push_back({outcome.revision, outcome.deletedKeys, error, outcome.branch, outcome.changedKeys});
+    const auto spread =
+        static_cast<std::uint32_t>(std::clamp<std::int64_t>(outcome.maxRevision - outcome.revision, 0, UINT32_MAX));
+    m_rows.push_back({outcome.revision, spread > 0 ? spread : outcome.deletedKeys, error, outcome.branch,
+                      outcome.changedKeys, outcome.mayChangeKeys, outcome.mayBeRejected, spread > 0});
+    m_coverage.hasRevisions = outcome.hasRevisionLimit();
     ++m_coverage.lastIndex;
     if (m_termStarts.empty() || m_termStarts.rbegin()->second != term) m_termStarts[m_coverage.lastIndex] = term;
+}
+
+void OutcomeTable::addRevokedKey(std::uint64_t index, std::string_view key) {
+    const std::lock_guard lock(m_mutex);
+    m_revokedKeys[index].emplace_back(key);
+}
+
+bool OutcomeTable::revokesKey(std::uint64_t index, std::string_view partOfKey) const {
+    const std::lock_guard lock(m_mutex);
+    const auto keys = m_revokedKeys.find(index);
+    return keys != m_revokedKeys.end() && std::ranges::any_of(keys->second, [&](const std::string& key) {
+               return key.find(partOfKey) != std::string::npos;
+           });
 }
 
 void OutcomeTable::end(base::Text whyNoLater) {
@@ -49,7 +67,11 @@ std::optional<EntryOutcome> OutcomeTable::outcome(std::uint64_t index) const {
     const std::lock_guard lock(m_mutex);
     if (!contains(index)) return std::nullopt;
     const Row& row = m_rows[index - m_coverage.firstIndex];
-    EntryOutcome outcome{index, row.revision, row.changedKeys, row.branch, row.deletedKeys, m_errors[row.error]};
+    EntryOutcome outcome{
+        index, row.revision, row.changedKeys, row.branch, row.hasSpread ? 0 : row.count, m_errors[row.error]};
+    outcome.mayChangeKeys = row.mayChangeKeys;
+    outcome.mayBeRejected = row.mayBeRejected;
+    if (row.hasSpread) outcome.maxRevision = row.count == UINT32_MAX ? kNoRevisionLimit : row.revision + row.count;
     if (index > m_consistentIndex)
         outcome.origin = index <= m_commit ? ChangeOrigin::walCommitted : ChangeOrigin::walBeyondCommit;
     return outcome;
@@ -58,7 +80,7 @@ std::optional<EntryOutcome> OutcomeTable::outcome(std::uint64_t index) const {
 std::optional<WalEntry> OutcomeTable::entryOfRevision(std::int64_t revision) const {
     const std::lock_guard lock(m_mutex);
     const auto row = std::ranges::lower_bound(m_rows, revision, {}, &Row::revision);
-    if (row == m_rows.end() || row->revision != revision || !row->changedKeys) return std::nullopt;
+    if (row == m_rows.end() || row->revision != revision || !row->changedKeys || row->hasSpread) return std::nullopt;
     const std::uint64_t index = m_coverage.firstIndex + static_cast<std::uint64_t>(row - m_rows.begin());
     return WalEntry{index, std::prev(m_termStarts.upper_bound(index))->second};
 }

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 namespace {
 
@@ -137,4 +137,4 @@ PossibleKey& PossibleKeys::operator[](std::uint32_t keyId) {
     return m_slots[slot] = {};
 }
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

@@ -6,7 +6,7 @@
 
 #include "cluster/inspect/outcomes/write_log.h"
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 struct PossibleKey {
     static constexpr std::uint32_t kUnknown = UINT32_MAX;
@@ -42,4 +42,4 @@ private:
     std::deque<PossibleKey> m_slots;
 };
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

@@ -86,16 +86,30 @@ base::Result<mvcc::Response> ReplayedStore::applyAsEtcd(const raft::Entry& entry
         return m_store.apply(entry.index, entry.term, request.store);
     const auto checked = onlyWritesOf(txn, false), applied = onlyWritesOf(txn, true);
     const bool permitted = checked && auth::checkRequest(m_users, request.caller, *checked, m_store);
-    if ((permitted || !checked) && m_firstAmbiguous == 0) m_firstAmbiguous = entry.index;
+    if (permitted || !checked) m_lastAmbiguous = entry.index;
     if (permitted && applied) return m_store.apply(entry.index, entry.term, *applied);
     return auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
+}
+
+bool ReplayedStore::someEtcdPermits(const auth::Caller& caller, const mvcc::Request& request) const {
+    const auto* txn = std::get_if<mvcc::TxnOp>(&request);
+    if (txn == nullptr) return false;
+    const auto checked = onlyWritesOf(*txn, false);
+    return !checked || auth::checkRequest(m_users, caller, *checked, m_store);
 }
 
 base::Result<mvcc::Response> ReplayedStore::applyRequest(const raft::Entry& entry,
                                                          const wire::DecodedRequest& request) {
     using Kind = wire::DecodedRequest::Kind;
     if (request.kind == Kind::clusterVersion) m_clusterVersion = request.clusterVersion;
-    if (request.kind == Kind::store && m_followsEtcd && std::holds_alternative<mvcc::TxnOp>(request.store) &&
+    // Up to 3.5, raising NOSPACE replaces the code that checks permissions, until the member restarts.
+    if (request.kind == Kind::store && (m_lax & kLaxNoSpace) != 0 && m_store.noSpaceRaised() &&
+        minorVersionOf(m_clusterVersion) <= 5 && !auth::checkRequest(m_users, request.caller, request.store, m_store)) {
+        auto response = m_store.apply(entry.index, entry.term, request.store);
+        if (response && !std::holds_alternative<mvcc::RangeOp>(request.store)) m_lastAmbiguous = entry.index;
+        return response;
+    }
+    if (request.kind == Kind::store && (m_lax & kLaxTxn) != 0 && std::holds_alternative<mvcc::TxnOp>(request.store) &&
         minorVersionOf(m_clusterVersion) <= 6)
         return applyAsEtcd(entry, request);
     if (request.kind == Kind::store)
@@ -114,7 +128,10 @@ base::Status ReplayedStore::apply(const raft::Entry& entry) {
     if (!m_backend.status()) return m_backend.status();
     StoredOutcome outcome;
     if (entry.type == raft::EntryType::normal) {
-        const auto response = applyRequest(entry, m_decoder.decode(entry.data.view()));
+        const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
+        const auto response = applyRequest(entry, request);
+        outcome.isAmbiguous = m_lastAmbiguous == entry.index;
+        outcome.revokes = std::holds_alternative<mvcc::LeaseRevokeOp>(request.store);
         if (!response) {
             const base::Error& error = response.error();
             if (error.api == 0 && error.code != base::Errc::invalidArgument) return error;
@@ -136,6 +153,34 @@ bool ReplayedStore::applyOutsideLog(const mvcc::Request& request) {
     return m_store.apply(m_store.consistentIndex() + 1, m_store.consistentTerm(), request).ok();
 }
 
+base::Status ReplayedStore::copyUsersFrom(ReplayedStore& other) {
+    for (const mvcc::Bucket bucket : {mvcc::Bucket::auth, mvcc::Bucket::authUsers, mvcc::Bucket::authRoles}) {
+        std::vector<std::string> names;
+        m_backend.scan(bucket, {}, {}, [&](std::string_view name, std::string_view) {
+            names.emplace_back(name);
+            return true;
+        });
+        for (const std::string& name : names) m_backend.remove(bucket, name);
+        other.m_backend.scan(bucket, {}, {}, [&](std::string_view name, std::string_view row) {
+            m_backend.put(bucket, name, row);
+            return true;
+        });
+    }
+    return m_users.open();
+}
+
+std::vector<std::string> ReplayedStore::revokedKeys(raft::Index index) {
+    std::vector<std::string> keys;
+    const std::int64_t revision = revisionAfter(index);
+    if (revision == revisionAfter(index - 1) || !m_outcomes[index - m_startIndex - 1].revokes) return keys;
+    m_backend.scan(mvcc::Bucket::key, mvcc::RowKey({revision, 0}, false).view(),
+                   mvcc::RowKey({revision + 1, 0}, false).view(), [&](std::string_view, std::string_view record) {
+                       if (mvcc::KeyValueView kv; mvcc::decodeKeyValue(record, kv)) keys.emplace_back(kv.key);
+                       return true;
+                   });
+    return keys;
+}
+
 std::int64_t ReplayedStore::revisionAfter(raft::Index index) const {
     if (index <= m_startIndex || m_outcomes.empty()) return m_startRevision;
     return m_startRevision +
@@ -151,6 +196,7 @@ std::optional<EntryOutcome> ReplayedStore::outcome(raft::Index index) const {
     outcome.revision = revisionAfter(index);
     outcome.changedKeys = outcome.revision != revisionAfter(index - 1);
     outcome.branch = stored.branch;
+    outcome.mayBeRejected = stored.isAmbiguous && stored.error == 0;
     const auto deletion = std::partition_point(m_deletions.begin(), m_deletions.end(),
                                                [position](const Deletion& each) { return each.position < position; });
     if (deletion != m_deletions.end() && deletion->position == position) outcome.deletedKeys = deletion->keys;

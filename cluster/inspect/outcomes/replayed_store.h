@@ -28,11 +28,18 @@ public:
 
     // This serves repairKeys(). It uses up an index, so no entry may be applied afterward.
     bool applyOutsideLog(const mvcc::Request& request);
+    void changeUsers(const wire::DecodedRequest& request) { (void)m_users.apply(request.users, request.caller, {}); }
+    base::Status copyUsersFrom(ReplayedStore& other);
 
-    // When etcd up to 3.6 replays its log, it applies some transactions that our node rejects (see applyAsEtcd()).
-    void followEtcd() { m_followsEtcd = true; }
-    // Returns the first entry whose effect depends on etcd's release or on the member, or 0.
-    raft::Index firstAmbiguousEntry() const { return m_firstAmbiguous; }
+    // etcd applies some requests that our node rejects, depending on its release and on the member. These name the two
+    // kinds: a transaction whose reads fail (see applyAsEtcd()), and a denied deletion under the NOSPACE alarm.
+    static constexpr unsigned kLaxTxn = 1, kLaxNoSpace = 2, kLaxAll = 3;
+    void followEtcd(unsigned lax = kLaxAll) { m_lax = lax; }
+    // Returns true if some release of etcd applies a request that the caller lacks a permission for.
+    bool someEtcdPermits(const auth::Caller& caller, const mvcc::Request& request) const;
+    // Returns the last entry whose effect depends on etcd's release or on the member, or 0.
+    raft::Index lastAmbiguousEntry() const { return m_lastAmbiguous; }
+
     bool authEnabled() const { return m_users.enabled(); }
 
     const auth::UserStore& users() const { return m_users; }
@@ -46,6 +53,7 @@ public:
 
     std::optional<EntryOutcome> outcome(raft::Index index) const;  // does not set `origin`
     std::int64_t revisionAfter(raft::Index index) const;           // clamps the index to the replayed range
+    std::vector<std::string> revokedKeys(raft::Index index);       // that the entry deleted by revoking their lease
     raft::Index entryOfRevision(std::int64_t revision) const;      // 0 if no replayed entry created the revision
 
 private:
@@ -53,6 +61,7 @@ private:
         std::uint32_t newRevisions = 0;  // since the start of the replay
         std::uint8_t error = 0;          // a base::ApiError
         TxnBranch branch = TxnBranch::none;
+        bool revokes = false, isAmbiguous = false;
     };
     struct Deletion {
         std::uint32_t position = 0;  // in m_outcomes
@@ -66,9 +75,9 @@ private:
     mvcc::Store m_store;
     auth::UserStore m_users;
     wire::RequestDecoder m_decoder;
-    bool m_followsEtcd = false;
+    unsigned m_lax = 0;
     std::string m_clusterVersion;
-    raft::Index m_startIndex = 0, m_firstAmbiguous = 0;
+    raft::Index m_startIndex = 0, m_lastAmbiguous = 0;
     std::int64_t m_startRevision = 1, m_startCompactRevision = 0;
     std::deque<StoredOutcome> m_outcomes;
     std::deque<Deletion> m_deletions;  // kept apart, because most entries delete nothing

@@ -1,119 +1,61 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file implements compareWithWrites(). Without the store at the start of the log, the outcome of a transaction is
-// unknown, so the check collects the values that each key can have.
-#include "cluster/inspect/database/row_comparison.h"
+// This file implements compareWithWrites(). The database is under suspicion here, so the model gets neither its rows
+// nor any assumption.
+#include "cluster/base/coding.h"
+#include "cluster/inspect/outcomes/backup_fit.h"
+#include "cluster/inspect/outcomes/log_model.h"
 #include "cluster/mvcc/index/key_index.h"
-#include "cluster/mvcc/txn/txn_walk.h"
-#include "cluster/wire/requests.h"
-
-#include <map>
 
 namespace raftarium::inspect {
+namespace comparison {
 namespace {
 
-class PossibleValues {
-public:
-    // An alarm or a permission can make any write fail.
-    explicit PossibleValues(bool writesCanFail) : m_writesCanFail(writesCanFail) {}
-
-    void add(const wire::DecodedRequest& request) {
-        constexpr std::size_t kMaxKeys = 600'000;  // large transactions can exceed this, so the check starts later
-        if (m_keys.size() > kMaxKeys) *this = PossibleValues(m_writesCanFail);
-        m_writesCanFail = m_writesCanFail || !request.caller.user.empty();
-        if (request.kind != wire::DecodedRequest::Kind::store) return;
-        const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store);
-        m_writesCanFail = m_writesCanFail || (alarm != nullptr && alarm->action != mvcc::AlarmAction::get);
-        if (const auto* put = std::get_if<mvcc::PutOp>(&request.store)) addPut(*put, true);
-        if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&request.store)) addDeletion(deletion->range, true);
-        if (const auto* txn = std::get_if<mvcc::TxnOp>(&request.store)) (void)mvcc::walkTxn(*txn, *this);
+struct Row {
+    bool hasSizeOf(const KeyOp* op) const { return op->kind == KeyOp::Kind::put && op->valueBytes == valueBytes; }
+    bool isResultOf(const KeyOp* op) const {
+        if (revision == 0) return op->kind == KeyOp::Kind::deletion || op->keepsLease;
+        return hasSizeOf(op) && op->value != nullptr && op->valueHash == valueHash;
     }
 
-    // These three are called by walkTxn().
-    static base::Status enter(const mvcc::TxnOp&) { return {}; }
-    static void leave(const mvcc::TxnOp&, bool) {}
-    base::Status visit(const mvcc::Operation& operation, bool) {
-        if (const auto* put = std::get_if<mvcc::PutOp>(&operation.op)) addPut(*put, false);
-        if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&operation.op)) addDeletion(deletion->range, false);
-        return {};
-    }
-
-    void addRow(const mvcc::KeyValueView& kv) {
-        const auto key = m_keys.find(kv.key);
-        if (key == m_keys.end()) {
-            m_beforeLog = std::max(m_beforeLog, kv.modRevision);
-            return;
-        }
-        key->second.revision = kv.version != 0 ? kv.modRevision : 0;
-        key->second.stored = digestOf(kv.value);
-    }
-
-    std::optional<RowDifferences> differences() const {
-        // Once a row has come from the log, all later rows must have come from it too.
-        std::int64_t inLog = std::numeric_limits<std::int64_t>::max();
-        for (const auto& [name, key] : m_keys)
-            if (key.revision > m_beforeLog && key.matches()) inLog = std::min(inLog, key.revision);
-        std::optional<RowDifferences> found;
-        for (const auto& [name, key] : m_keys) {
-            const bool known = key.written && !m_writesCanFail;
-            const bool resembles = key.revision > inLog && !key.keptValue &&
-                                   std::ranges::count(key.values, key.stored.first, &Digest::first) > 0;
-            if (!known && !resembles) continue;
-            if (!found) found.emplace();
-            if (key.revision == 0 ? !key.mayBeDeleted : known ? !key.matches(key.firstPossible) : !key.matches())
-                found->add(name, key.revision);
-        }
-        return found;
-    }
-
-private:
-    using Digest = std::pair<std::size_t, std::size_t>;  // size and hash
-    struct Key {
-        bool matches(std::size_t first = 0) const {
-            return std::find(values.begin() + static_cast<std::ptrdiff_t>(first), values.end(), stored) != values.end();
-        }
-
-        std::vector<Digest> values;
-        std::size_t firstPossible = 0;  // the earlier values were overwritten unconditionally
-        bool written = false;           // unconditionally, so the value from before the log is gone
-        bool mayBeDeleted = false, keptValue = false;
-        std::int64_t revision = 0;  // in the database; 0 if it does not have the key
-        Digest stored;
-    };
-
-    static Digest digestOf(std::string_view value) { return {value.size(), std::hash<std::string_view>()(value)}; }
-
-    void addPut(const mvcc::PutOp& put, bool unconditional) {
-        Key& key = m_keys[std::string(put.key)];
-        if (unconditional && put.lease == 0 && !put.ignoreValue && !put.ignoreLease) {
-            key.written = true;
-            key.firstPossible = key.values.size();
-            key.mayBeDeleted = false;
-        }
-        key.mayBeDeleted = key.mayBeDeleted || put.lease != 0;
-        key.keptValue = key.keptValue || put.ignoreValue;
-        if (!put.ignoreValue) key.values.push_back(digestOf(put.value));
-        m_live.insert(m_keys.find(put.key)->first);
-    }
-
-    void addDeletion(const mvcc::KeyRange& range, bool unconditional) {
-        for (auto name = m_live.lower_bound(range.key); name != m_live.end() && mvcc::contains(range, *name);
-             name = m_live.erase(name)) {
-            Key& key = m_keys.find(*name)->second;
-            key.mayBeDeleted = true;
-            key.written = key.written || unconditional;
-            if (unconditional) key.firstPossible = key.values.size();
-        }
-    }
-
-    bool m_writesCanFail;
-    std::map<std::string, Key, std::less<>> m_keys;
-    std::set<std::string_view> m_live;  // put since their last deletion, so that repeated deletions take no time
-    std::int64_t m_beforeLog = 0;       // the newest revision that is known to precede the log
+    std::int64_t revision = 0;  // 0 if the database does not have the key
+    std::uint32_t valueBytes = 0, valueHash = 0;
 };
 
+// `beforeLog` is the newest revision of any key that the log does not mention.
+std::optional<RowDifferences> compare(const LogModel& model, const VersionTable& table, const std::vector<Row>& rows,
+                                      std::int64_t beforeLog) {
+    const auto isLogged = [&](std::uint32_t id, const LogModel::LastWrites& last) {
+        return std::ranges::any_of(last.ops, [&](const KeyOp* op) { return rows[id].isResultOf(op); });
+    };
+    // Once a row has come from the log, all later rows must have come from it too.
+    std::int64_t inLog = INT64_MAX;
+    for (std::uint32_t id = 0; id < rows.size(); ++id)
+        if (rows[id].revision > beforeLog && isLogged(id, model.lastWrites(id)))
+            inLog = std::min(inLog, rows[id].revision);
+
+    std::optional<RowDifferences> found;
+    for (std::uint32_t id = 0; id < rows.size(); ++id) {
+        const LogModel::LastWrites last = model.lastWrites(id);
+        // An older row can equal a logged value by chance, so a later row is blamed only if it also has a logged size.
+        const bool resembles =
+            rows[id].revision > inLog &&
+            std::ranges::none_of(
+                last.ops, [](const KeyOp* op) { return op->value == nullptr && op->kind == KeyOp::Kind::put; }) &&
+            std::ranges::any_of(last.ops, [&](const KeyOp* op) { return rows[id].hasSizeOf(op); });
+        const bool wasPut = std::ranges::any_of(model.inference().writesOf(id), [&](std::uint32_t op) {
+            return model.log().ops[op].kind == KeyOp::Kind::put;
+        });
+        if (!wasPut || (last.mayBeOlder && !resembles)) continue;
+        if (!found) found.emplace();
+        if (!isLogged(id, last)) found->add(table.key(id), rows[id].revision);
+    }
+    return found;
+}
+
 }  // namespace
+}  // namespace comparison
 
 base::Result<std::optional<RowDifferences>> compareWithWrites(DatabaseFile& database,
                                                               const std::vector<const MemberLog*>& logs,
@@ -122,31 +64,34 @@ base::Result<std::optional<RowDifferences>> compareWithWrites(DatabaseFile& data
     const raft::Index last = database.consistentIndex();
     const LogChain chain = LogChain::through(last, logs);
     if (chain.spans.empty()) return std::optional<RowDifferences>();
-    raft::Index first = std::max(chain.spans.front().first, last - std::min(last, kMaxEntries));
-    for (const auto& [from, to] : chain.discarded())
-        if (from <= last) first = std::max(first, to + 1);
 
-    bool writesCanFail = database.get(mvcc::Bucket::auth, "authEnabled") == "\1";
-    database.scan(mvcc::Bucket::alarm, {}, {},
-                  [&](std::string_view, std::string_view) { return writesCanFail = true; });
-    PossibleValues possible(writesCanFail);
-    wire::RequestDecoder decoder;
-    bool canceled = false;
-    const base::Status read = chain.visitEntries(first, last, [&](const raft::Entry& entry) {
-        if (entry.type == raft::EntryType::normal) possible.add(decoder.decode(entry.data.view()));
-        canceled = progress && !progress({LoadPhase::replaying, entry.index - first, last - first + 1});
-        return !canceled;
-    });
-    if (canceled || !read) return canceled ? loadCanceled() : read.error();
+    VersionTable table;
+    table.setLastIndex(chain.lastIndex);
+    LogModel model(table, {.later = LogEvidence::withoutKeys(&database), .assumes = false}, false);
+    const raft::Index first = std::max(chain.firstLeadingTo(last), last - std::min(last, kMaxEntries));
+    if (const base::Status read = model.read(chain, first, last, progress); !read) {
+        if (read.error().code == base::Errc::noSpace) return std::optional<RowDifferences>();
+        return read.error();
+    }
+    if (const auto inferred = model.infer(progress); !inferred) return inferred.error();
+
+    std::vector<comparison::Row> rows(table.keyCount());
+    std::int64_t beforeLog = 0;
     const base::Status scanned = database.withProgress(progress, [&] {
         database.scan(mvcc::Bucket::key, {}, {}, [&](std::string_view, std::string_view record) {
-            if (mvcc::KeyValueView kv; mvcc::decodeKeyValue(record, kv)) possible.addRow(kv);
+            mvcc::KeyValueView kv;
+            if (!mvcc::decodeKeyValue(record, kv)) return true;
+            if (const auto id = table.findKey(kv.key))
+                rows[*id] = {kv.version != 0 ? kv.modRevision : 0, static_cast<std::uint32_t>(kv.value.size()),
+                             base::crc32c(0, kv.value)};
+            else
+                beforeLog = std::max(beforeLog, kv.modRevision);
             return true;
         });
         return base::Status();
     });
     if (!scanned) return scanned.error();
-    return possible.differences();
+    return comparison::compare(model, table, rows, beforeLog);
 }
 
 }  // namespace raftarium::inspect

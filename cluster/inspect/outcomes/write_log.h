@@ -4,12 +4,14 @@
 // WriteLog is a compact form of the log entries that can change keys, with what is known about their outcomes.
 #pragma once
 
-#include "cluster/inspect/history/history_values.h"
+#include "cluster/base/api_error.h"
+#include "cluster/inspect/outcomes/history_version.h"
 #include "cluster/mvcc/txn/operations.h"
 
 #include <deque>
+#include <map>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 enum class Known : std::uint8_t { maybe, yes, no };
 
@@ -52,7 +54,9 @@ struct WriteEntry {
     std::uint8_t outcomes = kSuccess;
     std::uint8_t untraced = 0;     // the branches that may delete keys for which there is no operation
     Known changed = Known::maybe;  // it created a revision
-    bool hasOneCompare : 1 = false, hasRangeCompare : 1 = false;
+    std::uint8_t error = 0;        // the base::ApiError of an entry that is known to have been rejected
+    bool isTxn : 1 = false, hasOneCompare : 1 = false, hasRangeCompare : 1 = false;
+    bool probablyRejected : 1 = false, revokes : 1 = false;
     bool revokesOldLease : 1 = false;  // which keys may have had before the log
 };
 
@@ -62,4 +66,4 @@ struct WriteLog {
     std::multimap<std::uint32_t, UntracedDeletion> untraced;  // by position in `entries`
 };
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

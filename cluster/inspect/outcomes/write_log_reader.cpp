@@ -3,14 +3,12 @@
 
 #include "cluster/inspect/outcomes/write_log_reader.h"
 
-#include "cluster/auth/request_access.h"
 #include "cluster/base/coding.h"
-#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/mvcc/txn/txn_walk.h"
 
 #include <algorithm>
 
-namespace raftarium::inspect::history {
+namespace raftarium::inspect {
 
 namespace {
 
@@ -22,55 +20,36 @@ base::Error tooManyOperations() {
 
 }  // namespace
 
-WriteLogReader::WriteLogReader(HistoryBuilder& builder, const OfflineStore& store)
-    : m_builder(builder), m_store(store) {
-    (void)store.withStore([this](ReplayedStore& last) {
-        m_authEnabled = last.authEnabled();
-        if (!last.store().alarms().empty()) m_alarms.last = UINT32_MAX;
-        for (const mvcc::LeaseView& lease : last.store().leases(0))
-            m_leases[m_builder.leaseId(lease.id)].exists = Known::yes;
-    });
+WriteLogReader::WriteLogReader(VersionTable& table, const LogEvidence& evidence, RejectionTracker& rejections,
+                               bool keepsValues)
+    : m_table(table), m_rejections(rejections), m_keepsValues(keepsValues) {
+    if (!evidence.later) return;
+    for (const mvcc::LeaseView& lease : evidence.later->store().leases(0))
+        m_leases[m_table.leaseId(lease.id)].exists = Known::yes;
 }
 
 void WriteLogReader::noteLater(std::uint32_t entryId, const wire::DecodedRequest& request) {
-    if (request.kind == wire::DecodedRequest::Kind::users && !std::holds_alternative<std::monostate>(request.users) &&
-        !std::holds_alternative<auth::Authenticate>(request.users)) {
-        m_authChanges.last = entryId;
-        // If the log first enables authentication without a user, it is taken to have been disabled until then.
-        const bool enables = std::holds_alternative<auth::Enable>(request.users);
-        if (!m_authChanges.first && (enables || std::holds_alternative<auth::Disable>(request.users)))
-            m_authChanges.first = enables && request.caller.user.empty() ? entryId : 0;
-    }
+    m_rejections.note(entryId, request);
     if (request.kind != wire::DecodedRequest::Kind::store) return;
-    if (const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store);
-        alarm && alarm->action != mvcc::AlarmAction::get) {
-        // Likewise, an alarm is taken to start in the log if it comes after enough writes for the database to refute
-        // that.
-        constexpr std::size_t kMinWritesBefore = 100;
-        if (!m_alarms.first)
-            m_alarms.first =
-                alarm->action == mvcc::AlarmAction::activate && m_log.entries.size() > kMinWritesBefore ? entryId : 0;
-        m_alarms.last = std::max(m_alarms.last, entryId);
-    }
     if (const auto* grant = std::get_if<mvcc::LeaseGrantOp>(&request.store)) {
         // A server takes a new lease's ID from the same counter as the request's ID.
         constexpr std::uint64_t kMaxIdDistance = 1 << 16;
         constexpr std::int64_t kMaxTtlSeconds = 9'000'000'000;
         const bool isNew = grant->id > UINT32_MAX &&
                            (request.requestId & INT64_MAX) - static_cast<std::uint64_t>(grant->id) < kMaxIdDistance;
-        m_grants.push_back({entryId, m_builder.leaseId(grant->id), isNew, grant->ttlSeconds > kMaxTtlSeconds});
+        m_grants.push_back({entryId, m_table.leaseId(grant->id), isNew, grant->ttlSeconds > kMaxTtlSeconds});
         m_leases[m_grants.back().leaseId].exists = Known::maybe;  // before this grant
     }
 }
 
 base::Status WriteLogReader::addPut(const mvcc::PutOp& put, KeyOp op) {
-    const auto value = m_builder.copyValue(put.value);
+    const auto value = m_keepsValues ? m_table.copyValue(put.value) : std::string_view("");
     if (!value) return value.error();
     op.value = put.ignoreValue ? nullptr : value->data();
     op.valueBytes = static_cast<std::uint32_t>(put.value.size());
     op.valueHash = base::crc32c(0, put.value);
-    op.keyId = m_builder.keyId(put.key);
-    op.leaseId = m_builder.leaseId(put.lease);
+    op.keyId = m_table.keyId(put.key);
+    op.leaseId = m_table.leaseId(put.lease);
     op.keepsLease = put.ignoreLease;
     if (put.ignoreValue || put.ignoreLease) m_log.entries.back().outcomes |= kRejected;
     m_pending.push_back(op);
@@ -81,7 +60,7 @@ void WriteLogReader::addDeletion(const mvcc::KeyRange& range, KeyOp op) {
     op.kind = KeyOp::Kind::deletion;
     op.cause = range.end.empty() ? DeletionCause::request : DeletionCause::range;
     if (range.end.empty())
-        op.keyId = m_builder.keyId(range.key);
+        op.keyId = m_table.keyId(range.key);
     else
         m_ranges.push_back({.key = std::string(range.key),
                             .rangeEnd = std::string(range.end == std::string_view("\0", 1) ? "" : range.end)});
@@ -92,6 +71,7 @@ base::Status WriteLogReader::enter(const mvcc::TxnOp& txn) {
     if (++m_depth == 2) m_firstNestedOp = m_pending.size();
     if (m_depth > 1) return {};
     WriteEntry& entry = m_log.entries.back();
+    entry.isTxn = true;
     entry.hasOneCompare = txn.compares.size() == 1;
     for (const mvcc::Compare& compare : txn.compares) {
         entry.outcomes |= kFailure;
@@ -104,7 +84,7 @@ base::Status WriteLogReader::enter(const mvcc::TxnOp& txn) {
         op.number = compare.number;
         op.valueBytes = static_cast<std::uint32_t>(compare.value.size());
         op.valueHash = base::crc32c(0, compare.value);
-        op.keyId = m_builder.keyId(compare.range.key);
+        op.keyId = m_table.keyId(compare.range.key);
         op.target = compare.target;
         op.result = compare.result;
     }
@@ -127,19 +107,6 @@ void WriteLogReader::leave(const mvcc::TxnOp&, bool success) {
     for (std::size_t i = m_firstNestedOp; i < m_pending.size(); ++i) m_pending[i].inFailure = !success;
 }
 
-bool WriteLogReader::mayBeDenied(const wire::DecodedRequest& request, std::size_t firstOp) const {
-    if (!m_authEnabled) return false;
-    // Access to a lease depends on the keys that it had at the time.
-    const bool usesLease = std::any_of(m_pending.begin() + static_cast<std::ptrdiff_t>(firstOp), m_pending.end(),
-                                       [](const KeyOp& op) { return op.leaseId != 0; });
-    bool permitted = false;
-    (void)m_store.withStore([&](ReplayedStore& last) {
-        permitted = (!usesLease || last.users().checkAdmin(request.caller.user)) &&
-                    auth::checkRequest(last.users(), request.caller, request.store, last.store());
-    });
-    return !permitted;
-}
-
 base::Status WriteLogReader::add(std::uint32_t entryId, const wire::DecodedRequest& request) {
     noteLater(entryId, request);
     if (request.kind != wire::DecodedRequest::Kind::store) return {};
@@ -151,26 +118,60 @@ base::Status WriteLogReader::add(std::uint32_t entryId, const wire::DecodedReque
     if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&request.store)) addDeletion(deletion->range, KeyOp());
     if (const auto* txn = std::get_if<mvcc::TxnOp>(&request.store)) status = mvcc::walkTxn(*txn, *this);
     if (const auto* revocation = std::get_if<mvcc::LeaseRevokeOp>(&request.store); revocation && revocation->id != 0) {
+        entry.revokes = true;
         KeyOp& op = m_pending.emplace_back();
         op.kind = KeyOp::Kind::deletion;
         op.cause = DeletionCause::lease;
-        op.leaseId = m_builder.leaseId(revocation->id);
+        op.leaseId = m_table.leaseId(revocation->id);
     }
     entry.entryId = entryId;
     entry.endOp = static_cast<std::uint32_t>(m_pending.size());
-    entry.userId = m_builder.userId(request.caller.user);
-    if (entry.endOp == firstOp)
+    entry.userId = m_table.userId(request.caller.user);
+    if (entry.endOp == firstOp) {
         m_log.entries.pop_back();
-    else if (mayBeDenied(request, firstOp))
-        m_denied.push_back(static_cast<std::uint32_t>(m_log.entries.size() - 1));
+        return status;
+    }
+    RejectionTracker::Check check = m_rejections.check(request);
+    for (std::size_t i = firstOp; i < m_pending.size(); ++i) {
+        const KeyOp& op = m_pending[i];
+        check.grows = check.grows || (op.kind == KeyOp::Kind::put && !op.nested);
+        check.mayPass = check.mayPass || op.nested || op.cause == DeletionCause::lease;
+    }
+    if (m_checks.empty() || m_checks.back().first != check) m_checks.emplace_back(check, 0);
+    ++m_checks.back().second;
     return status;
+}
+
+// Decides whether the entry, whose operations are the first pending ones, can have been rejected.
+void WriteLogReader::judge(WriteEntry& entry, std::size_t opCount, const RejectionTracker::Check& check) {
+    const RejectionTracker::Verdict verdict = m_rejections.judge(entry.entryId, m_table.user(entry.userId), check);
+    if (verdict.rejected == Known::yes) {
+        entry.outcomes = kRejected;
+        entry.error = static_cast<std::uint8_t>(verdict.error);
+        return;
+    }
+    if (verdict.rejected == Known::maybe) entry.outcomes |= kRejected;
+    entry.probablyRejected = verdict.isProbable;
+    const std::pair user(entry.userId, check.authRevision);
+    for (std::size_t i = 0; i < opCount; ++i) {
+        const KeyOp& op = m_pending[i];
+        if (op.leaseId == 0) continue;
+        Lease& lease = m_leases[op.leaseId];
+        const bool isPut = op.kind == KeyOp::Kind::put, hasOtherUser = lease.user.value_or(user) != user;
+        const bool mayBeDenied = verdict.needsLeaseKeys && (lease.mayBeOld || lease.hasSeveralUsers || hasOtherUser);
+        if (mayBeDenied || (isPut && lease.exists != Known::yes)) entry.outcomes |= kRejected;
+        if (!isPut) continue;
+        lease.hasSeveralUsers = lease.hasSeveralUsers || hasOtherUser;
+        lease.user = user;
+    }
 }
 
 void WriteLogReader::applyGrantsBefore(std::uint32_t entryId) {
     for (; !m_grants.empty() && m_grants.front().entryId < entryId; m_grants.pop_front()) {
         const Grant& grant = m_grants.front();
         Lease& lease = m_leases[grant.leaseId];
-        lease.exists = grant.mayFail || m_alarms.contains(grant.entryId) ? Known::maybe : Known::yes;
+        const bool mayFail = grant.mayFail || m_rejections.judgeAlarms(grant.entryId, true).rejected != Known::no;
+        lease.exists = mayFail ? Known::maybe : Known::yes;
         lease.mayBeOld = lease.mayBeOld && !grant.isNew;
     }
 }
@@ -189,10 +190,10 @@ void WriteLogReader::expandPut(const KeyOp& op) {
 void WriteLogReader::expandRange(KeyOp op, WriteEntry& entry) {
     const UntracedDeletion range = std::move(m_ranges.front());
     m_ranges.pop_front();
-    const std::vector<std::uint32_t>& order = m_builder.keysInOrder();
+    const std::vector<std::uint32_t>& order = m_table.keysInOrder();
     const auto rankOf = [&](std::string_view key) {
         return static_cast<std::size_t>(
-            std::ranges::lower_bound(order, key, {}, [this](std::uint32_t id) { return m_builder.key(id); }) -
+            std::ranges::lower_bound(order, key, {}, [this](std::uint32_t id) { return m_table.key(id); }) -
             order.begin());
     };
     const bool runs = entry.outcomes == op.branch() && !op.nested;
@@ -228,24 +229,19 @@ void WriteLogReader::expandRevocation(KeyOp op, WriteEntry& entry) {
 }
 
 base::Result<WriteLog> WriteLogReader::finish() {
-    m_mayExist.assign(m_builder.keyCount(), 1);
-    m_rank.resize(m_builder.keyCount());
-    for (std::uint32_t i = 0; i < m_rank.size(); ++i) m_rank[m_builder.keysInOrder()[i]] = i;
-    for (const HistoryVersion& version : m_builder.versions())
+    m_mayExist.assign(m_table.keyCount(), 1);
+    m_rank.resize(m_table.keyCount());
+    for (std::uint32_t i = 0; i < m_rank.size(); ++i) m_rank[m_table.keysInOrder()[i]] = i;
+    for (const HistoryVersion& version : m_table.versions())
         if (version.leaseId != 0) m_leases[version.leaseId].keys.push_back(version.keyId);
-    if (!m_authEnabled && !m_authChanges.first) m_authChanges.last = 0;
-    for (const std::uint32_t position : m_denied)
-        if (m_log.entries[position].entryId > m_authChanges.last) m_log.entries[position].outcomes |= kRejected;
+    m_rejections.finish(m_log.entries.back().entryId);
+
     std::uint32_t taken = 0;
     for (std::uint32_t position = 1; position < m_log.entries.size(); ++position) {
         WriteEntry& entry = m_log.entries[position];
         applyGrantsBefore(entry.entryId);
-        const auto lacksLease = [this](const KeyOp& op) {
-            return op.kind == KeyOp::Kind::put && op.leaseId != 0 && m_leases[op.leaseId].exists != Known::yes;
-        };
-        if (m_alarms.contains(entry.entryId) || m_authChanges.contains(entry.entryId) ||
-            std::any_of(m_pending.begin(), m_pending.begin() + (entry.endOp - taken), lacksLease))
-            entry.outcomes |= kRejected;
+        judge(entry, entry.endOp - taken, m_checks.front().first);
+        if (--m_checks.front().second == 0) m_checks.pop_front();
         for (; taken < entry.endOp; ++taken, m_pending.pop_front()) {
             KeyOp& op = m_pending.front();
             op.entry = position;
@@ -266,4 +262,4 @@ base::Result<WriteLog> WriteLogReader::finish() {
     return std::move(m_log);
 }
 
-}  // namespace raftarium::inspect::history
+}  // namespace raftarium::inspect

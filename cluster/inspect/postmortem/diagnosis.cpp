@@ -13,7 +13,7 @@ namespace raftarium::inspect {
 namespace {
 
 Diagnosis diagnosisForRelease(const MemberEvidence& member, int minor, bool etcd) {
-    const std::map<int, Diagnosis> releases = predictStartup(member);
+    std::map<int, Diagnosis> releases = predictStartup(member);
     const int closest = !etcd || minor == 0 ? 5 : std::clamp(minor, kOldestEtcdMinor, kNewestEtcdMinor);
     Diagnosis diagnosis = releases.at(closest);
     if (!etcd) {
@@ -21,6 +21,10 @@ Diagnosis diagnosisForRelease(const MemberEvidence& member, int minor, bool etcd
         if (diagnosis.cause) diagnosis.verdict = member.log.damage ? StartVerdict::willNotStart : StartVerdict::unknown;
         return diagnosis;
     }
+    // Newer releases reject the v2 data of almost every older member, which is no news about a member that starts.
+    if (diagnosis.verdict == StartVerdict::willStart)
+        std::erase_if(releases,
+                      [](const auto& each) { return each.second.expectedError.find("v2") != std::string::npos; });
     std::vector<std::string> starting, failing;
     for (const auto& [release, other] : releases)
         if (other.verdict != StartVerdict::unknown)
@@ -59,13 +63,15 @@ void checkLogAgainstDatabase(MemberEvidence& member, int minor, bool etcd) {
     member.mayHaveLostEntries = log.lastIndexAfterDamage > log.lastIndex || (etcd && endsUnnaturally(log));
     const DatabaseEvidence* database = member.database();
     if (!database) return;
-    const bool ahead = database->index > log.lastIndex;
+    const auto foreign = restoreMismatch(*database->file, database->revision, log);
+    member.databases.front().isForeign = foreign.has_value();
+    const bool ahead = !foreign && database->index > log.lastIndex;
     const Configuration* own = member.history.at(log.lastIndex);
     // From 3.6 on, a follower applies committed entries while it is still writing them to its WAL.
     if (ahead && etcd && minor >= 6 && !member.mayHaveLostEntries && own != nullptr &&
         own->membership.members.size() > 1)
         return;
-    const auto mismatch = logMismatch(log, database->index, database->term, database->revision);
+    const auto mismatch = foreign ? foreign : logMismatch(log, database->index, database->term, database->revision);
     if (!mismatch) return;
     if (ahead) {
         markWalDamaged(member, *mismatch);

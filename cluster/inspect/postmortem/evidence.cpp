@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/values/kubernetes_object.h"
 #include "cluster/wire/members/membership_json.h"
 
 namespace raftarium::inspect {
@@ -56,9 +57,7 @@ wire::Membership storedMembership(DatabaseFile& database) {
 
 bool isKubernetesRow(std::string_view record) {
     mvcc::KeyValueView kv;
-    return mvcc::decodeKeyValue(record, kv) &&
-           (kv.value.starts_with(std::string_view("k8s\0", 4)) ||
-            std::ranges::any_of(kKubernetesPrefixes, [&](const char* prefix) { return kv.key.starts_with(prefix); }));
+    return mvcc::decodeKeyValue(record, kv) && isKubernetesKey(kv.key, kv.value);
 }
 
 // Decodes the leases, alarms and users, without the cost of indexing the keys.
@@ -127,6 +126,15 @@ void readMembership(MemberEvidence& evidence) {
 
 }  // namespace
 
+// The API server can use any prefix, so the start of a value counts too.
+bool isKubernetesKey(std::string_view key, std::string_view value) {
+    constexpr std::string_view kStarts[] = {{"k8s\0", 4}, "k8s:enc:", R"({"apiVersion":)", R"({"kind":)"};
+    const auto starts = [value](std::string_view start) { return value.starts_with(start); };
+    return !KubernetesKey::parse(key).root.empty() || key == "compact_rev_key" ||
+           (std::ranges::any_of(kStarts, starts) &&
+            (value.front() == 'k' || !KubernetesKey::rootOf(key, value).empty()));
+}
+
 void markWalDamaged(MemberEvidence& member, base::Text damage) {
     member.log.damage = std::move(damage);
     member.report.walHealth = WalHealth::damaged;
@@ -182,6 +190,11 @@ base::Result<MemberEvidence> readEvidence(const std::string& directory, const Pr
         evidence.log.damage = unreadableText(wal.error());
     }
     if (evidence.log.damage) markWalDamaged(evidence, *evidence.log.damage);
+    if (!wal) {
+        evidence.report.walHealth = WalHealth::unreadable;
+        evidence.report.walStatus = {RAFTARIUM_TEXT("PostMortem", "Unreadable"), {}};
+    }
+    evidence.hasV2Keys = hasV2Keys(evidence.files, &evidence.log);
     readMembership(evidence);
     return evidence;
 }

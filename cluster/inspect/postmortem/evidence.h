@@ -31,7 +31,9 @@ struct DatabaseEvidence {
     bool undecided = false;           // the evidence against the data is no stronger than the data itself
     std::vector<std::string> differingKeys;
 
-    bool lacksIndex() const { return index == 0 && revision > 1; }
+    bool isForeign = false;  // it was restored from a snapshot, so its index is not one of this log
+
+    bool lacksIndex() const { return (index == 0 && revision > 1) || isForeign; }
 };
 
 struct MemberEvidence {
@@ -44,6 +46,7 @@ struct MemberEvidence {
     // This has the current database or, if that is damaged, its previous commit and its readable pages.
     std::vector<DatabaseEvidence> databases;
     std::optional<base::TextValue> databaseProblem;
+    bool hasV2Keys = false;
     bool mayHaveLostEntries = false;  // although the WAL is readable
     std::size_t side = 0;             // of a split history
 
@@ -63,6 +66,6 @@ base::Result<DatabaseEvidence> readDatabase(const MemberFiles& files, DatabaseMo
                                             const ProgressCallback& progress);
 void markWalDamaged(MemberEvidence& member, base::Text damage);
 
-inline constexpr std::array kKubernetesPrefixes{"/registry/", "/kubernetes.io/"};
+bool isKubernetesKey(std::string_view key, std::string_view value);
 
 }  // namespace raftarium::inspect

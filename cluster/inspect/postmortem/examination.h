@@ -54,7 +54,8 @@ struct Examination {
     bool hasSuccessor = false;           // an excluded directory may have been restored from this cluster
     std::vector<mvcc::Alarm> alarms;     // active at the end of the newest log
     bool startedEmpty = true;            // false if a database has changes from before index 1
-    bool isKubernetes = false, hasLeases = false;
+    bool isKubernetes = false, hasLeases = false, hasV2Keys = false;
+    std::int64_t highestRevision = 0;  // that the cluster is known to have reached
 
     OfflineOptions storeSource;
     std::unique_ptr<OfflineStore> store;

@@ -151,9 +151,33 @@ void excludeOtherClusters(Examination& exam, bool tie) {
     }
 }
 
+// A member exits when it learns of its removal, either from its own files or from the first peer that it contacts.
+void diagnoseRemoval(MemberEvidence& member, bool etcd) {
+    member.report.usable = false;
+    Diagnosis& diagnosis = member.report.diagnosis;
+    if (diagnosis.verdict == StartVerdict::willNotStart || member.report.inUse) return;
+    const Configuration* own = member.history.at(member.knownCommit());
+    const bool knows = own != nullptr && own->membership.removed.contains(member.report.id);
+    diagnosis.verdict = knows ? StartVerdict::willNotStart : StartVerdict::unknown;
+    diagnosis.cause = {
+        knows ? RAFTARIUM_TEXT("PostMortem", "It was removed from the cluster.")
+              : RAFTARIUM_TEXT("PostMortem",
+                               "It was removed from the cluster, so it exits when it reaches another member."),
+        {}};
+    diagnosis.location.clear();
+    diagnosis.expectedError = etcd ? "the member has been permanently removed from the cluster" : "";
+}
+
 void applyMembership(Examination& exam) {
     const wire::Membership membership =
         exam.configurations.empty() ? wire::Membership() : exam.configurations.front().membership;
+    const bool hasCurrentData =
+        std::ranges::any_of(exam.ranked,
+                            [&](MemberPosition each) {
+                                return !membership.removed.contains(exam.members[each].report.id) &&
+                                       storedRevision(exam.members[each]) > 1;
+                            }) ||
+        std::ranges::none_of(exam.ranked, [&](MemberPosition each) { return storedRevision(exam.members[each]) > 1; });
     std::map<std::pair<std::uint64_t, std::size_t>, MemberPosition> best;  // by ID and side
     for (const MemberPosition position : exam.ranked) {
         MemberEvidence& member = exam.members[position];
@@ -166,10 +190,16 @@ void applyMembership(Examination& exam) {
                        {base::byteText(exam.members[best[{id, member.side}]].report.folder),
                         base::byteText(member.report.folder), exam.nameOf(position)}});
         } else if (membership.removed.contains(id) && !exam.isSplit()) {
-            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Removed from the cluster"), {}});
-            exam.warn(WarningKind::removedMember,
-                      {RAFTARIUM_TEXT("PostMortem", "{0} was removed from the cluster, so its directory was ignored."),
-                       {exam.nameOf(position)}});
+            diagnoseRemoval(member, exam.runsEtcd(member));
+            if (hasCurrentData) exclude(member, {RAFTARIUM_TEXT("PostMortem", "Removed from the cluster"), {}});
+            exam.warn(
+                WarningKind::removedMember,
+                {hasCurrentData
+                     ? RAFTARIUM_TEXT("PostMortem", "{0} was removed from the cluster, so its directory was ignored.")
+                     : RAFTARIUM_TEXT("PostMortem",
+                                      "{0} was removed from the cluster, so it lacks any later writes. Its data is "
+                                      "used because no current member’s data is here."),
+                 {exam.nameOf(position)}});
         }
     }
 }

@@ -6,6 +6,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/text.h"
+#include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/postmortem/report.h"
 
 #include <algorithm>
@@ -40,13 +41,9 @@ inline base::TextValue nameListText(std::vector<std::string> names) {
 }
 
 inline base::Text doubtText(const std::string& member, const base::Text& doubt, const std::vector<std::string>& keys) {
-    constexpr std::size_t kMaxListed = 5, kMaxKeyBytes = 120;
-    std::string list;
-    for (std::size_t i = 0; i < std::min(keys.size(), kMaxListed); ++i)
-        list += (i > 0 ? ", " : "") + base::byteTextEnds(keys[i], kMaxKeyBytes);
     return {keys.empty() ? RAFTARIUM_TEXT("PostMortem", "Member {0}: {1}")
                          : RAFTARIUM_TEXT("PostMortem", "{0}: {1} Keys that differ: {2}"),
-            {base::byteText(member), doubt, list + (keys.size() > kMaxListed ? ", …" : "")}};
+            {base::byteText(member), doubt, keyListText(keys)}};
 }
 
 }  // namespace raftarium::inspect

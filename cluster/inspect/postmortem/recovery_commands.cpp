@@ -106,6 +106,20 @@ std::string startCommand(const Examination& exam, const RecoveryOption& option, 
            (quota != 0 ? " --quota-backend-bytes " + std::to_string(quota) : "");
 }
 
+// A restart keeps the member's v2 keys and learners, which etcd accepts only with the flags that the cluster must have
+// had.
+std::string restartFlags(const Examination& exam, const MemberEvidence& member) {
+    const int minor = minorVersionOf(exam.report.clusterVersion);
+    std::string flags;
+    if (exam.hasV2Keys && exam.runsEtcd(member) && minor < 7)
+        flags = minor == 6 ? " --v2-deprecation write-only-skip-check" : " --enable-v2";
+    std::size_t learners = 0;
+    for (const Configuration& each : member.history.configurations)
+        learners = std::max(learners, each.membership.members.size() - each.voters().size());
+    if (learners > 1 && (minor >= 6 || !exam.runsEtcd(member))) flags += " --max-learners " + std::to_string(learners);
+    return flags;
+}
+
 void addRestartSteps(const Examination& exam, RecoveryOption& option) {
     const bool alone = option.kind == RecoveryKind::forceNewCluster;
     RecoveryStep copy{{RAFTARIUM_TEXT("PostMortem", "Work on a copy, never the original"), {}}, {}, false};
@@ -120,7 +134,7 @@ void addRestartSteps(const Examination& exam, RecoveryOption& option) {
         copy.commands.push_back(
             commandLine({"cp", containsLinks(member) ? "-aL" : "-a", pathWord(member.folder), directory}));
         start.commands.push_back(startCommand(exam, option, position, directory) +
-                                 (alone ? " --force-new-cluster" : ""));
+                                 restartFlags(exam, exam.members[position]) + (alone ? " --force-new-cluster" : ""));
     }
     option.steps = {copy, start};
 }
@@ -133,7 +147,11 @@ std::string relativePath(const Examination& exam, const std::string& path) {
 std::string exportCommand(const Examination& exam, const OfflineOptions& source, const std::string& from,
                           const std::string& to) {
     CommandWords words{"raftariumctl", "db", "export", from, to};
-    if (source.database != DatabaseMode::current)
+    // Otherwise, the export would prefer a member's own database to a backup that is older than its WAL.
+    const bool overridesDatabase =
+        !source.backup.empty() && source.repair &&
+        std::ranges::any_of(exam.members, [](const auto& each) { return each.database() != nullptr; });
+    if (source.database != DatabaseMode::current || overridesDatabase)
         words.insert(words.end(), {"--database", kDatabaseModeNames[static_cast<std::size_t>(source.database)]});
     if (!source.backup.empty() && relativePath(exam, source.backup) != from)
         words.insert(words.end(), {"--base", relativePath(exam, source.backup)});

@@ -10,10 +10,19 @@ namespace {
 
 void noteContent(Examination& exam, const OfflineStore& store) {
     exam.hasLeases = exam.hasLeases || store.info().leases > 0;
-    for (const std::string prefix : kKubernetesPrefixes) {
-        const auto keys = store.range({.key = prefix, .rangeEnd = prefix + '\xff', .limit = 1, .keysOnly = true});
-        exam.isKubernetes = exam.isKubernetes || (keys && !keys->versions.empty());
+    // This looks at the first key of each folder.
+    constexpr int kMaxSamples = 100;
+    RangeQuery query{.key = std::string(1, '\0'), .rangeEnd = std::string(1, '\0'), .limit = 1};
+    for (int samples = 0; samples < kMaxSamples && !exam.isKubernetes; ++samples) {
+        const auto page = store.range(query);
+        if (!page || page->versions.empty()) break;
+        const KeyVersion& first = page->versions.front();
+        exam.isKubernetes = isKubernetesKey(first.key, first.value);
+        const std::size_t slash = first.key.rfind('/');
+        query.key = slash != std::string::npos && slash > 0 ? first.key.substr(0, slash) + '0' : first.key + '\0';
     }
+    const auto usual = store.count({.key = "/registry/", .rangeEnd = "/registry0"});
+    exam.isKubernetes = exam.isKubernetes || (usual && *usual > 0);
 }
 
 // Leaves `lossless` set only if nothing casts doubt on the data itself.
@@ -21,6 +30,7 @@ base::Status predictData(Examination& exam, RecoveryOption& option) {
     const DatabaseEvidence* database = exam.databaseOf(option);
     const bool rebuilds = option.rebuilds();
     option.lossless = rebuilds || database->warnings.empty();
+    option.authEnabled = database && database->hasAuth;
     if (!option.notes.empty()) return {};  // the election decides
     if (!rebuilds && option.upToIndex <= database->index) {
         option.revision = database->revision;
@@ -36,10 +46,10 @@ base::Status predictData(Examination& exam, RecoveryOption& option) {
     }
     if (store) noteContent(exam, **store);
     option.notes = info.caveats;
+    if (store) option.authEnabled = info.authEnabled;
     if (rebuilds) {
         if (info.incomplete) option.kind = RecoveryKind::partial;
         option.gaps = info.gaps;
-        option.lostWrites = info.skippedEntries;
         option.upToIndex = info.replayedIndex;
         option.revision = info.revision;
         option.lossless = info.caveats.empty() &&
@@ -118,12 +128,19 @@ void countLosses(const Examination& exam, const LogEnd& end, RecoveryOption& opt
     if (option.doubtful && database) option.lostWrites += std::max<std::size_t>(1, database->differingKeys.size());
     if (option.kind == RecoveryKind::partial) {
         option.loses = {RAFTARIUM_TEXT("PostMortem", "part of the data"), {}};
+        // A repair brings back only the last write of some keys, so every revision of a gap counts as lost.
         for (const RevisionGap& gap : option.gaps)
-            option.lostWrites += static_cast<std::uint64_t>(std::max<std::int64_t>(
-                1, gap.before != 0 ? gap.before - gap.after - 1 : end.revision - option.revision.value_or(0)));
+            option.lostWrites += static_cast<std::uint64_t>(
+                std::max<std::int64_t>(1, (gap.before != 0 ? gap.before : end.revision) - gap.after - 1));
         option.lostWrites = std::max<std::uint64_t>(option.lostWrites, 1);
     }
     option.lossless = exact && option.lostWrites == 0;
+    if (!exam.hasV2Keys || option.restarts()) return;
+    option.lossless = false;
+    const bool losesOnlyV2 = option.lostWrites == 0 && !option.lossUnknown;
+    option.loses = {losesOnlyV2 ? RAFTARIUM_TEXT("PostMortem", "all v2 keys")
+                                : RAFTARIUM_TEXT("PostMortem", "{0}, and all v2 keys"),
+                    {option.loses}};
 }
 
 }  // namespace
@@ -136,6 +153,7 @@ raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option
 base::Status evaluateOptions(Examination& exam, std::vector<RecoveryOption>& options) {
     LogEnd end{.writes = {}, .committed = exam.report.commit};
     for (const MemberPosition position : exam.ranked) {
+        exam.hasV2Keys = exam.hasV2Keys || exam.members[position].hasV2Keys;
         for (const DatabaseEvidence& database : exam.members[position].databases) {
             exam.hasLeases = exam.hasLeases || database.hasLeases;
             exam.isKubernetes = exam.isKubernetes || database.isKubernetes;
@@ -159,6 +177,7 @@ base::Status evaluateOptions(Examination& exam, std::vector<RecoveryOption>& opt
         ++option;
     }
     if (auto read = readLogEnd(exam, std::max<raft::Index>(kept, 1), end); !read) return read;
+    exam.highestRevision = end.revision;
     for (RecoveryOption& option : options) countLosses(exam, end, option);
     return {};
 }

@@ -87,7 +87,17 @@ public:
             note(RAFTARIUM_TEXT("PostMortem",
                                 "The NOSPACE alarm returns with your old quota, unless you first run “etcdctl compact "
                                 "REVISION” and “etcdctl defrag --cluster”."));
-        if (const DatabaseEvidence* database = m_exam.databaseOf(m_option); database && database->hasAuth)
+        if (m_exam.hasV2Keys && !m_option.restarts())
+            note(RAFTARIUM_TEXT("PostMortem",
+                                "A restore drops all keys of the v2 API, because only the .snap files and the WAL have "
+                                "them. To keep them, restart a member instead."));
+        if (const std::int64_t revision = m_option.revision.value_or(INT64_MAX);
+            !m_exam.isKubernetes && !m_option.source.repair && revision < m_exam.highestRevision)
+            note(RAFTARIUM_TEXT("PostMortem",
+                                "The revision goes back from {0} to {1}, so restart every client that watches keys or "
+                                "remembers a revision."),
+                 {m_exam.highestRevision, revision});
+        if (m_option.authEnabled)
             note(RAFTARIUM_TEXT(
                 "PostMortem",
                 "Authentication stays enabled, so add --user to the etcdctl commands that contact the cluster."));

@@ -173,7 +173,10 @@ base::Status addRecoveryOptions(Examination& exam) {
     for (std::size_t side = 0; side < exam.sides.size(); ++side)
         std::ranges::move(salvageOptions(exam, side, reached), std::back_inserter(options));
     if (auto evaluated = evaluateOptions(exam, options); !evaluated) return evaluated;
-    std::ranges::stable_sort(options, {}, &RecoveryOption::lostWrites);
+    // Entries that no WAL has are lost to every option that ends before them, so they are not held against a repair.
+    std::ranges::stable_sort(options, {}, [](const RecoveryOption& each) {
+        return std::pair(each.lostWrites, each.rebuilds() ? ~each.upToIndex : 0);
+    });
     if (!exam.isSplit()) dropNeedlessOptions(options);
     return {};
 }

@@ -33,7 +33,7 @@ struct TermRange {
 };
 
 // A torn WAL ends in an incomplete write. It counts as intact, because a member repairs it at startup.
-enum class WalHealth : std::uint8_t { intact, torn, damaged, missing };
+enum class WalHealth : std::uint8_t { intact, torn, damaged, missing, unreadable };
 
 enum class StartVerdict : std::uint8_t { willStart, willNotStart, unknown };
 enum class FileCheck : std::uint8_t { wal, snapshots, pages, consistentIndex, dataAgainstWal, dataAgainstMembers };
@@ -168,6 +168,7 @@ struct RecoveryOption {
     bool doubtful = false;                 // other evidence contradicts the data
     bool lossless = false;                 // the evidence shows that no acknowledged write is lost
     bool lossUnknown = false;
+    bool authEnabled = false;        // in the recovered data
     bool needsFixedRelease = false;  // older releases of etcd would skip new entries
     IndexRange lostEntries;          // of the newest log
     std::uint64_t lostWrites = 0, lostCommittedWrites = 0;

@@ -17,7 +17,7 @@ namespace {
 
 using Value = nlohmann::ordered_json;
 
-constexpr const char* kWalHealthNames[] = {"intact", "torn", "damaged", "missing"};
+constexpr const char* kWalHealthNames[] = {"intact", "torn", "damaged", "missing", "unreadable"};
 constexpr const char* kFormatNames[] = {"none", "lmdb", "bbolt"};
 constexpr const char* kStatusNames[] = {"committed", "maybe_acknowledged", "minority", "conflicting"};
 constexpr const char* kWarningNames[] = {
@@ -115,7 +115,7 @@ Value writeOf(const PostMortemReport& report, const WalOnlyWrite& write) {
             {"summary", telemetry::summaryOf(write.operation)},
             {"stored_on", namesOf(report, write.storedOn)},
             {"status", nameIn(kStatusNames, write.status)},
-            {"revision", onlyIf(outcome.changedKeys, outcome.revision)},
+            {"revision", onlyIf(outcome.changedKeys && outcome.knowsRevision(), outcome.revision)},
             {"error", onlyIf(!outcome.error.empty(), outcome.error)}};
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/inspect/postmortem/startup.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/inspect/database/member_database.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
@@ -67,6 +68,7 @@ public:
         if (m_member.database() || m_emptyDatabase)
             step(FileCheck::consistentIndex, compareWithSnapshot(snapshot, minor));
         step(FileCheck::snapshots, openWalAt(snapshot));
+        if (const Outcome v2 = checkV2Data(snapshot, minor)) step(FileCheck::snapshots, v2);
         return diagnosis;
     }
 
@@ -201,6 +203,23 @@ private:
             databaseName(),
             minor < 5 ? "snap: snapshot file doesn't exist"
                       : "failed to find database snapshot file (snap: snapshot file doesn't exist)"};
+    }
+
+    // A cluster that has run 3.6 with v2 keys used the flag that skips this check, and the printed commands have it
+    // too.
+    Outcome checkV2Data(raft::Index snapshot, int minor) const {
+        if (minor >= 7 && m_log.lastV2Request > snapshot)
+            return Problem{willNotStart,
+                           {RAFTARIUM_TEXT("PostMortem", "Its WAL has a v2 request at index {0}, after its snapshot."),
+                            {m_log.lastV2Request}},
+                           "member/wal",
+                           "v2"};
+        if (minor == 6 && m_member.hasV2Keys && minorVersionOf(m_member.history.clusterVersion) < 6)
+            return Problem{willNotStart,
+                           {RAFTARIUM_TEXT("PostMortem", "It has keys of the v2 API."), {}},
+                           "member/snap",
+                           "detected disallowed custom content in v2store"};
+        return std::nullopt;
     }
 
     Outcome openWalAt(raft::Index snapshot) const {

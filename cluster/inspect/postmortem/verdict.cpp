@@ -106,7 +106,7 @@ void addTailFindings(Examination& exam) {
 void addDatabaseFinding(Examination& exam) {
     for (const RecoveryOption& option : exam.report.options) {
         if (option.kind != RecoveryKind::databaseOnly || option.lostWrites == 0) continue;
-        if (exam.members[option.members.front()].report.lacksConsistentIndex()) continue;
+        if (exam.databaseOf(option)->lacksIndex()) continue;
         exam.report.findings.push_back(
             {RAFTARIUM_TEXT(
                  "PostMortem",

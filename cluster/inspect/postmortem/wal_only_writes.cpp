@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file finds the writes that no database contains, and decides whether each could have been acknowledged.
+#include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/wire/request_operation.h"
 #include "cluster/wire/requests.h"
@@ -13,6 +14,7 @@ namespace raftarium::inspect {
 namespace {
 
 bool asksForChange(const wire::DecodedRequest& request) {
+    if (request.kind == wire::DecodedRequest::Kind::v2Put) return request.path.starts_with("/1/");
     if (request.kind == wire::DecodedRequest::Kind::users)
         return !std::holds_alternative<std::monostate>(request.users) &&
                !std::holds_alternative<auth::Authenticate>(request.users);
@@ -44,10 +46,16 @@ base::Status listWrites(Examination& exam, MemberPosition member, raft::Index fi
         if (!loaded && loaded.error().code == base::Errc::aborted) return loaded.error();
         if (loaded) store = *loaded;
     }
+    const auto inferred = std::make_shared<OutcomeTable>();
+    if (member == exam.newest && !writes.empty() && !exam.members[member].database()) {
+        const base::Status read =
+            OutcomeReplay(exam.members[member].files.walDirectory, inferred).readOnce(nullptr, exam.progress);
+        if (!read && read.error().code == base::Errc::aborted) return read;
+    }
     for (WalOnlyWrite& write : writes) {
         write.storedOn = holdersOf(exam, write.index, write.term);
         write.status = statusOfEntry(exam, write.index, write.term);
-        if (store != nullptr) write.outcome = store->outcome(write.index);
+        write.outcome = store != nullptr ? store->outcome(write.index) : inferred->outcome(write.index);
         exam.report.walOnlyWrites.push_back(std::move(write));
     }
     return {};

@@ -20,7 +20,14 @@ void warnAboutFiles(Examination& exam, MemberPosition position) {
                  "{0} is still running, so its files can change. Stop the member and examine the directories again."),
              {name}});
     const std::size_t first = exam.report.warnings.size();
-    if (log.damage) {
+    if (member.report.walHealth == WalHealth::unreadable) {
+        exam.warn(
+            WarningKind::damagedWal,
+            {RAFTARIUM_TEXT("PostMortem",
+                            "The WAL of {0} could not be read ({1}), so its state is unknown. Examine it again as "
+                            "a user who can read it."),
+             {name, reasonOf(*member.readError)}});
+    } else if (log.damage) {
         exam.warn(WarningKind::damagedWal,
                   {log.lastIndex == 0
                        ? RAFTARIUM_TEXT("PostMortem", "The WAL of {0} is damaged at its start ({2}).")

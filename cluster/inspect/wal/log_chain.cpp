@@ -66,6 +66,13 @@ LogChain LogChain::through(raft::Index index, const std::vector<const MemberLog*
     return {};
 }
 
+raft::Index LogChain::firstLeadingTo(raft::Index index) const {
+    raft::Index first = spans.empty() ? index + 1 : spans.front().first;
+    for (const auto& [from, to] : discarded())
+        if (from <= index) first = std::max(first, to + 1);
+    return first;
+}
+
 std::map<raft::Index, raft::Index> LogChain::discarded() const {
     std::map<raft::Index, raft::Index> all;
     for (const LogSpan& span : spans)

@@ -26,6 +26,8 @@ struct LogChain {
     base::Status visitEntries(raft::Index first, raft::Index last,
                               const std::function<bool(const raft::Entry&)>& visit) const;
 
+    // Returns where the entries begin that led to a database at `index`, which may have applied discarded entries.
+    raft::Index firstLeadingTo(raft::Index index) const;
     std::map<raft::Index, raft::Index> discarded() const;  // see MemberLog
 
     std::vector<LogSpan> spans;

@@ -129,6 +129,10 @@ private:
         const bool normal = entry.type == raft::EntryType::normal;
         const wire::DecodedRequest& request = m_decoder.decode(normal ? entry.data.view() : "");
         if (!normal || concernsMembers(request)) m_log.memberEntries.push_back(entry);
+        if (request.kind == wire::DecodedRequest::Kind::v2Put || request.kind == wire::DecodedRequest::Kind::v2Other)
+            m_log.lastV2Request = entry.index;
+        if (request.kind == wire::DecodedRequest::Kind::v2Put && request.path.starts_with("/1/"))
+            m_log.writesV2Keys = true;
         const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store);
         if (request.kind == wire::DecodedRequest::Kind::store && alarm != nullptr &&
             alarm->action != mvcc::AlarmAction::get)

@@ -51,6 +51,8 @@ struct MemberLog {
     std::vector<raft::Entry> memberEntries;  // those that change or name members, or set the cluster version
 
     std::vector<std::pair<raft::Index, mvcc::AlarmOp>> alarms;
+    raft::Index lastV2Request = 0;  // etcd 3.7 crashes if it has to replay one
+    bool writesV2Keys = false;
     std::vector<std::pair<raft::Index, raft::Term>> snapshots;  // all snapshot records, in order
     std::vector<std::uint32_t> checksums;                       // of each entry's data, from `firstIndex` on
 

@@ -4,8 +4,10 @@
 // This file implements "raftariumctl db get", "db history" and "db export", which read a store without starting a node.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/values/decoded_value.h"
 #include "cluster/tools/ctl/db_command.h"
+#include "cluster/tools/ctl/doubt_printer.h"
 
 namespace raftarium::tools {
 namespace db {
@@ -41,7 +43,10 @@ std::string recoveredText(const KeyVersion& version, const inspect::StoreHistory
     out.front() = 'r';
     if (const auto cause = inspect::causeOf(history, known)) out += " (" + cause->english() + ")";
     if (!history.user(known).empty()) out += ", user " + base::byteText(history.user(known));
-    if (!known.exact()) out += " [uncertain]";
+    if (known.uncertain)
+        out += " [may not have happened]";
+    else if (!known.exact())
+        out += " [happened at an unknown revision]";
     return out +
            (known.hasValue() ? "\n" + printedValue(version, arguments)
             : known.deleted  ? ""
@@ -53,7 +58,7 @@ std::string recoveredText(const KeyVersion& version, const inspect::StoreHistory
 class VersionPrinter {
 public:
     VersionPrinter(const Arguments& arguments, const inspect::OfflineInfo& info, bool asHistory)
-        : m_arguments(arguments), m_asHistory(asHistory) {
+        : doubts(arguments), m_arguments(arguments), m_asHistory(asHistory) {
         parts::Json header = parts::headerFields({info.clusterId, info.memberId, 0, info.revision});
         header["database_revision"] = info.databaseRevision;
         header["commit_revision"] = info.commitRevision;
@@ -63,10 +68,15 @@ public:
     }
 
     base::Status add(const inspect::KeyPage& page) {
-        for (const KeyVersion& version : page.versions)
-            append(version, m_arguments.json ? jsonText(versionFields(version, m_arguments))
-                            : m_asHistory    ? historyText(version, m_arguments)
-                                             : pairText(version, m_arguments));
+        for (const KeyVersion& version : page.versions) {
+            if (!m_arguments.json) {
+                append(version, (m_asHistory ? historyText : pairText)(version, m_arguments));
+                continue;
+            }
+            parts::Json object = versionFields(version, m_arguments);
+            if (!m_asHistory && doubts.contains(version.key)) object["certain"] = false;
+            append(version, jsonText(object));
+        }
         return page.more ? print(std::exchange(m_pending, {})) : finish();
     }
 
@@ -89,9 +99,11 @@ public:
     }
 
     base::Status finish() {
-        return print(m_pending + (m_arguments.json ? "],\"count\":" + std::to_string(count) + "}\n" : ""));
+        const std::string doubtful = doubts.finish();
+        return print(m_pending + (m_arguments.json ? "],\"count\":" + std::to_string(count) + doubtful + "}\n" : ""));
     }
 
+    DoubtPrinter doubts;
     std::uint64_t count = 0, walOnly = 0, beyondCommit = 0;
 
 private:
@@ -119,6 +131,13 @@ private:
     std::string m_pending;
 };
 
+inspect::RangeQuery queryOf(const Arguments& arguments) {
+    return {.key = arguments.key,
+            .rangeEnd = arguments.prefix ? client::prefixEnd(arguments.key) : "",
+            .revision = arguments.revision,
+            .keysOnly = arguments.keysOnly};
+}
+
 void suggestWal(const inspect::OfflineInfo& info) {
     if (info.compactRevision > 0 && !info.walDirectory.empty())
         printNote("Note: the WAL may still have compacted versions; add --from-wal to include them");
@@ -137,26 +156,32 @@ base::Status getFromWal(const Arguments& arguments) {
                              : inspect::whyIncomplete(history, arguments.key, revision, coverage.compactRevision);
     const auto keys = history.find(arguments.key, arguments.prefix);
     std::size_t unknown = 0;
-    for (auto id = keys.begin; id < keys.end; ++id) {
-        constexpr std::size_t kNamedKeys = 20;
-        const auto state = history.stateAt(id, revision);
-        if (!state.certain && ++unknown <= kNamedKeys)
-            printNote("Warning: the value of " + base::byteText(history.key(id)) + " at revision " +
-                      std::to_string(revision) +
-                      (state.put && state.put->hasValue()
-                           ? " is uncertain. Printed instead: " + inspect::provenanceOf(history, *state.put).english()
-                           : " is unknown"));
-    }
-    if (unknown > 1) printNote("Warning: keys with an uncertain or unknown value: " + std::to_string(unknown));
+    for (auto id = keys.begin; id < keys.end; ++id) unknown += history.stateAt(id, revision).certain ? 0 : 1;
+    if (unknown > 0)
+        printNote("Warning: keys with an uncertain or unknown value at revision " + std::to_string(revision) + ": " +
+                  std::to_string(unknown));
     const bool mayLackKeys = !gaps.empty() && (arguments.prefix || keys.begin == keys.end);
     for (std::size_t i = 0; mayLackKeys && i < gaps.size(); ++i) printNote("Warning: " + gaps[i].english());
 
     inspect::OfflineInfo info = loaded->store->info();
     info.incomplete = info.incomplete || unknown > 0 || mayLackKeys;
     VersionPrinter printer(arguments, info, false);
-    for (auto id = keys.begin; id < keys.end; ++id)
-        if (const auto state = history.stateAt(id, revision); state.put && state.put->hasValue())
-            if (auto printed = printer.add(history, *state.put, state.certain); !printed) return printed;
+    if (auto added = printer.doubts.addAll(*loaded->store, queryOf(arguments)); !added) return added;
+    for (auto id = keys.begin; id < keys.end; ++id) {
+        const auto state = history.stateAt(id, revision);
+        const bool hasValue = state.put && state.put->hasValue();
+        inspect::KeyDoubt doubt{std::string(history.key(id))};
+        if (!state.certain) {
+            const auto value = hasValue ? history.value(*state.put) : std::string();
+            if (!value) return value.error();
+            const auto shown = hasValue ? std::optional(*value) : std::nullopt;
+            if (auto added = history.addOtherStates(doubt, id, revision, shown); !added) return added;
+            if (doubt.mayBeUnknown || !doubt.others.empty()) printer.doubts.add(doubt);
+        }
+        const bool certain = state.certain && !printer.doubts.contains(doubt.key);
+        if (auto printed = hasValue ? printer.add(history, *state.put, certain) : base::Status(); !printed)
+            return printed;
+    }
     if (printer.walOnly > 0 && !arguments.json)
         printNote("Note: values found only in the WAL: " + std::to_string(printer.walOnly));
     if (printer.count == 0 && keys.begin < keys.end)
@@ -172,6 +197,7 @@ base::Status historyFromWal(const Arguments& arguments) {
     if (!loaded) return loaded.error();
     const inspect::StoreHistory& history = *loaded->history;
     VersionPrinter printer(arguments, loaded->store->info(), true);
+    if (auto added = printer.doubts.addAll(*loaded->store, {arguments.key}); !added) return added;
     const auto versions = history.versions(history.find(arguments.key, false));
     for (std::size_t i = versions.size(); i-- > 0;)
         if (auto printed = printer.add(history, versions[i]); !printed) return printed;
@@ -199,9 +225,9 @@ base::Status runGet(const Arguments& arguments) {
     if (arguments.fromWal) return getFromWal(arguments);
     const auto store = loadStore(arguments);
     if (!store) return store.error();
-    inspect::RangeQuery query{.key = arguments.key, .revision = arguments.revision, .keysOnly = arguments.keysOnly};
-    if (arguments.prefix) query.rangeEnd = client::prefixEnd(arguments.key);
+    inspect::RangeQuery query = queryOf(arguments);
     VersionPrinter printer(arguments, (*store)->info(), false);
+    if (auto added = printer.doubts.addAll(**store, query); !added) return added;
     if (arguments.revision > 0 && arguments.revision < (*store)->info().compactRevision) suggestWal((*store)->info());
     for (bool more = true; more;) {
         const auto page = (*store)->range(query);
@@ -225,6 +251,7 @@ base::Status runHistory(const Arguments& arguments) {
     if (!store) return store.error();
     const inspect::OfflineInfo info = (*store)->info();
     VersionPrinter printer(arguments, info, true);
+    if (auto added = printer.doubts.addAll(**store, {arguments.key}); !added) return added;
     std::int64_t before = 0;
     for (bool more = true; more;) {
         const auto page = (*store)->history(arguments.key, before);
@@ -241,6 +268,20 @@ base::Status runHistory(const Arguments& arguments) {
     if (info.compactRevision > 0)
         printNote("Note: the history before revision " + std::to_string(info.compactRevision) + " has been compacted");
     return {};
+}
+
+// Names what a snapshot lacks besides keys.
+void noteLosses(const Arguments& arguments, const inspect::OfflineInfo& info, std::int64_t revision) {
+    if (revision < info.revision)
+        printNote("Note: users and roles are as of revision " + std::to_string(info.revision) +
+                  ", and leases that were revoked in between get a TTL of one hour");
+    const bool isLatest = revision == info.revision && info.lastIndex > 0 && info.replayedIndex >= info.lastIndex;
+    if (arguments.revision > 0 && !isLatest)
+        printNote(
+            "Note: clients may have seen later revisions, and Kubernetes would keep serving them from its caches; "
+            "restore with --bump-revision 1000000000 --mark-compacted, or restart all clients");
+    if (const auto files = inspect::findMemberFiles(arguments.path); files && inspect::hasV2Keys(*files))
+        printNote("Warning: the member also has keys of the v2 API, which a snapshot cannot contain");
 }
 
 base::Status runExport(const Arguments& arguments) {
@@ -260,11 +301,16 @@ base::Status runExport(const Arguments& arguments) {
             "--export` recovers single keys without one");
     if (auto written = (*store)->writeSnapshot(arguments.output, revision == info.revision ? 0 : revision); !written)
         return written;
-    if (revision < info.revision)
-        printNote("Note: users and roles are as of revision " + std::to_string(info.revision) +
-                  ", and leases that were revoked in between get a TTL of one hour");
-    if (arguments.json)
-        return print(parts::line({{"path", arguments.output}, {"revision", revision}, {"index", info.replayedIndex}}));
+    noteLosses(arguments, info, revision);
+    DoubtPrinter doubts(arguments);
+    const std::string all(1, '\0');
+    if (auto added = doubts.addAll(**store, {all, all}); !added) return added;
+    const std::string doubtful = doubts.finish();
+    if (arguments.json) {
+        std::string line =
+            jsonText({{"path", arguments.output}, {"revision", revision}, {"index", info.replayedIndex}});
+        return print(line.insert(line.size() - 1, doubtful) + "\n");
+    }
     return print("Snapshot saved at " + arguments.output + " (revision " + std::to_string(revision) + ")\n");
 }
 

@@ -5,10 +5,13 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/database/backup_file.h"
 #include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/keys/key_exporter.h"
+#include "cluster/storage/files/atomic_write.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/db_command.h"
+#include "cluster/tools/ctl/doubt_printer.h"
 #include "cluster/tools/ctl/progress_line.h"
 
 #include <algorithm>
@@ -79,13 +82,15 @@ std::string changeJson(const ChangeSet& set, const KeyChange& change, const insp
                        {"summary", details.summary.english()}};
     parts::addUnlessZero(object, "writes", change.writes);
     parts::addUnlessZero(object, "recreated", change.recreated);
-    parts::addUnlessZero(object, "namespace", inspect::KubernetesKey::parse(change.key).namespaceName);
+    parts::addUnlessZero(object, "namespace", set.partsOf(change.key).namespaceName);
     parts::addUnlessZero(object, "field_manager", details.manager.name);
     parts::addUnlessZero(object, "time", details.manager.time);
     if (details.before)
         object[change.recoveredIsAtA ? "before" : "last_known"] = side(*set.older, *change.recovered, *details.before);
     if (const auto* after = change.after ? change.after : change.last; after && after->deleted == change.isDeletion())
         object["after"] = side(*set.newer, *after, details.after.value_or(""));
+    if (const auto doubt = set.doubtOf(change); doubt && *doubt)
+        object["other_values"] = otherValuesJson(**doubt, arguments);
     if (arguments.diff) object["diff"] = diffOf(details);
     return jsonText(object);
 }
@@ -108,6 +113,8 @@ std::string changeText(const ChangeSet& set, const KeyChange& change, const insp
     if (!details.manager.name.empty()) text += "; field manager " + base::byteText(details.manager.name);
     if (!details.manager.time.empty())
         text += (change.isDeletion() ? "; requested at " : " at ") + base::byteText(details.manager.time);
+    if (const auto doubt = set.doubtOf(change); doubt && *doubt && !change.isProven())
+        text += "\n    Its earlier value could also be " + inspect::otherStatesText(**doubt).english();
     if (arguments.diff)
         for (const std::string& line : diffOf(details)) text += "\n      " + shortLine(line);
     return text + "\n";
@@ -144,45 +151,68 @@ base::Status printChanges(const ChangeSet& set, const ChangesArguments& argument
     return print(out + (arguments.json ? "]}\n" : ""));
 }
 
-base::Status exportChanges(const ChangeSet& set, const ChangesArguments& arguments, keys::KeyExporter::Format format) {
-    base::FileSystem& fs = storage::posixFileSystem();
-    const auto file = fs.open(arguments.output, base::OpenMode::createNew);
+// Returns the number of keys that were written.
+base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArguments& arguments,
+                                       keys::KeyExporter::Format format, const std::string& path,
+                                       DoubtPrinter& doubts) {
+    const auto file = storage::posixFileSystem().open(path, base::OpenMode::createNew);
     if (!file) return file.error();
     std::uint64_t offset = 0, uncertain = 0;
     keys::KeyExporter exporter(format, [&](const std::string& text) {
         return (*file)->writeAt(std::exchange(offset, offset + text.size()), text);
     });
-    base::Status status;
     for (const KeyChange& change : set.changes) {
-        if (change.recovered && !change.isProven() && !arguments.includeUncertain)
+        const std::size_t before = exporter.count();
+        const bool skips = change.recovered && !change.isProven() && !arguments.includeUncertain;
+        if (auto added = skips ? base::Status() : exporter.add(set, change); !added) return added.error();
+        if (!skips && exporter.count() == before) continue;
+        auto doubt = set.doubtOf(change);
+        if (!doubt) return doubt.error();
+        if (skips) {
             ++uncertain;
-        else if (status)
-            status = exporter.add(set, change);
+            // The export lacks the key, so its likeliest value is one of the other possibilities too.
+            const inspect::StoreHistory& history = set.ownerOfRecovered(change);
+            const auto value = history.value(*change.recovered);
+            if (!value) return value.error();
+            if (!*doubt) doubt->emplace().key = change.key;
+            (*doubt)->others.insert((*doubt)->others.begin(), {*value, history.entryIndex(*change.recovered)});
+        }
+        if (*doubt) doubts.add(**doubt);
     }
-    if (status) status = exporter.finish();
+    base::Status status = exporter.finish();
     if (status) status = (*file)->sync();
+    if (!status) return status.error();
     for (const base::Text& note : exporter.notes()) printNote("Note: " + note.english());
     if (uncertain > 0)
-        printNote("Note: number of keys skipped because their outcome is uncertain: " + std::to_string(uncertain) +
-                  "; add --include-uncertain to export them");
-    if (status && exporter.count() == 0)
-        status = base::Error{base::Errc::notFound,
-                             "there is nothing to export, so " + arguments.output + " was not written"};
-    if (!status) {
-        (void)fs.remove(arguments.output);
-        return status;
-    }
-    return print(arguments.json ? parts::line({{"path", arguments.output},
-                                               {"keys", exporter.count()},
-                                               {"skipped", set.changes.size() - exporter.count()}})
-                                : "Exported " + std::to_string(exporter.count()) + " of " +
-                                      std::to_string(set.changes.size()) + " keys to " + arguments.output + "\n");
+        printNote(
+            "Note: skipped " + std::to_string(uncertain) +
+            " of the keys, because their last write may not have happened; add --include-uncertain to export them");
+    if (exporter.count() > 0) return exporter.count();
+    return base::Error{base::Errc::notFound, "there is nothing to export, so " + arguments.output + " was not written"};
+}
+
+base::Status exportChanges(const ChangeSet& set, const ChangesArguments& arguments, keys::KeyExporter::Format format) {
+    DoubtPrinter doubts(arguments);
+    std::size_t count = 0;
+    base::Status status = storage::writeAtomically(arguments.output, [&](const std::string& path) -> base::Status {
+        const auto written = writeChanges(set, arguments, format, path, doubts);
+        if (!written) return written.error();
+        count = *written;
+        return {};
+    });
+    const std::string doubtful = doubts.finish();
+    if (!status) return status;
+    if (!arguments.json)
+        return print("Exported " + std::to_string(count) + " of " + std::to_string(set.changes.size()) + " keys to " +
+                     arguments.output + "\n");
+    std::string line = jsonText({{"path", arguments.output}, {"keys", count}, {"skipped", set.changes.size() - count}});
+    return print(line.insert(line.size() - 1, doubtful) + "\n");
 }
 
 // Kubernetes changes and deletes the objects in a namespace before it deletes the namespace's own key.
 void noteDeletedNamespaces(const ChangeSet& set) {
     for (const KeyChange& change : set.changes) {
-        const auto parts = inspect::KubernetesKey::parse(change.key);
+        const auto parts = set.partsOf(change.key);
         if (parts.resource != "namespaces" || !change.wasDeleted() || set.older != set.newer) continue;
         if (const auto details = set.details(change);
             details && details->terminatingFrom > 1 && details->terminatingFrom != set.from + 1)
@@ -206,8 +236,7 @@ base::Status runChanges(const ChangesArguments& arguments) {
     for (const base::Text& note : set->notes) printNote("Warning: " + note.english());
     std::erase_if(set->changes, [&](const KeyChange& change) {
         return (arguments.deletedOnly && !change.wasDeleted()) ||
-               (!arguments.namespaceName.empty() &&
-                inspect::KubernetesKey::parse(change.key).namespaceName != arguments.namespaceName);
+               (!arguments.namespaceName.empty() && set->partsOf(change.key).namespaceName != arguments.namespaceName);
     });
     if (arguments.deletedOnly || !arguments.namespaceName.empty()) noteDeletedNamespaces(*set);
     if (arguments.output.empty()) return printChanges(*set, arguments);
@@ -234,7 +263,8 @@ void addChangesCommand(Commands& commands, CLI::App& database) {
     command->add_flag("--diff", arguments->diff, "Print how each value changed");
     auto* output = command->add_option(
         "--export", arguments->output,
-        "Save the keys' earlier values in a .yaml file for kubectl apply, or a .json file for `cluster import-keys`");
+        "Save the keys' earlier values in a .yaml file for `kubectl apply --server-side`, or a .json file for "
+        "`cluster import-keys`");
     command
         ->add_flag("--include-owned", arguments->includeOwned, "Also export objects that a controller would recreate")
         ->needs(output);

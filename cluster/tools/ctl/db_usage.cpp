@@ -41,6 +41,7 @@ parts::Json usageJson(const inspect::UsageReport& report, const inspect::History
         findings.push_back({{"kind", kKinds[static_cast<std::size_t>(finding.kind)]},
                             {"title", finding.title.english()},
                             {"evidence", finding.evidence.english()}});
+    const inspect::OtherUsage other = info.otherUsage.value_or(inspect::OtherUsage());
     const auto orNull = [](bool known, std::uint64_t bytes) { return known ? parts::Json(bytes) : parts::Json(); };
     return {{"revision", info.revision},
             {"compact_revision", info.compactRevision},
@@ -54,6 +55,13 @@ parts::Json usageJson(const inspect::UsageReport& report, const inspect::History
               {"free_bytes", orNull(report.freeBytes.has_value(), report.freeBytes.value_or(0))},
               {"quota_bytes", quota > 0 ? quota : inspect::kDefaultQuotaBytes},
               {"quota_assumed", quota == 0}}},
+            {"not_keys",
+             {{"leases", other.leases},
+              {"lease_bytes", other.leaseBytes},
+              {"user_bytes", other.userBytes},
+              {"wal_bytes", other.walBytes},
+              {"snap_file_bytes", other.snapBytes},
+              {"other_file_bytes", other.otherFileBytes}}},
             {"total", usageFields(report.total)},
             {"findings", findings},
             {"largest_prefixes", list(report.largestChildren)},

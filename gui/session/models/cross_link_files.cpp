@@ -3,8 +3,8 @@
 
 // This file completes the cross-links from a member's files: the exact position of a record, the entry in it, and the
 // revision of an entry that was written before the app started.
-#include "cluster/inspect/listing/wal_search.h"
 #include "cluster/inspect/wal/local_files.h"
+#include "cluster/inspect/wal/wal_search.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/entry_outcomes.h"
 #include "gui/session/models/on_pool.h"
@@ -80,8 +80,8 @@ bool CrossLinks::readOutcomes() {
     FileSearch& files = *m_files;
     if (const auto known = entry(); known && !files.entry) {
         const auto outcome = files.outcomes->outcome(known->index, known->term);
-        files.resolved = outcome.has_value();
-        if (outcome && outcome->changedKeys) files.revision = outcome->revision;
+        files.resolved = outcome && !outcome->mayChangeKeys && (!outcome->changedKeys || outcome->knowsRevision());
+        if (files.resolved && outcome->changedKeys) files.revision = outcome->revision;
     } else if (const auto revision = change()) {
         files.entry = files.outcomes->entryOfRevision(revision->main);
         files.resolved = files.entry.has_value();

@@ -140,38 +140,26 @@ void EntryOutcomes::updateFromOfflineStore() {
     const OfflineSource* offline = m_data->offline;
     if (m_data->replayed || offline->state() != OfflineSource::Loaded) return;
     const inspect::OfflineInfo& info = offline->info();
-    const bool complete = info.consistentIndex == 0, large = isLargeStore(info);
-    m_data->limited = large && !complete && inspect::OutcomeReplay::hasFirstSegment(info.walDirectory);
-    base::Text why = inspect::OutcomeReplay::logStartsTooLate();
-    if (m_data->limited)
-        why = {RAFTARIUM_TEXT("Offline", "This store is large, so older entries are replayed only on request."), {}};
-    run([store = offline->store(), why, copyOnly = complete || large](
-            inspect::OutcomeReplay& replay, const inspect::ProgressCallback& progress) -> base::Status {
-        if (!copyOnly) {
-            const auto replayed = replay.replayWholeLog(store->info(), progress);
-            if (!replayed) return replayed.error();
-            if (*replayed) return {};
-        }
-        return replay.copyFrom(*store, why, progress);
+    m_data->limited = isLargeStore(info) && info.consistentIndex != 0;
+    run([store = offline->store(), limited = m_data->limited](inspect::OutcomeReplay& replay,
+                                                              const inspect::ProgressCallback& progress) {
+        const base::Text why{
+            RAFTARIUM_TEXT("Offline", "This store is large, so older entries are replayed only on request."), {}};
+        return limited ? replay.copyFrom(*store, why, progress) : replay.readOnce(store.get(), progress);
     });
 }
 
 void EntryOutcomes::replayWholeLog() {
     if (!limited()) return;
     OfflineSource* offline = m_data->offline;
-    const inspect::OfflineInfo info = offline->info();
     clear();
     m_data->storeUnloaded = true;
     offline->unloadStore();
-    run([info, table = m_data->job->table](inspect::OutcomeReplay& replay,
-                                           const inspect::ProgressCallback& progress) -> base::Status {
+    run([](inspect::OutcomeReplay& replay, const inspect::ProgressCallback& progress) {
         releaseFreeMemory();
-        const auto replayed = replay.replayWholeLog(info, progress);
+        base::Status status = replay.readOnce(nullptr, progress);
         releaseFreeMemory();
-        if (!replayed) return replayed.error();
-        if (*replayed) return {};
-        table->restart(1, 1, {});
-        return base::sayError(base::Errc::outOfRange, inspect::OutcomeReplay::logStartsTooLate());
+        return status;
     });
     emit changed();
 }
@@ -208,12 +196,18 @@ QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const
     const inspect::OutcomeTable& table = *m_data->job->table;
     if (const std::uint64_t found = table.termAt(index); found != 0 && term != 0 && found != term)
         return tr("A later leader overwrote this entry, so it was never applied.");
+    if (table.termAt(index) != 0) return tr("The files do not show which revision this entry created, if any.");
     return whyNotReplayed(index < table.coverage().firstIndex);
 }
 
 QString EntryOutcomes::whyNoEntry(std::int64_t revision) const {
     if (revision <= 1) return tr("Revision 1 is the empty store, which no entry created.");
-    return whyNotReplayed(revision <= m_data->job->table->coverage().startRevision);
+    const inspect::OutcomeTable& table = *m_data->job->table;
+    const inspect::OutcomeTable::Coverage coverage = table.coverage();
+    const auto last = loading() ? std::nullopt : table.outcome(coverage.lastIndex);
+    if (last && revision > coverage.startRevision && revision <= std::max(last->revision, last->maxRevision))
+        return tr("The files do not show which entry created this revision.");
+    return whyNotReplayed(revision <= coverage.startRevision);
 }
 
 QString EntryOutcomes::whyNotReplayed(bool earlier) const {

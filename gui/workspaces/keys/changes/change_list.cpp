@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/changes/change_list.h"
 
+#include "cluster/inspect/history/doubt_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 
@@ -96,6 +97,8 @@ ValuePair ChangeList::pairOf(const inspect::ChangeSet& set, const inspect::KeyCh
     if (details->before)
         pair.facts << (change.recoveredIsAtA ? tr("Value at A") : tr("Last known value"))
                    << say(provenanceOf(*set.older, *change.recovered));
+    if (const auto doubt = set.doubtOf(change); doubt && *doubt)
+        pair.facts << tr("Possible at A") << say(inspect::otherStatesText(**doubt));
     if (change.last)
         pair.facts << (change.last->deleted ? tr("Deletion") : tr("Last write"))
                    << say(provenanceOf(*set.newer, *change.last));
@@ -103,7 +106,7 @@ ValuePair ChangeList::pairOf(const inspect::ChangeSet& set, const inspect::KeyCh
         pair.facts << tr("Terminating")
                    << tr("Marked for deletion after revision %1").arg(details->terminatingFrom - 1);
     QString writer = ChangeRows::writerText(change, *details, false);
-    if (change.isDeletion() && !inspect::KubernetesKey::parse(change.key).root.empty())
+    if (change.isDeletion() && !set.partsOf(change.key).root.empty())
         writer = (writer + u'\n' + tr("Only the API server’s audit log names the Kubernetes user.")).trimmed();
     pair.facts << (change.isDeletion() ? tr("Deleted by") : tr("Written by"))
                << (writer.isEmpty() ? tr("Not recorded") : writer);

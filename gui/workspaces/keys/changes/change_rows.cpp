@@ -86,7 +86,7 @@ QVariant ChangeRows::data(const QModelIndex& index, int role) const {
     if (!change) return QVariant::fromValue(headingRow(place));
     ChangeRow row{.sign = QString(u"+~−−~"[static_cast<std::size_t>(change->kind)]),
                   .name = QString::fromStdString(base::byteTextEnds(
-                      change->key.substr(inspect::KubernetesKey::parse(change->key).root.size()), kNameBytes)),
+                      change->key.substr(m_listing->set->partsOf(change->key).root.size()), kNameBytes)),
                   .checked = m_checked[m_listing->rows[place]] != 0,
                   .checkable = change->recovered != nullptr,
                   .doubtful = change->uncertain || !change->isProven()};

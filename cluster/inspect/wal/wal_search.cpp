@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/inspect/listing/wal_search.h"
+#include "cluster/inspect/wal/wal_search.h"
 
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_marks.h"

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/history/doubt_text.h"
+
+#include "cluster/base/byte_text.h"
+#include "cluster/inspect/history/usage_report.h"
+#include "cluster/inspect/values/value_format.h"
+
+namespace raftarium::inspect {
+
+base::Text otherStatesText(const KeyDoubt& doubt) {
+    constexpr std::size_t kMaxStates = 20, kMaxValueBytes = 100;
+    std::vector<base::Text> states;
+    for (std::size_t i = 0; i < std::min(doubt.others.size(), kMaxStates); ++i) {
+        const auto& [value, index] = doubt.others[i];
+        base::Text text{RAFTARIUM_TEXT("History", "absent"), {}};
+        if (value && identifyValue(*value).kind.empty())
+            text = {RAFTARIUM_TEXT("History", "\"{0}\""), {base::byteTextEnds(*value, kMaxValueBytes)}};
+        else if (value)
+            text = {RAFTARIUM_TEXT("History", "another version ({0})"), {binarySize(value->size())}};
+        states.push_back(index == 0 ? text
+                                    : base::Text{RAFTARIUM_TEXT("History", "{0} (WAL entry {1})"), {text, index}});
+    }
+    if (doubt.others.size() > kMaxStates)
+        states.push_back({RAFTARIUM_TEXT("History", "one of {0} older values"), {doubt.others.size() - kMaxStates}});
+    if (doubt.mayBeUnknown || states.empty())
+        states.push_back({RAFTARIUM_TEXT("History", "something that the files do not show"), {}});
+
+    base::Text list = states.front();
+    for (std::size_t i = 1; i < states.size(); ++i)
+        list = {i + 1 < states.size() ? RAFTARIUM_TEXT("History", "{0}, {1}") : RAFTARIUM_TEXT("History", "{0} or {1}"),
+                {list, states[i]}};
+    return list;
+}
+
+}  // namespace raftarium::inspect
