@@ -62,6 +62,7 @@ private slots:
     void switchingKeepsStateAndSilencesTheStage();
     void linksLeadToOtherWorkspacesAndBack();
     void filesReplaceTheClusterAndStayUnchanged();
+    void aDeadMemberOpensOnItsPostMortem();
     void pathsAreResolved();
     void optionsNameFilesAndWorkspaces();
     void oldRecordsAreLinkedOffline();
@@ -173,6 +174,16 @@ void TestWorkspaces::filesReplaceTheClusterAndStayUnchanged() {
     QVERIFY(contentsBelow(path("dead cluster")) == before);
 }
 
+void TestWorkspaces::aDeadMemberOpensOnItsPostMortem() {
+    { const WorkspaceWal wal(path("lost"), 200); }
+    QVERIFY(QFile::remove(path("lost/member/wal/0000000000000000-0000000000000000.wal")));
+    open();
+    m_session->startOffline("lost", {path("lost")});
+    emit m_opener->done();
+    QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Failed);
+    QCOMPARE(workspace(), "cluster");
+}
+
 void TestWorkspaces::pathsAreResolved() {
     const auto resolved = [](const QStringList& paths) {
         const auto found = resolveOfflinePaths(paths);
@@ -257,9 +268,11 @@ void TestWorkspaces::outcomesSayWhyTheyAreUnknown() {
     QVERIFY(outcomes->whyUnknown(200).contains("canceled"));
     outcomes->resume();
     QTRY_VERIFY(!outcomes->loading());
-    QVERIFY(!outcomes->outcome(200));
-    QVERIFY(outcomes->whyUnknown(200).contains("does not go back"));
-    QVERIFY(outcomes->whyNoEntry(200).contains("does not go back"));
+    QVERIFY(outcomes->outcome(200)->changedKeys);
+    QVERIFY(!outcomes->outcome(200)->knowsRevision());
+    QVERIFY(outcomes->whyUnknown(200).contains("do not show which revision"));
+    QVERIFY(outcomes->whyNoEntry(200).contains("do not show which entry"));
+    QVERIFY(outcomes->whyUnknown(2).contains("older than"));
 }
 
 RAFTARIUM_TEST_CLASS(TestWorkspaces)

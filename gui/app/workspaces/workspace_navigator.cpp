@@ -21,9 +21,11 @@ void WorkspaceNavigator::followSession() {
         m_phase = session()->phase();
         connect(session(), &Session::phaseChanged, this, &WorkspaceNavigator::checkPhase);
         connect(session()->offline(), &OfflineSource::pathsChanged, this, &WorkspaceNavigator::showOpenedFiles);
+        connect(session()->offline(), &OfflineSource::stateChanged, this, &WorkspaceNavigator::showDeadMember);
         connect(session()->selection(), &Selection::workspaceRequested, this,
                 [this](const QString& name) { jump(name, position()); });
         connect(session()->selection(), &Selection::tabAsked, this, [this](const QString& tab) {
+            m_isDefault = false;
             if (m_current != kClusterWorkspace) jump(names().contains(tab) ? tab : kClusterWorkspace, position());
         });
         showOpenedFiles();
@@ -48,6 +50,7 @@ WorkspaceNavigator::Position WorkspaceNavigator::position() const {
 }
 
 void WorkspaceNavigator::jump(const QString& name, Position from) {
+    m_isDefault = false;
     if (m_locked || name == m_current || !names().contains(name)) return;
     m_history.push_back(std::move(from));
     switchTo(name);
@@ -58,6 +61,7 @@ void WorkspaceNavigator::switchTo(const QString& name) {
     OfflineSource* offline = session() ? session()->offline() : nullptr;
     if (name != kClusterWorkspace && offline && offline->postMortem() && offline->path().isEmpty())
         offline->select(offline->paths().front());
+    if (name != m_current) m_isDefault = false;
     m_current = name;
     emit changed();
 }
@@ -89,6 +93,17 @@ void WorkspaceNavigator::showOpenedFiles() {
     if (offline->postMortem()) return show(kClusterWorkspace);
     const bool wal = !offline->walFolder().isEmpty() && (m_current == kWalWorkspace || !offline->hasDatabase());
     show(wal ? kWalWorkspace : kKeysWorkspace);
+    m_isDefault = true;
+}
+
+// Whoever opens a member that cannot start needs the diagnosis first. That is known only once its files have been read.
+void WorkspaceNavigator::showDeadMember() {
+    const OfflineSource* offline = session()->offline();
+    if (!m_isDefault || offline->postMortem() || offline->kind() != OfflineSource::DataDirectory) return;
+    const bool isDead = offline->state() == OfflineSource::Loaded
+                            ? offline->info().needsRecovery
+                            : offline->state() == OfflineSource::Failed && !offline->walFolder().isEmpty();
+    if (isDead) show(kClusterWorkspace);
 }
 
 // Only the Cluster workspace explains why something could not be opened.

@@ -51,12 +51,14 @@ private:
     void jump(const QString& name, Position from);
     void switchTo(const QString& name);
     void showOpenedFiles();
+    void showDeadMember();
     void checkPhase();
 
     QString m_current = QStringLiteral("cluster");
     std::vector<Position> m_history;
     Session::Phase m_phase = Session::Empty;
     bool m_locked = false;
+    bool m_isDefault = false;  // nobody has asked for a workspace since the files were opened
 };
 
 }  // namespace raftarium::gui
