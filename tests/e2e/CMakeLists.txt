@@ -30,6 +30,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   ctl_beside_etcdctl.cpp
   ctl_decode.cpp
   ctl_history.cpp
+  recovery_rule.cpp
   ctl_postmortem.cpp
   damaged_recovery.cpp
   declared_gaps.cpp
@@ -99,6 +100,7 @@ raftarium_test_on_new_etcd(test_cluster_join test_e2e ClusterJoin)
 raftarium_test_on_new_etcd(test_ctl_beside_etcdctl test_e2e TestCtlBesideEtcdctl theCourse)
 raftarium_test_on_new_etcd(test_ctl_history test_e2e TestCtlHistory)
 raftarium_test_on_new_etcd(test_ctl_postmortem test_e2e TestCtlPostMortem)
+raftarium_test_on_new_etcd(test_recovery_rule test_e2e TestRecoveryRule)
 raftarium_test_on_new_etcd(test_damaged_recovery test_e2e TestDamagedRecovery)
 raftarium_test_on_new_etcd(test_history_behind_relay test_e2e TestHistoryBehindRelay)
 raftarium_test_on_new_etcd(test_inference_on_etcd test_e2e TestInferenceOnEtcd)
