@@ -343,6 +343,22 @@ private slots:
         QVERIFY(!says(examine(), "3.7 would start"));
     }
 
+    void aRestartAllowsTheLearnersThatTheClusterHad() {
+        setVersion("3.6.0");
+        for (const std::uint64_t id : {4U, 5U}) m_log.change(raft::ConfChangeType::addLearnerNode, id);
+        write(3, false, 102);
+        for (const int id : {1, 2, 3}) {
+            const auto file = DatabaseFile::open(database(id), false).value();
+            OverlayBackend withLearner(file.get());
+            withLearner.put(mvcc::Bucket::members, "5",
+                            wire::memberToJson({5, "m5", {"http://127.0.0.1:5"}, {}, true}));
+            QVERIFY(
+                storage::writeSnapshotDatabase(*withLearner.readView(), storage::posixFileSystem(), path("db")).ok());
+            std::filesystem::rename(path("db"), database(id));
+        }
+        QVERIFY(says(examine(), "--max-learners 2"));
+    }
+
     void aLowerRevisionIsNamed() {
         write(3, false);
         QVERIFY(says(examine(), "The revision goes back from 97 to 92"));

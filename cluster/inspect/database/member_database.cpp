@@ -112,9 +112,10 @@ bool hasV2Keys(const MemberFiles& files, const MemberLog* log) {
     const auto snapshot = readNewestSnapshot(files);
     // The store is JSON, in which a value cannot contain these unescaped quotes.
     if (snapshot && snapshot->data.view().find(R"("Path":"/1/)") != std::string_view::npos) return true;
-    if (log != nullptr || files.walDirectory.empty()) return log != nullptr && log->writesV2Keys;
-    const auto read = MemberLog::read(files.walDirectory, snapshot ? snapshot->metadata.index : 0, {});
-    return read && read->writesV2Keys;
+    const raft::Index index = snapshot ? snapshot->metadata.index : 0;
+    if (log != nullptr || files.walDirectory.empty()) return log != nullptr && log->lastV2KeyWrite > index;
+    const auto read = MemberLog::read(files.walDirectory, index, {});
+    return read && read->lastV2KeyWrite > index;
 }
 
 bool lacksSnapshotFile(const MemberFiles& files, const MemberLog& log) {

@@ -22,9 +22,11 @@ Diagnosis diagnosisForRelease(const MemberEvidence& member, int minor, bool etcd
         return diagnosis;
     }
     // Newer releases reject the v2 data of almost every older member, which is no news about a member that starts.
-    if (diagnosis.verdict == StartVerdict::willStart)
+    if (diagnosis.verdict == StartVerdict::willStart) {
+        const std::map<int, Diagnosis> withoutV2 = predictStartup(member, false);
         std::erase_if(releases,
-                      [](const auto& each) { return each.second.expectedError.find("v2") != std::string::npos; });
+                      [&](const auto& each) { return each.second.verdict != withoutV2.at(each.first).verdict; });
+    }
     std::vector<std::string> starting, failing;
     for (const auto& [release, other] : releases)
         if (other.verdict != StartVerdict::unknown)

@@ -44,7 +44,7 @@ public:
         }
     }
 
-    Diagnosis run(int minor) const {
+    Diagnosis run(int minor, bool checksV2Data) const {
         Diagnosis diagnosis;
         diagnosis.verdict = willStart;
         const auto step = [&](FileCheck check, const Outcome& problem) {
@@ -68,7 +68,8 @@ public:
         if (m_member.database() || m_emptyDatabase)
             step(FileCheck::consistentIndex, compareWithSnapshot(snapshot, minor));
         step(FileCheck::snapshots, openWalAt(snapshot));
-        if (const Outcome v2 = checkV2Data(snapshot, minor)) step(FileCheck::snapshots, v2);
+        if (const Outcome v2 = checksV2Data ? checkV2Data(snapshot, minor) : std::nullopt)
+            step(FileCheck::snapshots, v2);
         return diagnosis;
     }
 
@@ -212,8 +213,7 @@ private:
             return Problem{willNotStart,
                            {RAFTARIUM_TEXT("PostMortem", "Its WAL has a v2 request at index {0}, after its snapshot."),
                             {m_log.lastV2Request}},
-                           "member/wal",
-                           "v2"};
+                           "member/wal"};
         if (minor == 6 && m_member.hasV2Keys && minorVersionOf(m_member.history.clusterVersion) < 6)
             return Problem{willNotStart,
                            {RAFTARIUM_TEXT("PostMortem", "It has keys of the v2 API."), {}},
@@ -259,10 +259,11 @@ private:
 }  // namespace
 }  // namespace startup
 
-std::map<int, Diagnosis> predictStartup(const MemberEvidence& member) {
+std::map<int, Diagnosis> predictStartup(const MemberEvidence& member, bool checksV2Data) {
     const startup::Bootstrap bootstrap(member);
     std::map<int, Diagnosis> releases;
-    for (int minor = kOldestEtcdMinor; minor <= kNewestEtcdMinor; ++minor) releases[minor] = bootstrap.run(minor);
+    for (int minor = kOldestEtcdMinor; minor <= kNewestEtcdMinor; ++minor)
+        releases[minor] = bootstrap.run(minor, checksV2Data);
     return releases;
 }
 

@@ -14,6 +14,6 @@ namespace raftarium::inspect {
 inline constexpr int kOldestEtcdMinor = 4, kNewestEtcdMinor = 7;
 
 // Returns a diagnosis for each minor release. It does not cover the data, or what other members expect.
-std::map<int, Diagnosis> predictStartup(const MemberEvidence& member);
+std::map<int, Diagnosis> predictStartup(const MemberEvidence& member, bool checksV2Data = true);
 
 }  // namespace raftarium::inspect

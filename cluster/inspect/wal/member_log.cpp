@@ -132,7 +132,7 @@ private:
         if (request.kind == wire::DecodedRequest::Kind::v2Put || request.kind == wire::DecodedRequest::Kind::v2Other)
             m_log.lastV2Request = entry.index;
         if (request.kind == wire::DecodedRequest::Kind::v2Put && request.path.starts_with("/1/"))
-            m_log.writesV2Keys = true;
+            m_log.lastV2KeyWrite = entry.index;
         const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store);
         if (request.kind == wire::DecodedRequest::Kind::store && alarm != nullptr &&
             alarm->action != mvcc::AlarmAction::get)

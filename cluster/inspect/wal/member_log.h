@@ -52,7 +52,7 @@ struct MemberLog {
 
     std::vector<std::pair<raft::Index, mvcc::AlarmOp>> alarms;
     raft::Index lastV2Request = 0;  // etcd 3.7 crashes if it has to replay one
-    bool writesV2Keys = false;
+    raft::Index lastV2KeyWrite = 0;
     std::vector<std::pair<raft::Index, raft::Term>> snapshots;  // all snapshot records, in order
     std::vector<std::uint32_t> checksums;                       // of each entry's data, from `firstIndex` on
 
