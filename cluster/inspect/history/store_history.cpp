@@ -107,10 +107,10 @@ base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_
         if (mayBeStale(all, i, revision) || (!all[i].deleted && !all[i].hasValue())) doubt.mayBeUnknown = true;
         return status.ok();
     });
-    if (!decided && isAbsentBeforeVersions(id, revision))
-        add({});
-    else if (!decided)
-        doubt.mayBeUnknown = true;
+    if (decided) return status;
+    // Before its known versions, the key was absent or had an older value.
+    if (all[0].createRevision == 0 || all[0].createRevision > revision) add({});
+    if (!isAbsentBeforeVersions(id, revision)) doubt.mayBeUnknown = true;
     return status;
 }
 
