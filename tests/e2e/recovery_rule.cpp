@@ -5,6 +5,7 @@
 // a NOSPACE alarm. Every export must follow the rule in RecoveryCheck, and every command must agree with etcd's
 // responses. RAFTARIUM_LONG runs 200 seeds.
 #include "cluster/client/changes.h"
+#include "cluster/client/etcd_client.h"
 #include "cluster/client/txn.h"
 #include "cluster/inspect/history/read_history.h"
 #include "tests/e2e/node_api.h"

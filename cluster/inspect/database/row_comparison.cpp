@@ -4,6 +4,7 @@
 #include "cluster/inspect/database/row_comparison.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/mvcc/index/key_index.h"
 
 #include <unordered_map>
 

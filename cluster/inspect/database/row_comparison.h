@@ -6,6 +6,8 @@
 
 #include "cluster/inspect/database/database_file.h"
 
+#include <algorithm>
+
 namespace raftarium::inspect {
 
 struct RowDifferences {

@@ -6,6 +6,8 @@
 
 #include "cluster/inspect/history/change_set.h"
 
+#include <map>
+
 namespace raftarium::inspect {
 
 struct ChangeFilter {

@@ -5,6 +5,8 @@
 
 #include "cluster/mvcc/index/key_index.h"
 
+#include <algorithm>
+
 namespace raftarium::inspect {
 namespace doubts {
 namespace {

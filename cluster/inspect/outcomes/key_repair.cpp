@@ -6,6 +6,7 @@
 #include "cluster/inspect/outcomes/log_model.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::inspect {
 namespace repair {
@@ -26,13 +27,16 @@ struct Repairer {
         // A key never returns to an earlier mod revision. But it can be deleted in a gap, which makes that revision 0.
         const bool mayBeDeletedInGap = options.followsGap && store.startIndex() > 0;
         const auto expectsOlderRow = [&](const KeyOp& each) {
-            return each.keyId == op->keyId && each.result == mvcc::CompareResult::equal &&
-                   each.target == mvcc::CompareTarget::mod && each.number < row->modRevision &&
-                   (each.number > 0 || !mayBeDeletedInGap);
+            return each.result == mvcc::CompareResult::equal && each.target == mvcc::CompareTarget::mod &&
+                   each.number < row->modRevision && (each.number > 0 || !mayBeDeletedInGap);
         };
-        const bool fails = row && row->modRevision <= store.startRevision() &&
-                           std::any_of(log.ops.begin() + log.entries[op->entry - 1].endOp,
-                                       log.ops.begin() + entry.endOp, expectsOlderRow);
+        // An entry's operations are ordered by key.
+        const auto end = log.ops.begin() + entry.endOp;
+        const auto first = std::ranges::lower_bound(log.ops.begin() + log.entries[op->entry - 1].endOp, end, op->keyId,
+                                                    {}, &KeyOp::keyId);
+        const auto last = std::ranges::upper_bound(first, end, op->keyId, {}, &KeyOp::keyId);
+        const bool fails =
+            row && row->modRevision <= store.startRevision() && std::any_of(first, last, expectsOlderRow);
         return fails == op->inFailure;
     }
 

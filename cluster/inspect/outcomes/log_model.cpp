@@ -5,7 +5,7 @@
 
 #include "cluster/inspect/outcomes/write_log_reader.h"
 
-#include <ranges>
+#include <utility>
 
 namespace raftarium::inspect {
 
@@ -68,8 +68,9 @@ LogModel::LastWrites LogModel::lastWrites(std::uint32_t keyId) const {
     LastWrites last;
     std::uint32_t position = 0;
     unsigned undecided = 0;  // the entry's outcomes in which no later operation replaces the key
-    for (const std::uint32_t each : std::views::reverse(m_inference->writesOf(keyId))) {
-        const KeyOp& op = m_log.ops[each];
+    const auto writes = m_inference->writesOf(keyId);
+    for (auto each = writes.rbegin(); each != writes.rend(); ++each) {
+        const KeyOp& op = m_log.ops[*each];
         if (std::exchange(position, op.entry) != op.entry) undecided = m_log.entries[op.entry].outcomes;
         const bool deletes = op.kind == KeyOp::Kind::deletion;
         const bool runsWithBranch = !op.nested && op.cause != DeletionCause::lease;

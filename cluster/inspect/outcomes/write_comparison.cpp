@@ -8,6 +8,8 @@
 #include "cluster/inspect/outcomes/log_model.h"
 #include "cluster/mvcc/index/key_index.h"
 
+#include <algorithm>
+
 namespace raftarium::inspect {
 namespace comparison {
 namespace {
