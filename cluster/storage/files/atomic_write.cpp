@@ -13,7 +13,10 @@ base::Status writeAtomically(const std::string& path, const std::function<base::
     namespace fs = std::filesystem;
     std::error_code error;
     const fs::file_status existing = fs::status(path, error);
-    if (fs::exists(existing) && !fs::is_regular_file(existing)) return write(path);
+    // Standard output may be redirected to a regular file, which must stay the one that the shell opened.
+    const bool isDescriptor =
+        path.starts_with("/dev/std") || path.starts_with("/dev/fd/") || path.starts_with("/proc/");
+    if (isDescriptor || (fs::exists(existing) && !fs::is_regular_file(existing))) return write(path);
     // Renaming over a symbolic link would replace the link instead of its target.
     const fs::path linked = fs::is_symlink(path, error) ? fs::canonical(path, error) : fs::path();
     const std::string target = linked.empty() ? path : linked.string(), partial = target + ".part";
