@@ -38,7 +38,11 @@ struct RecoveryCheck {
             const auto real = last.version > 0 ? std::optional(last.value) : std::nullopt;
             const auto shown = result.contains(key) ? std::optional(result.at(key)) : std::nullopt;
             const auto doubt = doubts.find(key);
-            const bool isDoubtful = doubt != doubts.end(), isLost = last.modRevision <= lostUpTo;
+            // A put with ignore_value keeps a value that the log does not contain.
+            auto first = next;
+            while (first != history.begin() && first[-1].version > 0 && first[-1].value == real) --first;
+            const bool isDoubtful = doubt != doubts.end(),
+                       isLost = (first != next ? *first : last).modRevision <= lostUpTo;
             if (!real && !shown) continue;
             ++keys;
             if (shown == real) {
@@ -48,7 +52,7 @@ struct RecoveryCheck {
                              (isLost && doubt->second.mayBeUnknown),
                          (key + " lacks its real value " + real.value_or("(absent)")).c_str());
             } else {
-                QVERIFY2(!shown && isLost,
+                QVERIFY2(!shown && last.modRevision <= lostUpTo,
                          (key + " is wrong, but not doubtful: " + shown.value_or("(absent)")).c_str());
             }
         }

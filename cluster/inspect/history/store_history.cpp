@@ -104,6 +104,7 @@ base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_
         if (!bytes) status = bytes.error();
         if (bytes && all[i].hasValue()) add({*bytes, entryIndex(all[i])});
         if (all[i].deleted) add({std::nullopt, entryIndex(all[i])});
+        if (mayBeStale(all, i, revision)) add({});
         if (mayBeStale(all, i, revision) || (!all[i].deleted && !all[i].hasValue())) doubt.mayBeUnknown = true;
         return status.ok();
     });

@@ -51,7 +51,7 @@ base::Result<bool> Inference::run(const LogEvidence& evidence, const ProgressCal
         entry.minRevision = 1;
         entry.maxRevision = m_revision;
     }
-    for (KeyOp& op : m_ops) op.found = {};
+    for (KeyOp& op : m_ops) op.found = KeyOp::Findings();
     return false;
 }
 

@@ -45,7 +45,12 @@ void KeyDoubts::markStale(std::int64_t revision) {
 
 void KeyDoubts::set(KeyDoubt doubt, bool keepsOld) {
     KeyDoubt& known = m_keys[doubt.key];
-    if (keepsOld) std::ranges::move(known.others, std::back_inserter(doubt.others));
+    if (keepsOld) {
+        const bool listsAbsent =
+            std::ranges::any_of(doubt.others, [](const KeyDoubt::State& each) { return !each.value; });
+        for (KeyDoubt::State& state : known.others)
+            if (state.value || !listsAbsent) doubt.others.push_back(std::move(state));
+    }
     known = std::move(doubt);
 }
 
@@ -55,7 +60,8 @@ base::Status KeyDoubts::visit(const mvcc::Store& store, const mvcc::KeyRange& ra
         if (!doubts::isConfirmed(each->second)) visit(each->second);
     if (m_staleRevision < 2) return {};
     return visitKeys(store, range, [&](const mvcc::KeyValueView& kv) {
-        if (isStale(kv.modRevision) && !m_keys.contains(kv.key)) visit({std::string(kv.key), {}, true});
+        if (isStale(kv.modRevision) && !m_keys.contains(kv.key))
+            visit({std::string(kv.key), {KeyDoubt::State()}, true});
     });
 }
 

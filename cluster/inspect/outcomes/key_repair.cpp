@@ -75,7 +75,10 @@ struct Repairer {
         for (const KeyOp* op : last.ops)
             if (setsValue(op) && listed.insert(valueOf(op)).second)
                 doubt.others.push_back({std::optional<std::string>(valueOf(op)), model.indexOf(*op)});
-        if (last.mayBeOlder && !listed.contains(stored)) doubt.others.push_back({std::optional<std::string>(stored)});
+        // The key may also have had a lease that the files do not show, so any revocation can have deleted it.
+        for (const Value& older : {stored, Value()})
+            if (last.mayBeOlder && listed.insert(older).second)
+                doubt.others.push_back({std::optional<std::string>(older)});
         doubts.set(std::move(doubt), last.mayBeOlder);
     }
 
@@ -102,8 +105,8 @@ base::Status repairKeys(ReplayedStore& store, const LogChain& chain, const Repai
     const base::Status listed = visitKeys(store.store(), kAllKeys, [&](const mvcc::KeyValueView& kv) {
         const std::uint32_t id = table.keyId(kv.key);
         if (kv.lease != 0)
-            table.versions().push_back(
-                {.keyId = id, .leaseId = table.leaseId(kv.lease), .layer = HistoryVersion::Layer::olderBackup});
+            table.versions().push_back(HistoryVersion{
+                .keyId = id, .leaseId = table.leaseId(kv.lease), .layer = HistoryVersion::Layer::olderBackup});
     });
     if (!listed) return listed;
 
