@@ -83,7 +83,11 @@ std::vector<std::pair<std::uint32_t, std::int64_t>> Inference::findGuardRuns() c
         if (m_entries[entry].changed == Known::no) continue;
         ++possibleRevisions;
         if (m_entries[entry].endOp == m_entries[entry - 1].endOp) continue;
-        const std::uint32_t op = m_entries[entry].endOp - 1, keyId = m_ops[op].keyId;
+        // Key IDs depend on the other evidence, so choosing by name gives every command the same runs.
+        std::uint32_t op = m_entries[entry - 1].endOp;
+        for (std::uint32_t i = op + 1; i < m_entries[entry].endOp; ++i)
+            if (m_table.key(m_ops[i].keyId) >= m_table.key(m_ops[op].keyId)) op = i;
+        const std::uint32_t keyId = m_ops[op].keyId;
         if (m_ops[op].kind != KeyOp::Kind::put || !m_ops[op].mayWrite()) continue;
         const auto later = m_writes[keyId].subspan(writesBefore(keyId, entry + 1).size());
         const auto next = std::ranges::find_if(later, [this](std::uint32_t each) { return m_ops[each].mayWrite(); });
