@@ -224,6 +224,24 @@ private slots:
         QVERIFY(warns(*store, "expire after one hour"));
     }
 
+    void aLeaseDoesNotDeleteAKeyThatProbablyLeftIt() {
+        fixture::FakeLog log = logWithUsers();
+        const raft::Index purged = log.put("gap", "lost", 0, kRoot);
+        etcdserverpb::LeaseGrantRequest grant;
+        grant.set_id(7);
+        grant.set_ttl(10);
+        etcdserverpb::LeaseRevokeRequest revocation;
+        revocation.set_id(7);
+        log.request(Field::leaseGrant, grant, kRoot);
+        log.put("a", "leased", 7, kRoot);
+        log.put("a", "kept", 0, kUser);
+        log.request(Field::leaseRevoke, revocation, kRoot);
+        write(log, purged);
+        loseDatabase();
+        QCOMPARE(fixture::RecoveryCheck::valuesOf(*repaired(false)), fixture::RecoveryCheck::Values({{"a", "kept"}}));
+        QVERIFY(doubtsOf(*repaired(false)).contains("a"));
+    }
+
     void anExpiryIsNotBlamedOnRoot() {
         fixture::FakeLog log = logWithUsers();
         for (const auth::Caller& caller : {kRoot, kUser}) {

@@ -64,7 +64,9 @@ struct Repairer {
         Value value = stored;
         std::int64_t lease = row ? row->lease : 0;
         for (auto op = last.ops.rbegin(); options.changesStore && op != last.ops.rend(); ++op) {
-            if (!isLikely(*op, row) && (last.mayBeOlder || op != last.ops.rbegin())) continue;
+            const bool revokesOtherLease = (*op)->cause == DeletionCause::lease && table.lease((*op)->leaseId) != lease;
+            const bool isNeeded = !last.mayBeOlder && op == last.ops.rbegin();
+            if (!isNeeded && (revokesOtherLease || !isLikely(*op, row))) continue;
             if (setsValue(*op)) value = valueOf(*op);
             if (!(*op)->keepsLease) lease = value ? table.lease((*op)->leaseId) : 0;
         }
