@@ -31,4 +31,28 @@ base::Result<RangeResult> readInPages(const RangeReader& read, const std::string
     return all;
 }
 
+std::int64_t nextPageKeys(const RangeResult& page) {
+    constexpr std::int64_t kPageBytes = 8 << 20;
+    std::int64_t bytes = 1;
+    for (const KeyValue& stored : page.kvs) bytes += std::ssize(stored.key) + std::ssize(stored.value);
+    if (page.kvs.empty()) return kFirstPageKeys;
+    return std::clamp<std::int64_t>(kPageBytes * std::ssize(page.kvs) / bytes, 1, kRangePageKeys);
+}
+
+base::Result<std::int64_t> visitRange(const RangeReader& read, std::string key, RangeOptions options,
+                                      const KeyVisitor& visit) {
+    options.limit = kFirstPageKeys;
+    for (bool more = true; more;) {
+        auto page = read(key, options);
+        if (!page) return page.error();
+        if (options.revision <= 0) options.revision = page->header.revision;
+        options.limit = nextPageKeys(*page);
+        more = page->more && !page->kvs.empty();
+        if (more) key = page->kvs.back().key + '\0';
+        for (KeyValue& stored : page->kvs)
+            if (auto visited = visit(std::move(stored)); !visited) return visited.error();
+    }
+    return options.revision;
+}
+
 }  // namespace raftarium::client

@@ -3,9 +3,12 @@
 
 #include "cluster/client/txn.h"
 
+#include "cluster/base/api_error.h"
 #include "cluster/client/etcd_calls_internal.h"
 #include "cluster/client/etcd_connection.h"
 #include "proto/etcd/rpc.grpc.pb.h"
+
+#include <algorithm>
 
 namespace raftarium::client {
 
@@ -67,6 +70,12 @@ TxnResult resultOf(const pb::TxnResponse& in) {
     return out;
 }
 
+bool hasResponseForEach(const std::vector<TxnOp>& ops, const pb::TxnResponse& response) {
+    return std::ranges::equal(ops, response.responses(), [](const TxnOp& op, const pb::ResponseOp& result) {
+        return std::holds_alternative<TxnGet>(op) == result.has_response_range();
+    });
+}
+
 class GrpcTxnClient final : public TxnClient {
 public:
     explicit GrpcTxnClient(const ClientOptions& options)
@@ -74,8 +83,13 @@ public:
           m_endpoints(Servers{options.endpoints, options.credentials}, Probe::yes, options.dialTimeoutMs) {}
 
     base::Result<TxnResult> run(const Txn& txn) override {
-        const auto answer = callEtcd<pb::KV>(m_endpoints, m_options, Retry::writes, &pb::KV::Stub::Txn, requestOf(txn));
+        const auto isGet = [](const TxnOp& op) { return std::holds_alternative<TxnGet>(op); };
+        const bool reads = std::ranges::all_of(txn.success, isGet) && std::ranges::all_of(txn.failure, isGet);
+        const auto answer = callEtcd<pb::KV>(m_endpoints, m_options, reads ? Retry::reads : Retry::writes,
+                                             &pb::KV::Stub::Txn, requestOf(txn));
         if (!answer.ok()) return answer.error();
+        if (!hasResponseForEach(answer->succeeded() ? txn.success : txn.failure, *answer))
+            return base::Error{base::Errc::internal, "the server's response does not match the transaction"};
         return resultOf(*answer);
     }
 
@@ -85,6 +99,11 @@ private:
 };
 
 }  // namespace
+
+bool isTooLarge(const base::Error& error) {
+    return isApiError(error, base::ApiError::requestTooLarge) || isApiError(error, base::ApiError::tooManyOps) ||
+           error.text.find("larger than max") != std::string::npos;
+}
 
 std::unique_ptr<TxnClient> TxnClient::create(const ClientOptions& options) {
     return std::make_unique<GrpcTxnClient>(options);

@@ -49,7 +49,11 @@ struct TxnResult {
     std::vector<std::variant<RangeResult, PutResult, DeleteResult>> responses;
 };
 
-// Sends transactions as writes are sent (etcd_client.h).
+inline constexpr std::size_t kMaxTxnOperations = 100;  // etcd's default limit is 128
+// Returns true if the server or gRPC rejected a request for its size or its number of operations.
+bool isTooLarge(const base::Error& error);
+
+// Sends transactions as writes are sent (etcd_client.h), or as reads if they only read.
 class TxnClient {
 public:
     static std::unique_ptr<TxnClient> create(const ClientOptions& options);

@@ -13,8 +13,10 @@ namespace {
 
 const std::string kZero(1, '\0');  // the first key that there can be; as an end in the API: all keys from the begin on
 
+}  // namespace
+
 // The longest word that holds a key decides; of a key and a prefix that are the same, the key.
-bool isMeant(const std::vector<KeySet>& sets, const std::string& key) {
+bool selects(const std::vector<KeySet>& sets, std::string_view key) {
     const KeySet* decides = nullptr;
     for (const KeySet& set : sets) {
         if (!set.holds(key)) continue;
@@ -24,7 +26,11 @@ bool isMeant(const std::vector<KeySet>& sets, const std::string& key) {
     return decides != nullptr && !decides->except;
 }
 
-}  // namespace
+std::string commonPrefix(const std::vector<KeySet>& sets) {
+    std::string prefix = sets.empty() ? std::string() : sets.front().key;
+    for (const KeySet& set : sets) prefix.erase(std::ranges::mismatch(prefix, set.key).in1, prefix.end());
+    return prefix;
+}
 
 // Between two neighbouring ends of the words all keys are held by the same ones.
 std::vector<client::KeySpan> spansOf(const std::vector<KeySet>& sets) {
@@ -41,7 +47,7 @@ std::vector<client::KeySpan> spansOf(const std::vector<KeySet>& sets) {
     std::vector<client::KeySpan> out;
     bool open = false;  // the last one goes on up to here
     for (const std::string& edge : edges) {
-        const bool meant = isMeant(sets, edge);
+        const bool meant = selects(sets, edge);
         if (open && !meant) out.back().rangeEnd = edge;
         if (!open && meant) out.push_back({edge, kZero});
         open = meant;

@@ -11,6 +11,9 @@
 
 namespace raftarium::control {
 
+bool selects(const std::vector<KeySet>& sets, std::string_view key);
+std::string commonPrefix(const std::vector<KeySet>& sets);  // of all keys that the sets can select
+
 // Without overlaps, in the order of the keys. Empty: the words name no key, or leave out all that they name.
 std::vector<client::KeySpan> spansOf(const std::vector<KeySet>& sets);
 

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/plan/plan_sources.h"
+
+#include "cluster/base/byte_text.h"
+#include "cluster/client/etcd_client.h"
+#include "cluster/control/store/key_file.h"
+#include "cluster/control/store/key_spans.h"
+
+#include <algorithm>
+
+namespace raftarium::control {
+namespace {
+
+std::string shortKeyText(std::string_view key) {
+    constexpr std::size_t kMaxBytes = 80;
+    return base::byteTextEnds(key, kMaxBytes);
+}
+
+base::Error invalidCopy(base::Text text) { return base::sayError(base::Errc::invalidArgument, std::move(text)); }
+
+base::Status checkCopyRequest(const CopyRequest& request) {
+    if (!request.prefix && (request.from.empty() || request.to.empty()))
+        return invalidCopy({RAFTARIUM_TEXT("Plan", "a key cannot be empty"), {}});
+    if (request.move && (request.revision != 0 || request.toOtherCluster))
+        return invalidCopy({RAFTARIUM_TEXT("Plan", "only current keys can be moved, and only within a cluster"), {}});
+    if (request.toOtherCluster) return {};
+    if (request.from == request.to)
+        return invalidCopy({RAFTARIUM_TEXT("Plan", "the source and the target are the same"), {}});
+    if (request.move && request.prefix && request.only.empty() && request.to.starts_with(request.from))
+        return invalidCopy(
+            {RAFTARIUM_TEXT("Plan",
+                            "cannot move \"{0}\" to \"{1}\", because the target is inside the source. Choose a "
+                            "target that does not start with \"{0}\""),
+             {shortKeyText(request.from), shortKeyText(request.to)}});
+    return {};
+}
+
+WriteStep stepOfStoredKey(client::KeyValue&& stored) {
+    WriteStep step{std::move(stored.key)};
+    step.wanted.value = std::move(stored.value);
+    step.sourceRevision = stored.modRevision;
+    step.lease = stored.lease;
+    return step;
+}
+
+}  // namespace
+
+base::Error previewCanceled() {
+    return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control", "stopped before anything was written"), {}});
+}
+
+client::RangeReader clusterReader(const client::ClientOptions& servers, bool serializable) {
+    return [etcd = std::shared_ptr(client::EtcdClient::create(servers)), serializable](const std::string& key,
+                                                                                       client::RangeOptions options) {
+        options.serializable = serializable;
+        return etcd->range(key, options);
+    };
+}
+
+base::Status visitKeys(const client::RangeReader& source, const std::vector<KeySet>& sets, client::RangeOptions options,
+                       const client::KeyVisitor& visit, const Progress& progress) {
+    std::int64_t visited = 0;
+    for (const client::KeySpan& span : spansOf(sets)) {
+        options.rangeEnd = span.rangeEnd;
+        const auto revision = client::visitRange(source, span.key, options, [&](client::KeyValue&& stored) {
+            return progress && !progress(++visited, 0) ? previewCanceled() : visit(std::move(stored));
+        });
+        if (!revision) return revision.error();
+        options.revision = *revision;
+    }
+    return {};
+}
+
+base::Result<WritePlan> planImport(const std::string& file) {
+    auto keys = readKeyFile(file);
+    if (!keys) return keys.error();
+    WritePlan plan;
+    plan.valuesOmitted = std::ranges::all_of(*keys, &StoredKey::valueOmitted);
+    plan.steps.reserve(keys->size());
+    for (StoredKey& key : *keys)
+        plan.steps.push_back(stepOfStoredKey({std::move(key.key), std::move(key.value), 0, 0, 0, key.hadLease}));
+    plan.sortSteps();
+    return plan;
+}
+
+base::Result<WritePlan> planCopy(const client::RangeReader& source, const CopyRequest& request,
+                                 const Progress& progress) {
+    if (auto valid = checkCopyRequest(request); !valid) return valid.error();
+    WritePlan plan{request.move ? WritePlan::Operation::move : WritePlan::Operation::copy};
+    const std::vector<KeySet> sets =
+        request.only.empty() ? std::vector<KeySet>{{request.from, request.prefix}} : request.only;
+    // A copy of a/ to a/backup/ leaves a/backup/ out. Otherwise, each repetition would nest one level deeper.
+    const bool skipsTarget = !request.move && !request.toOtherCluster && request.to.starts_with(request.from) &&
+                             request.prefix && selects(sets, request.to);
+    const auto isSource = [&](const std::string& key) {
+        return key.starts_with(request.from) && selects(sets, key) && !(skipsTarget && key.starts_with(request.to));
+    };
+    std::size_t leftOut = 0;
+    const auto add = [&](client::KeyValue&& stored) -> base::Status {
+        if (!isSource(stored.key)) {
+            ++leftOut;
+            return {};
+        }
+        WriteStep& step = plan.steps.emplace_back(stepOfStoredKey(std::move(stored)));
+        step.sourceKey = std::exchange(step.key, request.to + step.key.substr(request.from.size()));
+        if (step.key.empty())
+            return invalidCopy(
+                {RAFTARIUM_TEXT("Plan", "the key \"{0}\" would get an empty name"), {shortKeyText(step.sourceKey)}});
+        if (request.toOtherCluster || !isSource(step.key)) return {};
+        return invalidCopy({RAFTARIUM_TEXT("Plan",
+                                           "\"{0}\" would become \"{1}\", which is inside the source. Choose another "
+                                           "target"),
+                            {shortKeyText(step.sourceKey), shortKeyText(step.key)}});
+    };
+    client::RangeOptions options;
+    options.revision = request.revision;
+    if (auto read = visitKeys(source, sets, options, add, progress); !read) return read.error();
+    if (plan.steps.empty())
+        return base::sayError(base::Errc::notFound,
+                              {request.prefix ? RAFTARIUM_TEXT("Plan", "no key starts with \"{0}\"")
+                                              : RAFTARIUM_TEXT("Plan", "the key \"{0}\" does not exist"),
+                               {shortKeyText(request.from)}});
+    if (leftOut > 0)
+        plan.notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "Keys that are already inside the target are not copied: {0}."), {leftOut}});
+    return plan;
+}
+
+base::Result<WritePlan> planRestore(const client::RangeReader& source, const std::vector<KeySet>& sets,
+                                    std::int64_t revision, const Progress& progress) {
+    WritePlan plan{WritePlan::Operation::restore};
+    client::RangeOptions options;
+    options.revision = revision;
+    const auto add = [&plan](client::KeyValue&& stored) {
+        plan.steps.push_back(stepOfStoredKey(std::move(stored)));
+        return base::Status();
+    };
+    if (auto read = visitKeys(source, sets, options, add, progress); !read) return read.error();
+    return plan;
+}
+
+base::Status planRemovals(WritePlan& plan, const client::RangeReader& target, const std::vector<KeySet>& sets,
+                          const Progress& progress) {
+    std::vector<WriteStep> removals;
+    client::RangeOptions options;
+    options.keysOnly = true;
+    const auto add = [&](client::KeyValue&& stored) {
+        if (!std::ranges::binary_search(plan.steps, stored.key, {}, &WriteStep::key))
+            removals.push_back({std::move(stored.key)});
+        return base::Status();
+    };
+    if (auto read = visitKeys(target, sets, options, add, progress); !read) return read;
+    std::ranges::move(removals, std::back_inserter(plan.steps));
+    plan.sortSteps();
+    return {};
+}
+
+}  // namespace raftarium::control

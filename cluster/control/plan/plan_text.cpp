@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/plan/plan_text.h"
+
+#include <map>
+
+namespace raftarium::control {
+
+base::Text plannedText(const WritePlan& plan, WriteKind kind) {
+    const bool moves = plan.operation == WritePlan::Operation::move;
+    switch (kind) {
+        case WriteKind::create:
+            return {moves ? RAFTARIUM_TEXT("Plan", "Move") : RAFTARIUM_TEXT("Plan", "Create"), {}};
+        case WriteKind::overwrite:
+            return {moves ? RAFTARIUM_TEXT("Plan", "Move and overwrite") : RAFTARIUM_TEXT("Plan", "Overwrite"), {}};
+        case WriteKind::remove:
+            return {RAFTARIUM_TEXT("Plan", "Delete"), {}};
+        case WriteKind::unchanged:
+            return {RAFTARIUM_TEXT("Plan", "Skip: already the same"), {}};
+        case WriteKind::exists:
+            return {RAFTARIUM_TEXT("Plan", "Skip: already exists"), {}};
+        case WriteKind::changed:
+            return {RAFTARIUM_TEXT("Plan", "Skip: changed since B"), {}};
+        case WriteKind::undecided:
+            return {RAFTARIUM_TEXT("Plan", "Skip: no value chosen"), {}};
+        case WriteKind::unknownValue:
+            break;
+    }
+    return {RAFTARIUM_TEXT("Plan", "Skip: value unknown"), {}};
+}
+
+base::Text outcomeText(const WritePlan& plan, WriteKind kind, WriteOutcome outcome) {
+    if (!isWritten(kind)) return plannedText(plan, kind);
+    if (outcome == WriteOutcome::notWritten) return {RAFTARIUM_TEXT("Plan", "Not written"), {}};
+    if (outcome == WriteOutcome::conflict) return {RAFTARIUM_TEXT("Plan", "Skip: changed by another client"), {}};
+    if (outcome == WriteOutcome::unknown) return {RAFTARIUM_TEXT("Plan", "Outcome unknown"), {}};
+    if (kind == WriteKind::remove) return {RAFTARIUM_TEXT("Plan", "Deleted"), {}};
+    if (plan.operation == WritePlan::Operation::move)
+        return {kind == WriteKind::create ? RAFTARIUM_TEXT("Plan", "Moved")
+                                          : RAFTARIUM_TEXT("Plan", "Moved and overwritten"),
+                {}};
+    return {kind == WriteKind::create ? RAFTARIUM_TEXT("Plan", "Created") : RAFTARIUM_TEXT("Plan", "Overwritten"), {}};
+}
+
+std::vector<PlanTotal> totalsOf(const WritePlan& plan, bool afterWriting) {
+    // Only the label of a successful write depends on its kind.
+    std::map<std::pair<WriteKind, WriteOutcome>, std::size_t> keys;
+    for (const WriteStep& step : plan.steps) {
+        const WriteKind kind = plan.kindOf(step);
+        const bool failed = afterWriting && isWritten(kind) && step.outcome != WriteOutcome::written;
+        ++keys[{failed ? WriteKind::remove : kind, failed ? step.outcome : WriteOutcome::written}];
+    }
+    std::vector<PlanTotal> totals;
+    totals.reserve(keys.size());
+    for (const auto& [group, count] : keys)
+        totals.push_back(
+            {afterWriting ? outcomeText(plan, group.first, group.second) : plannedText(plan, group.first), count});
+    return totals;
+}
+
+std::vector<base::Text> notesOf(const WritePlan& plan, bool afterWriting) {
+    std::size_t withoutLease = 0, detached = 0, unknown = 0;
+    for (const WriteStep& step : plan.steps) {
+        unknown += step.outcome == WriteOutcome::unknown ? 1 : 0;
+        if (afterWriting && step.outcome != WriteOutcome::written) continue;
+        withoutLease += plan.losesLease(step) ? 1 : 0;
+        const bool detaches = step.targetHasLease && plan.operation != WritePlan::Operation::restore;
+        detached += detaches && plan.kindOf(step) == WriteKind::overwrite ? 1 : 0;
+    }
+    std::vector<base::Text> notes = plan.notes;
+    if (withoutLease > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "Keys that had a lease get none, so they will not expire: {0}."), {withoutLease}});
+    if (detached > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "Overwritten keys are detached from their own leases: {0}."), {detached}});
+    if (plan.valuesOmitted)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "All values are empty. The file may have been exported with --keys-only."), {}});
+    if (unknown > 0 && plan.operation == WritePlan::Operation::move)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "A key whose outcome is unknown is either at its source or at its target."), {}});
+    return notes;
+}
+
+}  // namespace raftarium::control
