@@ -16,7 +16,7 @@ base::Status KeyExporter::add(std::string_view key, std::string_view value, std:
 
 base::Status KeyExporter::add(const inspect::ChangeSet& set, const inspect::KeyChange& change) {
     if (!change.recovered) {
-        if (++m_withoutValue <= inspect::kMaxListedKeys + 1) m_firstWithoutValue.emplace_back(change.key);
+        skipUnknown(change.key);
         return {};
     }
     const inspect::StoreHistory& history = set.ownerOfRecovered(change);
@@ -27,14 +27,34 @@ base::Status KeyExporter::add(const inspect::ChangeSet& set, const inspect::KeyC
     if (!laterValue) return laterValue.error();
     const auto doubt = set.doubtOf(change);
     if (!doubt) return doubt.error();
+    const auto added =
+        addRecovered(change.key, *value, history.lease(*change.recovered), *laterValue, doubt->has_value());
+    if (!added) return added.error();
+    if (*added && !change.recoveredIsAtA) ++m_lastKnown;
+    return {};
+}
 
+base::Status KeyExporter::add(const control::WriteStep& step) {
+    if (!step.wanted.value) {
+        if (step.valueUnknown || step.isDoubtful()) skipUnknown(step.key);
+        return {};
+    }
+    const auto added = addRecovered(step.key, *step.wanted.value, step.lease, {}, step.isDoubtful());
+    return added ? base::Status() : added.error();
+}
+
+void KeyExporter::skipUnknown(std::string_view key) {
+    if (++m_withoutValue <= inspect::kMaxListedKeys + 1) m_firstWithoutValue.emplace_back(key);
+}
+
+base::Result<bool> KeyExporter::addRecovered(std::string_view key, std::string_view value, std::int64_t lease,
+                                             std::string_view laterValue, bool doubtful) {
     const std::size_t before = m_count;
-    base::Status added = add(change.key, *value, history.lease(*change.recovered), {*laterValue, doubt->has_value()});
-    if (m_count == before) return added;
-    if (m_format == Format::json && inspect::isTerminating(*value)) ++m_terminating;
-    if (!change.recoveredIsAtA) ++m_lastKnown;
-    if (*doubt && ++m_doubtful <= inspect::kMaxListedKeys + 1) m_firstDoubtful.emplace_back(change.key);
-    return added;
+    if (auto added = add(key, value, lease, {laterValue, doubtful}); !added) return added.error();
+    if (m_count == before) return false;
+    if (m_format == Format::json && inspect::isTerminating(value)) ++m_terminating;
+    if (doubtful && ++m_doubtful <= inspect::kMaxListedKeys + 1) m_firstDoubtful.emplace_back(key);
+    return true;
 }
 
 std::vector<base::Text> KeyExporter::notes() const {

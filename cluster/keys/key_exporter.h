@@ -4,6 +4,7 @@
 // KeyExporter writes keys as JSON lines that `cluster import-keys` reads, or as YAML for `kubectl apply`.
 #pragma once
 
+#include "cluster/control/plan/write_plan.h"
 #include "cluster/inspect/history/change_set.h"
 #include "cluster/inspect/values/kubernetes_manifest.h"
 
@@ -20,12 +21,18 @@ public:
     base::Status add(std::string_view key, std::string_view value, std::int64_t lease,
                      const inspect::ObjectFate& fate = {});
     base::Status add(const inspect::ChangeSet& set, const inspect::KeyChange& change);  // its recovered value
+    base::Status add(const control::WriteStep& step);                                   // its wanted value
     base::Status finish() const { return m_manifest.write(m_sink); }
 
     std::size_t count() const { return m_count; }  // without the skipped keys
     std::vector<base::Text> notes() const;
 
 private:
+    void skipUnknown(std::string_view key);
+    // Returns true unless the format leaves the key out.
+    base::Result<bool> addRecovered(std::string_view key, std::string_view value, std::int64_t lease,
+                                    std::string_view laterValue, bool doubtful);
+
     Format m_format;
     Sink m_sink;
     inspect::KubernetesManifest m_manifest;

@@ -3,65 +3,215 @@
 
 #include "cluster/keys/restore_plan.h"
 
-#include "cluster/control/store/import_keys.h"
+#include "cluster/control/store/key_spans.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::keys {
+namespace {
 
-base::Result<RestorePlan> RestorePlan::prepare(client::EtcdClient& client, const inspect::ChangeSet& set,
-                                               const std::vector<std::uint32_t>& selected,
-                                               const inspect::ProgressCallback& progress) {
-    using Kind = Step::Kind;
-    if (selected.size() > kMaxKeys)
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("History", "cannot preview more than {0} keys; select fewer, or export and import them"),
-             {kMaxKeys}});
-    RestorePlan plan;
-    for (const std::uint32_t position : selected) {
-        if (progress && !progress({inspect::LoadPhase::readingDatabase, plan.steps.size(), selected.size()}))
-            return inspect::loadCanceled();
-        const inspect::KeyChange& change = set.changes[position];
-        Step& step = plan.steps.emplace_back();
-        step.write.key = change.key;
-        const auto now = client.range(step.write.key);
-        if (!now) return now.error();
-        const bool exists = !now->kvs.empty();
-        step.write.modRevision = exists ? now->kvs.front().modRevision : 0;
-        if (change.kind == inspect::KeyChange::Kind::added) {
-            step.kind = exists ? Kind::remove : Kind::unchanged;
-        } else if (!change.recovered || change.recovered == change.after) {
-            step.kind = Kind::unknownValue;
-        } else {
-            auto value = set.older->value(*change.recovered);
-            if (!value) return value.error();
-            step.kind = !exists ? Kind::create : now->kvs.front().value == *value ? Kind::unchanged : Kind::overwrite;
-            step.losesLease = !exists && set.older->lease(*change.recovered) != 0;
-            step.terminating = inspect::isTerminating(*value);
-            step.write.value = std::move(*value);
-            step.write.keepsLease = exists;
-        }
-        if (step.writes() && (exists ? now->kvs.front().modRevision > set.to : !change.isDeletion()))
-            step.kind = Kind::conflict;
+using control::WritePlan;
+using control::WriteStep;
+using inspect::HistoryVersion;
+using inspect::StoreHistory;
+
+base::Status setWanted(WriteStep& step, const StoreHistory& history, const HistoryVersion& put) {
+    auto value = history.value(put);
+    if (!value) return value.error();
+    step.wanted = {std::move(*value), history.entryIndex(put)};
+    step.lease = history.lease(put);
+    return {};
+}
+
+void setDoubt(WriteStep& step, inspect::KeyDoubt doubt) {
+    step.mayBeUnknown = doubt.mayBeUnknown;
+    for (inspect::KeyDoubt::State& state : doubt.others)
+        step.others.push_back({std::move(state.value), state.entryIndex});
+}
+
+// The last value of a deleted key is that of its last put. If that put may have been rejected, the puts before it are
+// possible too, back to one that certainly took effect.
+base::Status addLastValues(WriteStep& step, const StoreHistory& history, StoreHistory::KeyId id) {
+    const StoreHistory::Versions versions = history.versions(id);
+    std::set<std::string> listed;
+    bool proven = false;
+    for (std::size_t i = versions.size(); !proven && i-- > 0;) {
+        const HistoryVersion& version = versions[i];
+        if (version.deleted) continue;
+        proven = !version.uncertain;
+        // Between an older backup and the WAL, the key may have been written without a trace.
+        const bool mayBeStale =
+            version.layer == HistoryVersion::Layer::olderBackup &&
+            (i + 1 == versions.size() ||
+             (versions[i + 1].layer != version.layer && !versions[i + 1].followsBackup && history.info().hasGap()));
+        step.mayBeUnknown = step.mayBeUnknown || mayBeStale || !version.hasValue();
+        if (!version.hasValue()) continue;
+        auto value = history.value(version);
+        if (!value) return value.error();
+        if (!listed.insert(*value).second) continue;
+        if (!step.wanted.value) step.lease = history.lease(version);
+        (step.wanted.value ? step.others.emplace_back() : step.wanted) = {std::move(*value),
+                                                                          history.entryIndex(version)};
     }
+    step.mayBeUnknown = step.mayBeUnknown || !proven;
+    step.valueUnknown = !step.wanted.value;
+    return {};
+}
+
+base::Status addDeletedKey(WritePlan& plan, const StoreHistory& history, StoreHistory::KeyId id, std::int64_t since) {
+    const StoreHistory::Versions versions = history.versions(id);
+    const HistoryVersion& last = versions[versions.size() - 1];
+    // A delete request alone does not show that the key ever existed.
+    const bool onlyRequested =
+        std::ranges::all_of(versions, [](const HistoryVersion& each) { return each.deleted && each.uncertain; });
+    if (std::ranges::any_of(versions, [](const HistoryVersion& each) { return each.latest; }) || onlyRequested)
+        return {};
+    // Without a recorded deletion, the key disappeared at some point up to the compaction.
+    if ((last.deleted ? last.maxRevision() : history.info().compactRevision) < since) return {};
+    WriteStep& step = plan.steps.emplace_back(WriteStep{std::string(history.key(id))});
+    step.deletedAt = last.deleted && last.exact() ? last.revision : 0;
+    return addLastValues(step, history, id);
+}
+
+base::Status addKeyAsOf(WritePlan& plan, const StoreHistory& history, StoreHistory::KeyId id,
+                        const RestoreQuery& query) {
+    const StoreHistory::KeyState state = history.stateAt(id, query.revision);
+    WriteStep step{std::string(history.key(id))};
+    if (state.put != nullptr && state.put->hasValue())
+        if (auto set = setWanted(step, history, *state.put); !set) return set;
+    inspect::KeyDoubt doubt;
+    if (!state.certain)
+        if (auto added = history.addOtherStates(doubt, id, query.revision, step.wanted.value); !added) return added;
+    setDoubt(step, std::move(doubt));
+    const auto hasValue = [](const control::WantedState& each) { return each.value.has_value(); };
+    step.valueUnknown = step.mayBeUnknown && !step.wanted.value && std::ranges::none_of(step.others, hasValue);
+    const bool removes = query.removesNewKeys && history.stateAt(id, history.info().revision).put != nullptr;
+    if (step.wanted.value || step.isDoubtful() || removes) plan.steps.push_back(std::move(step));
+    return {};
+}
+
+void noteDeletionRevisions(WritePlan& plan) {
+    std::set<std::int64_t> revisions;
+    for (const WriteStep& step : plan.steps)
+        if (step.deletedAt != 0) revisions.insert(step.deletedAt);
+    if (revisions.size() > 1)
+        plan.notes.push_back(
+            {RAFTARIUM_TEXT("Plan",
+                            "These keys were deleted at different revisions, from {0} to {1}. To leave "
+                            "out the earlier deletions, enter a revision."),
+             {*revisions.begin(), *revisions.rbegin()}});
+}
+
+base::Result<WritePlan> planFromHistory(const StoreHistory& history, const RestoreQuery& query,
+                                        const control::Progress& progress) {
+    if (!query.deleted)
+        if (auto known = history.checkRevision(query.revision); !known) return known.error();
+    WritePlan plan{WritePlan::Operation::restore};
+    const std::string prefix = control::commonPrefix(query.keys);
+    for (auto ids = history.find(prefix, true); ids.begin < ids.end; ++ids.begin) {
+        if (progress && !progress(std::ssize(plan.steps), 0)) return control::previewCanceled();
+        if (!control::selects(query.keys, history.key(ids.begin))) continue;
+        const base::Status added = query.deleted ? addDeletedKey(plan, history, ids.begin, query.revision)
+                                                 : addKeyAsOf(plan, history, ids.begin, query);
+        if (!added) return added.error();
+    }
+    const std::int64_t from = std::max<std::int64_t>(1, query.revision - (query.deleted ? 1 : 0));
+    plan.notes = inspect::whyIncomplete(history, prefix, from, history.info().revision);
+    noteDeletionRevisions(plan);
     return plan;
 }
 
-base::Result<std::size_t> RestorePlan::apply(const client::ClientOptions& servers,
-                                             const inspect::ProgressCallback& progress) const {
-    client::KeyWriter writer(servers);
-    base::Status status;
-    const auto total = static_cast<std::size_t>(std::ranges::count_if(steps, &Step::writes));
-    for (const Step& step : steps) {
-        if (!status || !step.writes()) continue;
-        if (progress && !progress({inspect::LoadPhase::readingDatabase, writer.written(), total}))
-            return control::stoppedByHand(writer, total);
-        status = writer.add(step.write);
+// A compaction keeps each key's last version, but etcd serves that version only as of the compaction's revision.
+std::optional<WritePlan> planKeptVersion(const RestoreSource& source, const RestoreQuery& query) {
+    if (query.keys.size() != 1 || query.keys.front().prefix) return std::nullopt;
+    auto plan = control::planRestore(source.range, query.keys, source.compactRevision);
+    if (!plan || plan->steps.empty() || plan->steps.front().sourceRevision > query.revision) return std::nullopt;
+    return std::move(*plan);
+}
+
+base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& files, const RestoreQuery& query) {
+    const inspect::OfflineInfo info = files.info();
+    plan.notes = info.caveats;
+    const auto beyondCommit = std::ranges::count_if(plan.steps, [&info](const WriteStep& step) {
+        return step.sourceRevision > std::max(info.commitRevision, info.databaseRevision);
+    });
+    if (beyondCommit > 0)
+        plan.notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "Values from WAL entries for which the files record no commit: {0}."),
+             {beyondCommit}});
+    if (info.doubtfulKeys == 0) return {};
+    if (query.revision != 0 && query.revision < info.revision) {
+        plan.notes.push_back({RAFTARIUM_TEXT("Plan",
+                                             "Some values may be wrong. Their alternatives are known only as of the "
+                                             "latest revision."),
+                              {}});
+        return {};
     }
-    if (status) status = writer.finish();
-    if (!status) return control::stoppedAt(writer, total, status.error());
-    return writer.written();
+    const auto sorted = std::ssize(plan.steps);
+    const auto addDoubt = [&](const inspect::KeyDoubt& doubt) {
+        const auto end = plan.steps.begin() + sorted;
+        const auto found = std::ranges::lower_bound(plan.steps.begin(), end, doubt.key, {}, &WriteStep::key);
+        setDoubt(found != end && found->key == doubt.key ? *found : plan.steps.emplace_back(WriteStep{doubt.key}),
+                 doubt);
+    };
+    for (const client::KeySpan& span : control::spansOf(query.keys))
+        if (auto visited = files.visitDoubts({span.key, span.rangeEnd}, addDoubt); !visited) return visited;
+    plan.sortSteps();
+    return {};
+}
+
+}  // namespace
+
+base::Result<WritePlan> planRestore(const RestoreSource& source, const RestoreQuery& query,
+                                    const control::Progress& progress) {
+    const bool compacted = !query.deleted && query.revision > 0 && query.revision < source.compactRevision;
+    if (compacted)
+        if (auto kept = planKeptVersion(source, query)) return std::move(*kept);
+    if ((query.deleted || compacted) && source.history) return planFromHistory(*source.history, query, progress);
+    if (query.deleted)
+        return base::sayError(base::Errc::unavailable,
+                              {RAFTARIUM_TEXT("Plan", "the history of the store has not been read"), {}});
+    if (compacted)
+        return base::sayError(
+            base::Errc::outOfRange,
+            {RAFTARIUM_TEXT("Plan",
+                            "revision {0} has been compacted, and the oldest readable revision is {1}. A copy of a "
+                            "member's data directory, or a backup, may still have the values"),
+             {query.revision, source.compactRevision}});
+
+    auto plan = control::planRestore(source.range, query.keys, query.revision, progress);
+    if (!plan) return plan;
+    base::Status status;
+    if (source.files) status = addDoubtsOfFiles(*plan, *source.files, query);
+    if (status && query.removesNewKeys) status = control::planRemovals(*plan, source.range, query.keys, progress);
+    if (!status) return status.error();
+    return plan;
+}
+
+base::Result<WritePlan> planUndo(const inspect::ChangeSet& set, const std::vector<std::uint32_t>& selected,
+                                 const control::Progress& progress) {
+    WritePlan plan{WritePlan::Operation::restore};
+    plan.undoesChanges = true;
+    plan.steps.reserve(selected.size());
+    for (const std::uint32_t position : selected) {
+        if (progress && !progress(std::ssize(plan.steps), 0)) return control::previewCanceled();
+        const inspect::KeyChange& change = set.changes[position];
+        WriteStep& step = plan.steps.emplace_back(WriteStep{std::string(change.key)});
+        if (change.after != nullptr && change.after->hasValue()) {
+            auto value = set.newer->value(*change.after);
+            if (!value) return value.error();
+            step.expected = std::move(*value);
+        }
+        if (change.kind == inspect::KeyChange::Kind::added) continue;  // the wanted state is "absent"
+        step.valueUnknown = change.recovered == nullptr || change.recovered == change.after;
+        if (step.valueUnknown) continue;
+        if (auto wanted = setWanted(step, *set.older, *change.recovered); !wanted) return wanted.error();
+        auto doubt = set.doubtOf(change);
+        if (!doubt) return doubt.error();
+        if (*doubt) setDoubt(step, std::move(**doubt));
+    }
+    return plan;
 }
 
 }  // namespace raftarium::keys

@@ -1,37 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A RestorePlan lists the writes that undo some changes in a running cluster, so that the user can review them first.
+// These functions plan to bring old values back (see control/plan/write_plan.h), from a running cluster, from files, or
+// from the history that outlived a compaction. If the files do not prove a value, the step lists the alternatives.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/key_writer.h"
+#include "cluster/control/plan/plan_sources.h"
 #include "cluster/inspect/history/change_set.h"
+#include "cluster/inspect/outcomes/offline_store.h"
 
 namespace raftarium::keys {
 
-struct RestorePlan {
-    static constexpr std::size_t kMaxKeys = 10'000;
-
-    struct Step {
-        // Only the first three are written. A key is in conflict if it has changed since B.
-        enum class Kind : std::uint8_t { create, overwrite, remove, unchanged, conflict, unknownValue };
-        Kind kind = Kind::create;
-        client::KeyWrite write;
-        bool losesLease = false;
-        bool terminating = false;  // Kubernetes would delete the restored object again
-        bool writes() const { return kind <= Kind::remove; }
-    };
-
-    // `selected` has positions in `set.changes`.
-    static base::Result<RestorePlan> prepare(client::EtcdClient& client, const inspect::ChangeSet& set,
-                                             const std::vector<std::uint32_t>& selected,
-                                             const inspect::ProgressCallback& progress = {});
-    // Returns the number of writes. A transaction fails if one of its keys has changed since prepare().
-    base::Result<std::size_t> apply(const client::ClientOptions& servers,
-                                    const inspect::ProgressCallback& progress = {}) const;
-
-    std::vector<Step> steps;
+struct RestoreSource {
+    client::RangeReader range;
+    std::int64_t compactRevision = 0;
+    inspect::SharedHistory history{};                      // null if it has not been read
+    std::shared_ptr<const inspect::OfflineStore> files{};  // null for a running cluster
 };
+
+struct RestoreQuery {
+    std::vector<control::KeySet> keys;
+    // If true, the keys that were deleted at `revision` or later get their last values, which needs the history.
+    // Otherwise, all keys get their values as of `revision`, where 0 is the latest.
+    bool deleted = false;
+    std::int64_t revision = 0;
+    bool removesNewKeys = false;  // also deletes the keys that the source did not have at `revision`
+};
+
+base::Result<control::WritePlan> planRestore(const RestoreSource& source, const RestoreQuery& query,
+                                             const control::Progress& progress = {});
+
+// Plans to undo some changes. `selected` has ascending positions in `set.changes`. Unless the plan overwrites, it skips
+// a key whose value is no longer that of revision B.
+base::Result<control::WritePlan> planUndo(const inspect::ChangeSet& set, const std::vector<std::uint32_t>& selected,
+                                          const control::Progress& progress = {});
 
 }  // namespace raftarium::keys

@@ -327,9 +327,7 @@ private slots:
     void otherClientsSayWhoTheyAre() {
         CheckingServer server;
         const ClientOptions options = optionsFor(server, "ada", "love");
-        KeyWriter writer(options);
-        QVERIFY(writer.add({"k", "v", std::nullopt}).ok());
-        QVERIFY(writer.finish().ok());
+        QVERIFY(writeKeys(options, {{"k", "v", std::nullopt}}).ok());
         QVERIFY(deleteSpans(options, {{"k", ""}}, 0).ok());
         const auto roles = UsersClient::create(options)->rolesOf("ada");
         QVERIFY(roles.ok());

@@ -53,7 +53,6 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_live_class.cpp
   test_lettering.cpp
   test_log_matrix.cpp
-  test_long_work.cpp
   test_member_panels.cpp
   test_node_evidence.cpp
   test_opening.cpp
@@ -61,6 +60,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_paused_cluster.cpp
   test_post_mortem_workspace.cpp
   test_recordings.cpp
+  test_restore_window.cpp
   test_row_model.cpp
   test_sentences.cpp
   test_session_parts.cpp

@@ -195,7 +195,7 @@ private slots:
             QTRY_COMPARE_WITH_TIMEOUT(tree()->keyAt(0), *text ? "/app/config" : "/app/old", kWithinMs);
             QTRY_COMPARE_WITH_TIMEOUT(tree()->foundKeys(), 1, kWithinMs);
         }
-        tree()->setWhere(KeyTree::Beginning);
+        tree()->setWhere(KeyTree::Anywhere);
         tree()->setRevision(2);
         QTRY_COMPARE_WITH_TIMEOUT(tree()->compactRevision(), 4, kWithinMs);
         tree()->setRevision(0);

@@ -8,13 +8,14 @@
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/session/models/text/say.h"
-#include "gui/workspaces/keys/edit/key_acts.h"
 #include "gui/workspaces/keys/history/version_list.h"
 #include "gui/workspaces/keys/tree/key_tree.h"
 #include "gui/workspaces/keys/value/value_lines.h"
+#include "gui/workspaces/keys/write/key_export.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
@@ -241,20 +242,22 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(session.offline()->state(), OfflineSource::Loaded, kWithinMs);
         KeySource source;
         source.setSession(&session);
-        KeyActs acts;
-        acts.setSource(&source);
-        QString message;
-        connect(session.actions(), &Actions::toast, &acts, [&](const QString& text) { message = text; });
+        HistorySource store;
+        store.setSource(&source);
+        KeyScope scope;
+        scope.setProperty("store", QVariant::fromValue(&store));
+        scope.setKey("big/7", false);
+        KeyExport exporter;
         const QString path = directory.filePath("keys.json");
-        acts.exportKey("big/7", KeyActs::OneKey, 0, path);
-        QTRY_VERIFY_WITH_TIMEOUT(!acts.exporting(), kWithinMs);
-        QVERIFY2(message.startsWith("Nothing was exported"), qPrintable(message));
+        exporter.start(&scope, path, 0);
+        QVERIFY(QSignalSpy(&exporter, &KeyExport::failed).wait(kWithinMs));
         QVERIFY(!QFile::exists(path));
 
         namespace fs = std::filesystem;
         for (int round = 0; round < 2; ++round) {  // the second round replaces public files
-            acts.exportKey("big/7", KeyActs::OneKey, 102, path);
-            QTRY_VERIFY_WITH_TIMEOUT(!acts.exporting(), kWithinMs);
+            scope.setProperty("revision", 102);
+            exporter.start(&scope, path, 0);
+            QVERIFY(QSignalSpy(&exporter, &KeyExport::saved).wait(kWithinMs));
             const std::string recording = directory.filePath("a.raftrace").toStdString();
             QVERIFY(observe::TraceWriter::create(recording, "a", 0, 0).ok());
             for (const std::string& file : {path.toStdString(), recording}) {

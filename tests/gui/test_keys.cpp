@@ -261,9 +261,7 @@ private slots:
         const auto row = [&](const char* name) {
             return rows.index(static_cast<int>(names.indexOf(QString::fromLatin1(name))));
         };
-        QCOMPARE(row("\\xff\\xfe").data(KeyRows::TagRole).toString(), QString("2 bytes, not text"));
         QVERIFY(row("\\xff\\xfe").data(KeyRows::EscapedRole).toBool());
-        QCOMPARE(row("a\\\\x41").data(KeyRows::TagRole).toString(), QString("text, 5 characters"));
         QVERIFY(!row("a\\\\x41").data(KeyRows::EscapedRole).toBool());
     }
 

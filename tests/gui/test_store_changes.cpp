@@ -3,12 +3,13 @@
 
 // These tests cover the models of the Keys workspace that show a store's whole history.
 #include "cluster/base/clock.h"
-#include "gui/workspaces/keys/changes/change_recovery.h"
+#include "gui/workspaces/keys/changes/change_list.h"
 #include "gui/workspaces/keys/history/key_history.h"
 #include "gui/workspaces/keys/history/unplaced_versions.h"
 #include "gui/workspaces/keys/overview/ranked_tree.h"
 #include "gui/workspaces/keys/overview/store_overview.h"
 #include "gui/workspaces/keys/tree/key_tree.h"
+#include "gui/workspaces/keys/write/key_export.h"
 #include "tests/inspect/random_log.h"
 #include "tests/runner/test_class.h"
 
@@ -84,12 +85,25 @@ private slots:
         tree.setChanges(&changes);
         QTRY_COMPARE_WITH_TIMEOUT(tree.rows()->index(0).data(Qt::UserRole).value<UsageRow>().name, "big/", kWaitMs);
         changes.rows()->toggle(-1);  // neither the uncertain key, nor the one without a value
-        ChangeRecovery recovery;
-        recovery.setProperty("changes", QVariant::fromValue(&changes));
-        recovery.exportTo(folder.filePath("out.json"), 0);
-        QVERIFY(QSignalSpy(&recovery, &ChangeRecovery::finished).wait(kWaitMs));
+        KeyScope scope;
+        scope.setProperty("store", QVariant::fromValue(&store));
+        scope.setChanges(&changes);
+        KeyExport exporter;
+        exporter.start(&scope, folder.filePath("out.json"), 0);
+        QVERIFY(QSignalSpy(&exporter, &KeyExport::saved).wait(kWaitMs));
         QCOMPARE(fixture::readWholeFile(folder.filePath("out.json").toStdString()),
                  std::string(R"({"key":"app/gone","value":"precious"})") + '\n');
+
+        // A deleted key is exported directly, although its revision has been compacted.
+        for (const bool lastValue : {true, false}) {
+            scope.setKey("app/gone", false);
+            QVERIFY(lastValue ? scope.setProperty("deleted", true) : scope.setProperty("revision", 6));
+            QVERIFY(QFile::remove(folder.filePath("out.json")));
+            exporter.start(&scope, folder.filePath("out.json"), 0);
+            QVERIFY(QSignalSpy(&exporter, &KeyExport::saved).wait(kWaitMs));
+            QVERIFY(fixture::readWholeFile(folder.filePath("out.json").toStdString()).find("precious") !=
+                    std::string::npos);
+        }
         changes.setProperty("from", 1);
         QTRY_VERIFY_WITH_TIMEOUT(changes.error().contains("older than the known history"), kWaitMs);
     }

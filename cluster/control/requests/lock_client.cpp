@@ -137,12 +137,10 @@ private:
             if (!lease) return lease.error();
             m_ttlSeconds = lease->ttl;
             ++options.requestKey;
-            client::KeyWriter writer(options);
-            base::Status written =
-                writer.add({.key = kLockKey, .value = m_ticket.name, .modRevision = 0, .lease = m_lease});
-            if (written) written = writer.finish();
-            if (!written) return written;
-            m_ownRevision = writer.revision();
+            const auto written = client::writeKeys(
+                options, {{.key = kLockKey, .value = m_ticket.name, .modRevision = 0, .lease = m_lease}});
+            if (!written) return written.error();
+            m_ownRevision = *written;
         }
         report([this](ClientStatus& client) {
             client.phase = ClientPhase::answered;

@@ -51,15 +51,14 @@ base::Result<ClientResponse> fillKeys(client::EtcdClient& client, const ClientRe
 }
 
 base::Result<ClientResponse> transact(const client::ClientOptions& options, const ClientRequest& request) {
-    client::KeyWriter writer(options);
-    base::Status done;
+    std::vector<client::KeyWrite> writes;
     for (const auto& [key, value] : request.writes) {
         client::KeyWrite write{key, value, std::nullopt, false};
         if (request.compare && request.compare->first == key) write.modRevision = request.compare->second;
-        if (done) done = writer.add(std::move(write));
+        writes.push_back(std::move(write));
     }
-    if (done) done = writer.finish();
-    if (done) return ClientResponse{std::int64_t{1}, writer.revision()};
+    const auto done = client::writeKeys(options, writes);
+    if (done) return ClientResponse{std::int64_t{1}, *done};
     if (done.error().code == base::Errc::aborted) return ClientResponse{std::int64_t{0}};
     return done.error();
 }

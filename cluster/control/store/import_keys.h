@@ -7,11 +7,8 @@
 
 #include "cluster/base/result.h"
 #include "cluster/client/etcd_types.h"
-#include "cluster/client/key_writer.h"
 #include "cluster/control/action/action.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <string>
 
 namespace raftarium::control {
@@ -20,11 +17,5 @@ base::Result<ActionOutcome> importKeys(const std::string& file, const client::Cl
                                        bool skipExisting = false);
 // Returns what the user must know about an import besides the number of keys.
 std::vector<base::Text> importNotes(const ActionOutcome& outcome);
-
-// The error after a transaction of several failed: what was written before it stays.
-base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const base::Error& error);
-
-// And after somebody has ended it by hand.
-base::Error stoppedByHand(const client::KeyWriter& writer, std::size_t all);
 
 }  // namespace raftarium::control

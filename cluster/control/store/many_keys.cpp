@@ -2,48 +2,22 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Actions on many keys. They read at the leader without a quorum, and each transaction checks what was read.
-#include "cluster/control/store/many_keys.h"
-
-#include "cluster/control/progress.h"
+#include "cluster/control/plan/plan_comparison.h"
+#include "cluster/control/plan/plan_sources.h"
+#include "cluster/control/plan/plan_writer.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/key_spans.h"
 #include "cluster/control/store/servers.h"
 #include "cluster/control/store/store_actions.h"
 
-#include <map>
+#include <algorithm>
 
 namespace raftarium::control {
 namespace {
 
-constexpr std::int64_t kKeysAPage = 5000;
 constexpr std::size_t kSpansATransaction = 100;
 
-using ChangedAt = std::map<std::string, std::int64_t>;  // by key: the revision of its last change
-
-// The keys of the sets as they were at `revision`; 0: as they are.
-base::Result<ChangedAt> readKeys(client::EtcdClient& client, const std::vector<KeySet>& sets, std::int64_t revision) {
-    ChangedAt out;
-    for (const client::KeySpan& span : spansOf(sets)) {
-        std::string from = span.key;
-        client::RangeOptions options;
-        options.rangeEnd = span.rangeEnd;
-        options.limit = kKeysAPage;
-        options.revision = revision;
-        options.serializable = options.keysOnly = true;
-        while (true) {
-            const auto page = client.range(from, options);
-            if (!page) return page.error();
-            for (const client::KeyValue& kv : page->kvs) out[kv.key] = kv.modRevision;
-            if (!tellProgress(0, 0))
-                return base::sayError(base::Errc::aborted,
-                                      {RAFTARIUM_TEXT("Control", "stopped before anything was written"), {}});
-            if (!page->more || page->kvs.empty()) break;
-            from = page->kvs.back().key + '\0';
-            options.revision = revision != 0 ? revision : page->header.revision;  // all pages are of one
-        }
-    }
-    return out;
-}
+bool whileReading(std::int64_t, std::int64_t) { return tellProgress(0, 0); }
 
 base::Error changedSince(const std::string& key, std::int64_t changed, std::int64_t since) {
     return base::sayError(base::Errc::aborted,
@@ -53,29 +27,38 @@ base::Error changedSince(const std::string& key, std::int64_t changed, std::int6
                            {key, changed, since}});
 }
 
-}  // namespace
-
-base::Result<std::vector<client::KeyWrite>> planPutBack(client::EtcdClient& client, const PutBackKeys& action) {
-    const auto then = readKeys(client, action.keys, action.revision);
-    if (!then) return then.error();
-    const auto now = readKeys(client, action.keys, 0);
-    if (!now) return now.error();
-
-    std::vector<client::KeyWrite> changes;  // values are read when they are written
-    for (const auto& [key, changed] : *then) {
-        const auto present = now->find(key);
-        if (present == now->end())
-            changes.push_back({key, std::string(), 0, false});
-        else if (present->second != changed)
-            changes.push_back({key, std::string(), present->second, true});
+// An action has no report, so its error must say how far the writes got.
+base::Result<ActionOutcome> writeAsAction(WritePlan& plan, const client::ClientOptions& servers,
+                                          OnConflict onConflict) {
+    const WriteResult result = writePlan(plan, servers, tellProgress, onConflict);
+    const WriteCounts counts = plan.counts();
+    const std::size_t written = counts.of(WriteOutcome::written), unknown = counts.of(WriteOutcome::unknown);
+    if (result.status) {
+        ActionOutcome outcome;
+        outcome.revision = result.revision;
+        outcome.keys = static_cast<std::int64_t>(written);
+        return outcome;
     }
-    for (const auto& [key, changed] : *now)
-        if (!then->contains(key)) changes.push_back({key, std::nullopt, changed, false});
-    for (const client::KeyWrite& change : changes)
-        if (action.unchangedSince != 0 && *change.modRevision > action.unchangedSince)
-            return changedSince(change.key, *change.modRevision, action.unchangedSince);
-    return changes;
+    const base::Error& error = result.status.error();
+    if (result.canceled)
+        return base::sayError(
+            error.code,
+            {RAFTARIUM_TEXT("Control", "stopped after writing {0} of {1} keys; the remaining keys are unchanged"),
+             {written, counts.writes()}});
+    if (unknown > 0)
+        return base::sayError(
+            error.code,
+            {RAFTARIUM_TEXT("History", "{0} of {1} keys were written, and the outcome for {2} more is unknown: {3}"),
+             {written, counts.writes(), unknown, textOf(error)}});
+    if (written > 0)
+        return base::sayError(error.code,
+                              {RAFTARIUM_TEXT("Control", "{0} of {1} keys were written before this error: {2}"),
+                               {written, counts.writes(), textOf(error)}});
+    if (plan.operation != WritePlan::Operation::import) return error;
+    return base::sayError(error.code, {RAFTARIUM_TEXT("Control", "nothing was imported: {0}"), {textOf(error)}});
 }
+
+}  // namespace
 
 StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
     if (action.revision <= 0)
@@ -84,31 +67,21 @@ StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
             {RAFTARIUM_TEXT("Control", "specify which revision to restore, as in {0}"), {"--revision 33"}});
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
-    const auto client = m_access.etcd(*servers);
-    auto changes = planPutBack(*client, action);
-    if (!changes) return changes.error();
-
-    client::KeyWriter writer(*servers);
-    const std::size_t all = changes->size();
-    for (client::KeyWrite& change : *changes) {
-        if (!tellProgress(static_cast<std::int64_t>(writer.written()), static_cast<std::int64_t>(all)))
-            return stoppedByHand(writer, all);
-        if (change.value) {
-            client::RangeOptions at;
-            at.revision = action.revision;
-            at.serializable = true;
-            auto old = client->range(change.key, at);
-            if (!old) return stoppedAt(writer, all, old.error());
-            if (old->kvs.empty()) continue;
-            change.value = std::move(old->kvs.front().value);
-        }
-        if (const auto added = writer.add(std::move(change)); !added) return stoppedAt(writer, all, added.error());
+    const client::RangeReader store = clusterReader(*servers, true);
+    auto plan = planRestore(store, action.keys, action.revision, whileReading);
+    if (!plan) return plan.error();
+    plan->overwrite = true;
+    base::Status read = planRemovals(*plan, store, action.keys, whileReading);
+    if (read) read = compareWithCluster(*plan, *servers, true, whileReading);
+    if (!read) return read.error();
+    for (WriteStep& step : plan->steps) {
+        // This action rewrites every key that was written since, even with the same value.
+        const std::int64_t changed = step.modRevision.value_or(0);
+        step.wanted.isCurrent = changed == step.sourceRevision;
+        if (!step.wanted.isCurrent && action.unchangedSince != 0 && changed > action.unchangedSince)
+            return changedSince(step.key, changed, action.unchangedSince);
     }
-    if (const auto finished = writer.finish(); !finished) return stoppedAt(writer, all, finished.error());
-    ActionOutcome outcome;
-    outcome.revision = writer.revision();
-    outcome.keys = static_cast<std::int64_t>(writer.written());
-    return outcome;
+    return writeAsAction(*plan, *servers, OnConflict::stop);
 }
 
 StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
@@ -136,6 +109,50 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
     outcome.revision = deleted->revision;
     outcome.keys = deleted->keys;
     return outcome;
+}
+
+// Without a preview, the keys need not be read: they are either overwritten, or written only if they do not exist.
+base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers,
+                                       bool skipExisting) {
+    auto plan = planImport(file);
+    if (!plan) return plan.error();
+    plan->overwrite = !skipExisting;
+    if (plan->overwrite && plan->valuesOmitted) {
+        if (auto read = compareWithCluster(*plan, servers, false, whileReading); !read) return read.error();
+        if (auto writable = checkWritable(*plan); !writable)
+            return base::sayError(writable.error().code,
+                                  {RAFTARIUM_TEXT("Control", "nothing was imported: {0}"), {textOf(writable.error())}});
+    }
+    for (WriteStep& step : plan->steps) {
+        step.wanted.isCurrent = false;
+        step.modRevision = skipExisting ? std::optional<std::int64_t>(0) : std::nullopt;
+    }
+    auto outcome = writeAsAction(*plan, servers, OnConflict::skipKey);
+    if (!outcome) return outcome;
+    outcome->keysSkipped = static_cast<std::int64_t>(plan->counts().of(WriteOutcome::conflict));
+    outcome->leasesLost = std::ranges::count_if(
+        plan->steps, [](const WriteStep& step) { return step.lease != 0 && step.outcome == WriteOutcome::written; });
+    outcome->withoutValues = outcome->keys > 0 && plan->valuesOmitted;
+    return outcome;
+}
+
+std::vector<base::Text> importNotes(const ActionOutcome& outcome) {
+    std::vector<base::Text> notes;
+    if (outcome.keysSkipped > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Control", "Keys skipped because they already exist: {0}."), {outcome.keysSkipped}});
+    if (outcome.leasesLost > 0)
+        notes.push_back({RAFTARIUM_TEXT("Control",
+                                        "{0} of the keys in the file had a lease. These keys were imported without a "
+                                        "lease and will not expire."),
+                         {outcome.leasesLost}});
+    if (outcome.withoutValues)
+        notes.push_back(
+            {RAFTARIUM_TEXT(
+                 "Control",
+                 "Warning: all imported values are empty. The file may have been exported with --keys-only."),
+             {}});
+    return notes;
 }
 
 StoreActions::Outcome StoreActions::perform(const ImportKeys& action) const {

@@ -88,10 +88,9 @@ StoreActions::Outcome StoreActions::perform(const EditKey& action) const {
     }
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
-    client::KeyWriter writer(*servers);
-    auto written = writer.add({action.key, action.value, action.modRevision, keepsLease, lease});
-    if (written) written = writer.finish();
-    if (written.ok()) return outcomeAt(client::Header{.revision = writer.revision()});
+    const auto written =
+        client::writeKeys(*servers, {{action.key, action.value, action.modRevision, keepsLease, lease}});
+    if (written) return outcomeAt(client::Header{.revision = *written});
     if (written.error().code != base::Errc::aborted) return written.error();
     return base::sayError(
         base::Errc::aborted,

@@ -51,7 +51,7 @@ QtObject {
     readonly property Glossary glossary: Glossary { language: Qt.uiLanguage }
 
     function list(): var {
-        return [...onStage(stageOffers()), ...workspaceOffers(), ...windowOffers(), ...onStage(exportOffers()),
+        return [...onStage(stageOffers()), ...workspaceOffers(), ...keyOffers(), ...windowOffers(), ...onStage(exportOffers()),
                 ...clusterOffers(), ...onStage(barOffers()), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...courseOffers(),
                 ...nodeOffers(), ...wordOffers()]
     }
@@ -67,6 +67,19 @@ QtObject {
         const titles = [qsTr("Cluster workspace"), qsTr("Keys workspace"), qsTr("WAL workspace")]
         return workspaces.locked ? [] : ["cluster", "keys", "wal"].map(
             (name, index) => offer(qsTr("Window"), titles[index], () => workspaces.show(name), `Ctrl+${index + 1}`))
+    }
+    function keyOffers(): var {
+        const commands = [
+            ["new", qsTr("New key…"), qsTr("put create add")],
+            ["edit", qsTr("Edit the selected key"), qsTr("change value")],
+            ["delete", qsTr("Delete the selected keys…"), qsTr("remove prefix")],
+            ["import", qsTr("Import keys…"), qsTr("load file JSON")],
+            ["export", qsTr("Export keys…"), qsTr("save file JSON YAML")],
+            ["copy", qsTr("Copy keys…"), qsTr("duplicate prefix")],
+            ["move", qsTr("Move keys…"), qsTr("rename prefix")],
+            ["restore", qsTr("Restore keys…"), qsTr("recover deleted undelete undo backup")]]
+        return workspaces.locked || session.phase === Session.Empty ? [] : commands.map(([name, title, words]) => (
+            {kind: qsTr("Keys"), title: title, words: words, run: () => workspaces.runKeyCommand(name)}))
     }
     function offer(kind: string, title: string, run: var, keys: string): var {
         return keys.length > 0 ? {kind: kind, title: title, run: run, keys: keys} : {kind: kind, title: title, run: run}

@@ -43,14 +43,7 @@ Item {
             branchDialog.open()
         }
     }
-    WorkDialog { objectName: "work"; work: root.session.actions.work }
-    WorkDialog {
-        objectName: "rewindWork"
-        work: root.session.rewind.work
-        title: work.stopping ? qsTr("Stopping…") : qsTr("Going back…")
-        body: qsTr("The nodes are repeating the session up to that moment. If you cancel, they restart from their "
-                   + "present disks, and nothing is lost.")
-    }
+    RewindProgress { objectName: "rewindWork"; work: root.session.rewind.work }
     Dialog {
         id: undoDialog
         objectName: "undoDialog"

@@ -12,6 +12,7 @@ Column {
     required property RemoteForm form
     readonly property Item first: address
     property bool showsPeerSettings: false
+    property bool forWriting: false  // asks only for the address and the credentials
     signal accepted()
 
     // These two functions take a RemoteForm.Input.
@@ -31,12 +32,14 @@ Column {
 
     Segments {
         width: parent.width
+        visible: !root.forWriting
         choices: [qsTr("Connect as a client"), qsTr("Join as a learner")]
         current: root.form.joins ? 1 : 0
         onChosen: index => root.form.joins = index === 1
     }
     TextLabel {
         width: parent.width
+        visible: !root.forWriting
         text: qsTr("A client only reads status and keys, while a learner is added to the cluster as a non-voting "
             + "member and also receives the Raft log.")
         quiet: true
@@ -85,7 +88,7 @@ Column {
     }
     FormRow {
         width: parent.width
-        visible: !root.form.joins
+        visible: !root.form.joins && !root.forWriting
         label: qsTr("Key prefix")
         option: "--prefix"
 

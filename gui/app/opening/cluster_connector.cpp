@@ -27,15 +27,14 @@ void ClusterConnector::start(const control::ConnectRequest& request, std::functi
     onPool(
         this, [request] { return connectForBrowsing(request); },
         [this, ticket = m_attempt.ticket(), done = std::move(done)](control::ConnectResult result) {
-            if (ticket.expired()) {
-                // Closing a connection waits for its threads.
-                backgroundPool()->start([unwanted = std::shared_ptr<control::Cluster>(
-                                             std::move(result.cluster))]() mutable { unwanted.reset(); });
-                return;
-            }
+            if (ticket.expired()) return close(std::move(result.cluster));
             m_pending = false;
             done(std::move(result));
         });
+}
+
+void ClusterConnector::close(std::unique_ptr<control::Cluster> cluster) {
+    backgroundPool()->start([unwanted = std::shared_ptr(std::move(cluster))]() mutable { unwanted.reset(); });
 }
 
 void ClusterConnector::cancel() {

@@ -25,6 +25,8 @@ public:
     void start(const control::ConnectRequest& request, std::function<void(control::ConnectResult)> done);
     // Returns at once. If the attempt still succeeds, its connection is closed.
     void cancel();
+    // Closing a connection waits for its threads, so this does it in the background.
+    static void close(std::unique_ptr<control::Cluster> cluster);
     bool pending() const { return m_pending; }
 
 private:

@@ -37,6 +37,11 @@ FocusScope {
             postMortemItem.openMember(name)
         navigator.show(name)
     }
+    // Runs one of KeyCommands.names in the Keys workspace.
+    function runKeyCommand(name: string) {
+        show("keys")
+        keysItem?.run(name)
+    }
     function focusNextPane() {
         keysItem?.focusNextPane()
         walItem?.focusNextPane()
@@ -71,6 +76,10 @@ FocusScope {
             navigator.show(navigator.current)  // Alt+Left must not return to what was open before
         }
     }
+    TargetDialog {
+        id: targetDialog
+        opener: root.opener
+    }
     OfflineBanner {
         id: banner
         width: parent.width
@@ -90,6 +99,7 @@ FocusScope {
             sourceComponent: KeysWorkspace {
                 session: root.session
                 onOpenRequested: root.openRequested()
+                onTargetRequested: target => targetDialog.ask(target)
             }
         }
         WorkspaceLoader {
@@ -106,6 +116,10 @@ FocusScope {
             sourceComponent: PostMortemWorkspace {
                 session: root.session
                 onClusterRequested: name => root.opener.openSaved(name)
+                onRestoreRequested: {
+                    navigator.show("keys")
+                    root.keysItem?.restoreAll()
+                }
             }
         }
         // qmllint enable unqualified

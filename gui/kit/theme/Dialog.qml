@@ -18,6 +18,7 @@ T.Popup {
     property string cancelText: qsTr("Cancel")
     property bool danger: false
     property bool ready: true  // yes can be said
+    property bool staysOpen: false  // after yes, to show progress; closing it then emits rejected()
     property real concerned: 0  // so many keys or other things
     readonly property bool counts: concerned > 100
     readonly property bool counted: !counts || Number(number.text.replace(/[\s.,'’]/g, "")) === concerned
@@ -29,8 +30,11 @@ T.Popup {
     function accept() {
         if (!ready || !counted || yes.length === 0)
             return
-        answered = true
-        close()
+        answered = !staysOpen
+        if (staysOpen)
+            number.clear()
+        else
+            close()
         accepted()
     }
 

@@ -12,7 +12,7 @@ QtObject {
     required property Session session
     required property bool active
     property string searchText
-    property int searchScope: KeyTree.Beginning
+    property int searchScope: KeyTree.Anywhere
     property bool detailed: false  // for the workspace, which has room to open branches and to compare versions
 
     // The revision at which everything is shown; 0 for the latest. It follows the playhead until the user pins one.

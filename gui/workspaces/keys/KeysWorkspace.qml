@@ -35,7 +35,14 @@ FocusScope {
     // In a low window, the axis folds away and the diff's lines tighten.
     readonly property bool low: Window.height < 744 * Theme.u
     signal openRequested()
+    signal targetRequested(target: WriteTarget)
 
+    function run(command: string) {
+        commands.run(command)
+    }
+    function restoreAll() {
+        dialogs.restoreAll()
+    }
     function focusNextPane() {
         if (tree.activeFocus && showsStore)
             storePane.takeFocus()
@@ -66,8 +73,8 @@ FocusScope {
         source: browser.source
         active: root.visible
         newestRevision: browser.newest
-        follows: root.showsStore && !root.showsChanges
-        needsWal: root.showsChanges
+        follows: root.showsStore && !root.showsChanges && !dialogs.opened
+        needsWal: root.showsChanges || dialogs.needsHistory
             || (browser.oldest > 1 || !browser.source.offline)
                 && (root.hasKey || tree.searchScope === KeyTree.Deleted)
     }
@@ -114,6 +121,22 @@ FocusScope {
             browser.history.choose(key)
         }
     }
+    KeyCommands {
+        id: commands
+        browser: browser
+        lines: diff.lines
+        editor: editor
+        changes: root.showsChanges ? changes : null
+        prefix: root.showsChanges ? changes.prefix : overview.prefix
+        onDialogRequested: name => dialogs.ask(name)
+    }
+    TransferDialogs {
+        id: dialogs
+        commands: commands
+        store: wholeStore
+        showsUnplaced: unplaced.current >= 0
+        onTargetRequested: target => root.targetRequested(target)
+    }
 
     Shortcut {
         enabled: root.visible
@@ -141,8 +164,14 @@ FocusScope {
         onActivated: diff.goToChange(true)
     }
 
+    KeyToolbar {
+        id: toolbar
+        width: root.width
+        visible: root.hasStore
+        commands: commands
+    }
     C.SplitView {
-        anchors.fill: parent
+        anchors { fill: parent; topMargin: toolbar.height + Theme.gap }
         visible: root.hasStore
         handle: SplitHandle {
             upright: true
@@ -155,11 +184,10 @@ FocusScope {
                 ? Math.min(28 * Theme.bodySize, root.width * 0.3) : Math.min(288 * Theme.u, root.width * 0.27)
             C.SplitView.minimumWidth: 220 * Theme.u
             focus: true
-            browser: browser
+            commands: commands
             changes: changes
             showsChanges: root.showsChanges
             onPrefixPicked: prefix => root.showsChanges ? changes.prefix = prefix : overview.prefix = prefix
-            onPutRequested: editor.create()
         }
         Card {
             C.SplitView.fillWidth: true
@@ -198,13 +226,6 @@ FocusScope {
                     Layout.fillWidth: true
                     browser: browser
                     lines: diff.lines
-                    onRecoveryRequested: (revision, restores) => {
-                        tree.clearSearch()
-                        storePane.recover(browser.history.key, revision, restores)
-                        browser.history.clear()
-                    }
-                    onEditRequested: editor.edit(browser.history.key, diff.lines.value, browser.history.newest,
-                                                 browser.history.lease)
                 }
                 Divider {}
                 C.SplitView {
@@ -243,6 +264,16 @@ FocusScope {
                         visible: unplaced.current < 0
                         tight: root.low
                     }
+                }
+                KeepVersions {
+                    Layout.fillWidth: true
+                    Layout.leftMargin: 1.5 * Theme.gap
+                    Layout.rightMargin: Theme.gap
+                    Layout.preferredHeight: 2.6 * Theme.smallSize
+                    visible: browser.history.newest > 0 && browser.history.keepVersions >= 0
+                    enabled: !browser.source.readOnly
+                    history: browser.history
+                    acts: browser.acts
                 }
             }
         }

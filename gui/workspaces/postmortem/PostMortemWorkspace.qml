@@ -19,6 +19,7 @@ FocusScope {
     readonly property string etcdVersion: analysis.etcdVersion
 
     signal clusterRequested(string name)
+    signal restoreRequested()  // the data of the selected option is open
 
     function openMember(workspace: string) {
         analysis.openMember(workspace)
@@ -39,6 +40,7 @@ FocusScope {
         objectName: "postMortem"
         session: root.session
         active: root.visible
+        onRestoreRequested: root.restoreRequested()
         onClusterCreated: (name, etcdctlCommand) => {
             const revision = analysis.plan.revision  // opening the cluster closes the report
             root.clusterRequested(name)

@@ -228,6 +228,14 @@ void PostMortem::openMember(const QString& workspace) {
     session()->selection()->openWorkspace(workspace);
 }
 
+void PostMortem::restoreKeys() {
+    if (!m_report || m_report->options.empty() || !session()) return;
+    const auto report = m_report;  // opening the data may replace it
+    const inspect::RecoveryOption& option = report->options[static_cast<std::size_t>(m_selectedOption)];
+    session()->offline()->selectAs(QString::fromStdString(option.path), option.source);
+    emit restoreRequested();
+}
+
 void PostMortem::createCluster() {
     if (!m_report || m_report->options.empty() || m_clusterCopy.running()) return;
     m_clusterCopy.start(

@@ -76,6 +76,7 @@ public:
     Q_INVOKABLE void examine(const QString& backup = {});  // an older snapshot file that the WALs may continue
     Q_INVOKABLE QString reportText() const;
     Q_INVOKABLE void openMember(const QString& workspace);  // opens the selected member in "keys" or "wal"
+    Q_INVOKABLE void restoreKeys();                         // opens the data of the selected option
     Q_INVOKABLE void createCluster();                       // from the selected option
 
 signals:
@@ -83,6 +84,7 @@ signals:
     void memberSelected();
     void optionSelected();
     void entrySelected();
+    void restoreRequested();
     void clusterCreated(const QString& name, const QString& etcdctlCommand);
 
 protected:

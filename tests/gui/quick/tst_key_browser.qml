@@ -124,13 +124,8 @@ Item {
             tryVerify(() => mark(first + 1) !== null && mark(first) !== null, patience)
             compare(mark(first + 1).side, "B")
             mouseClick(mark(first), 10, 40, Qt.LeftButton, Qt.ShiftModifier)
-            tryVerify(() => Find.label(panel, "/dark") !== null, patience, "the change by path")
+            tryVerify(() => Find.label(panel, "1 change") !== null, patience)
             compare(mark(first).side, "A")
-
-            press("Restore A…")
-            answer("Restore app/theme", "Restore")
-            tryVerify(() => valueOf("app/theme").includes("false"), patience)
-            tryVerify(() => Find.beginning(panel, "Now: version 3") !== null, patience)
         }
 
         function test_2_keysThatAreNotText() {
@@ -144,7 +139,6 @@ Item {
             press("Create")
             tryCompare(sign, "text", "Aa", patience)
             tryVerify(() => row("a\\\\x41") !== null && row("aA") !== null && row("\\x00\\x1fidx") !== null, patience)
-            verify(Find.label(panel, "5 bytes, not text") !== null)
             click("a\\\\x41")
             press("Delete")
             answer("Delete a\\\\x41?", "Delete")
@@ -216,6 +210,7 @@ Item {
         }
         function test_2_newKeyStartsAsText() {
             draft("inHex", "")
+            Find.finishLayout(panel)
             mouseClick(Find.first(panel, item => item.text === "Aa" && item.parent.returnWrites !== undefined))
             verify(Find.beginning(panel, "Hex mode") !== null)
             put("inHex", "41")
@@ -265,7 +260,7 @@ Item {
             bench.write("many/", 120, 1, true)
             tryVerify(() => row("many/") !== null && row("many/").keys === 120, patience)
             tick("many/")
-            press("Delete 120…")
+            press("Delete")
             tryVerify(() => Find.beginning(Find.top(panel), "Delete 120 keys?") !== null, patience)
             const yes = Find.button(Find.beginning(Find.top(panel), "Delete 120 keys?").parent, "Delete")
             verify(!yes.enabled)
@@ -280,7 +275,7 @@ Item {
             tryVerify(() => row("many/") === null, patience)
         }
 
-        function test_3_asOfAndPutBack() {
+        function test_3_asOf() {
             for (let i = 0; i < 4; ++i)
                 put("room/" + i, "free")
             openBranch("room/")
@@ -290,8 +285,8 @@ Item {
             put("room/new", "1")
             tryVerify(() => valueOf("room/1") === "taken" && row("room/new") !== null, patience)
             tick("room/")
-            tryVerify(() => Find.label(panel, "5 selected") !== null, patience)
-            press("Delete 5…")
+            tryVerify(() => Find.label(panel, "5 selected  ✕") !== null, patience)
+            press("Delete")
             answer("Delete 5 keys?", "Delete")
             tryVerify(() => row("room/") === null, patience)
             tryVerify(() => root.said.startsWith("5 keys were deleted"), patience)
@@ -301,15 +296,11 @@ Item {
             tryVerify(() => row("room/") !== null && row("room/").later, patience, "it is there as it was, and changed later")
             openBranch("room/")
             tryVerify(() => valueOf("room/1") === "free" && row("room/new") === null, patience)
-            tick("room/")
-            press("Restore to revision " + then + "…")
-            tryVerify(() => Find.label(Find.top(root), "Recreate (4)") !== null, patience)
-            Find.finishLayout(Find.top(root))
-            answer("Restore these keys to revision " + then, "Restore")
-            tryVerify(() => root.said.startsWith("4 keys were restored"), patience, root.said)
-            press("Back to now")
-            tryVerify(() => valueOf("room/1") === "free" && valueOf("room/3") === "free", patience)
-            compare(row("room/new"), null)
+            press("Latest")
+            tryVerify(() => row("room/") === null, patience)
+            for (let i = 0; i < 4; ++i)
+                put("room/" + i, "free")
+            closeForm()
         }
 
         function test_3_oneKeyLeftOut() {
@@ -320,27 +311,20 @@ Item {
             tick("lab/")
             tick("lab/1")
             verify(row("lab/").partly)
-            tryVerify(() => Find.label(panel, "2 selected") !== null, patience)
-            press("Delete 2…")
+            tryVerify(() => Find.label(panel, "2 selected  ✕") !== null, patience)
+            press("Delete")
             answer("Delete 2 keys?", "Delete")
             tryVerify(() => row("lab/0") === null && row("lab/2") === null, patience)
             verify(row("lab/1") !== null)
         }
 
-        function look(where) {
-            mouseClick(Find.first(panel, item => item.hint === "Search scope"))
-            let entry = null  // it stands where it belongs once the menu is laid out
-            tryVerify(() => (entry = Find.first(Find.top(panel), item => item.text === where && item.ticked !== undefined)) !== null && entry.menu.height > 3 * entry.height, patience)
-            mouseClick(entry)
-        }
         function test_4_search() {
-            const field = Find.field(panel, "Search…")
+            const field = Find.field(panel, "Search keys")
             field.text = "room/"
             tryVerify(() => row("app/") === null && row("room/2") !== null, patience)
-            look("Contains")
             field.text = "hem"
             tryVerify(() => row("app/theme") !== null && row("room/2") === null, patience)
-            tryVerify(() => Find.beginning(panel, "Search complete") !== null, patience)
+            tryVerify(() => Find.label(panel, "1 found") !== null, patience)
             field.text = ""
             tryVerify(() => row("room/") !== null, patience)
         }
@@ -358,7 +342,7 @@ Item {
             keyClick(Qt.Key_Right)
             tryVerify(() => row("app/theme").current, patience, "its history is shown")
             keyClick(Qt.Key_Space)
-            tryVerify(() => Find.label(panel, "1 selected") !== null, patience)
+            tryVerify(() => Find.label(panel, "1 selected  ✕") !== null, patience)
             keyClick(Qt.Key_Space)
             keyClick(Qt.Key_Left)
             compare(row("app/").pointed, true)
@@ -369,59 +353,28 @@ Item {
             keyClick(Qt.Key_PageUp)
         }
 
-        function test_6_exportAndImport() {
-            tick("room/")
-            press("Export…")
-            tryVerify(() => Find.field(Find.top(panel), "file") !== null, patience)
-            Find.field(Find.top(panel), "file").text = bench.file("keys.jsonl")
-            answer("Export 4 keys", "Save")
-            tryVerify(() => root.said === "4 keys were saved.", patience, root.said)
-            press("Delete 4…")
-            answer("Delete 4 keys?", "Delete")
-            tryVerify(() => row("room/") === null, patience)
-            draft("", "")
-            press("Import…")
-            tryVerify(() => Find.field(Find.top(panel), "file") !== null, patience)
-            Find.field(Find.top(panel), "file").text = bench.file("none.jsonl")
-            answer("Import keys", "Import")
-            tryVerify(() => root.said.includes("none.jsonl cannot be read"), patience, root.said)
-            press("Import…")
-            tryVerify(() => Find.field(Find.top(panel), "file") !== null, patience)
-            Find.field(Find.top(panel), "file").text = bench.file("keys.jsonl")
-            answer("Import keys", "Import")
-            tryVerify(() => row("room/") !== null && row("room/").keys === 4, patience)
-        }
-
-        // Uses the file that the previous test exported.
-        function importAgain(overwrites) {
-            press("Import…")
-            tryVerify(() => Find.field(Find.top(panel), "file") !== null, patience)
-            Find.field(Find.top(panel), "file").text = bench.file("keys.jsonl")
-            const toggle = Find.button(Find.top(panel), "Overwrite existing keys")
-            verify(!toggle.checked, "the switch is off each time the dialog opens")
-            toggle.checked = overwrites
-            root.said = ""
-            answer("Import keys", "Import")
-        }
-        function test_6_importOverwritesOnlyIfAsked() {
-            openBranch("room/")
-            bench.session.actions.put("room/1", "mine")
-            tryVerify(() => valueOf("room/1") === "mine", patience)
-            click("room/2")
-            tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
+        function test_6_aFolderIsSelectedAndDeleted() {
+            click("room/")
+            tryVerify(() => row("room/").current, patience)
             press("Delete")
-            answer("Delete room/2?", "Delete")
-            tryVerify(() => row("room/2") === null && root.said.startsWith("room/2 was deleted"), patience)
-            importAgain(false)
-            tryVerify(() => root.said.endsWith("already exist: 3."), patience)
-            tryVerify(() => valueOf("room/2") === "free", patience)
-            compare(valueOf("room/1"), "mine")
-            importAgain(true)
-            tryVerify(() => valueOf("room/1") === "free" && root.said.startsWith("4 keys were written"), patience)
-            importAgain(false)
-            tryCompare(root, "said", "Keys skipped because they already exist: 4.", patience)
-            click("room/")  // later tests need the rows below it on screen
-            tryVerify(() => row("room/1") === null, patience)
+            answer("Delete 4 keys that start with room/?", "Delete")
+            tryVerify(() => row("room/") === null, patience)
+        }
+        function test_6_escapeAsksBeforeDiscardingAnEdit() {
+            click("aA")
+            tryVerify(() => Find.beginning(panel, "newer") !== null, patience)
+            edit("newer")
+            keyClick(Qt.Key_Escape)
+            tryVerify(() => Find.field(panel, "value") === null, patience, "nothing was changed")
+            edit("unsaved")
+            keyClick(Qt.Key_Escape)
+            answer("Discard your changes?", "Keep editing")
+            tryVerify(() => Find.field(panel, "value").activeFocus, patience)
+            compare(Find.field(panel, "value").text, "unsaved")
+            keyClick(Qt.Key_Escape)
+            answer("Discard your changes?", "Discard")
+            tryVerify(() => Find.field(panel, "value") === null, patience)
+            compare(valueOf("aA"), "newer")
         }
 
         function test_7_aKeyChosenElsewhere() {
@@ -443,29 +396,11 @@ Item {
             answer("Delete twice?", "Delete")
             tryVerify(() => row("twice") === null, patience)
             tryVerify(() => Find.beginning(panel, "Deleted at revision") !== null, patience)
-            press("Restore B…")
-            answer("Restore twice", "Restore")
+            put("twice", "1")
             tryVerify(() => valueOf("twice") === "1", patience)
             tryVerify(() => Find.beginning(panel, "generation 2 · from") !== null, patience)
             verify(Find.beginning(panel, "generation 1 · ").text.includes(" to "))
             compare(Find.first(panel, item => item.kind === "delete" && item.side !== undefined) !== null, true)
-        }
-
-        function test_7_keepVersions() {
-            for (let i = 0; i < 5; ++i) {
-                put("often", "" + i)
-                tryVerify(() => valueOf("often") === "" + i, patience)
-            }
-            click("often")
-            tryVerify(() => Find.beginning(panel, "Now: version 5") !== null, patience)
-            const three = Find.first(panel, item => item.modelData === "3" && item.selected !== undefined)
-            mouseMove(three)
-            tryVerify(() => Find.beginning(panel, "3 versions will be discarded.") !== null, patience)
-            mouseClick(three)
-            answer("Keep 3 versions of often?", "Keep 3")
-            tryVerify(() => three.selected, patience)
-            mouseMove(panel, 300, 5)
-            tryVerify(() => Find.label(panel, "The newest 3 versions are kept.") !== null, patience)
         }
 
         function test_7_longVersionFitsItsBox() {
@@ -487,10 +422,10 @@ Item {
             tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
             press("Edit")
             const topOf = item => item.mapToItem(panel, 0, 0).y
-            const last = Find.button(panel, "Import…")
+            const last = Find.button(panel, "⤢")
             tryVerify(() => topOf(last) > 150, patience, "the form has grown")
             tryVerify(() => topOf(Find.label(panel, "As of revision")) > topOf(last) + last.height, patience)
-            verify(topOf(Find.button(panel, "Edit")) > topOf(Find.label(panel, "As of revision")))
+            verify(topOf(Find.beginning(panel, "Now: version 1")) > topOf(Find.label(panel, "As of revision")))
             closeForm()
             panel.height = 1360
         }

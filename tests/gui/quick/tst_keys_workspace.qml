@@ -60,9 +60,40 @@ Item {
             bench.close()
         }
         function shown(text) {
-            tryVerify(() => Find.label(root, text) !== null, patience, text)
-            Find.finishLayout(root)
-            return Find.label(root, text)
+            tryVerify(() => Find.label(Find.top(root), text) !== null, patience, text)
+            Find.finishLayout(Find.top(root))
+            return Find.label(Find.top(root), text)
+        }
+        function press(text) {
+            tryVerify(() => Find.button(Find.top(root), text)?.enabled ?? false, patience, text)
+            mouseClick(Find.button(Find.top(root), text))
+        }
+        function field(name) {
+            const find = () => Find.first(Find.top(root), item => item.objectName === name)
+            tryVerify(() => find() !== null, patience, name)
+            return find()
+        }
+        function confirm(planned, button, reported) {
+            shown(planned)
+            press(button)
+            shown(reported)
+            press("Close")
+        }
+        function put(key, value) {
+            const before = bench.session.summary.newestRevision
+            bench.session.actions.put(key, value)
+            tryVerify(() => bench.session.summary.newestRevision > before, patience)
+        }
+        function chooseFromMenu(branch, command) {
+            const list = Find.first(workspace, item => item.model?.typed !== undefined)
+            const row = () => Array.from({length: list.count}, (_, i) => list.itemAtIndex(i))
+                .find(item => item?.fullName === branch)
+            tryVerify(() => row() !== undefined, patience, branch)
+            list.forceLayout()
+            mouseClick(row(), 100, 8, Qt.RightButton)
+            const entry = () => Find.first(Find.top(root), item => item.text === command && item.why !== undefined)
+            tryVerify(() => entry() !== null && entry().menu.height > 7 * entry().height, patience, command)
+            mouseClick(entry())
         }
         function typeText(text) {
             for (const character of text)
@@ -114,18 +145,13 @@ Item {
 
             mouseClick(Find.button(workspace, "Latest"))
             comparesPair(second, third)
-            mouseClick(Find.button(workspace, "Restore A…"))
-            tryVerify(() => Find.button(Find.top(root), "Restore") !== null, patience)
-            mouseClick(Find.button(Find.top(root), "Restore"))
+            press("Restore…")
+            compare(field("scopeRevision").text, String(second))
+            confirm("Overwrite (1)", "Restore", "Overwritten (1)")
             shown("replicas 3 → 2")
         }
 
         function test_restoreFromChanges() {
-            const put = (key, value) => {
-                const before = bench.session.summary.newestRevision
-                bench.session.actions.put(key, value)
-                tryVerify(() => bench.session.summary.newestRevision > before, patience)
-            }
             const pane = Find.first(workspace, item => item.searchScope !== undefined)
             put("conf/busy", "1")
             const a = bench.session.summary.newestRevision
@@ -141,20 +167,92 @@ Item {
             pane.changes.rows.toggle(-1)
             put("conf/busy", "newer")
 
-            mouseClick(Find.button(workspace, "Restore…"))
-            for (const action of ["Delete", "Overwrite", "Skip: changed since B"])
-                tryVerify(() => Find.label(Find.top(root), action) !== null, patience, action)
-            Find.finishLayout(Find.top(root))
-            mouseClick(Find.button(Find.top(root), "Restore"))
-            tryVerify(() => Find.label(Find.top(root), "Restore complete") !== null, patience)
-            keyClick(Qt.Key_Escape)
-            Find.button(workspace, "Restore…").clicked()
-            const totals = "Skip: already restored (2) · Skip: changed since B (1)"
-            tryVerify(() => Find.label(Find.top(root), totals) !== null, patience)
-            keyClick(Qt.Key_Escape)
+            press("Restore…")
+            confirm("Overwrite (1) · Delete (1) · Skip: changed since B (1)", "Restore",
+                    "Overwritten (1) · Deleted (1) · Skip: changed since B (1)")
+            press("Restore…")
+            shown("Skip: already the same (2) · Skip: changed since B (1)")
+            press("Cancel")
             pane.changes.store.refresh()
             for (const summary of ["Same value", "Created and deleted", "1 → newer"])
                 shown(summary)
+            mouseClick(shown("Overview"))
+            Find.field(workspace, "Search keys").clear()
+        }
+
+        function test_transfer_1_moveAndCopyFromTheMenu() {
+            for (const key of ["room/1", "room/2", "room/3"])
+                put(key, "free")
+            chooseFromMenu("room/", "Move…")
+            field("copyTarget").text = "hall/"
+            shown("Move (3)")
+            put("room/2", "rival")
+            press("Move")
+            shown("Moved (2) · Skip: changed by another client (1)")
+            press("Preview again")
+            confirm("Move (1)", "Move", "Moved (1)")
+            chooseFromMenu("hall/", "Copy…")
+            field("copyTarget").text = "room/"
+            confirm("Create (3)", "Copy", "Created (3)")
+        }
+        function test_transfer_2_exportAndImport() {
+            chooseFromMenu("room/", "Export…")
+            Find.field(Find.top(root), "file").text = bench.file("keys.jsonl")
+            press("Save")
+            shown(`3 keys were saved in ${bench.file("keys.jsonl")}.`)
+            press("Close")
+            put("room/1", "mine")
+            press("Import…")
+            Find.field(Find.top(root), "file").text = bench.file("none.jsonl")
+            shown(`${bench.file("none.jsonl")} cannot be read: No such file or directory`)
+            Find.field(Find.top(root), "file").text = bench.file("keys.jsonl")
+            shown("Skip: already the same (2) · Skip: already exists (1)")
+            verify(!Find.button(Find.top(root), "Import").enabled)
+            press("Overwrite existing keys")
+            confirm("Overwrite (1) · Skip: already the same (2)", "Import",
+                    "Overwritten (1) · Skip: already the same (2)")
+        }
+        function test_transfer_3_restoreDeletedKeysAndARevision() {
+            const before = bench.session.summary.newestRevision
+            chooseFromMenu("room/", "Delete")
+            shown("Delete 3 keys that start with room/?")
+            mouseClick(Find.button(shown("Delete 3 keys that start with room/?").parent, "Delete"))
+            tryVerify(() => bench.session.summary.newestRevision > before, patience)
+            press("Restore…")
+            confirm("Create (3)", "Restore", "Created (3)")
+            put("room/1", "taken")
+            put("room/new", "1")
+            Find.first(workspace, item => item.searchScope !== undefined).browser.pin(before)
+            press("Restore…")
+            confirm("Overwrite (1) · Delete (1) · Skip: already the same (2)", "Restore",
+                    "Overwritten (1) · Deleted (1) · Skip: already the same (2)")
+        }
+        function test_transfer_4_aPausedClusterIsPreviewed() {
+            bench.session.time.togglePause()
+            tryVerify(() => bench.session.time.showsPausedCluster, patience)
+            chooseFromMenu("room/", "Copy…")
+            field("copyTarget").text = "paused/"
+            shown("Create (3)")
+            press("Copy")
+            tryVerify(() => Find.label(Find.top(root), "Copy keys") === null, patience)
+            bench.session.time.togglePause()
+            shown("Created (3)")
+            press("Close")
+        }
+
+        function test_versionsToKeep() {
+            for (let i = 0; i < 5; ++i)
+                put("often", "" + i)
+            Find.first(workspace, item => item.searchScope !== undefined).browser.history.choose("often")
+            shown("5 versions")
+            const three = Find.first(workspace, item => item.modelData === "3" && item.selected !== undefined)
+            mouseMove(three)
+            tryVerify(() => Find.beginning(workspace, "3 versions will be discarded.") !== null, patience)
+            mouseClick(three)
+            press("Keep 3")
+            tryVerify(() => three.selected, patience)
+            mouseMove(workspace, 900, 5)
+            shown("The newest 3 versions are kept.")
         }
     }
 }

@@ -9,7 +9,6 @@
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
 #include "gui/session/models/node_knowledge.h"
@@ -117,17 +116,12 @@ void Actions::start(const control::Action& action, const Done& done) {
     emit started(control::requestOf(action).has_value());
     ++m_running;
     if (m_running == 1) emit busyChanged();
-    const bool isLong =
-        std::holds_alternative<control::PutBackKeys>(action) || std::holds_alternative<control::ImportKeys>(action);
-    const control::Progress progress = isLong && !m_work.active() ? m_work.begin() : control::Progress();
-    m_workers.start([this, action, done, progress, cluster = m_cluster, clients = m_clients,
-                     copy = m_both ? m_copy : QString(), command = lineOf(action)] {
-        const control::ProgressTold told(progress);
+    m_workers.start([this, action, done, cluster = m_cluster, clients = m_clients, copy = m_both ? m_copy : QString(),
+                     command = lineOf(action)] {
         auto outcome = copy.isEmpty() ? clients->apply(action) : applyTo(*cluster, copy, action);
         QMetaObject::invokeMethod(
             this,
-            [this, action, done, command, worked = bool(progress), outcome = std::move(outcome)] {
-                if (worked) m_work.end();
+            [this, action, done, command, outcome = std::move(outcome)] {
                 if (done) done(outcome);
                 finish(action, command, outcome);
             },
@@ -186,19 +180,8 @@ void Actions::tell(const control::Action& action, const QString& command, const 
 QString Actions::keysText(const control::Action& action, const control::ActionOutcome& outcome) const {
     const int count = static_cast<int>(outcome.keys);
     const QString revision = QString::number(outcome.revision);
-    if (const auto* back = std::get_if<control::PutBackKeys>(&action)) {
-        if (count == 0) return tr("Nothing has changed since revision %1, so nothing was written.").arg(back->revision);
-        return tr("%n keys were restored to their state at revision %1.", nullptr, count).arg(back->revision);
-    }
     if (std::holds_alternative<control::DeleteKeys>(action))
         return tr("%n keys were deleted at revision %1.", nullptr, count).arg(revision);
-    if (std::holds_alternative<control::ImportKeys>(action)) {
-        QStringList lines;
-        if (count > 0 || outcome.keysSkipped == 0)
-            lines << tr("%n keys were written. The last write was at revision %1.", nullptr, count).arg(revision);
-        for (const base::Text& note : control::importNotes(outcome)) lines << gui::say(note);
-        return lines.join(u'\n');
-    }
     if (valueSize(action) > kValueTyped) return tr("The value was written at revision %1.").arg(revision);
     return {};
 }

@@ -11,7 +11,6 @@
 #include "cluster/control/action/action.h"
 #include "cluster/control/controller.h"
 #include "gui/session/models/cluster_api.h"
-#include "gui/session/models/control/long_work.h"
 #include "gui/session/models/node_process.h"
 #include "gui/session/models/roster.h"
 #include "gui/session/models/summary.h"
@@ -40,8 +39,7 @@ class Actions : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the session")
-    Q_PROPERTY(bool busy READ busy NOTIFY busyChanged)             // an action is under way
-    Q_PROPERTY(raftarium::gui::LongWork* work READ work CONSTANT)  // of an action on many keys
+    Q_PROPERTY(bool busy READ busy NOTIFY busyChanged)  // an action is under way
     // The copy that fork() made last, and whether it gets the same actions (control/pair.h).
     Q_PROPERTY(QString copyName READ copyName NOTIFY copyChanged)
     Q_PROPERTY(bool both READ both WRITE setBoth NOTIFY copyChanged)
@@ -54,7 +52,6 @@ public:
     control::Cluster* cluster() const { return m_cluster.get(); }
     const std::shared_ptr<control::NamedClients>& namedClients() const { return m_clients; }  // null without a cluster
     bool busy() const { return m_running > 0; }
-    LongWork* work() { return &m_work; }
 
     // Says why nothing may be done now: a lesson has an open question, say. An empty text: nothing speaks against it.
     // Each `owner` has one; null takes it back.
@@ -156,7 +153,6 @@ private:
     bool m_both = false;
     std::function<void()> m_pending;                                  // until confirmPast()
     std::map<const QObject*, std::function<QString()>> m_objections;  // each may be null
-    LongWork m_work;
     QThreadPool m_workers;
     int m_running = 0;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// An action on many keys, while it is under way on a worker thread: how far it is, and a way to end it.
+// LongWork shows the progress of a job on a worker thread, and can ask the job to stop.
 #pragma once
 
 #include "cluster/control/progress.h"
@@ -18,7 +18,7 @@ namespace raftarium::gui {
 class LongWork : public QObject {
     Q_OBJECT
     QML_ELEMENT
-    QML_UNCREATABLE("belongs to the actions")
+    QML_UNCREATABLE("belongs to a model")
     Q_PROPERTY(bool active READ active NOTIFY changed)
     Q_PROPERTY(bool stopping READ stopping NOTIFY changed)
     Q_PROPERTY(double done READ done NOTIFY changed)  // keys

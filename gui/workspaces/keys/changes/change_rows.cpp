@@ -141,14 +141,6 @@ void ChangeRows::toggle(int row) {
     publishSelection();
 }
 
-bool ChangeRows::selectOnly(const QByteArray& key) {
-    const std::string wanted = key.toStdString();
-    for (const std::uint32_t position : m_listing->rows)
-        if (position < m_checked.size()) m_checked[position] = m_listing->set->changes[position].key == wanted ? 1 : 0;
-    publishSelection();
-    return !m_selected.empty();
-}
-
 void ChangeRows::publishSelection() {
     m_selected.clear();
     for (std::size_t i = m_checked.find(1); i != std::string::npos; i = m_checked.find(1, i + 1))

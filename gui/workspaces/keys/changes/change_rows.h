@@ -58,7 +58,6 @@ public:
 
     // A heading, or -1 for all rows, selects only the changes that are certain.
     Q_INVOKABLE void toggle(int row);
-    Q_INVOKABLE bool selectOnly(const QByteArray& key);  // returns false if the key is not listed
 
     static QString countsText(const inspect::ChangeListing::Counts& counts);
     static QString writerText(const inspect::KeyChange& change, const inspect::ChangeDetails& details, bool brief);

@@ -20,11 +20,23 @@ Item {
     property bool large: false
     property bool alwaysLarge: false  // there is no inline form, so leaving the large one closes it
     signal written(key: var)
-    signal importAsked()
 
     readonly property bool canWrite: keyField.text.length > 0 && keyField.readable && area.value.problem.length === 0
         && session.api.writable
+    property var startValue: ""  // bytes
+    property string startLease
 
+    function isEdited(): bool {
+        return visible && (!editing && keyField.length > 0 || draft.lease !== startLease
+            || area.value.problem.length > 0 || !area.value.equals(startValue))
+    }
+    // Calls `proceed` at once, unless that would lose something that the user typed.
+    function confirmDiscard(proceed: var) {
+        if (!isEdited())
+            return proceed()
+        discard.proceed = proceed
+        discard.open()
+    }
     // Starts a new key. The form is empty and in text mode.
     function create() {
         reset()
@@ -39,6 +51,8 @@ Item {
         keyField.show(key)
         draft.beginEdit(key, modRevision, lease)
         area.value.show(value)
+        startValue = value
+        startLease = lease
         large = alwaysLarge || area.value.lines > 6 || area.value.bytes > 400
         area.begin()
     }
@@ -48,6 +62,7 @@ Item {
         draft.beginCreate()
         keyField.reset()
         area.value.clear()
+        startValue = startLease = ""
     }
     function close() {
         visible = false
@@ -58,10 +73,10 @@ Item {
             draft.write(keyField.bytes(), area.value.read())
     }
     function leave() {
-        if (large)
+        if (large && !alwaysLarge)
             large = false
         else
-            close()
+            confirmDiscard(close)
     }
 
     implicitHeight: large ? 0 : form.implicitHeight
@@ -96,7 +111,7 @@ Item {
         modal: true
         focus: true
         padding: Theme.gapLarge
-        closePolicy: T.Popup.CloseOnEscape
+        closePolicy: T.Popup.NoAutoClose
         onClosed: {
             root.large = false  // what was written stands in the row
             if (root.alwaysLarge)
@@ -106,7 +121,23 @@ Item {
         }
         T.Overlay.modal: Rectangle { color: Theme.color.scrim }
         background: Card {}
-        contentItem: Item { id: room }
+        contentItem: Item {
+            id: room
+            focus: true
+            Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape
+            Keys.onEscapePressed: root.leave()
+        }
+    }
+    Dialog {
+        id: discard
+        property var proceed
+        title: qsTr("Discard your changes?")
+        body: qsTr("The key has not been saved.")
+        yes: qsTr("Discard")
+        cancelText: qsTr("Keep editing")
+        danger: true
+        onAccepted: proceed()
+        onRejected: area.forceActiveFocus()
     }
 
     Item {
@@ -263,13 +294,6 @@ Item {
                         text: "⤢"
                         hint: qsTr("Expand the editor")
                         onClicked: root.large = true
-                    }
-                    WriteButton {
-                        session: root.session
-                        visible: !root.large
-                        text: qsTr("Import…")
-                        available: root.session.api.reachable
-                        onClicked: root.importAsked()
                     }
                 }
             }

@@ -3,13 +3,31 @@
 
 #include "gui/workspaces/keys/edit/key_acts.h"
 
-#include "gui/session/models/text/typed_path.h"
+#include "cluster/control/store/key_spans.h"
+#include "gui/session/models/text/say.h"
 
 #include <utility>
 
 namespace raftarium::gui {
+namespace {
 
-KeyActs::KeyActs(QObject* parent) : QObject(parent) {}
+// Returns the number of keys as `count`, and the revision at which they were counted in the header.
+base::Result<client::RangeResult> countKeysOfSets(const keys::KeyReader& reader,
+                                                  const std::vector<control::KeySet>& sets) {
+    client::RangeResult total;
+    client::RangeOptions options;
+    options.countOnly = options.serializable = true;
+    for (const client::KeySpan& span : control::spansOf(sets)) {
+        options.rangeEnd = span.rangeEnd;
+        const auto counted = reader.range(span.key, options);
+        if (!counted) return counted.error();
+        if (options.revision == 0) options.revision = total.header.revision = counted->header.revision;
+        total.count += counted->count;
+    }
+    return total;
+}
+
+}  // namespace
 
 void KeyActs::setSource(KeySource* source) {
     if (source == m_source) return;
@@ -18,7 +36,7 @@ void KeyActs::setSource(KeySource* source) {
     if (source)
         connect(source, &KeySource::replaced, this, [this] {
             m_prepared.reset();
-            cancelExport();  // its remaining pages would come from the other store
+            m_counting.cancel();
         });
     emit sourceChanged();
 }
@@ -29,40 +47,35 @@ QString KeyActs::prepare(control::Action action) {
     return m_source->session()->actions()->commandOf(*m_prepared);
 }
 
-QString KeyActs::putBackChosen(KeyTree* tree, double revision, double unchangedSince) {
-    return prepare(control::PutBackKeys{tree->choice().sets(), static_cast<std::int64_t>(revision),
-                                        static_cast<std::int64_t>(unchangedSince)});
-}
+void KeyActs::deleteChecked(KeyTree* tree) { prepareDeletion(tree->choice().sets()); }
 
-QString KeyActs::deleteChosen(KeyTree* tree, double unchangedSince) {
-    return prepare(control::DeleteKeys{tree->choice().sets(), static_cast<std::int64_t>(unchangedSince)});
-}
+void KeyActs::deletePrefix(const QByteArray& prefix) { prepareDeletion({{prefix.toStdString(), true}}); }
 
-QString KeyActs::restore(const QByteArray& key, double revision, double unchangedSince) {
-    return prepare(control::PutBackKeys{
-        {{key.toStdString(), false}}, static_cast<std::int64_t>(revision), static_cast<std::int64_t>(unchangedSince)});
+void KeyActs::prepareDeletion(const std::vector<control::KeySet>& sets) {
+    if (!m_source) return;
+    m_counting.cancel();
+    m_source->run<base::Result<client::RangeResult>>(
+        this, [sets](const keys::KeyReader& reader) { return countKeysOfSets(reader, sets); },
+        [this, sets, ticket = m_counting.ticket()](const base::Result<client::RangeResult>& total) {
+            if (ticket.expired() || !m_source) return;
+            if (!total || total->count == 0)
+                return m_source->session()->actions()->say(
+                    total ? tr("There is nothing to delete, because none of these keys exist now.")
+                          : say(total.error()),
+                    {}, true);
+            const std::int64_t revision = total->header.revision;
+            emit deletionPrepared(static_cast<double>(total->count), static_cast<double>(revision),
+                                  prepare(control::DeleteKeys{sets, revision}));
+        });
 }
 
 QString KeyActs::keepVersions(const QByteArray& key, int versions) {
     return prepare(control::KeepVersions{key.toStdString(), versions});
 }
 
-QString KeyActs::importFrom(const QString& file, bool overwrite) {
-    return prepare(control::ImportKeys{pathOfTyped(file).toStdString(), !overwrite});
-}
-
 void KeyActs::act() {
     if (!m_source || !m_source->session()) return;
     if (auto action = std::exchange(m_prepared, std::nullopt)) m_source->session()->actions()->act(std::move(*action));
-}
-
-QString KeyActs::suggestFile() const {
-    const QString name = m_source && m_source->session() ? m_source->session()->clusterName() : QString();
-    return offeredDocument(name + QStringLiteral("-keys.jsonl"));
-}
-
-void KeyActs::say(const QString& text, const QString& command, bool bad) const {
-    if (m_source && m_source->session()) m_source->session()->actions()->say(text, command, bad);
 }
 
 }  // namespace raftarium::gui

@@ -78,6 +78,7 @@ public:
     Q_INVOKABLE void showPageFrom(int start);
     Q_INVOKABLE void showPageUpTo(int end);
     Q_INVOKABLE QByteArray read() const;  // empty if it cannot be read: see problem
+    Q_INVOKABLE bool equals(const QByteArray& bytes) const { return read() == bytes; }
     // Takes what the clipboard has (with `selected` what is selected in another window) in the place of the characters
     // from `from` to `to`.
     Q_INVOKABLE void paste(int from, int to, bool selected);

@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/source/key_source.h"
 
+#include "cluster/control/plan/plan_sources.h"
 #include "cluster/keys/offline_reader.h"
 #include "cluster/keys/recorded_reader.h"
 
@@ -42,6 +43,18 @@ void KeySource::setKeyPrefix(const QString& prefix) {
     std::vector<Roster::Endpoint> endpoints = session()->roster()->endpoints();
     for (Roster::Endpoint& endpoint : endpoints) endpoint.credentials.keyPrefix = prefix.toStdString();
     session()->setEndpoints(std::move(endpoints));
+}
+
+KeySource::ReaderFactory KeySource::readerFactory() const {
+    if (live())
+        return [servers = session()->api()->clientOptions()](bool serializable) {
+            return control::clusterReader(servers, serializable);
+        };
+    return [reader = m_reader](bool) {
+        return [reader](const std::string& key, const client::RangeOptions& options) {
+            return reader->range(key, options);
+        };
+    };
 }
 
 void KeySource::followEndpoints() {

@@ -5,6 +5,7 @@
 // call blocks the GUI thread.
 #pragma once
 
+#include "cluster/client/paged_range.h"
 #include "cluster/keys/live_reader.h"
 #include "cluster/keys/recorded_store.h"
 #include "cluster/keys/recovered_reader.h"
@@ -91,6 +92,10 @@ public:
                 receiver, [reader = m_reader, work = std::move(work)] { return work(*reader); }, std::move(done));
         return true;
     }
+
+    // Long work uses a reader of its own, which it creates on its thread. The source must be ready.
+    using ReaderFactory = std::function<client::RangeReader(bool serializable)>;
+    ReaderFactory readerFactory() const;
 
 signals:
     void compacted();

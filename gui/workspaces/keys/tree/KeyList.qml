@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // KeyList shows the key tree with its column headers, or its loading, empty or error state. Up and Down move through
-// the rows, Right and Left open and close a branch, and Space checks a row.
+// the rows, Right and Left open and close a branch, Space checks a row, and the Menu key opens its menu.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -19,8 +19,8 @@ FocusScope {
     required property KeyTree tree
     required property bool ready       // somebody can be asked
     property string chosenKey          // as fullName
-    readonly property real rowHeight: Math.round(overview ? Theme.smallSize * 1.4 + 8 * Theme.u : Theme.bodySize * 1.8)
-    property bool overview: false      // only names and counts are shown, and nothing can be ticked
+    property string chosenPrefix
+    readonly property real rowHeight: Math.round(Theme.smallSize * 1.4 + 8 * Theme.u)
     property real databaseRevision: 0  // of files on disk; later changes are marked as existing only in the WAL
     property HistorySource usage  // adds the Size and Writes columns
     readonly property bool showsUsage: (usage?.complete ?? false) && !tree.searches && tree.revision === 0
@@ -30,6 +30,7 @@ FocusScope {
     readonly property real prefixBarHeight: head.y
     signal picked(var key)
     signal branchPicked(var prefix)
+    signal menuRequested(path: var, branch: bool, checked: bool)
     signal sortRequested(order: int)  // a RankedTree.Order
     signal goTo(real revision)
 
@@ -52,6 +53,11 @@ FocusScope {
             tree.toggle(row)
         else if (item.kind === KeyTree.Key)
             picked(tree.keyAt(row))
+    }
+    function showMenu(row: int) {
+        const item = list.itemAtIndex(row) as KeyRow
+        if (item && item.kind !== KeyTree.More)
+            menuRequested(tree.keyAt(row), item.branch, item.chosen > 0)
     }
     function walk(to: int) {
         if (list.count === 0)
@@ -81,23 +87,16 @@ FocusScope {
         visible: !root.tree.denied
         width: parent.width
         inset: Theme.gapSmall
-        onSortRequested: column => root.sortRequested(column - 5)
-        columns: root.overview ? [
+        onSortRequested: column => root.sortRequested(column - 4)
+        columns: [
             {title: qsTr("Key")},
-            {title: "", from: Infinity},  // the overview has no values and no versions
-            {title: "", from: Infinity},
-            {title: "", width: 10},
+            {title: qsTr("Value"), width: 0.3 * width / Theme.u, from: root.tree.showsValues ? 0 : Infinity},
+            {title: "", width: 10},  // marks later changes
             root.tree.where === KeyTree.Deleted
                 ? {title: qsTr("Deleted at"), width: 72, right: true}
                 : {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 11.5), right: true},
             {title: qsTr("Size"), width: 66, right: true, sortable: true, from: root.showsUsage ? 300 : Infinity},
             {title: qsTr("Writes"), width: 56, right: true, sortable: true, from: root.showsUsage ? 300 : Infinity}
-        ] : [
-            {title: qsTr("Key")},
-            {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},
-            {title: qsTr("Version"), width: 56, right: true, from: 500},
-            {title: qsTr("Modified at"), width: 86, right: true, from: 330},
-            {title: "", width: 12}  // what has changed later; and the scroll bar
         ]
     }
 
@@ -148,7 +147,8 @@ FocusScope {
                 root.walk(to)
         }
         Keys.onReturnPressed: root.pick(currentIndex)
-        Keys.onSpacePressed: root.overview ? root.pick(currentIndex) : root.tree.choose(currentIndex)
+        Keys.onSpacePressed: root.tree.choose(currentIndex)
+        Keys.onMenuPressed: root.showMenu(currentIndex)
 
         delegate: KeyRow {
             width: ListView.view.width
@@ -159,15 +159,14 @@ FocusScope {
             // Reading the name and the revision makes this binding follow them.
             usage: root.showsUsage && fullName.length > 0 && root.usage.revision > 0
                 ? root.usage.usageOf(root.tree.keyAt(index), branch) : ["", ""]
-            overview: root.overview
             walOnly: root.databaseRevision > 0 && modified > root.databaseRevision
-            canChoose: !root.overview && root.session.phase !== Session.Replay
-            current: kind === KeyTree.Key && fullName === root.chosenKey
+            current: kind !== KeyTree.More && fullName === (branch ? root.chosenPrefix : root.chosenKey)
             pointed: ListView.isCurrentItem && list.activeFocus
             onPicked: {
                 list.forceActiveFocus(Qt.MouseFocusReason)
                 root.pick(index)
             }
+            onMenuRequested: root.showMenu(index)
             onTicked: root.tree.choose(index)
         }
     }
@@ -229,7 +228,7 @@ FocusScope {
             ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
             : root.tree.incomplete ? qsTr("Nothing found so far")
             : root.tree.typed.length > 0
-            ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"),
+            ? [qsTr("No key contains “%1”"), qsTr("No value contains “%1”"),
                qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
             : root.tree.where === KeyTree.Deleted ? qsTr("No deleted keys are stored")
             : prefixBar.prefix.length > 0 ? qsTr("No key starts with “%1”").arg(prefixBar.prefix)
@@ -239,7 +238,7 @@ FocusScope {
             : root.session.phase === Session.Replay
                 ? qsTr("A recording contains only the keys that changed while it was being recorded.")
             : root.tree.incomplete ? qsTr("The search is incomplete.")
-            : root.tree.searches || root.tree.typed.length > 0 || root.overview || root.remote ? ""
-            : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
+            : root.tree.searches || root.tree.typed.length > 0 || root.offline || root.remote ? ""
+            : qsTr("Click “New key…”, or run etcdctl put in a terminal.")
     }
 }

@@ -21,7 +21,6 @@ Rectangle {
     required property bool open
     required property real keys
     required property string value
-    required property string tag
     required property bool escaped
     required property real version
     required property real modified
@@ -36,8 +35,6 @@ Rectangle {
     property bool searched: false  // the rows are search results
     property bool current: false   // its history is shown below
     property bool pointed: false   // the keyboard is here
-    property bool canChoose: true
-    property bool overview: false  // see KeyList
     property bool walOnly: false
     property var usage: ["", ""]  // the size and the writes
     readonly property bool branch: kind === KeyTree.Branch
@@ -45,6 +42,7 @@ Rectangle {
     readonly property bool isData: true
     signal picked()
     signal ticked()
+    signal menuRequested()
 
     // The bytes that are no text, in a second colour.
     function markup(text: string): string {
@@ -55,7 +53,7 @@ Rectangle {
 
     radius: Theme.radiusSmall
     color: current ? Theme.color.selection : chosen > 0 || hover.hovered ? Theme.color.hover : "transparent"
-    border.width: pointed ? (overview ? 2 : 1) : current && overview ? 1 : 0
+    border.width: pointed ? 2 : current ? 1 : 0
     border.color: Theme.color.accent
     Accessible.role: Accessible.TreeItem
     Accessible.name: fullName
@@ -64,12 +62,13 @@ Rectangle {
 
     HoverHandler { id: hover }
     TapHandler { onTapped: row.picked() }
+    TapHandler { acceptedButtons: Qt.RightButton; onTapped: row.menuRequested() }
 
     TickBox {
         id: box
         anchors.verticalCenter: parent.verticalCenter
         x: row.table.places[0].x
-        visible: row.kind !== KeyTree.More && row.canChoose
+        visible: row.kind !== KeyTree.More
         ticked: row.chosen === 1
         covered: row.chosen === 2
         partly: row.partly
@@ -78,7 +77,7 @@ Rectangle {
     }
     TextLabel {
         id: arrow
-        x: box.x + (row.canChoose ? box.width + Theme.gap : 0) + row.depth * 15 * Theme.u
+        x: box.x + box.width + Theme.gapSmall + 2 + row.depth * 12 * Theme.u
         width: 16 * Theme.u
         height: parent.height
         text: !row.branch ? "" : row.open ? "▾" : "▸"
@@ -88,8 +87,8 @@ Rectangle {
     }
     TextLabel {
         id: label
-        // In the overview, a name also takes the room that its row's count leaves free.
-        readonly property real end: row.overview && !row.later && !row.laterUnknown
+        // Without values, a name also takes the room that its row's count leaves free.
+        readonly property real end: !valueCell.visible && !row.later && !row.laterUnknown
             ? number.x + number.width - number.implicitWidth - Theme.gap
             : row.table.places[0].x + row.table.places[0].width
         x: arrow.x + arrow.width
@@ -101,7 +100,7 @@ Rectangle {
         fixed: true
         // Keys often begin alike: their middle is left out.
         elide: row.escaped ? Text.ElideRight : Text.ElideMiddle
-        font.pixelSize: row.overview ? Theme.smallSize : Theme.bodySize
+        font.pixelSize: Theme.smallSize
         font.weight: row.current ? Font.DemiBold : Font.Normal
         Hint { text: row.fullName; isData: true; shown: hover.hovered && (label.truncated || row.lease.length > 0) }
     }
@@ -115,38 +114,20 @@ Rectangle {
     }
 
     Item {
+        id: valueCell
         x: row.table.places[1].x
         width: row.table.places[1].width
         height: parent.height
         visible: width > 0
         clip: true
-        Rectangle {
-            id: tagFrame
-            anchors.verticalCenter: parent.verticalCenter
-            visible: row.tag.length > 0
-            width: visible ? Math.min(tagText.implicitWidth + 2 * Theme.gapSmall, parent.width) : 0
-            height: Theme.smallSize * 1.45
-            radius: 4 * Theme.u
-            color: "transparent"
-            border.width: 1
-            border.color: Theme.color.strongLine
-            TextLabel {
-                id: tagText
-                anchors.centerIn: parent
-                width: Math.min(implicitWidth, parent.width - Theme.gapSmall)
-                text: row.tag
-                quiet: true
-                font.pixelSize: Theme.smallSize
-            }
-        }
         TextLabel {
-            x: tagFrame.visible ? tagFrame.width + Theme.gapSmall : 0
-            width: Math.max(0, parent.width - x - (leaseMark.visible ? leaseMark.width + Theme.gapSmall : 0))
+            width: Math.max(0, parent.width - (leaseMark.visible ? leaseMark.width + Theme.gapSmall : 0))
             height: parent.height
-            text: row.branch ? row.countText : row.value
-            isData: !row.branch
-            fixed: !row.branch
+            text: row.branch ? "" : row.value
+            isData: true
+            fixed: true
             quiet: true
+            font.pixelSize: Theme.smallSize
         }
         LeaseRing {  // what is left of its lease
             id: leaseMark
@@ -158,35 +139,27 @@ Rectangle {
             LeaseClock { id: clock; session: leaseMark.visible ? row.session : null; lease: row.lease }
         }
     }
-    TableCell {
-        at: row.table.places[2]
-        text: row.kind !== KeyTree.Key ? "" : row.version > 0 ? `${row.version}` : "✕"
-        isData: true
-        fixed: true
-        quiet: true
+    NumberCell {
+        at: row.table.places[4]
+        text: row.usage[0]
     }
     NumberCell {
-        at: row.table.places[row.overview ? 5 : 0]
-        text: row.overview ? row.usage[0] : ""
-    }
-    NumberCell {
-        at: row.table.places[row.overview ? 6 : 0]
-        text: row.overview ? row.usage[1] : ""
+        at: row.table.places[5]
+        text: row.usage[1]
         quiet: true
     }
     TableCell {
         id: number
-        at: row.table.places[row.overview ? 4 : 3]
-        text: !row.overview ? (row.kind === KeyTree.Key ? `${row.modified}` : "")
-            : row.branch ? (row.keys < 0 ? "…" : row.keys.toLocaleString(Qt.locale("en_US"), "f", 0))
+        at: row.table.places[3]
+        text: row.branch ? (row.keys < 0 ? "…" : row.keys.toLocaleString(Qt.locale("en_US"), "f", 0))
             : row.kind === KeyTree.Key && row.version === 0 ? `${row.modified || "?"}` : row.walOnly ? "WAL" : ""
         isData: true
         fixed: true
-        color: !row.overview ? Theme.color.text : row.walOnly ? Theme.color.warning : Theme.color.dim
-        font.pixelSize: row.overview ? Theme.smallSize : Theme.bodySize
+        color: row.walOnly ? Theme.color.warning : Theme.color.dim
+        font.pixelSize: Theme.smallSize
     }
     TextLabel {
-        x: row.table.places[row.overview ? 3 : 4].x
+        x: row.table.places[2].x
         height: parent.height
         visible: row.later || row.laterUnknown
         text: row.later ? "◆" : "?"

@@ -58,13 +58,6 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
                                      : textOfBytes(row.beginning);
             return row.beginning.size() < row.valueSize ? text + QChar(u'…') : text;
         }
-        case TagRole: {
-            if (row.kind != Key) return QString();
-            const QString name = textOfBytes(row.item.key);
-            if (hasByteEscapes(name)) return tr("%n bytes, not text", nullptr, static_cast<int>(row.item.key.size()));
-            if (!name.contains(u'\\')) return QString();
-            return tr("text, %n characters", nullptr, static_cast<int>(QString::fromStdString(row.item.key).size()));
-        }
         case EscapedRole:
             return hasByteEscapes(nameOf(row, false));
         case VersionRole:
@@ -87,14 +80,11 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
 }
 
 QHash<int, QByteArray> KeyRows::roleNames() const {
-    return {{KindRole, "kind"},         {NameRole, "name"},
-            {FullNameRole, "fullName"}, {DepthRole, "depth"},
-            {OpenRole, "open"},         {KeysRole, "keys"},
-            {ValueRole, "value"},       {TagRole, "tag"},
-            {EscapedRole, "escaped"},   {VersionRole, "version"},
-            {ModifiedRole, "modified"}, {LeaseRole, "lease"},
-            {LaterRole, "later"},       {ChosenRole, "chosen"},
-            {PartlyRole, "partly"},     {LaterUnknownRole, "laterUnknown"}};
+    return {{KindRole, "kind"},         {NameRole, "name"},       {FullNameRole, "fullName"},
+            {DepthRole, "depth"},       {OpenRole, "open"},       {KeysRole, "keys"},
+            {ValueRole, "value"},       {EscapedRole, "escaped"}, {VersionRole, "version"},
+            {ModifiedRole, "modified"}, {LeaseRole, "lease"},     {LaterRole, "later"},
+            {ChosenRole, "chosen"},     {PartlyRole, "partly"},   {LaterUnknownRole, "laterUnknown"}};
 }
 
 }  // namespace raftarium::gui

@@ -40,7 +40,6 @@ class KeyRows : public QAbstractListModel {
         OpenRole,
         KeysRole,     // the number of keys below a branch, or kUncounted
         ValueRole,    // the beginning of the value; empty until it is read
-        TagRole,      // what the key is if its picture is not the key itself: "5 bytes, not text"
         EscapedRole,  // the name has bytes that are no text
         VersionRole,
         ModifiedRole,

@@ -83,7 +83,7 @@ void KeyTree::setWhere(Where where) {
     const bool searched = searches();
     m_where = where;
     emit queryChanged();
-    if (searched || searches() || !m_typed.isEmpty()) reload();
+    if (searched || searches()) reload();
 }
 
 void KeyTree::setRevision(double revision) {
@@ -96,12 +96,7 @@ void KeyTree::setRevision(double revision) {
     reload();
 }
 
-// Text that does not fit the source's prefix is taken as the rest of the key.
-std::string KeyTree::prefix() const {
-    std::string allowed = m_source ? m_source->keyPrefix() : std::string();
-    if (m_where != Beginning || allowed.starts_with(m_bytes)) return allowed;
-    return m_bytes.starts_with(allowed) ? m_bytes : allowed + m_bytes;
-}
+std::string KeyTree::prefix() const { return m_source ? m_source->keyPrefix() : std::string(); }
 
 void KeyTree::reload() {
     m_retry.reset();
@@ -191,10 +186,6 @@ void KeyTree::finish(Levels levels, quint64 round) {
     if (!levels.status) {
         fail(levels.status.error(), levels.compactRevision);
         return;
-    }
-    if (!stale && m_shownBytes && levels.pages.front().second.items.empty()) {
-        m_bytes = *std::exchange(m_shownBytes, std::nullopt);
-        return readAll();
     }
     KeyRows fresh;
     fresh.begin(levels.pages.front().first);

@@ -36,7 +36,7 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(Where where READ where WRITE setWhere NOTIFY queryChanged)
     Q_PROPERTY(bool searches READ searches NOTIFY queryChanged)  // all keys are gone through, part by part
     Q_PROPERTY(double revision READ revision WRITE setRevision NOTIFY queryChanged)  // 0: now
-    Q_PROPERTY(double total READ totalKeys NOTIFY stateChanged)  // keys that begin with what was typed
+    Q_PROPERTY(double total READ totalKeys NOTIFY stateChanged)
     Q_PROPERTY(double shownRevision READ shownRevision NOTIFY stateChanged)
     Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)  // nothing is there to show yet
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)   // the server's own text
@@ -61,9 +61,8 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(double chosenKeys READ chosenKeys NOTIFY choiceChanged)
 
 public:
-    // Where what was typed is looked for: keys begin with it or contain it, values contain it, or keys that were
-    // deleted contain it.
-    enum Where { Beginning, Anywhere, Values, Deleted };
+    // The search finds keys that contain the text, values that contain it, or deleted keys that contain it.
+    enum Where { Anywhere, Values, Deleted };
     Q_ENUM(Where)
     static constexpr int kFoundMax = 2000;
 
@@ -77,7 +76,7 @@ public:
     void setTyped(const QString& typed);
     Where where() const { return m_where; }
     void setWhere(Where where);
-    bool searches() const { return m_where == Deleted || (m_where != Beginning && !m_typed.isEmpty()); }
+    bool searches() const { return m_where == Deleted || !m_typed.isEmpty(); }
     double revision() const { return static_cast<double>(m_revision); }
     void setRevision(double revision);
 
@@ -155,7 +154,7 @@ private:
     QTimer m_searchDelay;
     bool m_showsValues = true;
     bool m_active = false, m_opensMainBranch = false, m_mainBranchOpened = false;
-    Where m_where = Beginning;
+    Where m_where = Anywhere;
     keys::KeySearch m_search;  // how far it came
     DeletedKeys m_deleted;
     std::int64_t m_searchLimit = 0;  // a search for deletions pauses once it has read this many revisions

@@ -8,12 +8,9 @@ import Raftarium.Theme
 
 Segments {
     required property ValueLines lines
-    property bool offersEscaped: false
-    readonly property list<int> formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex,
-                                          ValueLines.Escaped]
+    readonly property list<int> formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex]
 
-    choices: Array.from([qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")])
-        .slice(0, offersEscaped ? 5 : 4)
+    choices: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex")]
     letters: Theme.smallSize
     current: Array.from(formats).indexOf(lines.shownForm)
     enabled: lines.b > 0

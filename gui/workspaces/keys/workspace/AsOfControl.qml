@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // AsOfControl sets the revision at which the whole workspace shows the store.
+pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Layouts
 import Raftarium.Keys
@@ -11,6 +12,7 @@ ColumnLayout {
     id: root
 
     required property KeyBrowser browser
+    property bool compact: false  // everything is in one row
     readonly property real shown: browser.asOf > 0 ? browser.asOf : browser.newest
 
     function focusField() {
@@ -21,19 +23,33 @@ ColumnLayout {
     enabled: browser.newest > 0
     opacity: enabled ? 1 : 0  // until the store has been read
 
+    component Slider: RevisionSlider {
+        revision: root.shown
+        oldest: root.browser.oldest
+        newest: root.browser.newest
+        onMoved: root.browser.pin(value)
+    }
+
     // The rows use anchors, because a nested layout kept the widths from before the store was read.
     Item {
         Layout.fillWidth: true
         implicitHeight: field.height
 
         TextLabel {
-            width: field.x - Theme.gapSmall
+            id: label
+            width: Math.min(implicitWidth, field.x - Theme.gapSmall)
             height: field.height
             text: qsTr("As of revision")
             font.pixelSize: Theme.smallSize
             font.weight: Font.DemiBold
             fontSizeMode: Text.HorizontalFit
             minimumPixelSize: 10
+        }
+        Slider {
+            x: label.width + Theme.gap
+            width: field.x - x - Theme.gap
+            anchors.verticalCenter: field.verticalCenter
+            visible: root.compact && width > 4 * Theme.gap
         }
         RevisionField {
             id: field
@@ -55,15 +71,13 @@ ColumnLayout {
             onClicked: root.browser.pin(0)
         }
     }
-    RevisionSlider {
+    Slider {
         Layout.fillWidth: true
-        revision: root.shown
-        oldest: root.browser.oldest
-        newest: root.browser.newest
-        onMoved: root.browser.pin(value)
+        visible: !root.compact
     }
     Item {
         Layout.fillWidth: true
+        visible: !root.compact
         implicitHeight: oldest.height
 
         TextLabel {

@@ -112,6 +112,11 @@ Item {
             onTriggered: root.byPathToggled()
         }
         MenuEntry {
+            text: qsTr("Show as escaped text")
+            ticked: root.lines.shownForm === ValueLines.Escaped
+            onTriggered: root.lines.form = ticked ? ValueLines.Text : ValueLines.Escaped
+        }
+        MenuEntry {
             text: qsTr("Expand all folds")
             onTriggered: root.lines.expandAll()
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KeyHeader names the selected key, says what its value is, and offers the actions on it.
+// KeyHeader names the selected key, and says what its value is and when it was written.
 import QtQuick
 import QtQuick.Layouts
 import Raftarium.Keys
@@ -12,6 +12,7 @@ Item {
 
     required property KeyBrowser browser
     required property ValueLines lines
+    property real inset: 1.5 * Theme.gap
     readonly property KeyHistory history: browser.history
     readonly property bool narrow: width < 800 * Theme.u
     readonly property string note: history.written && !history.exists && history.modified > 0
@@ -20,11 +21,16 @@ Item {
         ? qsTr("Revision %1 has been compacted").arg(String(history.asOf))
         : history.written && !history.exists && !history.truncated
         ? qsTr("Did not exist at revision %1").arg(String(history.asOf))
+        : history.written && !history.confirmed ? qsTr("The history is incomplete: versions may be missing")
         : lines.shownBytes < lines.bytes
         ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
-        : lines.note
-    signal editRequested()
-    signal recoveryRequested(revision: real, restores: bool)
+        : [revisions, lines.note].filter(part => part.length > 0).join(" · ")
+    readonly property string revisions: !history.exists || history.version < 0 ? ""
+        : (history.asOf > 0 ? qsTr("At revision %4: version %1 · created %2 · modified %3")
+            : qsTr("Now: version %1 · created %2 · modified %3"))
+            .arg(history.version).arg(String(history.created)).arg(String(history.modified))
+            .replace("%4", String(history.asOf))
+    readonly property bool hasLease: history.lease.length > 0 && history.asOf === 0
 
     implicitHeight: grid.implicitHeight + 2 * Theme.gap
 
@@ -61,20 +67,22 @@ Item {
         }
     }
 
-    GridLayout {
+    LeaseClock {
+        id: lease
+        session: root.visible && root.hasLease ? root.browser.session : null
+        lease: root.history.lease
+    }
+    ColumnLayout {
         id: grid
-        x: 1.5 * Theme.gap
+        x: root.inset
         y: Theme.gap
         width: root.width - 2 * x
-        columns: 2
-        rowSpacing: 2
-        columnSpacing: Theme.gapLarge
+        spacing: 2
 
         Item {
             id: title
             readonly property real room: width - copy.width - back.width
             Layout.fillWidth: true
-            Layout.columnSpan: root.narrow ? 2 : 1
             implicitHeight: copy.height
 
             Row {
@@ -82,7 +90,7 @@ Item {
                     id: back
                     size: copy.size
                     text: "←"
-                    hint: qsTr("Back to the whole store (Backspace)")
+                    hint: root.browser.detailed ? qsTr("Back to the whole store (Backspace)") : qsTr("Close")
                     onClicked: root.history.clear()
                 }
                 TextLabel {
@@ -113,19 +121,8 @@ Item {
                 }
             }
         }
-        KeyActions {
-            Layout.row: root.narrow ? 1 : 0
-            Layout.column: 1
-            Layout.rowSpan: root.narrow ? 1 : 2
-            browser: root.browser
-            lines: root.lines
-            onEditRequested: root.editRequested()
-            onRecoveryRequested: (revision, restores) => root.recoveryRequested(revision, restores)
-        }
         Item {
             id: facts
-            Layout.row: 1
-            Layout.column: 0
             Layout.fillWidth: true
             implicitHeight: noteLabel.implicitHeight + 2
             clip: true
@@ -133,6 +130,11 @@ Item {
             Row {
                 spacing: 1.5 * Theme.gap
 
+                Fact {
+                    name: qsTr("lease")
+                    value: !root.hasLease ? "" : lease.seconds >= 0 ? qsTr("%1 s left").arg(lease.seconds)
+                        : root.history.lease
+                }
                 Fact {
                     name: "kind"
                     value: root.lines.kind

@@ -19,14 +19,6 @@ FocusScope {
     function takeFocus() {
         showsChanges ? changesPane.takeFocus() : overviewPane.forceActiveFocus()
     }
-    function recover(key: var, revision: real, restores: bool) {
-        changes.prefix = key
-        changes.from = revision
-        changes.to = 0
-        changes.onlyDeleted = changes.hideLeases = changes.hideEvents = false
-        showsChanges = true
-        actions.recover(key, restores)
-    }
     function focusRevision() {
         changesPane.focusRevision()
     }
@@ -48,6 +40,7 @@ FocusScope {
             }
             SmallText {
                 Layout.fillWidth: true
+                Layout.minimumHeight: Theme.controlHeight
                 text: root.showsChanges ? root.changes.summary : root.overview.summary
                 quiet: true
                 wrapMode: Text.Wrap
@@ -62,12 +55,6 @@ FocusScope {
                     Clip.copy(root.overview.reportText())
                     root.browser.session.actions.say(qsTr("The report was copied."), "", false)
                 }
-            }
-            ChangeActions {
-                id: actions
-                visible: root.showsChanges
-                browser: root.browser
-                changes: root.changes
             }
         }
         Divider {}

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// TreePane is the left column of the Keys workspace: the search, the key tree and the "as of" revision.
+// TreePane has the search, the key tree with its menu, and the "as of" revision. It is the left column of the Keys
+// workspace, and the upper half of the Keys tab.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,16 +14,18 @@ import Raftarium.Widgets
 FocusScope {
     id: root
 
-    required property KeyBrowser browser
-    required property ChangeList changes
+    required property KeyCommands commands
+    property ChangeList changes  // the compact form has none
+    property bool compact: false  // searches only the names of keys, and shows values instead of sizes
+    readonly property KeyBrowser browser: commands.browser
+    readonly property real minimumHeight: search.height + asOf.height + list.prefixBarHeight + 4.5 * list.rowHeight
     property bool showsChanges: false
     property int order: -1  // a RankedTree.Order, or -1 for key order
     readonly property bool ranked: showsChanges || order >= 0 && list.showsUsage
     readonly property string searchText: search.text
     readonly property int searchScope: scope.current === 1 ? KeyTree.Values
         : scope.current === 2 ? KeyTree.Deleted : KeyTree.Anywhere
-    readonly property real inset: 1.5 * Theme.gap
-    signal putRequested()
+    readonly property real inset: compact ? 0 : 1.5 * Theme.gap
     signal prefixPicked(prefix: var)
 
     function takeFocus() {
@@ -32,13 +35,24 @@ FocusScope {
         search.forceActiveFocus()
         search.selectAll()
     }
-    function clearSearch() {
-        search.clear()
-    }
     function focusRevision() {
         asOf.focusField()
     }
+    // A right-click outside the checked rows applies to that row alone.
+    function showMenu(path: var, branch: bool, checked: bool) {
+        if (!checked) {
+            browser.tree.chooseNone()
+            if (branch || showsChanges) {
+                browser.history.clear()
+                prefixPicked(path)
+            } else {
+                browser.history.choose(path)
+            }
+        }
+        menu.popup()
+    }
 
+    onSearchScopeChanged: browser.tree.chooseNone()
     onShowsChangesChanged: if (scope.current === 1) scope.current = 0
     onSearchTextChanged: if (searchText.length === 0) browser.tree.reveal(browser.history.key)
 
@@ -55,13 +69,18 @@ FocusScope {
         }
     }
 
+    KeyMenu {
+        id: menu
+        commands: root.commands
+    }
     Card {
         anchors.fill: parent
+        visible: !root.compact
     }
     ColumnLayout {
         anchors.fill: parent
         anchors.topMargin: root.inset
-        anchors.bottomMargin: Theme.gap
+        anchors.bottomMargin: root.compact ? 0 : Theme.gap
         spacing: Theme.gap
 
         Field {
@@ -81,14 +100,14 @@ FocusScope {
                 anchors.right: parent.right
                 anchors.rightMargin: Theme.gap
                 anchors.verticalCenter: parent.verticalCenter
-                visible: search.length === 0
+                visible: search.length === 0 && !root.compact
                 keys: "Ctrl+F"
             }
         }
         RowLayout {
             Layout.leftMargin: root.inset
             Layout.rightMargin: root.inset
-            spacing: Theme.gap
+            visible: !root.compact
 
             Segments {
                 id: scope
@@ -103,14 +122,8 @@ FocusScope {
                 Layout.fillWidth: true
                 visible: root.showsChanges
                 choices: [qsTr("All"), qsTr("Deleted")]
-                current: root.changes.onlyDeleted ? 1 : 0
+                current: root.changes?.onlyDeleted ? 1 : 0
                 onChosen: index => root.changes.onlyDeleted = index === 1
-            }
-            LockableButton {
-                source: root.browser.source
-                text: qsTr("Put…")
-                Layout.minimumWidth: implicitWidth
-                onClicked: root.putRequested()
             }
         }
         StaleNotice {
@@ -131,20 +144,21 @@ FocusScope {
             Layout.fillHeight: true
             Layout.topMargin: -Theme.gapSmall
             Layout.bottomMargin: -Theme.gap
-            Layout.leftMargin: Theme.gap
-            Layout.rightMargin: Theme.gap
+            Layout.leftMargin: root.compact ? 0 : Theme.gap
+            Layout.rightMargin: Layout.leftMargin
             focus: true
-            overview: true
             visible: !root.ranked
-            usage: root.changes.store
+            usage: root.changes?.store ?? null
             session: root.browser.session
             tree: root.browser.tree
             ready: root.browser.source.ready
             databaseRevision: root.browser.source.databaseRevision
             chosenKey: root.browser.history.keyText
+            chosenPrefix: root.commands.prefixText
             onPicked: key => root.browser.history.choose(key)
             onGoTo: revision => root.browser.pin(revision)
             onBranchPicked: prefix => root.prefixPicked(prefix)
+            onMenuRequested: (path, branch, checked) => root.showMenu(path, branch, checked)
             onSortRequested: order => root.order = order
         }
         RankedList {
@@ -156,18 +170,19 @@ FocusScope {
             Layout.bottomMargin: -Theme.gap
             visible: root.ranked
             tree: RankedTree {
-                store: root.changes.store
+                store: root.changes?.store ?? null
                 changes: root.changes
                 active: root.ranked
                 language: Qt.uiLanguage
                 order: root.showsChanges ? RankedTree.Changes : Math.max(0, root.order)
             }
             onSortRequested: order => root.order = order
+            onMenuRequested: row => root.showMenu(row.path, row.branch, false)
             onPicked: row => row.branch || root.showsChanges ? root.prefixPicked(row.path)
                 : root.browser.history.choose(row.path)
         }
         Divider {
-            visible: !root.showsChanges || root.changes.kubernetes
+            visible: !root.compact && (!root.showsChanges || root.changes.kubernetes)
         }
         Column {
             Layout.fillWidth: true
@@ -177,19 +192,20 @@ FocusScope {
 
             Toggle {
                 width: parent.width
-                text: qsTr("Hide leases (%L1)").arg(root.changes.leases)
-                checked: root.changes.hideLeases
+                text: qsTr("Hide leases (%L1)").arg(root.changes?.leases ?? 0)
+                checked: root.changes?.hideLeases ?? false
                 onToggled: root.changes.hideLeases = checked
             }
             Toggle {
                 width: parent.width
-                text: qsTr("Hide events (%L1)").arg(root.changes.events)
-                checked: root.changes.hideEvents
+                text: qsTr("Hide events (%L1)").arg(root.changes?.events ?? 0)
+                checked: root.changes?.hideEvents ?? false
                 onToggled: root.changes.hideEvents = checked
             }
         }
         AsOfControl {
             id: asOf
+            compact: root.compact
             visible: !root.showsChanges
             Layout.leftMargin: root.inset
             Layout.rightMargin: root.inset

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RecoveryActions has the buttons that open the selected member, and the button that starts a cluster from a copy.
+// RecoveryActions has the buttons that open the selected member, and those that use the selected option's data.
 import QtQuick
 import Raftarium.Models
 import Raftarium.PostMortem
@@ -15,6 +15,7 @@ Column {
     required property bool compact
     readonly property ProgressTask task: postMortem.clusterCopy
     readonly property real buttonHeight: Math.round(Theme.controlHeight * (compact ? 0.85 : 1))
+    readonly property real buttonWidth: (width - 2 * Theme.gap) / 3
     readonly property string revision: postMortem.plan.revision
     readonly property string promise: revision.length > 0
         ? qsTr("Runs Raftarium’s node at revision %1, so it does not prove that etcd will start.").arg(revision)
@@ -36,22 +37,32 @@ Column {
 
         PushButton {
             objectName: "browseKeys"
-            width: (root.width - Theme.gap) / 2
+            width: root.buttonWidth
             height: root.buttonHeight
-            letters: Theme.smallSize + 1
+            letters: Theme.smallSize
             text: qsTr("Browse keys")
             hint: qsTr("Show the keys of %1, including the writes in its WAL").arg(root.postMortem.member.name)
             onClicked: root.postMortem.openMember("keys")
         }
         PushButton {
             objectName: "openWal"
-            width: (root.width - Theme.gap) / 2
+            width: root.buttonWidth
             height: root.buttonHeight
             enabled: root.postMortem.member.hasWal
-            letters: Theme.smallSize + 1
+            letters: Theme.smallSize
             text: qsTr("Open WAL")
             hint: qsTr("Show the WAL records of %1").arg(root.postMortem.member.name)
             onClicked: root.postMortem.openMember("wal")
+        }
+        PushButton {
+            objectName: "restoreKeys"
+            width: root.buttonWidth
+            height: root.buttonHeight
+            enabled: root.postMortem.options.count > 0
+            letters: Theme.smallSize
+            text: qsTr("Restore keys…")
+            hint: qsTr("Write keys from the selected option to a running cluster")
+            onClicked: root.postMortem.restoreKeys()
         }
     }
     PushButton {

@@ -1,27 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This button changes the store. If the store is read-only, it keeps its place, shows a lock and says why.
+// This button changes the store. If the store is read-only, it keeps its place and shows a lock.
 import QtQuick
-import Raftarium.Keys
 import Raftarium.Theme
 
 PushButton {
     id: root
 
-    required property KeySource source
-    property bool available: true  // use this instead of `enabled`
-    property string purpose  // use this instead of `hint`
-    readonly property bool locked: source.readOnly
+    property bool locked: false
 
     implicitWidth: Math.ceil(contentItem.implicitWidth) + leftPadding + rightPadding
     leftPadding: rightPadding + (locked ? lock.width + Theme.gapSmall + 2 : 0)
     rightPadding: 1.4 * Theme.gap
     letters: Theme.smallSize
-    enabled: available && source.ready && !locked
-    hint: !locked ? purpose
-        : source.offline ? qsTr("These files are open read-only.")
-        : source.recorded ? qsTr("A recording is read-only.") : qsTr("This cluster is open read-only.")
 
     Item {
         id: lock

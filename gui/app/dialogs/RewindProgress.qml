@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// While many keys are being written: how far that is. Short work is done before it comes.
+// This dialog shows the progress of a rewind, and can cancel it. A short rewind ends before the dialog appears.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
@@ -11,12 +11,13 @@ Dialog {
     id: root
 
     required property LongWork work
-    readonly property bool going: work.active
+    readonly property bool running: work.active
 
-    title: work.stopping ? qsTr("Stopping…") : work.all > 0 ? qsTr("Writing keys: %1 of %2").arg(String(work.done)).arg(String(work.all)) : qsTr("Reading keys…")
-    body: qsTr("If you cancel, the keys written so far are kept.")
-    onGoingChanged: {
-        if (going) {
+    title: work.stopping ? qsTr("Stopping…") : qsTr("Going back…")
+    body: qsTr("The nodes are repeating the session up to that moment. If you cancel, they restart from their "
+               + "present disks, and nothing is lost.")
+    onRunningChanged: {
+        if (running) {
             soon.start()
             return
         }
@@ -24,7 +25,7 @@ Dialog {
         answered = true
         close()
     }
-    onRejected: if (going) work.cancel()
+    onRejected: if (running) work.cancel()
 
     Timer { id: soon; interval: 500; onTriggered: root.open() }
     ProgressTrack {

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// PlanView shows what a WritePreview will do to each key, and afterward what it has done.
+pragma ComponentBehavior: Bound
+import QtQuick
+import QtQuick.Controls.Basic as C
+import QtQuick.Layouts
+import Raftarium.Keys
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Rectangle {
+    id: root
+
+    required property WritePreview preview
+    property string placeholder  // shown while there is no plan
+    property string emptyText  // shown if the plan has no keys
+    readonly property bool working: preview.phase === WritePreview.Planning || preview.phase === WritePreview.Writing
+    readonly property bool choosing: preview.phase === WritePreview.Planned && preview.choices.length > 0
+
+    radius: Theme.radiusSmall
+    color: Theme.color.sunken
+    clip: true
+
+    WrappedLabel {
+        anchors.centerIn: parent
+        width: root.width - 4 * Theme.gapLarge
+        visible: list.count === 0 && !root.working && root.preview.error.length === 0
+        text: root.preview.phase === WritePreview.Idle ? root.placeholder : root.emptyText
+        quiet: true
+        horizontalAlignment: Text.AlignHCenter
+    }
+    ColumnLayout {
+        anchors { fill: parent; margins: Theme.gap }
+        spacing: Theme.gapSmall
+
+        WorkProgress {
+            Layout.fillWidth: true
+            visible: root.working
+            work: root.preview.work
+            writing: root.preview.phase === WritePreview.Writing
+        }
+        ErrorBox {
+            Layout.fillWidth: true
+            visible: text.length > 0
+            text: root.preview.error
+            maxLines: 4
+            canRetry: root.preview.phase === WritePreview.Idle
+            onAgain: root.preview.planAgain()
+        }
+        RowLayout {
+            visible: list.count > 0 && !root.working
+            spacing: Theme.gap
+
+            TextLabel {
+                objectName: "planTotals"
+                Layout.fillWidth: true
+                text: root.preview.totals
+                font.weight: Font.DemiBold
+                wrapMode: Text.Wrap
+            }
+            PushButton {
+                visible: root.preview.phase === WritePreview.Planned && root.preview.undecidedKeys > 0
+                small: true
+                text: qsTr("Use the newest value for %Ln keys", "", root.preview.undecidedKeys)
+                onClicked: root.preview.chooseNewest()
+            }
+        }
+        SmallText {
+            id: notes
+            Layout.fillWidth: true
+            visible: text.length > 0 && !root.working
+            text: root.preview.notes.join("\n")
+            color: Theme.color.warning
+            wrapMode: Text.Wrap
+            maximumLineCount: Math.max(2, Math.floor(0.25 * root.height / Theme.smallSize))
+
+            HoverHandler { id: notesHover }
+            Hint { text: notes.text; shown: notesHover.hovered && notes.truncated; timeout: -1 }
+        }
+        RowLayout {
+            Layout.fillHeight: true
+            spacing: Theme.gap
+
+            ListView {
+                id: list
+                Layout.fillWidth: true
+                Layout.fillHeight: true
+                clip: true
+                cacheBuffer: 0
+                model: root.preview.rows
+                currentIndex: root.preview.current
+                keyNavigationEnabled: false
+                highlightMoveDuration: 0
+                activeFocusOnTab: count > 0 || activeFocus
+                boundsBehavior: Flickable.StopAtBounds
+                C.ScrollBar.vertical: ThinScrollBar { overlay: true }
+                Accessible.role: Accessible.List
+                Accessible.name: qsTr("Preview")
+                Keys.onUpPressed: root.preview.current = Math.max(0, root.preview.current - 1)
+                Keys.onDownPressed: root.preview.current = Math.min(count - 1, root.preview.current + 1)
+
+                delegate: SelectableRow {
+                    id: step
+
+                    required property int index
+                    required property writeRow row
+
+                    width: list.width
+                    height: Math.round(1.8 * Theme.smallSize)
+                    selected: index === root.preview.current && (root.choosing || list.activeFocus)
+                    focused: list.activeFocus
+                    hint: name.truncated ? row.name : ""
+                    Accessible.name: `${row.name}: ${row.action}`
+                    onClicked: {
+                        root.preview.current = index
+                        list.forceActiveFocus()
+                    }
+
+                    RowLayout {
+                        anchors { fill: parent; leftMargin: Theme.gapSmall; rightMargin: Theme.gapLarge }
+                        spacing: Theme.gapLarge
+
+                        SmallText {
+                            id: name
+                            Layout.fillWidth: true
+                            text: step.row.name
+                            isData: true
+                            fixed: true
+                            elide: Text.ElideMiddle
+                        }
+                        SmallText {
+                            visible: step.width > 40 * Theme.smallSize
+                            text: step.row.detail
+                            quiet: true
+                        }
+                        SmallText {
+                            text: step.row.action
+                            color: step.row.alarming ? Theme.color.danger
+                                : step.row.writes ? Theme.color.accent : Theme.color.warning
+                        }
+                    }
+                }
+            }
+            ChoicePane {
+                Layout.preferredWidth: 0.45 * root.width
+                Layout.fillHeight: true
+                visible: root.choosing
+                preview: root.preview
+            }
+        }
+    }
+}

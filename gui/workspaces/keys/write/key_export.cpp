@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/workspaces/keys/write/key_export.h"
+
+#include "cluster/keys/key_exporter.h"
+#include "gui/session/files/private_file.h"
+#include "gui/session/models/text/say.h"
+#include "gui/session/models/text/typed_path.h"
+
+namespace raftarium::gui {
+namespace {
+
+struct ExportSummary {
+    std::size_t keys = 0;
+    std::vector<base::Text> notes{};
+};
+
+base::Status exportChanges(keys::KeyExporter& exporter, const KeyScope::Request& request,
+                           const control::Progress& progress) {
+    for (const std::uint32_t position : request.selected) {
+        if (!progress(static_cast<std::int64_t>(exporter.count()), 0)) return control::previewCanceled();
+        if (auto added = exporter.add(*request.changes, request.changes->changes[position]); !added) return added;
+    }
+    return {};
+}
+
+// Stored keys go straight to the file. Only values that must be worked out from the history are collected first.
+base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& request,
+                        const control::Progress& progress, std::vector<base::Text>& notes) {
+    if (request.changes) return exportChanges(exporter, request, progress);
+    const keys::RestoreQuery& query = request.query;
+    const bool compacted = query.revision > 0 && query.revision < request.source.compactRevision;
+    const bool hasDoubts = request.source.files && request.source.files->info().doubtfulKeys > 0;
+    if (!query.deleted && !compacted && !hasDoubts) {
+        client::RangeOptions options;
+        options.revision = query.revision;
+        const auto add = [&](client::KeyValue&& stored) {
+            return exporter.add(stored.key, stored.value, stored.lease);
+        };
+        return control::visitKeys(request.reader(true), query.keys, options, add, progress);
+    }
+    const auto plan = request.planRestore(true, progress);
+    if (!plan) return plan.error();
+    notes = plan->notes;
+    for (const control::WriteStep& step : plan->steps)
+        if (auto added = exporter.add(step); !added) return added;
+    return {};
+}
+
+base::Result<ExportSummary> exportToFile(const KeyScope::Request& request, const QString& path,
+                                         keys::KeyExporter::Format format, const control::Progress& progress) {
+    makeOfferedFolder(path);
+    QSaveFile file(path);
+    const auto failure = [&] {
+        return base::Error{base::Errc::ioError,
+                           KeyExport::tr("Cannot write %1: %2").arg(path, file.errorString()).toStdString()};
+    };
+    if (!openPrivateFile(file)) return failure();
+    keys::KeyExporter exporter(format, [&](const std::string& text) {
+        return file.write(text.data(), std::ssize(text)) < 0 ? failure() : base::Status();
+    });
+    ExportSummary summary;
+    if (auto exported = exportKeys(exporter, request, progress, summary.notes); !exported) return exported.error();
+    summary.keys = exporter.count();
+    if (!progress(static_cast<std::int64_t>(summary.keys), 0)) return control::previewCanceled();
+    if (!exporter.finish() || (summary.keys > 0 && !file.commit())) return failure();
+    std::ranges::move(exporter.notes(), std::back_inserter(summary.notes));
+    return summary;
+}
+
+}  // namespace
+
+QString KeyExport::suggestFile(const QString& storeName) const {
+    return offeredDocument(storeName + QStringLiteral("-keys.jsonl"));
+}
+
+void KeyExport::start(KeyScope* scope, const QString& file, int format) {
+    if (m_work.active()) return;
+    const QString path = pathOfTyped(file);
+    onPool(
+        this,
+        [request = scope->request(), path, format, progress = m_work.begin()] {
+            return exportToFile(request, path, static_cast<keys::KeyExporter::Format>(format), progress);
+        },
+        [this, path](const base::Result<ExportSummary>& summary) {
+            const bool canceled = m_work.stopping();
+            m_work.end();
+            if (!summary) return canceled ? void() : emit failed(say(summary.error()));
+            QStringList notes;
+            for (const base::Text& note : summary->notes) notes << say(note);
+            if (summary->keys > 0)
+                emit saved(tr("%Ln keys were saved in %1.", nullptr, static_cast<int>(summary->keys)).arg(path), notes);
+            else
+                emit failed(
+                    (QStringList{tr("No file was written, because there are no keys to export.")} + notes).join(u' '));
+        });
+}
+
+}  // namespace raftarium::gui
