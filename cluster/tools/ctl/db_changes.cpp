@@ -65,7 +65,7 @@ std::vector<std::string> diffOf(const inspect::ChangeDetails& details) {
 }
 
 std::string changeJson(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
-                       const ChangesArguments& arguments) {
+                       const std::optional<inspect::KeyDoubt>& doubt, const ChangesArguments& arguments) {
     const auto side = [&](const inspect::StoreHistory& history, const inspect::HistoryVersion& known,
                           const std::string& value) {
         inspect::KeyVersion version = history.describe(known);
@@ -89,8 +89,7 @@ std::string changeJson(const ChangeSet& set, const KeyChange& change, const insp
         object[change.recoveredIsAtA ? "before" : "last_known"] = side(*set.older, *change.recovered, *details.before);
     if (const auto* after = change.after ? change.after : change.last; after && after->deleted == change.isDeletion())
         object["after"] = side(*set.newer, *after, details.after.value_or(""));
-    if (const auto doubt = set.doubtOf(change); doubt && *doubt)
-        object["other_values"] = otherValuesJson(**doubt, arguments);
+    if (doubt) object["other_values"] = otherValuesJson(*doubt, arguments);
     if (arguments.diff) object["diff"] = diffOf(details);
     return jsonText(object);
 }
@@ -102,7 +101,7 @@ std::string shortLine(const std::string& line) {
 }
 
 std::string changeText(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
-                       const ChangesArguments& arguments) {
+                       const std::optional<inspect::KeyDoubt>& doubt, const ChangesArguments& arguments) {
     std::string text = std::string{"+~--~"[static_cast<std::size_t>(change.kind)], ' '} + base::byteText(change.key) +
                        "\n    " + base::byteText(details.summary.english());
     if (details.cause) text += " (" + details.cause->english() + ")";
@@ -113,8 +112,8 @@ std::string changeText(const ChangeSet& set, const KeyChange& change, const insp
     if (!details.manager.name.empty()) text += "; field manager " + base::byteText(details.manager.name);
     if (!details.manager.time.empty())
         text += (change.isDeletion() ? "; requested at " : " at ") + base::byteText(details.manager.time);
-    if (const auto doubt = set.doubtOf(change); doubt && *doubt && !change.isProven())
-        text += "\n    Its earlier value could also be " + inspect::otherStatesText(**doubt).english();
+    if (doubt && !change.isProven())
+        text += "\n    Its earlier value could also be " + inspect::otherStatesText(*doubt).english();
     if (arguments.diff)
         for (const std::string& line : diffOf(details)) text += "\n      " + shortLine(line);
     return text + "\n";
@@ -143,8 +142,10 @@ base::Status printChanges(const ChangeSet& set, const ChangesArguments& argument
     for (const KeyChange& change : set.changes) {
         const auto details = set.details(change);
         if (!details) return details.error();
+        const auto doubt = set.doubtOf(change);
+        if (!doubt) return doubt.error();
         if (arguments.json && &change != &set.changes.front()) out += ',';
-        out += (arguments.json ? changeJson : changeText)(set, change, *details, arguments);
+        out += (arguments.json ? changeJson : changeText)(set, change, *details, *doubt, arguments);
         if (auto printed = out.size() < kFlushBytes ? base::Status() : print(std::exchange(out, {})); !printed)
             return printed;
     }

@@ -97,7 +97,9 @@ ValuePair ChangeList::pairOf(const inspect::ChangeSet& set, const inspect::KeyCh
     if (details->before)
         pair.facts << (change.recoveredIsAtA ? tr("Value at A") : tr("Last known value"))
                    << say(provenanceOf(*set.older, *change.recovered));
-    if (const auto doubt = set.doubtOf(change); doubt && *doubt)
+    if (const auto doubt = set.doubtOf(change); !doubt)
+        pair.facts << tr("Possible at A") << tr("Unknown, because a read failed: %1").arg(say(doubt.error()));
+    else if (*doubt)
         pair.facts << tr("Possible at A") << say(inspect::otherStatesText(**doubt));
     if (change.last)
         pair.facts << (change.last->deleted ? tr("Deletion") : tr("Last write"))
