@@ -188,6 +188,29 @@ private slots:
         QCOMPARE(set.doubtOf(change).value().value().others.at(0).value.value(), "v1");
     }
 
+    void anExpiryIsNeverAttributedToRoot() {
+        fixture::FakeLog log(1);
+        etcdserverpb::LeaseGrantRequest grant;
+        grant.set_id(7);
+        grant.set_ttl(60);
+        log.request(wire::RequestField::leaseGrant, grant);
+        const raft::Index purged = log.put("k", "v", 7, {"alice"});
+        log.put("other", "v");
+        etcdserverpb::LeaseRevokeRequest expiry;
+        expiry.set_id(7);
+        log.request(wire::RequestField::leaseRevoke, expiry, {"root"});
+        log.put("later", "v");
+        // The compaction keeps the tombstone, but not the version that shows which lease the key had.
+        etcdserverpb::CompactionRequest compaction;
+        compaction.set_revision(4);
+        const raft::Index last = log.request(wire::RequestField::compaction, compaction);
+        const auto history = historyOf({.log = log, .applied = last}, purged);
+        const auto versions = history->versions(history->find("k", false));
+        QCOMPARE(versions.size(), std::size_t{1});
+        QCOMPARE(history->user(versions[0]), "");
+        QCOMPARE(causeOf(*history, versions[0]).value().english(), "its lease expired or was revoked");
+    }
+
     void namespacesAreFoundUnderAnyPrefix() {
         fixture::FakeLog log(1);
         log.put("/app/services/web", "not Kubernetes");

@@ -326,6 +326,8 @@ std::optional<base::Text> causeOf(const StoreHistory& history, const HistoryVers
     if (version.cause == DeletionCause::request) return base::Text{RAFTARIUM_TEXT("History", "delete request"), {}};
     if (version.cause == DeletionCause::range) return base::Text{RAFTARIUM_TEXT("History", "range deletion"), {}};
     if (version.cause == DeletionCause::unknown) return std::nullopt;
+    if (history.lease(version) == 0)
+        return base::Text{RAFTARIUM_TEXT("History", "its lease expired or was revoked"), {}};
     return base::Text{RAFTARIUM_TEXT("History", "lease {0} expired or was revoked"),
                       {base::leaseIdText(history.lease(version))}};
 }

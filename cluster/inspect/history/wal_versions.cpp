@@ -129,6 +129,8 @@ private:
         visitRowsAt(entry.minRevision, [&](HistoryVersion& row) {
             row.entryId = entry.entryId;
             row.userId = entry.userId;
+            // The log has no operation for a key whose lease it does not know.
+            if (entry.revokes) row.cause = DeletionCause::lease;
             for (auto op = std::ranges::lower_bound(log.ops.begin() + log.entries[position - 1].endOp, end, row.keyId,
                                                     {}, &KeyOp::keyId);
                  op != end && op->keyId == row.keyId; ++op) {
