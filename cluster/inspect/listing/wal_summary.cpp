@@ -130,7 +130,8 @@ WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const Memb
     if (!storage::decodeWalEntry(data)) return {WalType::unknown, undecodable};
     const EntryPayload payload = entryPayload(data);
     const telemetry::Operation operation = wire::operationOfEntry(payload.type, payload.data);
-    return {walTypeOfOperation(operation.kind), walEntryText(operation, payload, names)};
+    return {walTypeOfOperation(operation.kind), walEntryText(operation, payload, names),
+            std::string(userOfEntry(data))};
 }
 
 std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, bool overwritten) {

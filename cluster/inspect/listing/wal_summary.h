@@ -32,7 +32,8 @@ inline constexpr std::array<std::string_view, 21> kWalTypeNames = {
 
 struct WalSummary {
     WalType type = WalType::unknown;
-    base::Text text;  // it is meant to follow the type: "/a = 1"
+    base::Text text;     // it is meant to follow the type: "/a = 1"
+    std::string user{};  // see userOfEntry()
 
     std::string_view typeName() const { return kWalTypeNames[static_cast<std::size_t>(type)]; }
     base::Text line() const;  // for use without the type: "put /a = 1"

@@ -48,6 +48,10 @@ FocusScope {
         offsetDigits: root.status.offsetDigits
         indexDigits: root.status.indexDigits
     }
+    Connections {
+        target: root.log
+        function onRestarted() { layout.widestUser = 0 }
+    }
     FilterBar {
         id: bar
         x: root.framed ? 12 * Theme.u : 0
@@ -72,6 +76,7 @@ FocusScope {
                 { text: qsTr("Index"), right: layout.type - 2 * layout.letter },
                 { text: layout.narrow ? "" : qsTr("Type"), left: layout.type },
                 { text: qsTr("Summary"), left: layout.summary },
+                { text: layout.widestUser > 0 ? qsTr("User") : "", left: layout.user },
                 { text: layout.hasResults ? qsTr("Result") : "", left: layout.result },
                 { text: qsTr("CRC"), right: layout.width - Theme.gap }
             ]

@@ -13,6 +13,7 @@ SelectableRow {
     required property RecordColumns columns
 
     Accessible.name: qsTr("Record %1: %2").arg(row.number).arg(row.line)
+    Accessible.description: row.user.length > 0 ? qsTr("etcd user %1").arg(row.user) : ""
 
     SmallText {
         width: root.columns.offset
@@ -74,10 +75,30 @@ SelectableRow {
     }
     SpanLine {
         x: Math.max(root.columns.narrow ? 0 : root.columns.summary, type.x + type.width + Theme.gapSmall)
-        width: (root.row.result.length > 0 ? root.columns.result : root.columns.crc) - x - Theme.gap
+        width: (root.row.user.length > 0 ? root.columns.user
+                : root.row.result.length > 0 ? root.columns.result : root.columns.crc) - x - Theme.gap
         height: root.height
         spans: root.row.summary
         struckOut: root.row.overwritten
+    }
+    SmallText {
+        id: user
+        x: root.columns.user
+        width: Math.max(0, root.columns.result - x - root.columns.letter)
+        height: root.height
+        text: root.row.user
+        isData: true
+
+        TextMetrics {
+            font: user.font
+            text: user.text
+            onAdvanceWidthChanged: root.columns.widestUser = Math.max(root.columns.widestUser, advanceWidth)
+        }
+        HoverHandler { id: userHover }
+        Hint {
+            text: qsTr("etcd user %1").arg(root.row.user)
+            shown: userHover.hovered && root.row.user.length > 0
+        }
     }
     SpanLine {
         x: root.columns.result

@@ -5,6 +5,7 @@
 
 #include "cluster/inspect/wal/local_files.h"
 #include "gui/session/models/on_pool.h"
+#include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 
 #include <QRegularExpression>
@@ -231,6 +232,7 @@ WalRecordRow RecordList::rowOf(std::size_t record) const {
     const inspect::WalSummary* summary = m_log->summaryOf(record);
     if (!summary) return row;
     row.type = QString::fromStdString(std::string(summary->typeName()));
+    row.user = textOfBytes(summary->user);
     row.summary = walSpans(summary->text);
     row.line = say(summary->line());
     const auto outcome = m_log->outcomeOf(mark);

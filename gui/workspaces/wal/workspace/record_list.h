@@ -25,6 +25,7 @@ struct WalRecordRow {
     Q_PROPERTY(double term MEMBER term CONSTANT)
     Q_PROPERTY(QString entry MEMBER entry CONSTANT)  // the index; empty for other records
     Q_PROPERTY(QString type MEMBER type CONSTANT)
+    Q_PROPERTY(QString user MEMBER user CONSTANT)  // empty if the record names no etcd user
     Q_PROPERTY(QString line MEMBER line CONSTANT)  // the summary as plain text
     Q_PROPERTY(QList<raftarium::gui::WalSpan> summary MEMBER summary CONSTANT)
     Q_PROPERTY(QList<raftarium::gui::WalSpan> result MEMBER result CONSTANT)
@@ -35,7 +36,7 @@ struct WalRecordRow {
 public:
     int number = 0;
     double term = 0;
-    QString offset, entry, type, line, resultHint;
+    QString offset, entry, type, user, line, resultHint;
     QList<WalSpan> summary, result;
     bool overwritten = false, crcOk = true;
     friend bool operator==(const WalRecordRow&, const WalRecordRow&) = default;
