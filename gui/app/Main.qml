@@ -186,6 +186,8 @@ T.ApplicationWindow {
         workspaces: workspaces
         pictures: page.pictures
         exercises: window.exercises
+        inspecting: openHost.rights.guest || window.session.phase === Session.Offline
+        onOpenRequested: dialogPage => openHost.show(dialogPage)
         onSheetAsked: sheet.open()
         onLessonsAsked: lists.openLessons()
         onLaboratoryAsked: lists.openSchedules()
@@ -263,6 +265,7 @@ T.ApplicationWindow {
         onExerciseFileRequested: window.openExerciseFile()
         onSubmissionsRequested: window.openSubmissions()
         onTourRequested: guidance.showTour()
+        onOpenRequested: dialogPage => openHost.show(dialogPage)
     }
     Loader {
         id: presenter

@@ -73,6 +73,25 @@ private slots:
         QTRY_VERIFY(isOpen("tour"));
     }
 
+    void welcomeStaysUntilFilesOpen() {
+        startWith(BrowserState::Welcome);
+        const QSignalSpy clusterRequests(m_state.get(), &BrowserState::clusterRequested);
+        constexpr int kFilePage = 2, kAddressPage = 3;
+        for (const auto& [button, page] : {std::pair("welcomeConnect", kAddressPage), {"welcomeFiles", kFilePage}}) {
+            QVERIFY(QMetaObject::invokeMethod(named(button), "clicked"));
+            QTRY_VERIFY(named("openDialog")->property("opened").toBool());
+            QCOMPARE(named("openDialog")->property("page").toInt(), page);
+            press(Qt::Key_Escape);
+            QTRY_VERIFY(!isOpen("openDialog"));
+            QVERIFY(isOpen("welcomeScreen"));
+        }
+        QCOMPARE(firstMenuEntry(), "Lessons…");
+        m_session->startOffline("files", {m_folder->path()});
+        QVERIFY(!isOpen("welcomeScreen"));
+        QCOMPARE(clusterRequests.size(), 0);
+        QCOMPARE(firstMenuEntry(), "Open files…");
+    }
+
     void keysMoveThroughTheCourse() {
         startWith(BrowserState::Lessons);
         const std::pair<Qt::Key, const char*> moves[] = {
@@ -168,6 +187,14 @@ private:
         for (const char letter : std::string_view(text)) QTest::keyClick(window(), letter);
     }
     bool isOpen(const char* name) const { return named(name) && named(name)->property("visible").toBool(); }
+    QString firstMenuEntry() const {
+        for (int i = 0;; ++i) {
+            QQuickItem* entry = nullptr;
+            QMetaObject::invokeMethod(named("mainMenu"), "itemAt", Q_RETURN_ARG(QQuickItem*, entry), Q_ARG(int, i));
+            if (entry == nullptr) return {};
+            if (entry->property("offered").toBool()) return entry->property("text").toString();
+        }
+    }
     QString currentKey() const { return named("courseGrid")->property("currentKey").toString(); }
 
     std::optional<QTemporaryDir> m_folder;

@@ -4,6 +4,7 @@
 // GuidedLists creates the welcome screen and the lesson browser when they are first needed, and starts what the user
 // chooses in them.
 import QtQuick
+import Raftarium.App
 import Raftarium.Browser
 import Raftarium.Exercises
 import Raftarium.Laboratory
@@ -28,6 +29,7 @@ Item {
     signal exerciseFileRequested()
     signal submissionsRequested()
     signal tourRequested()
+    signal openRequested(int page)  // an OpenDialog.Page
 
     // The application opens no cluster behind a start screen, so one may be needed when that screen closes.
     property bool clusterDeferred: false
@@ -101,6 +103,15 @@ Item {
         target: root.grades
         function onReplayRequested() { root.handOverWindow() }
     }
+    // Likewise, the welcome screen stays behind the Open dialog until something opens.
+    Connections {
+        target: root.session
+        enabled: root.welcome?.visible ?? false
+        function onPhaseChanged() {
+            root.clusterDeferred = false
+            root.dismissWelcome()
+        }
+    }
     Later {
         id: tourStart
         onDue: {
@@ -149,6 +160,8 @@ Item {
                 root.dismissWelcome()
                 root.openDeferredCluster()
             }
+            onFilesRequested: root.openRequested(OpenDialog.File)
+            onConnectionRequested: root.openRequested(OpenDialog.Address)
             onTourRequested: {
                 clusterRequested()
                 root.tourPending = true

@@ -17,6 +17,8 @@ PopupMenu {
     required property Workspaces workspaces
     required property Pictures pictures
     property ExerciseRunner exercises: null
+    property bool inspecting: false  // files or a remote cluster are open
+    signal openRequested(int page)  // an OpenDialog.Page
     signal sheetAsked()
     signal lessonsAsked()
     signal laboratoryAsked()
@@ -27,8 +29,21 @@ PopupMenu {
     signal exerciseFileRequested()
     signal submissionsRequested()
 
+    objectName: "mainMenu"
     onExportAsked: workspaces.show("cluster")  // exports show the stage
 
+    MenuEntry {
+        offered: root.inspecting
+        text: qsTr("Open files…")
+        keys: "Ctrl+O"
+        onTriggered: root.openRequested(OpenDialog.File)
+    }
+    MenuEntry {
+        offered: root.inspecting
+        text: qsTr("Connect to etcd…")
+        onTriggered: root.openRequested(OpenDialog.Address)
+    }
+    MenuLine { visible: root.inspecting }
     MenuEntry { text: qsTr("Lessons…"); onTriggered: root.lessonsAsked() }
     MenuEntry { text: qsTr("Break Raft…"); onTriggered: root.laboratoryAsked() }
     ExerciseMenu {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// WelcomeScreen is shown on the first start. It says what Raftarium is, and offers the opener, the lesson browser and a
-// cluster to explore.
+// WelcomeScreen is shown on the first start. It says what Raftarium is, and offers the opener, the lesson browser, a
+// cluster to explore, and the user's own etcd files or cluster.
 import QtQuick
 import Raftarium.Browser
 import Raftarium.Theme
@@ -15,6 +15,8 @@ FullWindowPage {
     signal lessonsRequested()
     signal clusterRequested()
     signal tourRequested()
+    signal filesRequested()
+    signal connectionRequested()
     signal languageChosen(string language)
 
     objectName: "welcomeScreen"
@@ -95,6 +97,27 @@ FullWindowPage {
                 anchors.horizontalCenter: parent.horizontalCenter
                 text: qsTr("Take a one-minute tour of the window")
                 onClicked: root.tourRequested()
+            }
+            Row {
+                anchors.horizontalCenter: parent.horizontalCenter
+                spacing: Theme.gap
+
+                TextLabel {
+                    anchors.verticalCenter: parent.verticalCenter
+                    rightPadding: Theme.gapSmall
+                    text: qsTr("Already running etcd?")
+                    quiet: true
+                }
+                ActionButton {
+                    objectName: "welcomeFiles"
+                    text: qsTr("Open files…")
+                    onClicked: root.filesRequested()
+                }
+                ActionButton {
+                    objectName: "welcomeConnect"
+                    text: qsTr("Connect to etcd…")
+                    onClicked: root.connectionRequested()
+                }
             }
         }
         Segments {
