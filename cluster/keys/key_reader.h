@@ -28,6 +28,19 @@ struct StoredValue {
     std::uint64_t entryIndex = 0;  // the log entry that wrote the value; 0 if it is unknown
 };
 
+// LeaseTime is what a store knows about the time that a lease has left.
+struct LeaseTime {
+    enum class Kind : std::uint8_t {
+        unknown,       // the store does not record it, or the read failed
+        remaining,     // according to a running cluster
+        checkpointed,  // the remaining time at the last checkpoint in the files
+        granted,       // the files have only the granted TTL
+        revoked,       // which includes a lease that expired
+    };
+    Kind kind = Kind::unknown;
+    std::int64_t seconds = 0;
+};
+
 class KeyReader {
 public:
     virtual ~KeyReader() = default;
@@ -44,8 +57,7 @@ public:
     // Returns a window that ends at `revision` (0: the latest). The reader chooses its size.
     virtual base::Result<KeyChanges> changesUpTo(std::int64_t revision) const = 0;
     virtual std::int64_t compactRevision() const = 0;  // 0 if there is none, or if it cannot be read
-    // Returns the granted TTL, or nullopt if the lease is gone or the store does not know it.
-    virtual std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const = 0;
+    virtual LeaseTime leaseTime(std::int64_t /*lease*/) const { return {}; }
 
     // Searches and changesUpTo() cover only the keys with this prefix.
     virtual std::string keyPrefix() const { return {}; }

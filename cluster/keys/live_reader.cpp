@@ -74,9 +74,12 @@ std::int64_t LiveReader::compactRevision() const {
     return revision ? *revision : 0;
 }
 
-std::optional<std::int64_t> LiveReader::leaseTtlSeconds(std::int64_t lease) const {
+LeaseTime LiveReader::leaseTime(std::int64_t lease) const {
     const auto info = m_client.leaseTimeToLive(lease, false);
-    return info && info->grantedTtl > 0 ? std::optional(info->grantedTtl) : std::nullopt;
+    if (!info) return {};
+    if (info->grantedTtl <= 0) return {LeaseTime::Kind::revoked};
+    // The TTL is negative between the deadline and the revocation.
+    return {LeaseTime::Kind::remaining, std::max<std::int64_t>(0, info->ttl)};
 }
 
 }  // namespace raftarium::keys

@@ -27,7 +27,7 @@ public:
                                     std::int64_t compactRevision) const override;
     base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;
     std::int64_t compactRevision() const override;
-    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override;
+    LeaseTime leaseTime(std::int64_t lease) const override;
     std::string keyPrefix() const override { return m_keyPrefix; }
 
 private:

@@ -159,8 +159,12 @@ std::string OfflineReader::keyChangedAt(std::int64_t revision) const {
 
 std::int64_t OfflineReader::compactRevision() const { return m_store->info().compactRevision; }
 
-std::optional<std::int64_t> OfflineReader::leaseTtlSeconds(std::int64_t lease) const {
-    return m_store->leaseTtlSeconds(lease);
+LeaseTime OfflineReader::leaseTime(std::int64_t lease) const {
+    using enum LeaseTime::Kind;
+    const auto stored = m_store->lease(lease);
+    if (!stored) return {m_store->info().incomplete ? unknown : revoked};
+    if (stored->checkpointedTtlSeconds > 0) return {checkpointed, stored->checkpointedTtlSeconds};
+    return {granted, stored->grantedTtlSeconds};
 }
 
 }  // namespace raftarium::keys

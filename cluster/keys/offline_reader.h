@@ -24,7 +24,7 @@ public:
                                     std::int64_t compactRevision) const override;
     base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;
     std::int64_t compactRevision() const override;
-    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override;
+    LeaseTime leaseTime(std::int64_t lease) const override;
     base::Result<KeyPage> page(const KeyPageQuery& query) const override;  // leaves large branches uncounted
     std::vector<LaterChange> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const override;
     std::string keyChangedAt(std::int64_t revision) const override;

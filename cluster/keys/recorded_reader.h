@@ -36,7 +36,6 @@ public:
         return m_store->changesUpTo(revision);
     }
     std::int64_t compactRevision() const override { return m_store->past({}, 0).compactRevision; }
-    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t) const override { return std::nullopt; }
 
 private:
     std::shared_ptr<const RecordedStore> m_store;

@@ -28,9 +28,7 @@ public:
         return m_store.range(key, options);
     }
     std::int64_t compactRevision() const override { return m_store.compactRevision(); }
-    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override {
-        return m_store.leaseTtlSeconds(lease);
-    }
+    LeaseTime leaseTime(std::int64_t lease) const override { return m_store.leaseTime(lease); }
     std::string keyPrefix() const override { return m_store.keyPrefix(); }
     base::Result<KeyPage> page(const KeyPageQuery& query) const override { return m_store.page(query); }
     std::vector<LaterChange> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const override {

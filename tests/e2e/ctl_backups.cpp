@@ -44,7 +44,8 @@ private slots:
             QVERIFY(store.ok() && (*store)->info().warnings.empty());
             QVERIFY((*store)->info().databaseRevision < 8 && (*store)->info().revision == 8);
             QCOMPARE((*store)->history("gone")->versions.size(), 2U);
-            QCOMPARE((*store)->leaseTtlSeconds((*store)->history("leased")->versions.at(0).lease).value_or(0), 86400);
+            QCOMPARE((*store)->lease((*store)->history("leased")->versions.at(0).lease).value().grantedTtlSeconds,
+                     86400);
             const auto report = inspect::examineCluster({member.toStdString()});
             QVERIFY(report.ok() && !report->options.empty());
             QCOMPARE(report->members.at(0).name, "m1");

@@ -132,7 +132,7 @@ private Q_SLOTS:
         QVERIFY(!rest.more && rest.versions.at(0).key == "b" && rest.versions.at(0).version == 0);
         QCOMPARE(valueOf(*store, "a", 2), "revision 2 has been compacted; the oldest available revision is 3");
         QCOMPARE(valueOf(*store, "a", 6), "revision 6 is a future revision; the latest revision is 5");
-        QCOMPARE(OfflineStore::load(path(), {.lastIndex = leased}).value()->leaseTtlSeconds(7).value_or(0), 60);
+        QCOMPARE(OfflineStore::load(path(), {.lastIndex = leased}).value()->lease(7).value().grantedTtlSeconds, 60);
         QCOMPARE(OfflineStore::load(path(), {.database = DatabaseMode::none}).value()->outcome(stored)->revision, 2);
     }
 

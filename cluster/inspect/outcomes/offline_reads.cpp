@@ -158,10 +158,10 @@ base::Result<KeyPage> OfflineStore::changes(std::int64_t fromRevision, std::size
     return m_state->finishPage(std::move(page));
 }
 
-std::optional<std::int64_t> OfflineStore::leaseTtlSeconds(std::int64_t lease) const {
+std::optional<OfflineStore::Lease> OfflineStore::lease(std::int64_t id) const {
     const std::lock_guard lock(m_state->mutex);
-    const auto view = m_state->replayed->store().lease(lease, 0, false);
-    return view ? std::optional(view->grantedTtlSeconds) : std::nullopt;
+    const auto view = m_state->replayed->store().lease(id, 0, false);
+    return view ? std::optional(Lease{view->grantedTtlSeconds, view->checkpointedTtlSeconds}) : std::nullopt;
 }
 
 base::Status OfflineStore::visitDoubts(const RangeQuery& query,

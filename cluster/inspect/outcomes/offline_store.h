@@ -52,7 +52,11 @@ public:
     // Returns the puts and deletions of all keys from `fromRevision` on, in revision order and without values.
     // Compacted revisions are skipped. A page ends after the revision in which it reaches `limit`.
     base::Result<KeyPage> changes(std::int64_t fromRevision, std::size_t limit) const;
-    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const;  // as granted; nullopt if it was revoked
+    struct Lease {
+        std::int64_t grantedTtlSeconds = 0;
+        std::int64_t checkpointedTtlSeconds = 0;  // the remaining time at the last checkpoint; 0 if there is none
+    };
+    std::optional<Lease> lease(std::int64_t id) const;  // nullopt if it expired or was revoked
 
     // Visits each key in the query's range that may differ from what etcd had at the end of the replay.
     base::Status visitDoubts(const RangeQuery& query, const std::function<void(const KeyDoubt&)>& visit) const;

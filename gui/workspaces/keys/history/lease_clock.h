@@ -31,6 +31,18 @@ public:
     double seconds() const { return m_seconds; }
     double share() const { return m_whole > 0 ? m_seconds / m_whole : 1; }
 
+    // Returns null unless the telemetry has the lease's deadline at the playhead.
+    static const observe::Lease* countedLease(const Session& session, std::int64_t id) {
+        const observe::Lease* counted = nullptr;
+        for (const auto& [member, node] : session.view().nodes) {
+            const auto found = node.leases.find(id);
+            if (found == node.leases.end() || found->second.deadlineNs == 0) continue;
+            // A former leader may still have its own deadline.
+            if (!counted || member == session.view().leader) counted = &found->second;
+        }
+        return counted;
+    }
+
 signals:
     void changed();
 
@@ -41,22 +53,13 @@ private:
         emit changed();
     }
     void read() {
+        const auto id = static_cast<std::int64_t>(m_lease.toULongLong(nullptr, 16));
+        const observe::Lease* lease = session() ? countedLease(*session(), id) : nullptr;
         double seconds = -1;
-        const std::int64_t id = m_lease.toLongLong(nullptr, 16);
-        if (session() && id != 0) {
-            // The leader counts; a member that led before may still have its own deadline.
-            std::int64_t deadlineNs = 0;
-            for (const auto& [member, node] : session()->view().nodes) {
-                const auto found = node.leases.find(id);
-                if (found == node.leases.end() || found->second.deadlineNs == 0) continue;
-                if (deadlineNs != 0 && member != session()->view().leader) continue;
-                deadlineNs = found->second.deadlineNs;
-                m_whole = static_cast<double>(found->second.ttlSeconds);
-            }
-            if (deadlineNs != 0) {
-                const auto leftNs = deadlineNs - session()->player()->atNs();
-                seconds = std::max<double>(0, static_cast<double>((leftNs + 999'999'999) / 1'000'000'000));
-            }
+        if (lease) {
+            const auto leftNs = lease->deadlineNs - session()->player()->atNs();
+            seconds = std::max<double>(0, static_cast<double>((leftNs + 999'999'999) / 1'000'000'000));
+            m_whole = static_cast<double>(lease->ttlSeconds);
         }
         if (seconds == m_seconds) return;
         m_seconds = seconds;

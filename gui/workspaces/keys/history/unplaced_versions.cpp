@@ -26,15 +26,26 @@ void UnplacedVersions::compute() {
         if (!all[i].compacted || listed[i]) continue;
         m_versions.push_back(&all[i]);
         rows.push_back({(all[i].deleted ? tr("Deletion") : tr("Put")) + QStringLiteral(" · ") +
-                        say(provenanceOf(*m_history, all[i]))});
+                            say(provenanceOf(*m_history, all[i])),
+                        textOfBytes(m_history->user(all[i]))});
     }
     if (rows.size() == kMaxRows) rows.push_back({tr("To list older writes, run raftariumctl db history --from-wal.")});
     m_rows.show(std::move(rows));
+    emit rowsChanged();
+}
+
+int UnplacedVersions::rowsWithUser() const {
+    return static_cast<int>(std::ranges::count_if(m_rows.rows(), [](const auto& row) { return !row.user.isEmpty(); }));
 }
 
 void UnplacedVersions::setCurrent(int row) {
     m_current = row < std::ssize(m_versions) ? row : -1;
     emit currentChanged();
+}
+
+double UnplacedVersions::entryIndex() const {
+    if (m_current < 0) return 0;
+    return static_cast<double>(m_history->entryIndex(*m_versions[static_cast<std::size_t>(m_current)]));
 }
 
 ValuePair UnplacedVersions::pair() const {
@@ -44,6 +55,8 @@ ValuePair UnplacedVersions::pair() const {
                    textOfBytes(m_key),
                    version.deleted ? tr("Deletion") : tr("Put"),
                    {tr("Source"), say(provenanceOf(*m_history, version))}};
+    if (const std::string& user = m_history->user(version); !user.empty())
+        pair.facts << tr("Requested by") << tr("etcd user %1").arg(textOfBytes(user));
     const auto value = m_history->value(version);
     if (!value)
         pair.summary = say(value.error());

@@ -4,16 +4,46 @@
 #include "gui/workspaces/keys/history/version_list.h"
 
 #include "cluster/inspect/values/change_summary.h"
+#include "cluster/observe/store_events.h"
 #include "gui/kit/canvas/size_text.h"
+#include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
+#include "gui/workspaces/keys/history/lease_clock.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::gui {
 
 namespace {
+
 constexpr std::size_t kVersionsPerRead = 8;
+constexpr int kLeaseRefreshMs = 1000;
+
+std::int64_t leaseIdOfText(const QString& hex) { return static_cast<std::int64_t>(hex.toULongLong(nullptr, 16)); }
+
+keys::LeaseTime recordedLeaseTime(const Session& session, std::int64_t lease) {
+    const auto notes = observe::leaseNotes(session.history(), lease, session.player()->atNs());
+    const bool revoked = !notes.empty() && (notes.front().change.kind == observe::LeaseChange::revoked ||
+                                            notes.front().change.kind == observe::LeaseChange::expired);
+    return {revoked ? keys::LeaseTime::Kind::revoked : keys::LeaseTime::Kind::unknown};
+}
+
 }  // namespace
+
+VersionList::VersionList(QObject* parent) : QObject(parent) {
+    m_leaseRefresh.setSingleShot(true);
+    m_leaseRefresh.setInterval(kLeaseRefreshMs);
+    connect(&m_leaseRefresh, &QTimer::timeout, this, [this] { readLeases(true); });
+}
+
+void VersionList::setStore(HistorySource* store) {
+    if (store == m_store) return;
+    if (m_store) m_store->disconnect(this);
+    m_store = store;
+    if (store) connect(store, &HistorySource::changed, this, &VersionList::rebuild);
+    rebuild();
+}
 
 void VersionList::setHistory(KeyHistory* history) {
     if (history == m_history) return;
@@ -24,8 +54,12 @@ void VersionList::setHistory(KeyHistory* history) {
         connect(history, &KeyHistory::pastChanged, this, [this] {
             std::erase_if(m_details, [](const auto& detail) { return detail.second.size.isEmpty(); });  // failed reads
             rebuild();
+            readLeases(true);
         });
-        connect(history, &KeyHistory::activeChanged, this, &VersionList::readVisibleRows);
+        connect(history, &KeyHistory::activeChanged, this, [this] {
+            readLeases(true);
+            readVisibleRows();
+        });
         connect(history, &KeyHistory::stateChanged, this, &VersionList::readVisibleRows);  // a node may be back
     }
     reload();
@@ -33,6 +67,13 @@ void VersionList::setHistory(KeyHistory* history) {
 
 int VersionList::countOf(version_kind::Kind kind) const {
     return static_cast<int>(std::ranges::count(m_rows.rows(), static_cast<int>(kind), &VersionRow::kind));
+}
+
+QList<qreal> VersionList::deletions() const {
+    QList<qreal> revisions;
+    for (const VersionRow& row : m_rows.rows())
+        if (row.kind == version_kind::Tombstone) revisions << row.revision;
+    return revisions;
 }
 
 int VersionList::rowOf(double revision) const {
@@ -45,6 +86,7 @@ int VersionList::rowOf(double revision) const {
 void VersionList::reload() {
     m_read.cancel();
     m_details.clear();
+    m_leases.clear();
     rebuild();
 }
 
@@ -62,14 +104,45 @@ void VersionList::rebuild() {
                                : m_details.end();
         if (known == m_details.end()) continue;
         // Compacting or loading the version before changes what the summary compares.
-        if (known->second.previous == row.previous)
-            row = known->second;
-        else
+        if (known->second.previous != row.previous) {
             m_details.erase(known);
+            continue;
+        }
+        row.size = known->second.size;
+        row.summary = known->second.summary;
+        row.origin = known->second.origin;
+        row.entryIndex = known->second.entryIndex;
     }
+    for (VersionRow& row : rows) {
+        const auto lease = m_leases.find(row.lease);
+        if (lease == m_leases.end()) continue;
+        row.leaseState = static_cast<int>(lease->second.kind);
+        row.leaseSeconds = static_cast<double>(lease->second.seconds);
+    }
+    if (m_store && m_history) m_store->setWantedRevision(m_history->lastChange());
+    addWriters(rows);
     m_rows.show(std::move(rows));
     emit changed();
     readVisibleRows();
+}
+
+void VersionList::addWriters(std::vector<VersionRow>& rows) const {
+    if (rows.empty() || !m_store || !m_store->history()) return;
+    const inspect::StoreHistory& store = *m_store->history();
+    const auto versions = store.versions(store.find(m_history->key().toStdString(), false));
+    std::size_t end = versions.size();  // the rows are newest first, and the versions oldest first
+    for (VersionRow& row : rows) {
+        if (row.kind != version_kind::Put && row.kind != version_kind::Tombstone) continue;
+        while (end > 0 && static_cast<double>(versions[end - 1].revision) > row.revision) --end;
+        if (end == 0) return;
+        const inspect::HistoryVersion& version = versions[end - 1];
+        const bool isSameWrite = static_cast<double>(version.revision) == row.revision && version.revisionSpread == 0 &&
+                                 version.deleted == (row.kind == version_kind::Tombstone);
+        if (!isSameWrite) continue;
+        row.user = textOfBytes(store.user(version));
+        row.leaseUnknown = version.keepsLease;
+        if (version.cause == inspect::DeletionCause::lease) row.leaseState = Revoked;
+    }
 }
 
 VersionList::Details VersionList::readDetails(const keys::KeyReader& reader, const std::string& key,
@@ -80,7 +153,6 @@ VersionList::Details VersionList::readDetails(const keys::KeyReader& reader, con
             values.emplace(revision, reader.value(key, static_cast<std::int64_t>(revision), compactRevision));
         return values.at(revision);
     };
-    std::map<QString, std::int64_t> ttls;
     Details details;
     for (VersionRow& row : rows) {
         const auto& value = valueAt(row.revision);
@@ -97,16 +169,50 @@ VersionList::Details VersionList::readDetails(const keys::KeyReader& reader, con
             row.summary = partial ? tr("Only the beginning was recorded")
                                   : say(inspect::summarizeChange(before.bytes, value->bytes));
         }
-        if (!row.lease.isEmpty() && !ttls.contains(row.lease))
-            ttls[row.lease] =
-                reader.leaseTtlSeconds(static_cast<std::int64_t>(row.lease.toULongLong(nullptr, 16))).value_or(0);
-        if (!row.lease.isEmpty()) row.ttlSeconds = static_cast<double>(ttls[row.lease]);
         details.emplace(row.revision, row);
     }
     return details;
 }
 
+void VersionList::readLeases(bool again) {
+    KeySource* source = m_history && m_history->active() ? m_history->source() : nullptr;
+    if (m_readingLeases || !source || !source->session()) return;
+    std::set<QString> wanted;
+    for (int i = m_first; i <= m_last && i < m_rows.count(); ++i) {
+        const VersionRow& row = m_rows.rows()[static_cast<std::size_t>(i)];
+        // A cluster never gets a lease back, but the playhead of a recording can move backward.
+        if (row.lease.isEmpty() || (row.leaseState == Revoked && source->live())) continue;
+        // A keepalive can extend a lease at any time, so its remaining time is read again instead of computed.
+        if (!source->offline() && !m_leaseRefresh.isActive()) m_leaseRefresh.start();
+        if (LeaseClock::countedLease(*source->session(), leaseIdOfText(row.lease)))
+            m_leases.erase(row.lease);  // the row's LeaseClock shows the time
+        else if (again || !m_leases.contains(row.lease))
+            wanted.insert(row.lease);
+    }
+    if (wanted.empty()) return;
+    if (!source->recorded())
+        m_readingLeases = source->run<Leases>(
+            this,
+            [wanted](const keys::KeyReader& reader) {
+                Leases leases;
+                for (const QString& lease : wanted) leases[lease] = reader.leaseTime(leaseIdOfText(lease));
+                return leases;
+            },
+            [this, ticket = m_read.ticket()](Leases leases) {
+                m_readingLeases = false;
+                if (!ticket.expired())
+                    for (const auto& [lease, time] : leases) m_leases[lease] = time;
+                rebuild();
+            });
+    if (m_readingLeases) return;
+    for (const QString& lease : wanted)
+        m_leases[lease] =
+            source->recorded() ? recordedLeaseTime(*source->session(), leaseIdOfText(lease)) : keys::LeaseTime();
+    rebuild();
+}
+
 void VersionList::readVisibleRows() {
+    readLeases(false);
     if (m_reading || !m_history || !m_history->active() || !m_history->source()) return;
     std::vector<VersionRow> wanted;
     for (int i = m_first; i <= m_last && i < m_rows.count() && wanted.size() < kVersionsPerRead; ++i) {

@@ -33,7 +33,10 @@ struct VersionRow {
     Q_PROPERTY(double created MEMBER created CONSTANT)
     Q_PROPERTY(double deleted MEMBER deleted CONSTANT)
     Q_PROPERTY(QString lease MEMBER lease CONSTANT)
-    Q_PROPERTY(double ttlSeconds MEMBER ttlSeconds CONSTANT)
+    Q_PROPERTY(bool leaseUnknown MEMBER leaseUnknown CONSTANT)
+    Q_PROPERTY(int leaseState MEMBER leaseState CONSTANT)
+    Q_PROPERTY(double leaseSeconds MEMBER leaseSeconds CONSTANT)
+    Q_PROPERTY(QString user MEMBER user CONSTANT)
     Q_PROPERTY(QString size MEMBER size CONSTANT)
     Q_PROPERTY(QString summary MEMBER summary CONSTANT)
     Q_PROPERTY(int origin MEMBER origin CONSTANT)
@@ -47,9 +50,13 @@ public:
     bool afterGap = false;  // versions between `previous` and this one may be missing
     int generation = 0;     // counted from the oldest stored one; 0 if older changes are not loaded
     double created = 0;
-    double deleted = 0;     // 0 if the generation has not ended
-    QString lease;          // hex; empty if there is none
-    double ttlSeconds = 0;  // 0 if it is unknown. This and the next fields are read later
+    double deleted = 0;  // 0 if the generation has not ended
+    QString lease;       // hex; empty if there is none
+    // The other fields are filled in later.
+    bool leaseUnknown = false;  // the put kept the key's lease, which the files do not have
+    int leaseState = -1;        // a VersionList::LeaseState. A tombstone has one only if a lease deleted the key
+    double leaseSeconds = 0;
+    QString user;  // the etcd user; empty if it is not recorded
     QString size;
     QString summary;
     int origin = 0;         // a VersionList::Origin

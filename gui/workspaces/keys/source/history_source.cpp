@@ -13,6 +13,15 @@
 
 namespace raftarium::gui {
 
+namespace {
+
+// The connection names an etcd user with a login or with a client certificate.
+bool namesUser(Session* session) {
+    return session && !(session->api()->credentials().user.empty() && session->api()->credentials().certFile.empty());
+}
+
+}  // namespace
+
 HistorySource::HistorySource(QObject* parent) : QObject(parent) {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &HistorySource::update);
@@ -50,6 +59,10 @@ void HistorySource::setBackup(const QString& path) {
     emit changed();
 }
 
+void HistorySource::setWantedRevision(double revision) {
+    if (std::exchange(m_wantedRevision, revision) != revision) emit queryChanged();
+}
+
 bool HistorySource::hasWal() const {
     return m_source && (m_source->offline() ? !m_source->session()->offline()->walFolder().isEmpty()
                                             : m_source->live() && !m_source->remote());
@@ -69,9 +82,10 @@ void HistorySource::update() {
     if (!m_active || !m_source || m_task.running() || m_task.canceled() || !m_task.error().isEmpty()) return;
     const bool compacted = m_loadedAt.second != m_source->compactRevision(),
                written = m_loadedAt.first != m_newestRevision;
-    const bool stale = m_source->offline()
-                           ? written || readableStore() != m_store.lock()
-                           : !m_source->remote() && !m_pause.isActive() && (compacted || (m_follows && written));
+    const bool lacksUser = m_wantedRevision > std::max(revision(), m_wantedAtLoad) && namesUser(m_source->session());
+    const bool stale = m_source->offline() ? written || readableStore() != m_store.lock()
+                                           : !m_source->remote() && !m_pause.isActive() &&
+                                                 (compacted || lacksUser || (m_follows && written));
     if (m_outdated || stale || walPending()) load(false);
 }
 
@@ -99,6 +113,7 @@ void HistorySource::load(bool requested) {
     if (previews && readableStore() == m_store.lock()) return;
     m_store = readableStore();
     m_loadedAt = {m_newestRevision, m_source->compactRevision()};
+    m_wantedAtLoad = m_wantedRevision;
     m_outdated = false;
     const Loaded wanted{.withWal = hasWal() && !previews && (m_needsWal || m_loaded.withWal),
                         .scanned = requested || !m_source->remote()};

@@ -47,6 +47,9 @@ public:
     const inspect::SharedHistory& history() const { return m_loaded.history; }
     const inspect::SharedHistory& compared() const { return m_loaded.compared; }  // of `backup`, or null
 
+    // With authentication, a local cluster is read again to find the user who wrote this revision.
+    void setWantedRevision(double revision);
+
     Q_INVOKABLE void refresh() { load(true); }
     // Returns the size and the writes as text.
     Q_INVOKABLE QStringList usageOf(const QByteArray& key, bool branch) const;
@@ -76,6 +79,7 @@ private:
     LatestTask m_previewRead;
     std::weak_ptr<const inspect::OfflineStore> m_store;  // of the last load
     double m_newestRevision = 0;
+    double m_wantedRevision = 0, m_wantedAtLoad = 0;
     std::pair<double, double> m_loadedAt;  // the newest revision and the compaction
     QString m_backup;
     QTimer m_pause;

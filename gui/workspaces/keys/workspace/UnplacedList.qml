@@ -26,8 +26,9 @@ Column {
     ListView {
         id: list
         readonly property real rowHeight: Math.round(3.4 * Theme.smallSize)
+        readonly property real userHeight: Math.round(1.4 * Theme.smallSize)
         width: root.width
-        height: Math.min(count * rowHeight, root.maxHeight)
+        height: Math.min(count * rowHeight + root.versions.rowsWithUser * userHeight, root.maxHeight)
         clip: true
         cacheBuffer: 0
         model: root.versions.rows
@@ -44,20 +45,35 @@ Column {
             id: line
             required property int index
             required property string text
+            required property string user
             width: list.width
-            height: list.rowHeight
+            height: list.rowHeight + (user.length > 0 ? list.userHeight : 0)
             selected: index === root.versions.current
             focused: list.activeFocus
             Accessible.name: text
+            Accessible.description: userLabel.text
             onClicked: {
                 root.versions.current = index
                 list.forceActiveFocus()
             }
 
-            SmallText {
-                anchors { fill: parent; leftMargin: Theme.gapSmall; rightMargin: Theme.gap }
-                text: line.text
-                wrapMode: Text.Wrap
+            Column {
+                anchors { left: parent.left; right: parent.right; leftMargin: Theme.gapSmall; rightMargin: Theme.gap }
+                anchors.verticalCenter: parent.verticalCenter
+
+                SmallText {
+                    width: parent.width
+                    text: line.text
+                    wrapMode: Text.Wrap
+                    maximumLineCount: 2
+                }
+                SmallText {
+                    id: userLabel
+                    width: parent.width
+                    visible: line.user.length > 0
+                    text: line.user.length > 0 ? qsTr("etcd user %1").arg(line.user) : ""
+                    quiet: true
+                }
             }
         }
     }

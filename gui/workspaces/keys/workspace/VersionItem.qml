@@ -33,15 +33,28 @@ Rectangle {
         ? qsTr("Only the WAL has this version. Entry %1 is committed, but the database does not contain it yet.")
         : qsTr("Only the WAL has this version. Entry %1 is beyond the recorded commit, "
                + "but a client may have seen it succeed.")
+    readonly property bool counting: leaseClock.seconds >= 0 || row.leaseState === VersionList.Remaining
+    readonly property string leaseSeconds: String(leaseClock.seconds >= 0 ? leaseClock.seconds : row.leaseSeconds)
+    readonly property string leaseText: counting ? qsTr("Lease expires in %1 s").arg(leaseSeconds)
+        : row.leaseState === VersionList.Checkpointed ? qsTr("%1 s left at last checkpoint").arg(leaseSeconds)
+        : row.leaseState === VersionList.Granted ? qsTr("Granted TTL %1 s").arg(leaseSeconds)
+        : row.leaseState === VersionList.Revoked ? qsTr("Lease expired or revoked")
+        : row.leaseState === VersionList.Unknown ? qsTr("Remaining time unknown") : ""
+    // The user and the lease share a line if both fit.
+    readonly property bool stacked: row.user.length > 0 && leaseText.length > 0
+        && user.x + user.implicitWidth + leaseLabel.implicitWidth + 2 * Theme.gap > width
+    readonly property real footerHeight: stacked ? 2 * lineHeight
+        : row.user.length + row.lease.length + leaseText.length > 0 ? lineHeight : 0
     signal pressed()
 
-    implicitHeight: (tombstone && !origin.visible ? 1 : 2) * lineHeight + Theme.gap + 2
+    implicitHeight: (tombstone && !origin.visible ? 1 : 2) * lineHeight + footerHeight + Theme.gap + 2
     radius: Theme.radiusSmall
     color: side === "B" ? Theme.color.selection : pointer.containsMouse ? Theme.color.hover : "transparent"
     border.width: side === "B" && focused ? 2 : side.length > 0 ? 1 : 0
     border.color: side === "B" ? Theme.color.accent : Theme.color.strongLine
     Accessible.role: Accessible.ListItem
     Accessible.name: `${row.revision} ${summary}`
+    Accessible.description: `${user.text} ${leaseText}`.trim()
     Accessible.onPressAction: history.chooseB(row.revision)
 
     component Cell: TableCell {
@@ -52,6 +65,11 @@ Rectangle {
         font.pixelSize: Theme.smallSize
     }
 
+    LeaseClock {
+        id: leaseClock
+        session: root.visible && root.row.lease.length > 0 ? root.history.source.session : null
+        lease: root.row.lease
+    }
     MouseArea {
         id: pointer
         anchors.fill: parent
@@ -95,8 +113,9 @@ Rectangle {
     }
     Cell {
         at: root.table.places[4]
-        text: root.tombstone ? "" : root.row.lease.length === 0 ? qsTr("none")
-            : root.row.ttlSeconds > 0 ? qsTr("%1 s").arg(String(root.row.ttlSeconds)) : `…${root.row.lease.slice(-4)}`
+        text: root.tombstone ? "" : root.row.lease.length > 0 ? `…${root.row.lease.slice(-4)}`
+            : root.row.leaseUnknown ? qsTr("unknown") : qsTr("none")
+        fontSizeMode: Text.HorizontalFit
         fixed: false
         color: root.row.lease.length > 0 ? Theme.color.vote : Theme.color.dim
 
@@ -112,7 +131,7 @@ Rectangle {
         id: summaryLabel
         readonly property bool inline: root.tombstone && !origin.visible
         x: root.table.places[inline ? 2 : 1].x
-        y: root.height - height - Theme.gapSmall - 1
+        y: root.height - root.footerHeight - height - Theme.gapSmall - 1
         width: (origin.visible ? origin.x : root.width) - x - Theme.gapSmall
         height: root.lineHeight
         text: root.summary
@@ -147,6 +166,41 @@ Rectangle {
         Hint {
             text: root.originText.replace("%1", String(root.row.entryIndex))
             shown: originHover.hovered
+        }
+    }
+    SmallText {
+        id: user
+        x: root.table.places[1].x
+        y: summaryLabel.y + root.lineHeight
+        width: Math.min(implicitWidth, root.width - x - Theme.gapSmall)
+        height: root.lineHeight
+        text: root.row.user.length > 0 ? qsTr("etcd user %1").arg(root.row.user) : ""
+        quiet: true
+
+        HoverHandler {
+            id: userHover
+        }
+        Hint {
+            text: user.text
+            shown: userHover.hovered && user.truncated
+        }
+    }
+    SmallText {
+        id: leaseLabel
+        x: root.stacked ? user.x : root.width - width - Theme.gapSmall - 2
+        y: user.y + (root.stacked ? root.lineHeight : 0)
+        width: Math.min(implicitWidth, root.width - user.x - Theme.gapSmall)
+        height: root.lineHeight
+        text: root.leaseText
+        color: root.counting ? Theme.color.vote : Theme.color.dim
+
+        HoverHandler {
+            id: leaseTimeHover
+        }
+        Hint {
+            text: root.row.leaseState === VersionList.Granted
+                ? qsTr("The files do not record how much time this lease had left.") : root.leaseText
+            shown: leaseTimeHover.hovered && (leaseLabel.truncated || root.row.leaseState === VersionList.Granted)
         }
     }
 }

@@ -51,6 +51,7 @@ FocusScope {
     VersionList {
         id: versions
         history: root.history
+        store: root.unplaced.store
     }
     ColumnLayout {
         anchors.fill: parent
