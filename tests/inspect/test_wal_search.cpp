@@ -33,6 +33,7 @@ private slots:
             QVERIFY2(place, qPrintable(QString::number(entry.index)));
             segments = std::max(segments, place->segment);
             QVERIFY(readWalEntry(fs, "/member", *place) == wanted);
+            QVERIFY(findWalEntry(fs, "/member", {entry.index, 0}, std::nullopt, stop) == place);
             // From the record itself, as from a write that holds it.
             QVERIFY(findWalEntry(fs, "/member", wanted, place, stop) == place);
         }

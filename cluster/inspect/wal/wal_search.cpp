@@ -32,16 +32,19 @@ std::optional<WalPlace> findWalEntry(base::FileSystem& fs, const std::string& pa
     if (!begin) return std::nullopt;
     // The checksum before that place is not known. It is not looked at here.
     WalPosition position{begin->segment, begin->offset, 0, false};
+    std::optional<WalPlace> last;
     for (bool more = true; more && !stop;) {
         const auto read = readWalMarks(fs, *directory, position, kSearchedAtOnce);
         if (!read) return std::nullopt;
-        for (const WalMark& mark : read->marks)
-            if (mark.kind == WalRecordKind::entry && mark.index == entry.index && mark.term == entry.term)
-                return WalPlace{mark.segment, mark.offset};
+        for (const WalMark& mark : read->marks) {
+            if (mark.kind != WalRecordKind::entry || mark.index != entry.index) continue;
+            last = WalPlace{mark.segment, mark.offset};
+            if (mark.term == entry.term) return last;
+        }
         more = read->more;
         position = read->next;
     }
-    return std::nullopt;
+    return entry.term == 0 && !stop ? last : std::nullopt;
 }
 
 std::optional<WalEntry> readWalEntry(base::FileSystem& fs, const std::string& path, const WalPlace& place) {

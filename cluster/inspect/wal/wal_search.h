@@ -25,7 +25,7 @@ struct WalEntry {
 
 // `path`: as for findWalDirectory(). `from`: the beginning of a record at or before it, where the search starts;
 // without it the segments' names tell. Of several records with this index (written again by a new leader) the one of
-// its term. Nullopt: it is not there, a file cannot be read, or `stop` became true.
+// its term, or the last one if the term is 0. Nullopt: it is not there, a file cannot be read, or `stop` became true.
 std::optional<WalPlace> findWalEntry(base::FileSystem& fs, const std::string& path, const WalEntry& entry,
                                      const std::optional<WalPlace>& from, const std::atomic<bool>& stop);
 

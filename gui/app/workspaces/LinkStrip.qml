@@ -17,8 +17,9 @@ Item {
     required property Session session
     required property WorkspaceNavigator navigator
     property var hints: []  // a list of {keys, text}, most important first
+    property bool showsSelection: true  // false while the workspace shows something other than the selection
 
-    readonly property var links: visible ? session.links.chips : []
+    readonly property var links: visible && showsSelection ? session.links.chips : []
     readonly property int currentLink: navigator.current === "keys" ? CrossLinks.Revision : CrossLinks.Record
     // This explains the dashed link that the user most likely wants.
     readonly property string note: {

@@ -131,6 +131,7 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
             return tr("The selected message");
         case Entry: {
             const auto& place = std::get<observe::EntryRef>(subject);
+            if (place.term == 0) return tr("Entry %1").arg(place.index);
             if (!m_write || m_write->text.empty()) return tr("Entry %1 of term %2").arg(place.index).arg(place.term);
             return tr("Entry %1 of term %2: %3")
                 .arg(place.index)

@@ -130,10 +130,15 @@ void CrossLinks::readEntry(const observe::EntryRef& entry) {
     onPool(
         this,
         [folder, from, wanted = inspect::WalEntry{entry.index, entry.term}, files = m_files] {
-            return inspect::findWalEntry(inspect::localFiles(), folder, wanted, from, files->stop);
+            const auto place = inspect::findWalEntry(inspect::localFiles(), folder, wanted, from, files->stop);
+            const bool needsTerm = place && wanted.term == 0;
+            return std::pair(place,
+                             needsTerm ? inspect::readWalEntry(inspect::localFiles(), folder, *place) : std::nullopt);
         },
-        [this, node, files = m_files](const std::optional<inspect::WalPlace>& place) {
+        [this, node, files = m_files](const auto& found) {
             if (files->stop) return;
+            const auto& [place, withTerm] = found;
+            if (withTerm) m_recordEntry = observe::EntryRef{withTerm->index, withTerm->term};
             files->reading = false;
             if (place) m_record = observe::WalRecordRef{node, place->segment, place->offset};
             emit changed();

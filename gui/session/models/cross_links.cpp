@@ -149,7 +149,9 @@ const std::optional<observe::PutTrail>& CrossLinks::write() {
 std::optional<observe::EntryRef> CrossLinks::entry() {
     find();
     if (m_write) return observe::EntryRef{m_write->index, m_write->term};
-    if (const auto* chosen = std::get_if<observe::EntryRef>(&m_selection.subject())) return *chosen;
+    // If an entry was selected without its term, the WAL supplies it.
+    if (const auto* chosen = std::get_if<observe::EntryRef>(&m_selection.subject()))
+        return m_recordEntry.value_or(*chosen);
     return m_recordEntry || !m_files ? m_recordEntry : m_files->entry;
 }
 

@@ -89,6 +89,7 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_searching = m_accessDenied = false;
     m_retry.reset();
     m_selectsWhenLoaded = false;
+    m_ownSelection = {};
     m_keepVersions = -1;
     m_error.clear();
     emit keyChanged();
@@ -250,7 +251,8 @@ void KeyHistory::take(client::KeyPast past, std::int64_t newestRevision) {
     }
     choosePair();
     if (m_comparesWithPrevious) emit pairChanged();  // the version before B may be new, or compacted
-    if (std::exchange(m_selectsWhenLoaded, false) && m_b != 0) selectInWindow(m_b);
+    // The WAL may supply the first version later.
+    if (written() && std::exchange(m_selectsWhenLoaded, false)) selectShownVersion();
     emit advanced();
 }
 

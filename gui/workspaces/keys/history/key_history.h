@@ -110,6 +110,10 @@ public:
     Q_INVOKABLE void refresh();
     Q_INVOKABLE void choose(const QByteArray& key);  // also selects its revision in the window, once that is known
     Q_INVOKABLE void clear();
+    // Selects B in the window, or the key's deletion if it has no value to show.
+    Q_INVOKABLE void selectShownVersion();
+    // Selects the log entry of a write to this key whose revision is not certain.
+    Q_INVOKABLE void selectEntry(double index);
     Q_INVOKABLE void refreshSoon() {  // the store has changed
         if (!m_soon.isActive() && !m_retry.isActive() && !m_accessDenied) m_soon.start();
     }
@@ -153,6 +157,7 @@ private:
     const client::KeyValue* putAt(std::int64_t revision) const;
     std::int64_t neighborOf(std::int64_t revision, int direction) const;  // the next put; 0 if there is none
     void selectInWindow(std::int64_t revision);
+    bool ownsSelection() const;
     void saveSelection();
     void restoreSelection();
     void followSelection();
@@ -165,6 +170,7 @@ private:
     QString m_error;
     client::KeyPast m_past;
     std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0;
+    observe::Subject m_ownSelection;  // what this object last selected in the window for the current key
     std::size_t m_max = kChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
     std::int64_t m_scanFrom = 0;  // the oldest revision that the user asked to search; 0 for the default window

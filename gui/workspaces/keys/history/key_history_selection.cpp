@@ -33,12 +33,32 @@ void KeyHistory::choosePair() {
     }
     if (m_a == m_b || !putAt(m_a)) m_a = 0;
     if (before != std::pair(m_a, m_b)) emit pairChanged();
+    // In the workspace, the selection follows B. Beside the stage, it must stay on the write that the user is watching.
+    if (m_b != before.second && m_comparesWithPrevious && ownsSelection() &&
+        std::holds_alternative<observe::RevisionRef>(m_ownSelection))
+        selectShownVersion();
 }
 
 void KeyHistory::choose(const QByteArray& key) {
-    if (key == m_key) return;
     setKey(key);
-    m_selectsWhenLoaded = true;
+    m_selectsWhenLoaded = !written();
+    selectShownVersion();
+}
+
+void KeyHistory::selectShownVersion() {
+    if (m_b != 0 || shown()) selectInWindow(m_b != 0 ? m_b : shown()->modRevision);
+}
+
+void KeyHistory::selectEntry(double index) {
+    if (!m_source || !m_source->session()) return;
+    m_selectsWhenLoaded = false;
+    m_ownSelection = observe::EntryRef{static_cast<std::uint64_t>(index), 0};
+    m_source->session()->selection()->select(m_ownSelection);
+}
+
+bool KeyHistory::ownsSelection() const {
+    return m_active && m_source && m_source->session() && m_ownSelection != observe::Subject() &&
+           m_source->session()->selection()->subject() == m_ownSelection;
 }
 
 void KeyHistory::followAsOf() {
@@ -89,7 +109,8 @@ void KeyHistory::stepA(int direction) {
 void KeyHistory::selectInWindow(std::int64_t revision) {
     if (!m_source || !m_source->selection()) return;
     m_source->selection()->handledRevision = revision;
-    m_source->session()->selection()->select(observe::RevisionRef{revision, 0});
+    m_ownSelection = observe::RevisionRef{revision, 0};
+    m_source->session()->selection()->select(m_ownSelection);
 }
 
 void KeyHistory::saveSelection() {
@@ -122,7 +143,9 @@ void KeyHistory::followSelection() {
     const std::int64_t now =
         revision ? revision->main : static_cast<std::int64_t>(m_source->session()->links()->revision());
     if (m_source->offline() && static_cast<double>(now) > m_source->offlineRevision()) return;  // not replayed yet
-    if (std::exchange(m_source->selection()->handledRevision, now) != now) findRevision(static_cast<double>(now));
+    // An entry that was selected here may have changed other keys too.
+    if (std::exchange(m_source->selection()->handledRevision, now) != now && !ownsSelection())
+        findRevision(static_cast<double>(now));
 }
 
 void KeyHistory::findRevision(double revision) {

@@ -23,8 +23,19 @@ FocusScope {
     readonly property string language: Qt.uiLanguage
     readonly property real a: history.a
     readonly property real b: history.b
+    // The window's selection is the version on screen, so the links in the bottom row belong to it.
+    readonly property bool showsSelection: {
+        if (!visible)
+            return false
+        const links = browser.session.links
+        if (unplaced.current >= 0)
+            return unplaced.entryIndex > 0 && links.index === unplaced.entryIndex
+        return links.revision > 0 && (links.revision === b || versions.deletions.includes(links.revision))
+    }
 
     function takeFocus() {
+        if (unplaced.current >= 0)
+            history.selectShownVersion()
         unplaced.current = -1
         list.forceActiveFocus()
     }
@@ -52,6 +63,13 @@ FocusScope {
         id: versions
         history: root.history
         store: root.unplaced.store
+    }
+    Connections {
+        target: root.unplaced
+        function onCurrentChanged() {
+            if (root.unplaced.entryIndex > 0)
+                root.history.selectEntry(root.unplaced.entryIndex)
+        }
     }
     ColumnLayout {
         anchors.fill: parent
