@@ -3,7 +3,6 @@
 
 #include "cluster/evidence/sources/wal_follower.h"
 
-#include "cluster/base/coding.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 
 #include <algorithm>
@@ -104,8 +103,8 @@ WalInput WalFollower::decode(const storage::WalFrame& frame) const {
         case storage::WalRecordType::snapshot:
             if (const auto mark = storage::decodeWalSnapshotMark(frame.data)) {
                 // A node saves the file before it writes the record.
-                const std::string name = base::hexDigits(mark->term, 16) + '-' + base::hexDigits(mark->index, 16);
-                auto file = storage::readSnapshotFile(m_fs, m_snapDirectory + '/' + name + ".snap");
+                const std::string name = storage::snapshotFileName(mark->term, mark->index);
+                auto file = storage::readSnapshotFile(m_fs, m_snapDirectory + '/' + name);
                 record.content = WalSnapshot{*mark, file ? std::optional(std::move(*file)) : std::nullopt};
             }
             break;

@@ -20,8 +20,8 @@ std::optional<raft::Snapshot> readNewestSnapshot(const MemberFiles& files) {
     base::FileSystem& fs = storage::posixFileSystem();
     const auto newest = storage::newestSnapshotFile(fs, files.snapDirectory);
     if (!newest || !*newest) return std::nullopt;
-    auto snapshot = storage::readSnapshotFile(fs, files.snapDirectory + "/" + base::hexDigits((*newest)->term, 16) +
-                                                      "-" + base::hexDigits((*newest)->index, 16) + ".snap");
+    auto snapshot = storage::readSnapshotFile(
+        fs, files.snapDirectory + "/" + storage::snapshotFileName((*newest)->term, (*newest)->index));
     return snapshot ? std::optional(std::move(*snapshot)) : std::nullopt;
 }
 

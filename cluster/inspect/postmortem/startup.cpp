@@ -26,7 +26,7 @@ struct Problem {
 using Outcome = std::optional<Problem>;
 
 std::string snapshotName(const std::pair<raft::Index, raft::Term>& snapshot) {
-    return base::hexDigits(snapshot.second, 16) + "-" + base::hexDigits(snapshot.first, 16) + ".snap";
+    return storage::snapshotFileName(snapshot.second, snapshot.first);
 }
 
 class Bootstrap {

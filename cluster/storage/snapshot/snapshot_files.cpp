@@ -14,13 +14,6 @@ namespace raftarium::storage {
 
 namespace {
 
-// "<term>-<index>.snap": as the names of WAL segments, with another ending.
-std::string fileName(raft::Term term, raft::Index index) {
-    std::string name = walSegmentName({term, index});
-    name.replace(name.size() - 4, 4, ".snap");
-    return name;
-}
-
 std::optional<WalSegmentName> parseFileName(const std::string& name) {
     if (!name.ends_with(".snap")) return std::nullopt;
     return parseWalSegmentName(name.substr(0, name.size() - 5) + ".wal");
@@ -53,6 +46,12 @@ base::Result<std::vector<std::string>> namesNewestFirst(base::FileSystem& fs, co
 
 }  // namespace
 
+std::string snapshotFileName(raft::Term term, raft::Index index) {
+    std::string name = walSegmentName({term, index});
+    name.replace(name.size() - 4, 4, ".snap");
+    return name;
+}
+
 base::Result<raft::Snapshot> readSnapshotFile(base::FileSystem& fs, const std::string& path) {
     const auto file = fs.open(path, base::OpenMode::read);
     if (!file) return file.error();
@@ -68,7 +67,7 @@ base::Status saveSnapshotFile(base::FileSystem& fs, const std::string& directory
     wire::encodeSnapshot(snapshot, data);
     base::putVarintField(content, 1, base::crc32c(0, data));
     base::putBytesField(content, 2, data);
-    const std::string path = directory + "/" + fileName(snapshot.metadata.term, snapshot.metadata.index);
+    const std::string path = directory + "/" + snapshotFileName(snapshot.metadata.term, snapshot.metadata.index);
     // Written under another name first, so that a crash leaves no incomplete .snap file.
     const std::string temporary = path + ".tmp";
     {

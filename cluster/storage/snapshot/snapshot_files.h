@@ -17,6 +17,7 @@
 namespace raftarium::storage {
 
 // The name is made of term and index, 16 hex digits each: "0000000000000002-0000000000000064.snap".
+std::string snapshotFileName(raft::Term term, raft::Index index);
 base::Status saveSnapshotFile(base::FileSystem& fs, const std::string& directory, const raft::Snapshot& snapshot);
 // The newest readable file whose term and index are among `marks`; nullopt if there is none. Broken files are renamed
 // to .snap.broken.
