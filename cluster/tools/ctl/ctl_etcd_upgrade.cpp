@@ -8,7 +8,6 @@
 #include "cluster/control/etcd_program.h"
 #include "cluster/inspect/wal/member_log.h"
 #include "cluster/tools/ctl/ctl_command.h"
-#include "cluster/wire/requests.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -33,11 +32,7 @@ raft::Index newestSnapshotIndex(const std::string& dataDirectory) {
 bool replaysV2Requests(const control::NodeSpec& node) {
     const raft::Index snapshot = newestSnapshotIndex(node.dataDir);
     const auto log = inspect::MemberLog::read(node.dataDir + "/member/wal", snapshot, {});
-    wire::RequestDecoder decoder;
-    return log && std::ranges::any_of(log->memberEntries, [&](const raft::Entry& entry) {
-               return entry.index > snapshot && entry.type == raft::EntryType::normal &&
-                      decoder.decode(entry.data.view()).kind == wire::DecodedRequest::Kind::v2Put;
-           });
+    return log && log->lastV2Request > snapshot;
 }
 
 }  // namespace
