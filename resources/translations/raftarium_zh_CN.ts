@@ -5924,6 +5924,10 @@
         <source>The value of {0} of the exported keys is doubtful: {1}</source>
         <translation>导出的键中有 {0} 个的值存疑：{1}</translation>
     </message>
+    <message>
+        <source>its lease expired or was revoked</source>
+        <translation>其租约已过期或被撤销</translation>
+    </message>
 </context>
 <context>
     <name>HistoryAxis</name>
@@ -8406,6 +8410,14 @@
     <message>
         <source>Share with the class…</source>
         <translation>与全班共享…</translation>
+    </message>
+    <message>
+        <source>Open files…</source>
+        <translation>打开文件…</translation>
+    </message>
+    <message>
+        <source>Connect to etcd…</source>
+        <translation>连接到 etcd…</translation>
     </message>
 </context>
 <context>
@@ -12721,12 +12733,20 @@
         <source>No record matches the filter</source>
         <translation>没有符合筛选条件的记录</translation>
     </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
 </context>
 <context>
     <name>RecordRow</name>
     <message>
         <source>Record %1: %2</source>
         <translation>记录 %1：%2</translation>
+    </message>
+    <message>
+        <source>etcd user %1</source>
+        <translation>etcd 用户 %1</translation>
     </message>
 </context>
 <context>
@@ -16672,6 +16692,10 @@
         <source>Older writes, not all of them certain</source>
         <translation>更早的写入（并非都能确定）</translation>
     </message>
+    <message>
+        <source>etcd user %1</source>
+        <translation>etcd 用户 %1</translation>
+    </message>
 </context>
 <context>
     <name>UsageTable</name>
@@ -17300,10 +17324,6 @@
         <translation>无</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1&#xa0;秒</translation>
-    </message>
-    <message>
         <source>lease %1</source>
         <translation>租约 %1</translation>
     </message>
@@ -17338,6 +17358,38 @@
     <message>
         <source>After a gap: %1</source>
         <translation>中间有缺失：%1</translation>
+    </message>
+    <message>
+        <source>Lease expires in %1 s</source>
+        <translation>租约 %1&#xa0;秒后过期</translation>
+    </message>
+    <message>
+        <source>%1 s left at last checkpoint</source>
+        <translation>上次检查点时剩余 %1&#xa0;秒</translation>
+    </message>
+    <message>
+        <source>Granted TTL %1 s</source>
+        <translation>授予的 TTL 为 %1&#xa0;秒</translation>
+    </message>
+    <message>
+        <source>Lease expired or revoked</source>
+        <translation>租约已过期或被撤销</translation>
+    </message>
+    <message>
+        <source>Remaining time unknown</source>
+        <translation>剩余时间未知</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>etcd user %1</source>
+        <translation>etcd 用户 %1</translation>
+    </message>
+    <message>
+        <source>The files do not record how much time this lease had left.</source>
+        <translation>文件中没有记录此租约的剩余时间。</translation>
     </message>
 </context>
 <context>
@@ -18594,6 +18646,18 @@
         <source>Take a one-minute tour of the window</source>
         <translation>一分钟了解这个窗口</translation>
     </message>
+    <message>
+        <source>Already running etcd?</source>
+        <translation>已经在使用 etcd？</translation>
+    </message>
+    <message>
+        <source>Open files…</source>
+        <translation>打开文件…</translation>
+    </message>
+    <message>
+        <source>Connect to etcd…</source>
+        <translation>连接到 etcd…</translation>
+    </message>
 </context>
 <context>
     <name>Why</name>
@@ -19131,6 +19195,10 @@
     <message>
         <source>Possible at A</source>
         <translation>在 A 处可能是</translation>
+    </message>
+    <message>
+        <source>Unknown, because a read failed: %1</source>
+        <translation>读取失败，无法确定：%1</translation>
     </message>
 </context>
 <context>
@@ -19688,6 +19756,10 @@
     <message>
         <source>etcd does not report which watchers it notifies.</source>
         <translation>etcd 不报告它通知了哪些 watcher。</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>条目 %1</translation>
     </message>
 </context>
 <context>
@@ -21385,6 +21457,14 @@
     <message>
         <source>Source</source>
         <translation>来源</translation>
+    </message>
+    <message>
+        <source>Requested by</source>
+        <translation>请求者</translation>
+    </message>
+    <message>
+        <source>etcd user %1</source>
+        <translation>etcd 用户 %1</translation>
     </message>
 </context>
 <context>
