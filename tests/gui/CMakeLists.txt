@@ -77,6 +77,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_user_watch.cpp
   test_users_view.cpp
   test_value_text.cpp
+  test_version_details.cpp
   test_view_control.cpp
   test_view_window.cpp
   test_wal_panel.cpp

@@ -151,6 +151,7 @@ FocusScope {
         session: root.session
         navigator: navigator
         hints: root.keysItem?.hints ?? root.walItem?.hints ?? []
+        showsSelection: root.keysItem?.showsSelection ?? true
     }
 
     Shortcut {

@@ -27,6 +27,7 @@ FocusScope {
     ]
     readonly property bool busy: visible && (browser.tree.loading || browser.history.loading || diff.lines.loading
         || wholeStore.task.running || showsStore && (showsChanges ? changes.pending : overview.pending))
+    readonly property bool showsSelection: versions.showsSelection
     readonly property bool showsStore: !hasKey && !browser.source.recorded
     readonly property bool showsChanges: showsStore && storePane.showsChanges
     readonly property bool hasKey: browser.history.keyText.length > 0
@@ -74,9 +75,8 @@ FocusScope {
         active: root.visible
         newestRevision: browser.newest
         follows: root.showsStore && !root.showsChanges && !dialogs.opened
-        needsWal: root.showsChanges || dialogs.needsHistory
-            || (browser.oldest > 1 || !browser.source.offline)
-                && (root.hasKey || tree.searchScope === KeyTree.Deleted)
+        needsWal: root.showsChanges || root.hasKey || dialogs.needsHistory
+            || (browser.oldest > 1 || !browser.source.offline) && tree.searchScope === KeyTree.Deleted
     }
     StoreOverview {
         id: overview
