@@ -182,7 +182,7 @@
   says:
     en: "A leader steps down if it hasn’t heard from a quorum within an election timeout. This keeps a leader on the minority side of a partition from staying in charge."
     zh_CN: "领导者在一个选举超时内收不到多数派的消息，就自己下台。所以身处少数派的领导者不会一直当下去。"
-  see: [quorum, split-brain, pre-vote]
+  see: [quorum, stale-leader, pre-vote]
   lesson: partition
 - id: transfer
   name: {en: "leadership transfer", zh_CN: "移交领导权"}
@@ -202,11 +202,17 @@
   lesson: partition
 - id: split-brain
   name: {en: "split brain", zh_CN: "脑裂"}
-  also: ["two leaders", "两个领导者"]
   says:
-    en: "A situation in which two nodes both believe they are the leader. In Raft this can happen temporarily, in different terms, but at most one of them can commit anything."
-    zh_CN: "两个节点都以为自己是领导者。Raft 允许它们在不同的任期里并存一段时间，但最多只有一个能提交。"
-  see: [check-quorum, read-index, term]
+    en: "A failure in which two leaders can both commit writes, so the data diverges. Raft prevents it, because each term has at most one leader and a stale leader can’t get a majority for a new write."
+    zh_CN: "两个领导者都能提交写入，数据因此产生分歧。Raft 能防止这种故障：一个任期最多有一个领导者，而过时的领导者无法让多数派接受新的写入。"
+  see: [stale-leader, election-safety, term]
+  lesson: two-leaders
+- id: stale-leader
+  name: {en: "stale leader", zh_CN: "过时的领导者"}
+  says:
+    en: "A node that still believes it is the leader although another node has been elected in a higher term. It can’t commit new writes, and it steps down as soon as it learns of the higher term."
+    zh_CN: "别的节点已在更高的任期当选，这个节点却仍以为自己是领导者。它提交不了新的写入，一得知更高的任期就会下台。"
+  see: [check-quorum, read-index, split-brain]
   lesson: reads
 - id: failure-detector
   name: {en: "failure detector", zh_CN: "故障检测器"}
@@ -278,8 +284,8 @@
   name: {en: "committed", zh_CN: "已提交"}
   also: ["commit", "commit index", "提交", "提交索引"]
   says:
-    en: "An entry is committed once a majority has it on disk and it either belongs to the leader’s current term or precedes such an entry. A committed entry is never lost or changed. The commit index is the index of the last committed entry."
-    zh_CN: "多数派都已落盘的条目。它还要属于领导者自己的任期，或者排在这样的条目之前。已提交的条目不会再丢失或改变。提交索引（commit index）是最后一个已提交条目的索引。"
+    en: "An entry is committed once the leader that created it has it on the disks of a majority. Committing an entry also commits all the entries before it. A committed entry is never lost or changed. The commit index is the highest index that a node knows to be committed."
+    zh_CN: "创建条目的那个领导者，在自己的任期内让多数派把它落盘，这个条目就已提交，它前面的所有条目也随之提交。已提交的条目不会再丢失或改变。提交索引（commit index）是节点所知的最后一个已提交条目的索引。"
   see: [quorum, applied, empty-entry]
   lesson: replication
 - id: applied
@@ -408,8 +414,8 @@
   name: {en: "HardState", zh_CN: "HardState"}
   also: ["hard state", "硬状态"]
   says:
-    en: "The state that a node must never forget: its current term, its vote and its commit index."
-    zh_CN: "节点不能忘记的内容：任期、选票，以及它所知道的日志提交到哪里。"
+    en: "A WAL record with a node’s current term, vote and commit index. The term and vote must be durable before the node responds to anyone. The commit index may lag, because the node can learn it again from the leader."
+    zh_CN: "WAL 里的一种记录，包含节点的任期、选票和提交索引。任期和选票必须先落盘，节点才能应答。提交索引可以滞后，因为节点还能从领导者那里重新得知。"
   see: [term, vote, wal]
   lesson: write-ahead-log
 - id: consistent-index
@@ -469,8 +475,8 @@
   name: {en: "restore", zh_CN: "恢复"}
   also: ["new cluster", "新集群"]
   says:
-    en: "Creating a new cluster from the data in a snapshot. This is how you recover when the quorum is permanently lost."
-    zh_CN: "新集群以快照中的数据开始。多数派永久丢失时，这是恢复的办法。"
+    en: "Creating a new cluster from the data in a snapshot, for example after the quorum is permanently lost. Writes made after the snapshot are lost."
+    zh_CN: "用快照中的数据建立一个新集群，例如在永久失去多数派之后。快照之后的写入都会丢失。"
   see: [backup, quorum]
   lesson: disaster
 
@@ -566,8 +572,8 @@
   name: {en: "alarm", zh_CN: "告警"}
   also: ["alarms", "disarm", "disarms", "refuses writes", "解除", "拒绝写入", "rejects writes"]
   says:
-    en: "When any node’s store is full, the NOSPACE alarm is raised for the whole cluster. Writes are rejected, but reads and deletes still work. The alarm stays active until someone disarms it."
-    zh_CN: "只要有一个存储满了，就对整个集群发出 NOSPACE 告警：拒绝写入，但允许读取和删除。它一直有效，直到有人解除。"
+    en: "A problem on one node that makes the whole cluster reject writes until someone disarms the alarm. NOSPACE means that a store has reached its quota; reads and deletes still work. CORRUPT means that the stores’ hashes differ; deletes are rejected too."
+    zh_CN: "一个节点出了问题，整个集群就拒绝写入，直到有人解除告警。NOSPACE 表示某个存储达到了配额，此时仍可读取和删除。CORRUPT 表示各存储的哈希不一致，此时删除也会被拒绝。"
   see: [quota, compaction, defragmentation]
   lesson: quota
 
@@ -615,8 +621,8 @@
   name: {en: "ReadIndex", zh_CN: "ReadIndex"}
   also: ["read index"]
   says:
-    en: "A way to serve linearizable reads without writing to the log. The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied."
-    zh_CN: "不写日志条目就能线性一致读取的办法：领导者记下提交索引，多数派确认它仍是领导者，读取再等到这个索引已应用。"
+    en: "A way to serve linearizable reads without writing to the log. The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied. A new leader must first commit an entry from its own term."
+    zh_CN: "不写日志条目就能线性一致读取的办法：领导者记下提交索引，多数派确认它仍是领导者，读取再等到这个索引已应用。新领导者必须先提交一个自己任期的条目。"
   see: [linearizable, heartbeat, applied]
   lesson: reads
 - id: watcher
@@ -647,8 +653,8 @@
   name: {en: "synced watcher", zh_CN: "已同步（synced）的 watcher"}
   also: ["synced", "已同步", "已同步的监听者"]
   says:
-    en: "A watcher that has received all events so far and gets each new one as soon as the change is applied."
-    zh_CN: "它已有至今的所有事件，每个新事件一应用就会收到。"
+    en: "A watcher that is up to date with the store. Each new event is queued for its client as soon as the change is applied."
+    zh_CN: "已经跟上存储进度的 watcher。每项变更一应用，对应的事件就进入队列，等待发给客户端。"
   see: [watcher-unsynced, watcher]
   lesson: watch
 - id: watcher-unsynced
@@ -663,8 +669,8 @@
   name: {en: "victim", zh_CN: "victim"}
   also: ["victims", "阻塞（victim）"]
   says:
-    en: "A watcher that is blocked because its client reads events too slowly. The node queues the unsent events and retries shortly, so none are lost."
-    zh_CN: "客户端收得太慢，它的 watcher 就成了 victim。没能发出的事件在节点上等待，很快再试：什么都不会丢。"
+    en: "A watcher that is blocked because its client reads events too slowly. The node keeps retrying, and then reads the missed events from its store. If they have been compacted by then, the watch is canceled with an error."
+    zh_CN: "客户端收得太慢，它的 watcher 就成了 victim。节点会不断重试，再从存储中读出落下的事件。如果那时这些事件已被压缩，监听就会被取消并返回错误。"
   see: [watcher-unsynced, watcher]
   lesson: watch
 - id: lease
@@ -751,8 +757,8 @@
   name: {en: "authentication", zh_CN: "身份验证"}
   also: ["auth"]
   says:
-    en: "When authentication is enabled, every client must log in as a user, and nodes reject any request that the user’s roles don’t allow. Authentication is disabled by default."
-    zh_CN: "节点会问每个客户端是谁，并拒绝其角色不允许的请求。在有人打开之前，它是关闭的。"
+    en: "When authentication is enabled, a client must identify itself as a user, with a password or a client certificate, and nodes reject any request that the user’s roles don’t allow. Authentication is disabled by default."
+    zh_CN: "启用身份验证后，客户端必须用密码或客户端证书表明自己是哪个用户，其角色不允许的请求都会被拒绝。身份验证默认是关闭的。"
   see: [user, https]
   lesson: users
 - id: unreachable

@@ -79,7 +79,7 @@ review:
     say:
       en: "The --initial-cluster flag is only used the first time a member starts."
       zh_CN: "--initial-cluster 只在成员第一次启动时有效。"
-  - ask: {en: "Where can you use the address 0.0.0.0?", zh_CN: "0.0.0.0 可以写在哪里？"}
+  - ask: {en: "The members run on different machines. In which flag does the address 0.0.0.0 work?", zh_CN: "各成员在不同的机器上。0.0.0.0 写在哪个参数里能正常工作？"}
     choices:
       - {en: "In --listen-peer-urls", zh_CN: "--listen-peer-urls 里", right: true}
       - {en: "In --initial-advertise-peer-urls", zh_CN: "--initial-advertise-peer-urls 里"}

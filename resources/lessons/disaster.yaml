@@ -101,12 +101,12 @@ review:
       - {en: "A delete noticed too late", zh_CN: "发现得太晚的误删", right: true}
       - {en: "Two nodes failing at once", zh_CN: "两个节点同时宕机", position: 1}
     say: {en: "All five nodes apply the delete, and compaction then removes the old value.", zh_CN: "五个节点都会执行删除，随后的压缩又会清掉旧值。"}
-  - ask: {en: "Why does a restored cluster get a new cluster ID?", zh_CN: "恢复的集群为什么要有新的 ID？"}
+  - ask: {en: "Why should you restore with a new --initial-cluster-token?", zh_CN: "恢复集群时，为什么要换一个新的 --initial-cluster-token？"}
     choices:
       - {en: "So that old members can’t join it if they come back.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
       - {en: "For monitoring purposes.", zh_CN: "为了统计"}
       - {en: "Because its revisions start again at 1.", zh_CN: "因为它的修订版本从 1 重新开始。"}
-    say: {en: "From the snapshot onward, the old members’ logs differ from the new cluster’s log.", zh_CN: "从快照往后，旧节点的日志和新集群的对不上。"}
+    say: {en: "With the same token and peer URLs, the cluster ID stays the same. An old member could then rejoin, although its log differs from the new cluster’s.", zh_CN: "token 和 peer URL 都不变，集群 ID 就不变。这样旧成员就可能混进来，而它的日志和新集群的对不上。"}
   - ask: {en: "How much is a backup worth if no one has ever tried restoring it?", zh_CN: "从未恢复过的备份有多大价值？"}
     choices:
       - {en: "As much as any other backup.", zh_CN: "和别的一样"}

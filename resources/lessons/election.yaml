@@ -34,7 +34,7 @@ steps:
     header: [term]
     term: {en: "term", zh_CN: "任期"}
     point: ["node {boss}", "node {leader}"]
-  - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。谁让步？"}
+  - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。哪个领导者会下台？"}
     choices:
       - {en: "{boss}, because its term is lower.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
       - {en: "The new one, because {boss} was there first.", zh_CN: "新的领导者：{boss} 在先。", right: "role(boss) == 'leader'"}
@@ -69,7 +69,7 @@ review:
       - {en: "So that attackers can’t guess them.", zh_CN: "让攻击者猜不到。"}
       - {en: "So that one node usually times out first and wins.", zh_CN: "这样通常有一个先到时间，抢在别人之前当选。", right: true}
       - {en: "So that every node gets an equal turn as leader.", zh_CN: "让每个节点当领导者的次数一样多。"}
-    say: {en: "With identical timeouts, all the nodes would become candidates at once and split the vote.", zh_CN: "如果超时都一样，大家会同时成为候选人，选票就被瓜分了。"}
+    say: {en: "With identical timeouts, several nodes would often become candidates at once and split the vote.", zh_CN: "如果超时都一样，常会有几个节点同时成为候选人，选票就被瓜分了。"}
   - ask: {en: "How many times can a node vote in one term?", zh_CN: "一个节点在一个任期里可以投几次票？"}
     choices:
       - {en: "Once", zh_CN: "一次", right: true}

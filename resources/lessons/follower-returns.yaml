@@ -81,7 +81,7 @@ review:
       - {en: "All of them, because writes fail.", zh_CN: "都会：写入都失败。"}
       - {en: "Those whose keys were stored on that node.", zh_CN: "键正好存在那个节点上的客户端。"}
     say: {en: "A majority is still up, so the cluster keeps serving requests.", zh_CN: "多数派还在，集群照常服务。"}
-  - ask: {en: "Can a follower keep an entry that the leader doesn’t have?", zh_CN: "跟随者可以保留领导者没有的条目吗？"}
+  - ask: {en: "A follower has an entry that conflicts with the leader’s log. Can it keep that entry?", zh_CN: "跟随者有一个条目与领导者的日志冲突。它可以保留这个条目吗？"}
     choices:
       - {en: "Yes, both logs are valid.", zh_CN: "可以，两者都对。"}
       - {en: "No, its log is overwritten from the first conflict onward.", zh_CN: "不可以：从第一处冲突起，它的日志会被替换。", right: true}

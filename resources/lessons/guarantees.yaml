@@ -121,4 +121,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Raft guarantees that there is always a leader.", zh_CN: "Raft 保证始终有领导者。"}
-    right: {en: "Raft only guarantees that there are never two leaders in the same term. Without a quorum, there is no leader at all.", zh_CN: "它保证一个任期里绝不会有两个。没有多数派时，就没有领导者。"}
+    right: {en: "Raft guarantees at most one leader per term, not at least one. Without a quorum, no leader can be elected.", zh_CN: "Raft 保证的是一个任期最多有一个领导者，而不是至少有一个。没有多数派，就选不出领导者。"}

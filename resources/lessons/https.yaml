@@ -14,8 +14,8 @@ steps:
     do: ["at n1 put x 1", "at n1 get x as seen"]
     wait: "seen == '1'"
     say:
-      en: "The client read x = {seen}. With HTTPS, everything sent over the network is encrypted."
-      zh_CN: "客户端读到 x = {seen}。使用 HTTPS 时，线路上的内容都是加密的。"
+      en: "The client read x = {seen}. With HTTPS, everything that the client and the node send each other is encrypted."
+      zh_CN: "客户端读到 x = {seen}。使用 HTTPS 时，客户端和节点之间传输的内容都是加密的。"
     term: {en: "HTTPS", zh_CN: "HTTPS"}
     point: ["client Alice", "at n1 flags listen-client-urls"]
   - say:
@@ -58,8 +58,8 @@ steps:
       - ["at n1 del x"]
     wait: "last_put(n1, '*') > before"
     say:
-      en: "The store is at revision {revision}. TLS doesn’t change how the store works; it only controls who can connect."
-      zh_CN: "现在是修订版本（revision）{revision}：对存储来说没有区别。TLS 管的是谁可以连接。"
+      en: "The store is at revision {revision}. TLS encrypted the write. It keeps other clients out only because n1 requires client certificates."
+      zh_CN: "现在是修订版本（revision）{revision}。TLS 加密了这次写入；它能挡住别的客户端，只是因为 n1 要求出示客户端证书。"
     header: [revision]
     show: {tab: "node", select: "n1"}
     point: ["entry put"]
@@ -85,8 +85,8 @@ review:
 plan:
   - {minutes: 10, en: "Create the certificates by hand, as described in cluster/COURSE.md.", zh_CN: "按照 cluster/COURSE.md 手工制作证书。"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "Break the setup with the wrong CA, an expired certificate and the wrong host name. Read the error you get each time.", zh_CN: "弄坏它：错误的 CA、过期的证书、错误的名称。阅读错误信息。"}
+  - {minutes: 10, en: "Break the setup with the wrong CA, an expired certificate and the wrong host name. Read the error you get each time.", zh_CN: "分别用错误的 CA、过期的证书和错误的主机名试一试，阅读每次的错误信息。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "TLS determines what a client can read.", zh_CN: "TLS 决定客户端可以读什么。"}
-    right: {en: "TLS determines which clients can connect. Users and roles determine what those clients can do.", zh_CN: "它决定谁能进来。能做什么由用户和角色决定。"}
+    right: {en: "TLS encrypts the connection, and limits who can connect only if the node requires client certificates. Users and roles determine what a client can do.", zh_CN: "TLS 加密连接；只有节点要求出示客户端证书时，它才限制谁能连接。客户端能做什么，由用户和角色决定。"}

@@ -46,8 +46,8 @@ steps:
     do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x as seen"]
     wait: "leader == one and voters == 1 and seen == '1'"
     say:
-      en: "x is {seen}. {one} has dropped the other members and elected itself leader. A committed write has been lost."
-      zh_CN: "x = {seen}。{one} 把其他成员从名单里划掉，独自当上领导者。一次已提交的写入丢了。"
+      en: "x is {seen}. {one} has dropped the other members and elected itself leader. The committed write x = 2 is lost, which Raft alone would never allow."
+      zh_CN: "x = {seen}。{one} 把其他成员从名单里划掉，独自当上领导者。已提交的 x = 2 丢了，这是 Raft 本身绝不允许的。"
     point: ["client Alice", "members"]
   - task:
       en: "The data is now on a single disk. Add a second replica in the “Members” tab."
@@ -66,22 +66,22 @@ steps:
       zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个成员，才经得起再失去一个。"
     point: ["at {newest} entry put x = 1", "members"]
 review:
-  - ask: {en: "Two of five nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个里剩下两个。该用 --force-new-cluster 启动哪一个？"}
+  - ask: {en: "Two of five etcd nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个 etcd 节点里剩下两个。该用 --force-new-cluster 启动哪一个？"}
     choices:
-      - {en: "Both", zh_CN: "两个都给"}
-      - {en: "The one with the more up-to-date log", zh_CN: "日志比较新的那个", right: true}
+      - {en: "Both", zh_CN: "两个都启动"}
+      - {en: "The one with the higher commit index", zh_CN: "提交索引更高的那个", right: true}
       - {en: "Either one, because their logs must be equal", zh_CN: "哪个都行，因为它们的日志一定相同"}
     say:
-      en: "If you use the flag on both nodes, you end up with two separate clusters."
-      zh_CN: "两个都强制启动，就成了两个集群。"
+      en: "etcd 3.5 discards the entries beyond the node’s saved commit index, however long its log is. Using the flag on both nodes would create two clusters."
+      zh_CN: "不管日志多长，etcd 3.5 都会丢弃已保存的提交索引之后的条目。两个节点都强制启动，就成了两个集群。"
   - ask: {en: "The other nodes are unreachable but may still be running. Should you use the flag?", zh_CN: "其他节点联系不上，但可能还在运行。该用这个参数吗？"}
     choices:
       - {en: "Yes, they will catch up later.", zh_CN: "该：它们以后会跟上。"}
       - {en: "No, first make sure they are shut down.", zh_CN: "不该：先确认它们已经停了。", right: true}
       - {en: "Yes, the higher term will make them step down.", zh_CN: "应该，更高的任期会让它们退位。", position: 1}
     say:
-      en: "If the other nodes are still running, they form a quorum and will keep accepting writes as a separate cluster."
-      zh_CN: "其他节点如果还在运行，就仍是多数派，会作为另一个集群继续接受写入。"
+      en: "If the other nodes are still running and have a quorum, they will keep accepting writes as a separate cluster."
+      zh_CN: "其他节点如果还在运行并且构成多数派，就会作为另一个集群继续接受写入。"
   - ask: {en: "Should you leave the flag in the startup script?", zh_CN: "这个参数要留在启动脚本里吗？"}
     choices:
       - {en: "No, use it only once.", zh_CN: "不要：它只用于一次启动。", right: true}

@@ -90,7 +90,7 @@ review:
       - {en: "Writes stall for about one election timeout.", zh_CN: "写入会停顿大约一个选举超时。", right: true}
       - {en: "Its last acknowledged write disappears.", zh_CN: "它最近一次得到应答的写入不见了。"}
       - {en: "Nothing, because a standby takes over at once.", zh_CN: "毫无感觉，因为备用节点立刻接任。", position: 2}
-    say: {en: "Acknowledged writes are safe. Unacknowledged writes may need to be retried.", zh_CN: "得到应答的会保留；没有得到应答的可能要重发。"}
+    say: {en: "Acknowledged writes are safe. An unacknowledged write may still take effect, so retrying it blindly could apply it twice.", zh_CN: "得到应答的写入不会丢。没有得到应答的写入仍可能生效，所以盲目重试可能写入两次。"}
 plan:
   - {minutes: 5, en: "Ask the class what a new leader needs to know before it can take over.", zh_CN: "提问：继任者必须知道什么？"}
   - {minutes: 20, en: "Run the lesson. After the first reveal, ask students to explain the result.", zh_CN: "上这一课；第一次揭晓后追问为什么。"}

@@ -83,7 +83,7 @@ review:
       - {en: "It would count toward the quorum before it could help.", zh_CN: "它会计入多数派，却帮不上忙。", right: true}
       - {en: "It could become leader with an empty log.", zh_CN: "它可能带着空日志当上领导者。"}
       - {en: "It would stop receiving old entries.", zh_CN: "它会再也收不到旧条目。"}
-    say: {en: "etcd rejects the promotion until the learner has caught up with the leader.", zh_CN: "在学习者与领导者同步之前，etcd 会拒绝提升。"}
+    say: {en: "etcd rejects the promotion until the learner has nearly caught up with the leader.", zh_CN: "学习者基本追上领导者之前，etcd 会拒绝提升。"}
   - ask: {en: "One of three members has failed permanently. What is the safe way to replace it?", zh_CN: "三个成员里有一个永久损坏。怎样替换才安全？"}
     choices:
       - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的，再添加新的。", right: true}
@@ -95,7 +95,7 @@ review:
       - {en: "Yes, but only with serializable reads.", zh_CN: "可以，但只限可串行化读。", right: true}
       - {en: "Yes, with any kind of read.", zh_CN: "可以，哪种读都行。"}
       - {en: "No, it serves no requests at all.", zh_CN: "不能，它不处理任何请求。", position: 2}
-    say: {en: "Other requests fail with “rpc not supported for learner”.", zh_CN: "其他调用会得到“rpc not supported for learner”。"}
+    say: {en: "Linearizable reads and all writes fail with “rpc not supported for learner”.", zh_CN: "线性一致读和所有写入都会得到“rpc not supported for learner”。"}
 plan:
   - {minutes: 5, en: "A new colleague takes part in a vote on their first day. What could go wrong?", zh_CN: "新同事第一天就参加表决。可能出什么问题？"}
   - {minutes: 20, en: "Run the lesson. Watch the voter groups in the Members tab.", zh_CN: "上这一课；观察“成员”标签页里的投票组。"}

@@ -93,7 +93,7 @@ review:
       - {en: "No, another worker may have taken over.", zh_CN: "不可以：别的进程可能已经接替了它。", right: true}
       - {en: "Yes, until it is told to stop.", zh_CN: "可以，直到有人叫它停下。"}
       - {en: "Yes, if it renews the lease afterward.", zh_CN: "安全，只要事后再续约。", position: 2}
-    say: {en: "The worker must track the time itself and stop before the lease can expire.", zh_CN: "它必须看着自己的时钟，在租约可能结束之前停下。"}
+    say: {en: "Checking a clock isn’t enough, because the worker may be paused right afterward. Fence each write: make it conditional on the revision of the worker’s key.", zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以它那个键的修订版本为条件，这叫做 fencing。"}
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:
       - {en: "One", zh_CN: "一次", right: true}

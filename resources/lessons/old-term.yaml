@@ -103,12 +103,12 @@ review:
       - {en: "Elections would fail.", zh_CN: "选举会失败。"}
       - {en: "Followers wouldn’t learn who the leader is.", zh_CN: "跟随者不会知道谁是领导者。", position: 1}
     say: {en: "A new leader wouldn’t know which entries are committed, so it couldn’t serve reads.", zh_CN: "新领导者无法知道什么已提交，也就无法应答读取。"}
-  - ask: {en: "Can a follower ever remove a committed entry from its log?", zh_CN: "跟随者可以截掉已提交的条目吗？"}
+  - ask: {en: "Can a committed entry in a follower’s log ever be overwritten?", zh_CN: "跟随者日志里已提交的条目，会被覆盖吗？"}
     choices:
       - {en: "Never", zh_CN: "绝不可以", right: true}
       - {en: "Yes, if the leader tells it to", zh_CN: "领导者要求时可以"}
       - {en: "Yes, if it hasn’t applied the entry yet", zh_CN: "可以，只要还没应用这个条目", position: 2}
-    say: {en: "A correct leader never asks for that. A node that gets such a request shuts down, because something is badly broken.", zh_CN: "正常的领导者不会这样要求。节点如果真的收到这种要求，就会停止运行：一定是哪里出了严重问题。"}
+    say: {en: "Every later leader has all the committed entries, so its log never conflicts with them.", zh_CN: "此后的每个领导者都有全部已提交的条目，所以它的日志不会与这些条目冲突。"}
 plan:
   - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 onward. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -70,10 +70,10 @@ steps:
       zh_CN: "还剩 {voters} 个投票成员，要 {majority} 个同意。"
     point: ["members"]
 review:
-  - ask: {en: "Is there a safe way to change several members in one step?", zh_CN: "要一步变更几个成员，怎样做才安全？"}
+  - ask: {en: "Can a running cluster safely change several members in one step?", zh_CN: "不停机的集群，能安全地一步变更几个成员吗？"}
     choices:
       - {en: "Yes, require majorities of both the old and new members.", zh_CN: "过渡期间，旧成员和新成员各自的多数派都要同意。", right: true}
-      - {en: "Yes, briefly stop all the members.", zh_CN: "让所有成员停一会儿。"}
+      - {en: "Yes, if the new members have caught up.", zh_CN: "能，只要新成员已经追上。"}
       - {en: "Yes, if the total stays odd.", zh_CN: "有，只要总数保持为奇数。"}
     say: {en: "This is called joint consensus. Raft supports it, but etcd doesn’t use it.", zh_CN: "这就是联合共识。Raft 有这种方法，etcd 不用它。"}
   - ask: {en: "You need to move a three-member cluster to three new machines. Which approach is safe?", zh_CN: "三个成员的集群要换成三台新机器。哪种办法安全？"}
@@ -94,5 +94,5 @@ plan:
   - {minutes: 5, en: "Look up joint consensus in the glossary (F1).", zh_CN: "在术语表（F1）里查一查联合共识。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "A new member counts toward the quorum as soon as you run etcdctl member add.", zh_CN: "一执行 etcdctl member add，新成员就计入多数派了。"}
+  - wrong: {en: "All members switch to the new member list at the same moment.", zh_CN: "所有成员在同一时刻改用新的成员名单。"}
     right: {en: "In etcd, each member starts counting the new one only after applying the entry that adds it. Until they all have, the members disagree about the size of the cluster.", zh_CN: "在 etcd 里，每个成员应用了那个条目，才开始把它算在内。在那之前，大家对总数的看法并不一致。"}

@@ -82,8 +82,8 @@ steps:
     hold: timers
     wait: "applied(n1) >= entry(n1, 'put x = 8') and waiting == 0 and entry(n3, 'put x = 8') == 0"
     say:
-      en: "n2 confirms that it has x = 8. Two of the three disks are a majority, so the leader replies to the client."
-      zh_CN: "n2 确认存下了 x = 8。三块磁盘里有两块，就是多数派，所以领导者答复客户端。"
+      en: "n2 confirms that it has x = 8. Two of three is a majority, so the leader commits x = 8 and replies."
+      zh_CN: "n2 确认存下了 x = 8。三台里有两台，就是多数派，所以领导者提交 x = 8 并答复客户端。"
     term: {en: "majority", zh_CN: "多数派"}
     point: ["client Alice"]
   - do: ["heal"]
@@ -108,6 +108,6 @@ steps:
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:
-      en: "x is still 8. Once a majority has stored a value, it survives a crash. That’s Raft."
-      zh_CN: "x 仍然是 8。多数派存下的值，不会因为一台服务器宕机而丢失：这就是 Raft。"
+      en: "x is still 8. Once a value is committed, it survives a crash. That’s Raft."
+      zh_CN: "x 仍然是 8。已提交的值，不会因为一台服务器宕机而丢失：这就是 Raft。"
     point: ["client Alice"]

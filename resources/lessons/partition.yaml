@@ -122,7 +122,7 @@ review:
       - {en: "Yes, temporarily, in different terms.", zh_CN: "会，有一段时间，在不同的任期里。", right: true}
       - {en: "No, never.", zh_CN: "绝不会"}
       - {en: "Yes, even in the same term.", zh_CN: "可以，甚至在同一任期。", position: 2}
-    say: {en: "The old leader can’t commit anything, because a majority has moved on to a newer term.", zh_CN: "旧领导者什么也提交不了：多数派已经进入更高的任期。"}
+    say: {en: "The old leader can’t commit any new write, because a majority has moved on to a newer term.", zh_CN: "旧领导者提交不了任何新的写入，因为多数派已经进入更高的任期。"}
   - ask: {en: "What happens to entries that exist only on the minority side?", zh_CN: "只有节点少的一边才有的条目，会怎样？"}
     choices:
       - {en: "They are merged into the new leader’s log.", zh_CN: "会合并进新领导者的日志。"}

@@ -55,7 +55,7 @@ review:
   - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
     choices:
       - {en: "No, one round of heartbeats is enough.", zh_CN: "不会：一轮心跳就够了。", right: true}
-      - {en: "Yes, one per read.", zh_CN: "会，每次读写一个。"}
+      - {en: "Yes, one per read.", zh_CN: "会，每个读请求写一个条目。"}
       - {en: "Only if the client reads from a follower.", zh_CN: "只有从跟随者读取时才会。", position: 1}
     say:
       en: "A linearizable read costs a network round trip, but no disk write."
@@ -83,4 +83,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A response from the leader is always up to date.", zh_CN: "领导者的应答一定是最新的。"}
-    right: {en: "That’s true only if the node is still the leader, and it can’t know that without asking the others.", zh_CN: "前提是它仍是领导者，而这一点它自己无法知道。"}
+    right: {en: "That’s true only if the node is still the leader, and it can’t know that without asking the others.", zh_CN: "前提是它仍是领导者，而这一点不问其他节点就无法知道。"}

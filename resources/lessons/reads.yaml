@@ -27,10 +27,10 @@ steps:
     do: ["hold {b} timers --off", "at {now} put x new"]
     wait: "roles('leader') == 2 and term(boss) < term(now) and entry(boss, 'put x = new') == 0"
     say:
-      en: "Two leaders now exist: {boss} in the old term and {now} in the new one. {now} has already written x = new."
-      zh_CN: "有两个领导者：{boss} 在旧任期，{now} 在新任期，而且 {now} 已经写入了 x = new。"
+      en: "{now} leads a new term and has already written x = new. {boss} still believes it is the leader, which makes it a stale leader."
+      zh_CN: "{now} 是新任期的领导者，已经写入了 x = new。{boss} 仍以为自己是领导者，它成了过时的领导者。"
     header: [term]
-    term: {en: "Two leaders", zh_CN: "两个领导者"}
+    term: {en: "stale leader", zh_CN: "过时的领导者"}
     point: ["node {boss}", "node {now}", "entry put x = new"]
   - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），只要它本地的 x。会得到什么？"}
     choices:
@@ -95,7 +95,7 @@ review:
       - {en: "When stale data does no harm", zh_CN: "旧的应答也无害的时候", right: true}
       - {en: "When implementing a lock", zh_CN: "用于锁"}
       - {en: "Always, as long as it goes to the leader", zh_CN: "任何时候，只要是发给领导者", position: 2}
-    say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "没有领导者时它也能得到服务：故障期间也行。"}
+    say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "可串行化读不需要领导者，所以故障期间也能用。"}
   - ask: {en: "Does a linearizable read have to go through the log?", zh_CN: "线性一致读必须写入日志吗？"}
     choices:
       - {en: "No, one round of heartbeats is enough.", zh_CN: "不必：一轮心跳就够了。", right: true}

@@ -50,8 +50,8 @@ steps:
       - {en: "Never, because the retry cancels the first write", zh_CN: "一次也没有，因为重试撤销了第一次写入"}
     do: ["at {boss} txn x=3 if x@{then} as hers", "at {boss} txn x=3 if x@{then} as again"]
     say:
-      en: "Once. The first write changed x, so the retry’s condition fails. A transaction like this is idempotent, so it is safe to retry."
-      zh_CN: "一次：第一次写入改变了 x，第二次的条件就不成立了。这样的事务是幂等的，可以放心重试。"
+      en: "Once. The first write changed x, so the retry’s compare fails. Resending the same transaction is safe, but a failed compare doesn’t mean that nothing was written."
+      zh_CN: "一次。第一次写入改变了 x，所以重试时比较失败。原样重发这个事务是安全的，但比较失败并不说明之前没有写入。"
     term: {en: "transaction", zh_CN: "事务"}
     point: ["key x = 3", "client Alice"]
     show: {picture: store, layers: [chart, transactions], accent: transactions, select: "{boss}"}
@@ -88,12 +88,12 @@ review:
       - {en: "The leader never forgets a client.", zh_CN: "领导者从不忘记任何客户端。"}
       - {en: "The leader drops commands that look alike.", zh_CN: "领导者会丢弃内容相同的命令。"}
     say: {en: "etcd doesn’t number commands. Instead, you make the write conditional on the key’s revision.", zh_CN: "etcd 没有这种编号：你要用键的修订版本作为写入的条件。"}
-  - ask: {en: "A client’s write timed out. How can it find out whether the write happened?", zh_CN: "超时的客户端想知道自己的写入有没有完成。它该怎么做？"}
+  - ask: {en: "A conditional write that also sets a unique marker key has timed out. How can the client find out whether it happened?", zh_CN: "一次条件写入超时了，它同时会写一个唯一的标记键。客户端怎样才能确定它是否生效？"}
     choices:
-      - {en: "It reads the key.", zh_CN: "读一下这个键。", right: true}
+      - {en: "It resends the write, then reads the marker.", zh_CN: "原样重发，再读标记键。", right: true}
       - {en: "It waits for a second response.", zh_CN: "等第二次应答。"}
       - {en: "It doesn’t need to. A timeout means failure.", zh_CN: "不用查，超时就表示失败。", position: 1}
-    say: {en: "A lost response is never resent. Keep in mind that the write could still take effect a little later.", zh_CN: "丢失的应答不会再来。而且这次写入仍可能过一会儿才发生。"}
+    say: {en: "Once the resent write gets a response, the first one can no longer take effect, so the marker settles it. A read alone could come too early.", zh_CN: "重发的请求得到应答后，第一次请求就不可能再生效，这时标记键才能说明结果。只读不重发，可能读得太早。"}
 plan:
   - {minutes: 5, en: "You’re paying online and the page hangs. Do you click “Pay” again?", zh_CN: "你在网上付款，页面卡住了。你会再点一次“付款”吗？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
@@ -101,4 +101,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A write that timed out did not happen.", zh_CN: "超时的写入没有发生。"}
-    right: {en: "The write may already have happened, or it may still happen. The only way to find out is to read the key.", zh_CN: "它可能已经发生，也可能稍后才发生。读一下才知道。"}
+    right: {en: "The write may already have happened, or it may still happen, so reading the key doesn’t settle it. Make the write conditional and include a unique marker. After a timeout, resend it unchanged until you get a response, and then look for the marker.", zh_CN: "写入可能已经发生，也可能稍后才发生，所以读一下这个键并不能断定。应当使用条件写入，并带上唯一的标记。超时后原样重发，直到收到应答，再去查标记。"}

@@ -105,8 +105,8 @@ review:
     choices:
       - {en: "The write failed.", zh_CN: "没有写入。"}
       - {en: "The write succeeded.", zh_CN: "已经写入。"}
-      - {en: "Nothing; it has to read the key to find out.", zh_CN: "都不能断定：它得读一下这个键。", right: true}
-    say: {en: "Without a response, the client can’t tell whether the write succeeded or failed.", zh_CN: "没有收到应答，客户端就无法断定写入是成功还是失败。"}
+      - {en: "Nothing, because the write may or may not take effect.", zh_CN: "都不能断定，因为写入可能生效，也可能不生效。", right: true}
+    say: {en: "The outcome is unknown. Even reading the key doesn’t settle it, because the write may take effect later or may already have been overwritten.", zh_CN: "结果是未知的。读一下这个键也无法断定：写入可能稍后才生效，也可能已经被别人覆盖。"}
   - ask: {en: "An entry is only on the leader’s disk. What state is it in?", zh_CN: "只在领导者磁盘上的条目是什么状态？"}
     choices:
       - {en: "Committed", zh_CN: "已提交"}
@@ -122,4 +122,4 @@ misconceptions:
   - wrong: {en: "An entry must reach a majority of the followers.", zh_CN: "多数跟随者要有它。"}
     right: {en: "It must reach a majority of all voters, and the leader is one of them.", zh_CN: "是多数投票成员，领导者也算在内。"}
   - wrong: {en: "A write is safe as soon as the leader has it.", zh_CN: "领导者有了，写入就安全了。"}
-    right: {en: "If the leader crashes at that point, the write may be lost. It is safe only once a majority has it on disk.", zh_CN: "如果领导者这时宕机，写入就可能丢失。多数派都落盘之后才安全。"}
+    right: {en: "If the leader crashes at that point, the write may be lost. It is safe only once it is committed.", zh_CN: "如果领导者这时宕机，写入就可能丢失。提交之后才安全。"}

@@ -69,24 +69,24 @@ steps:
     show: {layers: [nodes], select: "{boss}"}
     point: ["entry put x = 2"]
 review:
-  - ask: {en: "In a five-node cluster, how many followers can have slow disks without clients noticing?", zh_CN: "五个节点的集群里，最多几个跟随者的磁盘变慢，客户端也察觉不到？"}
+  - ask: {en: "In a five-node cluster, how many followers can have slow disks without slowing down commits?", zh_CN: "五个节点的集群里，最多几个跟随者的磁盘变慢，提交也不会变慢？"}
     choices:
       - {en: "Two", zh_CN: "两个", right: true}
       - {en: "Four", zh_CN: "四个"}
       - {en: "None", zh_CN: "一个也不行"}
-    say: {en: "A commit waits for the three fastest nodes, so clients see the median latency.", zh_CN: "最快的三个决定结果：客户端感受到的是中位数。"}
+    say: {en: "A commit waits only for the three fastest disks. Clients that are connected to a slow follower may still have to wait for it.", zh_CN: "提交只等最快的三块磁盘。不过，连着慢跟随者的客户端仍可能要等它。"}
   - ask: {en: "Why not just skip the fsync?", zh_CN: "为什么不干脆省掉 fsync？"}
     choices:
       - {en: "A power failure could lose acknowledged writes.", zh_CN: "因为断电可能丢失已应答的写入。", right: true}
       - {en: "It’s safe to skip, because the other nodes have copies.", zh_CN: "可以省：其他节点还有副本。"}
       - {en: "kill -9 would erase the page cache.", zh_CN: "kill -9 会清空页缓存。", position: 2}
     say: {en: "A power failure can hit every node at once. Then no copy survives, even though the write was acknowledged.", zh_CN: "断电可能同时影响所有节点。那就一份也不剩了，而客户端已经收到“已写入”。"}
-  - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档首先要求什么？"}
+  - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档对硬件的首要要求是什么？"}
     choices:
       - {en: "Lots of CPU cores", zh_CN: "很多处理器"}
       - {en: "Disks with consistently fast fsync", zh_CN: "fsync 又快又稳定的磁盘", right: true}
       - {en: "Very large disks", zh_CN: "容量很大的磁盘"}
-    say: {en: "Slow fsync is the most common problem in production clusters.", zh_CN: "fsync 慢是生产集群最常见的问题。"}
+    say: {en: "etcd’s hardware guide calls fast disks the most critical factor for performance and stability, because every write waits for fsync.", zh_CN: "etcd 的硬件指南说，快速的磁盘是性能和稳定性最关键的因素，因为每次写入都要等 fsync。"}
 plan:
   - {minutes: 5, en: "How long does an fsync take on this machine? Check the chart in the Node tab.", zh_CN: "这台机器的一次 fsync 要多久？看看“节点”标签页里的曲线。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

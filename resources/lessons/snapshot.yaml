@@ -59,7 +59,7 @@ steps:
       zh_CN: "{away} 收到了一份新快照，附带整个存储的副本（论文里的 InstallSnapshot）。之后的日志照常复制。"
     show: {select: "{away}", layers: ["snapshot", "tape"]}
     point: ["layer snapshot"]
-  - first: {en: "A client reads x and y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 x 和 y。"}
+  - first: {en: "A client reads y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 y。"}
     do: ["at {away} get y --serializable as seen"]
     wait: "seen == '7' and entry(away, 'put y = 7') == 0"
     say:

@@ -11,7 +11,7 @@ steps:
   - wait: "calm"
     show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    ask: {en: "We kill {a} but only pause {b}. What does {boss} notice?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 会察觉到什么？"}
+    ask: {en: "We kill {a} but only pause {b}. What can {boss} tell from Raft’s messages?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 从 Raft 的消息里能看出什么？"}
     choices:
       - {en: "That {a} is dead and {b} is still alive.", zh_CN: "{a} 宕机了，{b} 还活着。"}
       - {en: "Only that neither node is responding.", zh_CN: "两者一样：没有应答。", right: "match(a) < last(boss) and match(b) < last(boss)"}

@@ -53,12 +53,12 @@ steps:
     show: {picture: "store", layers: ["chart", "transactions"], accent: "transactions", pending: "if mod(tickets) = {then} then put tickets = 8", select: "{leader}"}
     point: ["client Alice", "client Bob"]
   - remember: {fresh: "revision"}
-    first: {en: "Bob rereads the count and retries. Along with the sale, he writes a receipt, bob = 1.", zh_CN: "Bob 重新读取余票，再试一次。卖票的同时，他还写下一张收据 bob = 1。"}
+    first: {en: "Bob sent his request only once and it was rejected, so he has sold nothing. He rereads the count and tries again, adding a receipt, bob = 1.", zh_CN: "Bob 的请求只发过一次，而且被拒绝了，所以票肯定没卖出。他重新读取余票再试，同时写下收据 bob = 1。"}
     do: ["at {leader} get tickets --client Bob as seen", "at {leader} txn tickets=7 bob=1 if tickets@{fresh} --client Bob as again"]
     wait: "calm and revision > fresh and again == 1 and mod_revision(leader, 'bob') == mod_revision(leader, 'tickets')"
     say:
-      en: "Bob read {seen} at revision {fresh}, so this time his compare succeeds. One transaction writes both tickets = 7 and his receipt."
-      zh_CN: "Bob 在修订版本 {fresh} 读到 {seen}，所以这次比较成功了。一个事务同时写入了 tickets = 7 和他的收据。"
+      en: "Bob read {seen}, and this time his compare succeeds. The sale and the receipt are written together, so the receipt proves the sale even if the response is lost."
+      zh_CN: "Bob 读到 {seen}，这次比较成功了。余票和收据由一个事务同时写入，所以即使应答丢失，收据也能证明票已卖出。"
     show: {select: "{leader}"}
     point: ["key tickets = 7", "key bob", "client Bob"]
   - remember: {read_at: "revision"}
@@ -99,18 +99,18 @@ review:
       - {en: "All three on some nodes, and never on others", zh_CN: "有的节点三个都变了，有的永远不变", position: 2}
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
     show: {layers: ["chart"], keys: []}
-  - ask: {en: "Every write has a revision above 0. What does comparing a key’s revision with 0 check?", zh_CN: "每次写入的修订版本都大于 0。那么在条件里把键的修订版本和 0 比较，是什么意思？"}
+  - ask: {en: "Every write has a revision above 0. What does comparing a key’s mod revision with 0 check?", zh_CN: "每次写入的修订版本都大于 0。那么在条件里把键的 mod revision 和 0 比较，是在检查什么？"}
     choices:
       - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
       - {en: "Any revision matches.", zh_CN: "任何修订版本都可以。"}
       - {en: "The latest revision.", zh_CN: "最新的修订版本。", position: 1}
     say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：这是实现锁的基础。"}
-  - ask: {en: "Does a client need to hold a lock between its read and its write?", zh_CN: "客户端计算时必须持有锁吗？"}
+  - ask: {en: "Does a client need to hold a lock between its read and its write?", zh_CN: "从读取到写入的这段时间，客户端必须持有锁吗？"}
     choices:
-      - {en: "No, it just retries if someone else got there first.", zh_CN: "不必：先尝试，如果别人更快就重新读取。", right: true}
+      - {en: "No, the compare detects a change in between.", zh_CN: "不必，比较会发现其间的修改。", right: true}
       - {en: "Yes.", zh_CN: "必须"}
       - {en: "No, the read locks the key automatically.", zh_CN: "不必，读取会自动锁住这个键。", position: 2}
-    say: {en: "This is called optimistic concurrency control.", zh_CN: "这叫做乐观并发控制。"}
+    say: {en: "This is optimistic concurrency control. But a resent request also fails its compare if the first one succeeded, so look for your receipt before starting over.", zh_CN: "这叫做乐观并发控制。但如果第一次请求已经成功，重发的请求也会比较失败，所以重新开始之前要先查收据。"}
 plan:
   - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -27,8 +27,8 @@ steps:
     do: ["play two-leaders as light"]
     wait: "roles('leader') == 2 and light == 'one-leader-a-term'"
     say:
-      en: "n3 has voted twice, so n1 and n2 each have a majority. This is split brain, and a safety check turns red."
-      zh_CN: "n3 投了两次票，n1 和 n2 都有了多数票。这就是脑裂，一项安全检查变红了。"
+      en: "n3 has voted twice, so n1 and n2 each have a majority in the same term. This is split brain, and a safety check turns red."
+      zh_CN: "n3 投了两次票，n1 和 n2 在同一个任期里都有了多数票。这就是脑裂，一项安全检查变红了。"
     header: [checks]
     term: {en: "split brain", zh_CN: "脑裂"}
     point: ["at n3 votes"]
@@ -58,7 +58,7 @@ review:
       - {en: "Because votes are entries in the log.", zh_CN: "因为选票是日志里的条目。", position: 1}
     say:
       en: "Forgetting a vote is as dangerous as voting twice."
-      zh_CN: "忘掉一票，和多投一票一样糟。"
+      zh_CN: "忘掉自己投过票，和投两次票一样危险。"
   - ask: {en: "With the rule in place, can two nodes both believe they are the leader?", zh_CN: "有了这条规则，还会有两个节点同时自认为是领导者吗？"}
     choices:
       - {en: "No, never.", zh_CN: "不会。"}

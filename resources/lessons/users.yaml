@@ -61,11 +61,11 @@ steps:
       en: "Copy the etcdctl command from the “Node” tab, and write a key under notes/. Which works: --user ada:pen or --user root:chalk?"
       zh_CN: "复制“节点”标签页里的 etcdctl 命令，写一个以 notes/ 开头的键。--user ada:pen 和 --user root:chalk，哪个能成功？"
     hints:
-      - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份认证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
+      - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份验证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
       - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
       - {en: "Add --user root:chalk to the command, followed by put notes/2 hello.", zh_CN: "给命令加上 --user root:chalk，后面再写 put notes/2 hello。"}
       - {en: "Or give ada write access: etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix", zh_CN: "或者让 ada 可以写：etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix"}
-    solution: ["at n1 auth on --user root:chalk", "at n1 role student readwrite notes/* --user root:chalk", "at n1 put notes/2 mine --user ada:pen"]
+    solution: ["at n1 auth on --user root:chalk", "at n1 put notes/2 hello --user root:chalk"]
     mistakes:
       - ["at n1 auth off --user root:chalk", "at n1 put notes/2 mine"]
       - [{refused: "at n1 put notes/2 mine --user ada:pen"}]
@@ -73,8 +73,8 @@ steps:
       - ["at n1 role student readwrite notes/* --user root:chalk"]
     wait: "last_put(n1, 'notes/*') > before and entry(n1, 'auth enable') > entry(n1, 'auth disable')"
     say:
-      en: "The write created revision {revision}. Only root, or a user whose role may write under notes/, could have made it."
-      zh_CN: "这次写入产生了修订版本（revision）{revision}。只有 root，或者角色有权写 notes/ 的用户，才能做到。"
+      en: "The write created revision {revision}. root can write any key, but ada can write under notes/ only if root gives her role that permission."
+      zh_CN: "这次写入产生了修订版本（revision）{revision}。root 可以写任何键；ada 要写 notes/，必须先由 root 给她的角色授权。"
     header: [revision]
     show: {tab: "node", select: "n1"}
     point: ["layer chart", "user root", "user ada"]
@@ -90,13 +90,13 @@ review:
       - {en: "Yes, always", zh_CN: "总是安全的"}
       - {en: "Only over HTTPS", zh_CN: "只有用 HTTPS 才安全", right: true}
       - {en: "Yes, because the client hashes it first", zh_CN: "安全，因为客户端会先做哈希", position: 1}
-    say: {en: "Without TLS, anyone on the network path can read the password, and your data too.", zh_CN: "没有 TLS，路上的任何人都能读到它，也能读到那些键。"}
+    say: {en: "Without TLS, anyone on the network path can read the password, and your data too.", zh_CN: "没有 TLS，网络路径上的任何人都能看到密码和数据。"}
   - ask: {en: "ada can read notes/1 through notes/9, but she requests all keys. What does she get?", zh_CN: "ada 可以读 notes/1 到 notes/9，却请求所有的键。她会得到什么？"}
     choices:
       - {en: "Only the keys she can read.", zh_CN: "她可以读的那些"}
       - {en: "Nothing. The whole request is denied.", zh_CN: "什么也得不到：整个请求被拒绝。", right: true}
       - {en: "All the keys, but without the other values.", zh_CN: "所有的键，但其他键不带值。", position: 2}
-    say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 从不只应答范围的一部分：客户端会误以为那就是全部。"}
+    say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 不会悄悄过滤范围里的键，否则客户端会把部分结果误当成全部。"}
 plan:
   - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}
   - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}

@@ -189,7 +189,7 @@ review:
       - {en: "Only those that have been compacted", zh_CN: "只有已被压缩掉的", right: true}
       - {en: "Those made while it was disconnected", zh_CN: "它离开期间发生的"}
       - {en: "All but the last change to each key", zh_CN: "除了每个键最后一次，其余变更都会错过", position: 2}
-    say: {en: "The client says which revision to resume from, and receives every later change that is still in the store.", zh_CN: "它会说明从哪个修订版本继续；仍在存储里的，一个也不会漏。"}
+    say: {en: "The client names the revision to resume from and gets every change since then. If that revision has been compacted, it gets an error instead.", zh_CN: "客户端指明从哪个修订版本继续，就能收到此后的每次变更。如果这个修订版本已被压缩，它会收到错误。"}
   - ask: {en: "One transaction changes two keys. What does a client that is watching both receive?", zh_CN: "两个键在一个事务中变更。同时监听两者的客户端会得到什么？"}
     choices:
       - {en: "Both events together", zh_CN: "两个事件一起到达", right: true}
