@@ -28,19 +28,26 @@ bool hasKnownEncoding(zip_t* archive, std::uint64_t index) {
 
 // Some GBK names are also valid UTF-8, so all names decide together. Read as UTF-8, such a name has only two-byte
 // characters, mostly beyond the accented Latin letters. Windows does not write those without the UTF-8 flag.
+// Likewise, one name that is clearly GBK outweighs any that could also be in code page 437.
 NameEncoding detectNameEncoding(zip_t* archive, std::uint64_t count) {
     constexpr unsigned char kLastLatinLead = 0xC5, kFirstThreeByteLead = 0xE0;
     unsigned char highest = 0;
+    bool isWestern = false;
     for (std::uint64_t index = 0; index < count; ++index) {
         if (hasKnownEncoding(archive, index)) continue;
         const std::string_view name = entryName(archive, index, ZIP_FL_ENC_RAW);
-        if (!base::isValidUtf8(name)) return NameEncoding::gbk;
+        if (!base::isValidUtf8(name)) {
+            if (guessLegacyEncoding(name) == NameEncoding::gbk) return NameEncoding::gbk;
+            isWestern = true;
+            continue;
+        }
         zip_uint8_t system = ZIP_OPSYS_UNIX;
         zip_file_get_external_attributes(archive, index, 0, &system, nullptr);
         if (system != ZIP_OPSYS_DOS) continue;
         for (const char byte : name) highest = std::max(highest, static_cast<unsigned char>(byte));
     }
-    return highest > kLastLatinLead && highest < kFirstThreeByteLead ? NameEncoding::gbk : NameEncoding::utf8;
+    if (highest > kLastLatinLead && highest < kFirstThreeByteLead) return NameEncoding::gbk;
+    return isWestern ? NameEncoding::cp437 : NameEncoding::utf8;
 }
 
 bool readExactly(const ZipFile& file, std::string& bytes) {

@@ -59,6 +59,18 @@ private slots:
                     "in/e.zip/José:"});
     }
 
+    void westernNamesAreInCodePage437() {
+        const std::string mueller = "M\x81ller";  // also valid GBK
+        add("in/a.zip", zip({{mueller, m_good}, {"Jos\x82", m_good}, {"Wei\xE1", m_good}, {"N\xA3\xA4\x65z", m_good}}));
+        add("in/b.zip", zip({{"\x86\x92", m_good}, {"\xD5\xC5\xC8\xFD", m_good}}));  // a rare character, and 张三
+        add("in/c.zip", zip({{"\xE1\xA1", m_good}}));
+        add("in/d.zip", zip({{"A\xA3\xA8\xA3\xA9", m_good}}));
+        add("in/e", m_good);
+        std::filesystem::rename("in/e", "in/e" + mueller);
+        expectRows({"in/a.zip/José:", "in/a.zip/Müller:", "in/a.zip/Núñez:", "in/a.zip/Weiß:", "in/b.zip/啋:",
+                    "in/b.zip/张三:", "in/c.zip/帷:", "in/d.zip/A（）:", "in/eMüller:"});
+    }
+
     void linksAndPipesDoNotStopTheWalk() {
         std::filesystem::create_directory_symlink(".", "in/a");
         std::filesystem::create_symlink("b", "in/b");
