@@ -137,6 +137,19 @@ Value votesAreSplit(const ClusterState& state, Arguments) {
     return std::int64_t{cast >= majority && most + free < majority};
 }
 
+// A granted vote is counted at the voter, because its response may still be in flight. Only the candidate reports a
+// rejection.
+Value voteResponses(const ClusterState& state, Arguments) {
+    std::size_t responses = 0;
+    for (const NodeState* node : members(state)) {
+        if (node->term != state.term) continue;
+        if (node->votedFor != 0 && node->votedFor != node->id) ++responses;
+        if (node->tally && !node->tally->preVote && node->tally->term == state.term)
+            responses += node->tally->refused.size();
+    }
+    return count(responses);
+}
+
 constexpr std::array kRoleFacts{
     Fact{"leader", 0, 1, "leader or leader(NODE)",
          "the leader of the latest term, or the node that NODE believes is the leader",
@@ -229,6 +242,9 @@ constexpr std::array kRoleFacts{
          ofNode({Facet::vote})},
     Fact{"votes_are_split", 0, 0, "votes_are_split",
          "true if a majority has voted in the latest term and no candidate can win", votesAreSplit,
+         ofEveryNode({Facet::role, Facet::vote})},
+    Fact{"vote_responses", 0, 0, "vote_responses",
+         "number of vote requests in the latest term that another node has granted or rejected", voteResponses,
          ofEveryNode({Facet::role, Facet::vote})},
 };
 

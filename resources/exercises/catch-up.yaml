@@ -31,3 +31,6 @@ mistakes:
   # Too few writes.
   - - {do: ["kill n3"], wait: "calm"}
     - {do: ["at n1 fill missed/ 50 10", "start --node n3"], wait: "running == 3 and calm"}
+  # The writes are made while n3 is up, and it is only restarted afterward.
+  - - {do: ["at n1 fill early/ 150 10"], wait: "calm"}
+    - {do: ["kill n3", {until: "stopped == 1"}, "start --node n3"], wait: "running == 3 and calm"}

@@ -19,8 +19,9 @@ goals:
     when: "value(n1, 'greeting') == 'hello'"
   - say: {en: "A client has inspected greeting with a get command.", zh_CN: "客户端用 get 命令查看了 greeting。"}
     when: "read_result(n1, 'greeting') == 'found' and value(n1, 'greeting') != ''"
+  # A store whose data was deleted also lacks the key, but it is back at revision 1.
   - say: {en: "greeting has been deleted.", zh_CN: "greeting 已被删除。"}
-    when: "deleted(n1, 'greeting') > 0 or read_result(n1, 'greeting') == 'absent'"
+    when: "deleted(n1, 'greeting') > 0 or (read_result(n1, 'greeting') == 'absent' and revision(n1) > 2)"
 # A node answers clients before its telemetry stream is connected, so each script waits for the first goal.
 solutions:
   - - {do: ["start --node n1"], wait: "running == 1 and calm"}
@@ -42,3 +43,11 @@ mistakes:
   - - {do: ["start"], wait: "running == 1 and calm"}
     - {do: ["put greeting hello", "at n1 fill noise/ 4000 1"], wait: "revision > 4001 and value(n1, 'greeting') == 'hello'"}
     - {do: ["del greeting"], wait: "calm"}
+  # The key is read before it is written.
+  - - {do: ["start"], wait: "running == 1 and calm"}
+    - {do: ["at n1 get greeting as seen", "put greeting hello", "del greeting"], wait: "deleted(n1, 'greeting') > 0"}
+  # The node's data is deleted instead of the key.
+  - - {do: ["start"], wait: "running == 1 and calm"}
+    - {do: ["put greeting hello", "at n1 get greeting as seen"], wait: "read_result(n1, 'greeting') == 'found'"}
+    - {do: ["kill n1", "wipe '*'", "start"], wait: "running == 1 and calm and revision(n1) == 1"}
+    - {do: ["at n1 get greeting as seen"], wait: "read_result(n1, 'greeting') == 'absent'"}

@@ -49,3 +49,5 @@ mistakes:
   - - {do: ["put-back --revision 10 app/token db/password"], wait: "calm"}
   # The old values are tried one after another.
   - - {do: ["put-back --revision 10 app/token", "put-back --revision 3 db/password", "put-back --revision 5 db/password"], wait: "calm"}
+  # Both keys are restored as of the release, without looking.
+  - - {do: ["put-back --revision 7 app/token db/password"], wait: "calm"}

@@ -38,3 +38,7 @@ mistakes:
   # Everything is deleted, and the orders are written again.
   - - do: ["at n1 del '*'", "compact", "defragment n1", "disarm", "put orders/1 books", "put orders/2 tea", "put orders/3 lamp", "put status ok"]
       wait: "calm"
+  # The alarm is only disarmed.
+  - - {do: ["disarm", {refused: "at n1 fill logs/ 200 100000"}], wait: "calm"}
+  # The write succeeds, but the file is never shrunk.
+  - - {do: ["disarm", "at n1 del logs/*", "compact", {background: "at n1 put status ok"}], wait: "purged(n1) > 0 and calm and waiting == 0"}

@@ -13,8 +13,11 @@ goals:
   - say: {en: "All nodes are down and their data has been deleted.", zh_CN: "所有节点都已宕机，数据已被删除。"}
     when: "stopped == 3 and last(n1) + last(n2) + last(n3) == 0"
   # Each entry raises the revision by at most one, so a store that is ahead of its log must have come from a backup.
-  - say: {en: "All three nodes are up and have the data from revision {saved}, restored from a backup rather than rewritten.", zh_CN: "三个节点都在运行，且修订版本（revision）{saved} 的数据来自备份，而不是重新写入的。"}
-    when: "running == 3 and calm and revision(n1) >= saved and revision(n2) >= saved and revision(n3) >= saved and last(leader) < saved"
+  # Recordings from early releases report neither the number of keys nor the size of the database.
+  - say: {en: "All three nodes are up and have the 100 keys from revision {saved}, restored from a backup rather than rewritten.", zh_CN: "三个节点都在运行，且修订版本（revision）{saved} 的 100 个键来自备份，而不是重新写入的。"}
+    when: >-
+      running == 3 and calm and revision(n1) >= saved and revision(n2) >= saved and revision(n3) >= saved and last(leader) < saved
+      and (keys(n1) >= 100 or db_size(n1) == 0) and (keys(n2) >= 100 or db_size(n2) == 0) and (keys(n3) >= 100 or db_size(n3) == 0)
     points: 2
   - say: {en: "All three nodes have applied restored = yes.", zh_CN: "三个节点都已应用 restored = yes。"}
     when: "logs_with('put restored = yes') == 3 and calm"
@@ -28,3 +31,7 @@ mistakes:
   # The data is never deleted.
   - - {do: ["kill n1", "kill n2", "kill n3", "start"], wait: "running == 3 and calm"}
     - {do: ["put restored yes"], wait: "calm"}
+  # The backup is taken after the keys have been deleted, so it has a high revision but no data.
+  - - do: ["at n1 del course/*", "at n1 save backup.db as bytes", "kill n1", "kill n2", "kill n3", "wipe '*'", "restore backup.db", "start"]
+      wait: "running == 3 and calm"
+    - {do: ["put restored yes"], wait: "logs_with('put restored = yes') == 3 and calm"}

@@ -40,3 +40,6 @@ mistakes:
   - - do: ["at n1 watch job/* as w", {until: "watchers(n1) == 1"}, "at n1 hold w", "at n1 fill job/ 30 20000", {until: "blocked(n1) == 1"}, "at n1 fill job/ 1200 1"]
       wait: "watchers(n1, 'victim') == 1"
     - {do: ["compact", "at n1 read w"], wait: "watchers(n1, 'canceled') == 1"}
+  # The client never stops reading.
+  - - do: ["at n1 watch job/* as w", {until: "watchers(n1) == 1"}, "at n1 fill job/ 30 20000", "at n1 await w 30 as got"]
+      wait: "watchers(n1, 'synced') == 1 and blocked(n1) == 0"

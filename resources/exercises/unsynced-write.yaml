@@ -43,3 +43,9 @@ mistakes:
       do: ["disk slow {boss} 24h", {background: "at {boss} put x 1"}]
       wait: "disks_with('put x = 1') == 2"
     - {do: ["kill {boss}"], wait: "calm"}
+  # The node comes back before another has been elected, and the operating system has kept the write.
+  - - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
+      do: ["hold '*' timers", "kill {a}", "kill {b}", "disk slow {boss} 24h", {background: "at {boss} put x 1"}]
+      wait: "entry(boss, 'put x = 1') > 0 and written(boss) >= entry(boss, 'put x = 1')"
+    - {do: ["kill {boss}", "disk heal {boss}", "start --node {boss}", "start --node {a}", "hold '*' timers --off"], wait: "running == 2 and calm"}
+    - {do: ["start --node {b}"], wait: "running == 3 and calm"}

@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <future>
+
 using namespace raftarium;
 
 class TestAttempts : public QObject {
@@ -27,21 +29,38 @@ private slots:
         QVERIFY2(task.ok(), task ? "" : task.error().text.c_str());
         QVERIFY(!task->solutions.empty() && !task->mistakes.empty());
         for (int time = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 20 : 1; time > 0; --time) {
-            for (const exercise::Steps& script : task->solutions) play(*task, script, true);
-            for (const exercise::Steps& script : task->mistakes) play(*task, script, false);
+            // An attempt mostly waits for its cluster, so two run at once.
+            auto odd = std::async(std::launch::async, [&] { return playEverySecond(*task, 1); });
+            const QStringList problems = playEverySecond(*task, 0) + odd.get();
+            QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n')));
         }
         QVERIFY(control::listClusters()->empty());
     }
 
 private:
-    void play(const exercise::Exercise& task, const exercise::Steps& script, bool passes) {
+    QStringList playEverySecond(const exercise::Exercise& task, std::size_t first) const {
+        QStringList problems;
+        const std::size_t solutions = task.solutions.size();
+        for (std::size_t i = first; i < solutions + task.mistakes.size(); i += 2) {
+            const bool passes = i < solutions;
+            const std::size_t index = passes ? i : i - solutions;
+            const QString label = QString(passes ? "solution-%1" : "mistake-%1").arg(index + 1);
+            const std::string problem = play(task, (passes ? task.solutions : task.mistakes)[index], passes, label);
+            if (!problem.empty()) problems.append(label + ": " + problem.c_str());
+        }
+        return problems;
+    }
+    // Returns what went wrong, or an empty string.
+    std::string play(const exercise::Exercise& task, const exercise::Steps& script, bool passes,
+                     const QString& label) const {
         exercise::AttemptOptions options;
-        options.recording = m_directory.filePath("attempt.raftrace").toStdString();
+        options.recording = m_directory.filePath(label + ".raftrace").toStdString();
         options.script = &script;
         const auto grade = exercise::attempt(task, options);
-        QVERIFY2(grade.ok(), grade ? "" : grade.error().text.c_str());
-        QVERIFY2(grade->rejection.empty() && grade->passed() == passes, grade->reason().en.c_str());
-        QVERIFY2(exercise::gradeRecording({options.recording, {}}, {}).points() == 0, "a student cannot submit it");
+        if (!grade) return grade.error().text;
+        if (!grade->rejection.empty() || grade->passed() != passes) return grade->reason().en;
+        if (exercise::gradeRecording({options.recording, {}}, {}).points() != 0) return "a student can submit it";
+        return {};
     }
     QTemporaryDir m_directory;
 };
