@@ -40,6 +40,8 @@ struct Choice {
     // This is evaluated once the outcome is known. It must hold for exactly one choice of a question.
     Expression right;
     std::size_t id = 0;  // its index in the file, which is what saved progress refers to
+    // The author expects `right` to hold. A headless run fails if it does not; the app ignores this.
+    bool expected = false;
 };
 
 // A View says what the window shows from this step on. An empty field leaves the window as it is.

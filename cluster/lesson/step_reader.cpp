@@ -47,7 +47,7 @@ void StepReader::readQuestion(const YAML::Node& node, Step& step) {
     step.ask = optionalText(node, "ask", kQuestion);
     // The choices are evaluated after the step's commands, so read() has read those commands and their names first.
     for (const YAML::Node& item : m_yaml.list(node, "choices")) {
-        Choice choice{localizedText(item, kChoice, {"right", "position"}), Expression::constant(false),
+        Choice choice{localizedText(item, kChoice, {"right", "expected", "position"}), Expression::constant(false),
                       step.choices.size()};
         if (const YAML::Node right = YamlReader::field(item, "right")) {
             bool value = false;  // YAML writes it as true, yes or on; one letter may be a name
@@ -55,6 +55,10 @@ void StepReader::readQuestion(const YAML::Node& node, Step& step) {
                 right.IsScalar() && right.Scalar().size() > 1 && YAML::convert<bool>::decode(right, value);
             choice.right = isPlain ? Expression::constant(value) : expression(right);
         }
+        choice.expected = m_yaml.flag(item, "expected", false);
+        if (choice.expected && choice.right.text() == "0") m_yaml.note(item, "an \"expected\" choice needs \"right\"");
+        if (choice.expected && std::ranges::any_of(step.choices, &Choice::expected))
+            m_yaml.note(item, "only one choice of a question can be \"expected\"");
         const std::int64_t last = std::ssize(step.choices) + 1;
         const std::int64_t position = std::clamp<std::int64_t>(m_yaml.number(item, "position", 1, last, last), 1, last);
         step.choices.insert(step.choices.begin() + (position - 1), std::move(choice));

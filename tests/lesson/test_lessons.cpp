@@ -114,6 +114,27 @@ steps:
         QVERIFY2(errors[3].startsWith("cannot play the mistake"), qPrintable(errors[3]));
     }
 
+    void aWrongExpectationFailsTheRun() {
+        const auto wrong = lesson::parseLesson(R"yaml(
+title: T
+about: A
+cluster: {nodes: 1}
+steps:
+  - ask: How many members are there?
+    choices: [{en: One, right: members == 1}, {en: Two, right: members == 2, expected: true}]
+    wait: "members == 1"
+    say: One
+)yaml",
+                                               "wrong.yaml", "wrong", lesson::Languages::oneIsEnough);
+        QVERIFY2(wrong.ok(), wrong ? "" : wrong.error().text.c_str());
+        lesson::HeadlessOptions options;
+        options.nodeProgram = nodeProgram();
+        const auto answers = lesson::runHeadless(*wrong, options);
+        QVERIFY(!answers.ok());
+        QVERIFY2(answers.error().text.starts_with("wrong.yaml:6: the correct choice was \"One\""),
+                 answers.error().text.c_str());
+    }
+
     void aWriteThatTimesOutStopsWaiting() {
         const auto stuck = lesson::parseLesson(R"yaml(
 title: T

@@ -6,6 +6,7 @@
 #include "cluster/lesson/advice.h"
 #include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/facts.h"
+#include "cluster/lesson/guessing.h"
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/lesson_file.h"
 #include "cluster/lesson/library.h"
@@ -29,7 +30,7 @@ struct LessonArguments {
     std::vector<std::string> names;
     std::string nodeProgram, record = "lesson-soak.txt", language = "en";
     std::string engine = "raftarium", etcdProgram;
-    bool wrongAnswers = false, mistakes = false;
+    bool wrongAnswers = false, mistakes = false, guessingRates = false;
     std::int64_t talkSeconds = 0;
     int times = 20;
 };
@@ -71,8 +72,27 @@ base::Result<std::vector<Lesson>> chosenLessons(const std::vector<std::string>& 
     return out;
 }
 
-base::Status checkLessons(const std::vector<std::string>& names) {
-    const auto lessons = chosenLessons(names);
+std::string guessingReport(const std::vector<Lesson>& course, bool withRates) {
+    std::vector<std::vector<std::string>> rows{{"GROUP", "GUESS", "QUESTIONS", "CORRECT", "CHANCE"}};
+    std::string warnings;
+    for (const lesson::GuessingRate& rate : lesson::guessingRates(course)) {
+        rows.push_back({rate.group(), std::string(rate.cue), std::to_string(rate.questions),
+                        std::to_string(rate.percent()) + "%", std::to_string(rate.percentByChance()) + "%"});
+        if (rate.givesAwayAnswers()) warnings += "warning: " + rate.warning() + "\n";
+    }
+    if (!withRates) return warnings;
+    std::string skipped;
+    for (const Lesson& one : course)
+        for (const lesson::Step& step : one.steps)
+            if (!step.ask.empty() && !lesson::expectedChoice(step))
+                skipped +=
+                    one.name + ".yaml:" + std::to_string(step.fileLine) +
+                    ": this question is not counted; add \"expected: true\" to the choice that will be correct\n";
+    return skipped + columns(rows) + warnings;
+}
+
+base::Status checkLessons(const LessonArguments& arguments) {
+    const auto lessons = chosenLessons(arguments.names);
     if (!lessons) return lessons.error();
     std::string out;
     for (const Lesson& one : *lessons) {
@@ -81,7 +101,7 @@ base::Status checkLessons(const std::vector<std::string>& names) {
         for (const lesson::Advice& advice : lesson::adviceOn(one))
             out += one.name + ".yaml:" + std::to_string(advice.fileLine) + ": suggestion: " + advice.text + "\n";
     }
-    return print(out);
+    return print(out + guessingReport(*lessons, arguments.guessingRates));
 }
 
 std::string elapsedSince(base::Nanoseconds begin) {
@@ -221,7 +241,9 @@ void addLessonCommands(Commands& commands) {
     auto* check = lessons->add_subcommand("check", "Checks lesson files and reports errors with line numbers");
     auto checked = std::make_shared<LessonArguments>();
     check->add_option("lesson", checked->names, "Lesson names or files (default: all built-in lessons)");
-    commands.onRun(check, [checked] { return checkLessons(checked->names); });
+    check->add_flag("--guessing-rates", checked->guessingRates,
+                    "Show how often cues such as the longest choice give the correct answer across these lessons");
+    commands.onRun(check, [checked] { return checkLessons(*checked); });
 
     auto* run = lessons->add_subcommand("run", "Runs a lesson from start to finish on a separate cluster");
     auto running = std::make_shared<LessonArguments>();
