@@ -26,9 +26,9 @@ steps:
     point: ["at n1 flags advertise-client-urls initial-advertise-peer-urls"]
   - ask: {en: "n1 starts on its own with --initial-cluster n1=…,n2=…,n3=…. Does it become the leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 独自启动。它会当选吗？"}
     choices:
-      - {en: "Yes, the first member creates the cluster.", zh_CN: "会：第一个成员建立集群。", right: "leader == n1"}
-      - {en: "No, it needs a second vote.", zh_CN: "不会：它还需要一票。", right: "leader == ''"}
-      - {en: "No, all three members must be up first.", zh_CN: "不会，必须等三个成员都启动。", position: 2}
+      - {en: "Yes, the first member creates the cluster.", zh_CN: "会，第一个成员负责建立集群。", right: "leader == n1"}
+      - {en: "No, it needs a vote from one more member.", zh_CN: "不会，它还需要另一个成员的一票。", right: "leader == ''", expected: true}
+      - {en: "No, it needs votes from both other members.", zh_CN: "不会，它需要另外两个成员都投票。", position: 2}
     do: ["start --node n1"]
     wait: "role(n1) == 'pre-candidate' and last(n1) == 3"
     say:
@@ -59,9 +59,9 @@ steps:
     point: ["members"]
   - ask: {en: "We register a new member and start it with an empty disk. What will its log contain?", zh_CN: "登记了一个新成员，它带着空磁盘启动。它的日志里会有什么？"}
     choices:
-      - {en: "Only the writes made after it joins.", zh_CN: "只有它加入之后写入的内容。", right: "logs_with('put x = 1') < members"}
-      - {en: "Everything the others have, including x = 1.", zh_CN: "其他节点有的全都有，包括 x = 1。", right: "logs_with('put x = 1') == members"}
-      - {en: "Nothing, until we copy a backup to it.", zh_CN: "什么也没有，除非我们把备份复制过去。"}
+      - {en: "The writes made after it joined", zh_CN: "它加入之后的写入", right: "logs_with('put x = 1') < members"}
+      - {en: "The writes from before and after it joined", zh_CN: "它加入之前和之后的写入", right: "logs_with('put x = 1') == members", expected: true}
+      - {en: "The writes that we copy from a backup", zh_CN: "我们从备份复制过去的写入"}
     do: ["add"]
     wait: "voters > 3 and running == members and calm"
     within: 60s
@@ -73,25 +73,25 @@ steps:
 review:
   - ask: {en: "You change --initial-cluster and restart a member that already has data. What happens?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}
     choices:
-      - {en: "It switches to the new member list.", zh_CN: "它会采用新名单。"}
-      - {en: "Nothing. It reads the member list from disk.", zh_CN: "没有变化：成员名单在它的磁盘上。", right: true}
-      - {en: "It erases its data and starts a new cluster.", zh_CN: "它会清空数据，建立新集群。", position: 2}
+      - {en: "It switches to the list in the flag.", zh_CN: "它改用参数里的新名单。"}
+      - {en: "It keeps using the member list saved on its disk.", zh_CN: "它沿用磁盘上的名单。", right: true}
+      - {en: "It erases its data and starts a new cluster.", zh_CN: "它清空数据并建立新集群。", position: 2}
     say:
       en: "The --initial-cluster flag is only used the first time a member starts."
       zh_CN: "--initial-cluster 只在成员第一次启动时有效。"
   - ask: {en: "The members run on different machines. In which flag does the address 0.0.0.0 work?", zh_CN: "各成员在不同的机器上。0.0.0.0 写在哪个参数里能正常工作？"}
     choices:
-      - {en: "In --listen-peer-urls", zh_CN: "--listen-peer-urls 里", right: true}
-      - {en: "In --initial-advertise-peer-urls", zh_CN: "--initial-advertise-peer-urls 里"}
-      - {en: "In both flags", zh_CN: "两个参数里都可以"}
+      - {en: "In --listen-peer-urls", zh_CN: "--listen-peer-urls", right: true}
+      - {en: "In --initial-advertise-peer-urls", zh_CN: "--initial-advertise-peer-urls"}
+      - {en: "In --initial-cluster", zh_CN: "--initial-cluster"}
     say:
       en: "0.0.0.0 means “listen on every interface”. It isn’t an address that other machines can connect to."
       zh_CN: "0.0.0.0 表示监听本机的所有网络接口，别的机器无法用它来连接。"
   - ask: {en: "One of the three members starts with a different cluster token. What happens?", zh_CN: "三个里有一个用了别的 token。会怎样？"}
     choices:
-      - {en: "It joins as a follower.", zh_CN: "它作为跟随者加入。"}
-      - {en: "The others reject its messages.", zh_CN: "其他节点拒绝它的消息。", right: true}
-      - {en: "It adopts the majority’s token.", zh_CN: "它会改用多数成员的令牌。", position: 1}
+      - {en: "The others accept it as a follower.", zh_CN: "其他成员接受它为跟随者。"}
+      - {en: "The others reject its messages.", zh_CN: "其他成员拒绝它的消息。", right: true}
+      - {en: "The others send it the right token.", zh_CN: "其他成员把正确的 token 发给它。", position: 1}
     say:
       en: "That member computes a different cluster ID, so the others treat it as part of another cluster."
       zh_CN: "它算出的集群 ID 不同，其他成员会认为它属于另一个集群。"

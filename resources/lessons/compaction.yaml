@@ -53,9 +53,9 @@ steps:
   - remember: {full: "db_size(n1)", top: "revision"}
     ask: {en: "We compact away all the old versions. How big is the file afterward?", zh_CN: "再压缩一次，清除所有旧版本。之后文件有多大？"}
     choices:
-      - {en: "A third of its previous size", zh_CN: "只有原来的三分之一", right: "db_size(n1) * 2 < full"}
-      - {en: "About the same size", zh_CN: "和原来差不多大", right: "db_size(n1) * 2 >= full"}
-      - {en: "Almost empty, because all the rows are gone", zh_CN: "几乎是空的，因为所有行都没了", position: 2}
+      - {en: "About a third of its old size", zh_CN: "大约是原来的三分之一", right: "db_size(n1) * 2 < full"}
+      - {en: "About the same size as before", zh_CN: "大约和原来一样大", right: "db_size(n1) * 2 >= full", expected: true}
+      - {en: "About the size of an empty store", zh_CN: "大约和空的存储一样大", position: 2}
     do: ["compact"]
     wait: "purged(n1) >= top and db_used(n1) * 2 < full"
     say:
@@ -66,9 +66,9 @@ steps:
   - remember: {before: "db_size(n1)"}
     ask: {en: "A client updates 100 of the keys. What happens to the free pages?", zh_CN: "一个客户端更新其中 100 个键。空闲页会怎样？"}
     choices:
-      - {en: "They stay empty, so the file grows.", zh_CN: "仍然空着，所以文件会变大。", right: "db_size(n1) * 10 > before * 11"}
-      - {en: "They are reused, so the file doesn’t have to grow.", zh_CN: "会被重新使用，所以文件不必变大。", right: "db_size(n1) * 10 <= before * 11"}
-      - {en: "They go back to the file system.", zh_CN: "它们会还给文件系统。", position: 2}
+      - {en: "They stay empty, and the file grows.", zh_CN: "仍然空着，文件继续变大。", right: "db_size(n1) * 10 > before * 11"}
+      - {en: "They are reused, and the file keeps its size.", zh_CN: "被重新使用，文件大小基本不变。", right: "db_size(n1) * 10 <= before * 11", expected: true}
+      - {en: "They are released, and the file shrinks.", zh_CN: "还给文件系统，文件随之变小。", position: 2}
     do: ["at n1 fill data/ 100 10000"]
     wait: "calm and saved(n1) == applied(n1)"
     say:
@@ -97,21 +97,21 @@ steps:
 review:
   - ask: {en: "Does compaction remove the latest version of a key?", zh_CN: "压缩会删除键的最新版本吗？"}
     choices:
-      - {en: "No, unless the key was deleted.", zh_CN: "不会，除非这个键已被删除。", right: true}
-      - {en: "Yes.", zh_CN: "会"}
-      - {en: "Yes, if no one has read the key recently.", zh_CN: "会，如果最近没有人读过这个键。"}
+      - {en: "No, unless the key has been deleted.", zh_CN: "不会，除非这个键已被删除。", right: true}
+      - {en: "Yes, if it is older than the boundary.", zh_CN: "会，如果它早于压缩的边界。"}
+      - {en: "Yes, if no one has read it recently.", zh_CN: "会，如果最近没有人读过它。"}
     say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "压缩只清除旧版本，在压缩点及之后仍能读到的值都会保留。"}
   - ask: {en: "Does defragmenting one node defragment them all?", zh_CN: "整理一次碎片，是不是所有节点都整理好了？"}
     choices:
-      - {en: "Yes, defragmentation is replicated through the log.", zh_CN: "是，它会写入日志。"}
-      - {en: "No, each node has its own file.", zh_CN: "不是：每个节点的文件是自己的。", right: true}
-      - {en: "Yes, if that node is the leader.", zh_CN: "会，只要这个节点是领导者。", position: 1}
+      - {en: "Yes, it is replicated through the log.", zh_CN: "是，它会通过日志复制过去。"}
+      - {en: "No, each node rewrites its own file.", zh_CN: "不是，每个节点要整理自己的文件。", right: true}
+      - {en: "Yes, as long as that node is the leader.", zh_CN: "是，只要整理的是领导者。", position: 1}
     say: {en: "Compaction is replicated through the log, but defragmentation is done on each node separately.", zh_CN: "压缩通过日志复制到所有节点；碎片整理要逐个节点进行。"}
   - ask: {en: "Why not defragment all the nodes at once?", zh_CN: "为什么不能同时整理所有节点？"}
     choices:
-      - {en: "A node can’t serve requests while it defragments.", zh_CN: "节点在整理时无法应答请求。", right: true}
-      - {en: "It would lose data.", zh_CN: "会丢失数据。"}
-      - {en: "Their revisions would no longer match.", zh_CN: "各节点的修订版本会变得不一致。", position: 1}
+      - {en: "They would all stop serving requests.", zh_CN: "它们会同时停止应答请求。", right: true}
+      - {en: "They would all lose their old versions.", zh_CN: "它们会同时丢掉键的旧版本。"}
+      - {en: "Their revisions might no longer match.", zh_CN: "它们的修订版本可能会不一致。", position: 1}
     say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "应逐个节点整理碎片，最后整理领导者。"}
 plan:
   - {minutes: 5, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}

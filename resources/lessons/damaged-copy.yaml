@@ -26,9 +26,9 @@ steps:
     point: ["at {bad} stored price", "at {bad} entry put price = 200"]
   - ask: {en: "{bad} restarts, and a client reads the price from it. What does the client get?", zh_CN: "{bad} 重新启动，一个客户端向它读 price。会得到什么？"}
     choices:
-      - {en: "200, because the leader repairs it.", zh_CN: "200：领导者会修好它。", right: "seen == '200'"}
-      - {en: "A different price.", zh_CN: "另一个价格。", right: "seen != '200'"}
-      - {en: "200, because the nodes vote on each read.", zh_CN: "200，因为每次读取都由各节点表决。", position: 2}
+      - {en: "200, because the leader repairs the value.", zh_CN: "200，因为领导者会修好这个值。", right: "seen == '200'"}
+      - {en: "A wrong price, because nothing checks it.", zh_CN: "错误的价格，因为没有谁检查它。", right: "seen != '200'", expected: true}
+      - {en: "200, because the nodes vote on each read.", zh_CN: "200，因为每次读取都要表决。", position: 2}
     do: ["start --node {bad}", {until: "running == 3 and calm"}, "at {bad} get price as seen"]
     say:
       en: "{bad} returns {seen}. Raft only compares log indexes and terms. It never looks inside the store."
@@ -44,9 +44,9 @@ steps:
     point: ["alarms", "at {leader} flags experimental-corrupt-check-time"]
   - ask: {en: "Two of the three nodes are healthy. Can a client write through {good}?", zh_CN: "三个里有两个完好。客户端能在 {good} 写入吗？"}
     choices:
-      - {en: "Yes, two nodes are a quorum.", zh_CN: "能：两个就是多数派。"}
-      - {en: "No, every node rejects writes.", zh_CN: "不能：所有节点都拒绝写入。", right: true}
-      - {en: "Yes, except to the damaged key.", zh_CN: "能，只有损坏的那个键不能写。", position: 1}
+      - {en: "Yes, two healthy nodes are a quorum.", zh_CN: "能，两个完好的节点就是多数派。"}
+      - {en: "No, the alarm applies to the whole cluster.", zh_CN: "不能，告警对整个集群都有效。", right: true}
+      - {en: "Yes, to any key but the damaged one.", zh_CN: "能，只有损坏的那个键不能写。", position: 1}
     do: [{refused: "at {good} put price 250"}]
     say:
       en: "The write is rejected. An operator has to decide which replica is correct."
@@ -82,24 +82,24 @@ review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:
       - {en: "etcdctl endpoint hashkv --cluster", zh_CN: "etcdctl endpoint hashkv --cluster", right: true}
-      - {en: "etcdctl member list", zh_CN: "etcdctl member list"}
+      - {en: "etcdctl member list --write-out=table", zh_CN: "etcdctl member list --write-out=table"}
       - {en: "etcdctl endpoint health --cluster", zh_CN: "etcdctl endpoint health --cluster"}
     say:
       en: "Healthy stores have the same hash, as long as they are at the same revision and compacted to the same point."
       zh_CN: "修订版本和压缩位置都相同时，完好的存储哈希也相同。"
   - ask: {en: "Is disarming the alarm enough?", zh_CN: "只解除告警够不够？"}
     choices:
-      - {en: "Yes, that repairs the store.", zh_CN: "够：这样就修好了。"}
-      - {en: "No, the replica is still corrupt.", zh_CN: "不够：副本还是错的。", right: true}
-      - {en: "Yes, the leader then sends a fresh snapshot.", zh_CN: "够了，领导者随后会发来新快照。"}
+      - {en: "Yes, disarming it also repairs the store.", zh_CN: "够，解除告警时会修好存储。"}
+      - {en: "No, the replica still has the wrong data.", zh_CN: "不够，副本里的数据还是错的。", right: true}
+      - {en: "No, the store must also be defragmented.", zh_CN: "不够，还要整理碎片才能修好。"}
     say:
       en: "The next hash check will raise the alarm again."
       zh_CN: "下一次比较又会发出告警。"
   - ask: {en: "Can the corrupted node become the leader?", zh_CN: "损坏的节点能当选领导者吗？"}
     choices:
-      - {en: "Yes, elections only look at its log.", zh_CN: "能：投票只看日志。", right: true}
-      - {en: "No, no one will vote for it.", zh_CN: "不能：没有节点投给它。"}
-      - {en: "No, voters compare hashes first.", zh_CN: "不能，投票前会先比较哈希。", position: 1}
+      - {en: "Yes, elections look only at logs and terms.", zh_CN: "能，选举只看日志和任期。", right: true}
+      - {en: "No, the alarm takes away its right to vote.", zh_CN: "不能，告警取消了它的资格。"}
+      - {en: "No, voters compare their hashes first.", zh_CN: "不能，投票前会先比较哈希。", position: 1}
     say:
       en: "If the corrupted node becomes the leader, its snapshots can spread the corruption to other nodes."
       zh_CN: "损坏的节点当上领导者后，它的快照还可能把损坏传给其他节点。"

@@ -21,9 +21,9 @@ steps:
   - remember: {good: "revision"}
     ask: {en: "Someone deletes every key under course/. Do the other nodes still have them?", zh_CN: "有人删除了 course/ 下的所有键。其他节点那里还有吗？"}
     choices:
-      - {en: "Yes, that’s what replicas are for.", zh_CN: "有：副本就是干这个的。", right: "there == 'H-104'"}
-      - {en: "No, the delete was replicated too.", zh_CN: "没有：删除也被复制了。", right: "there == ''"}
-      - {en: "Yes, until the next snapshot.", zh_CN: "有，直到下一次快照。"}
+      - {en: "Yes, each replica keeps its own copy.", zh_CN: "有，每个副本都留着自己的一份。", right: "there == 'H-104'"}
+      - {en: "No, the delete was replicated too.", zh_CN: "没有，删除也被复制了。", right: "there == ''", expected: true}
+      - {en: "Yes, until they take their next snapshot.", zh_CN: "有，会保留到下一次快照。"}
     do: ["delete-keys 'course/*'", "at {follower} get course/room as there"]
     wait: "calm"
     show: {select: "{follower}"}
@@ -42,9 +42,9 @@ steps:
   - remember: {a: "follower(1)", b: "follower(2)", boss: "leader"}
     ask: {en: "A fire destroys {a} and {b}. Can {boss} carry on alone?", zh_CN: "{a} 和 {b} 被烧毁了。{boss} 可以独自继续工作吗？"}
     choices:
-      - {en: "Yes, it has all the data.", zh_CN: "可以，它有全部数据。", right: "roles('leader') == 1"}
-      - {en: "No, one out of three is not a quorum.", zh_CN: "不可以：三个里只有一个，什么也决定不了。", right: "roles('leader') == 0"}
-      - {en: "Yes, once it has removed the other two.", zh_CN: "可以，先移除另外两个就行。", position: 2}
+      - {en: "Yes, it has a full copy of the data.", zh_CN: "可以，它仍然有全部的数据。", right: "roles('leader') == 1"}
+      - {en: "No, it is only one node out of three.", zh_CN: "不可以，三个里只剩一个不够多数派。", right: "roles('leader') == 0", expected: true}
+      - {en: "No, it holds just a third of the keys.", zh_CN: "不可以，它只存了三分之一的键。", position: 2}
     do: ["kill {a}", "kill {b}"]
     wait: "stopped == 2 and roles('leader') == 0"
     hold: timers
@@ -97,21 +97,21 @@ steps:
 review:
   - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:
-      - {en: "A failed disk", zh_CN: "一块磁盘损坏"}
-      - {en: "A delete noticed too late", zh_CN: "发现得太晚的误删", right: true}
-      - {en: "Two nodes failing at once", zh_CN: "两个节点同时宕机", position: 1}
+      - {en: "A disk that fails without warning", zh_CN: "一块磁盘突然损坏"}
+      - {en: "A delete that is noticed too late", zh_CN: "一次误删很久才发现", right: true}
+      - {en: "Two nodes that fail at the same time", zh_CN: "两个节点同时宕机", position: 1}
     say: {en: "All five nodes apply the delete, and compaction then removes the old value.", zh_CN: "五个节点都会执行删除，随后的压缩又会清掉旧值。"}
   - ask: {en: "Why should you restore with a new --initial-cluster-token?", zh_CN: "恢复集群时，为什么要换一个新的 --initial-cluster-token？"}
     choices:
-      - {en: "So that old members can’t join it if they come back.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
-      - {en: "For monitoring purposes.", zh_CN: "为了统计"}
-      - {en: "Because its revisions start again at 1.", zh_CN: "因为它的修订版本从 1 重新开始。"}
-    say: {en: "With the same token and peer URLs, the cluster ID stays the same. An old member could then rejoin, although its log differs from the new cluster’s.", zh_CN: "token 和 peer URL 都不变，集群 ID 就不变。这样旧成员就可能混进来，而它的日志和新集群的对不上。"}
-  - ask: {en: "How much is a backup worth if no one has ever tried restoring it?", zh_CN: "从未恢复过的备份有多大价值？"}
+      - {en: "So that surviving old members are rejected.", zh_CN: "让幸存的旧成员无法混进来。", right: true}
+      - {en: "So that clients have to log in once again.", zh_CN: "让客户端全部重新登录一次。"}
+      - {en: "So that the revisions start again at 1.", zh_CN: "让修订版本从 1 重新开始。"}
+    say: {en: "With the same token and peer URLs, the cluster ID stays the same, so an old member with a different log could rejoin.", zh_CN: "token 和 peer URL 都不变，集群 ID 就不变。这样旧成员就可能混进来，而它的日志和新集群的对不上。"}
+  - ask: {en: "What do you know about a backup that no one has ever tried restoring?", zh_CN: "一份从未试过恢复的备份，可靠性如何？"}
     choices:
-      - {en: "As much as any other backup.", zh_CN: "和别的一样"}
-      - {en: "No one knows, so test it regularly.", zh_CN: "没有人知道：所以要定期试一试。", right: true}
-      - {en: "It is safe if saving it reported no error.", zh_CN: "只要保存时没报错，就一定可靠。", position: 2}
+      - {en: "It is reliable if the file has a plausible size.", zh_CN: "只要文件大小正常就是可靠的。"}
+      - {en: "It is unproven until you have restored it.", zh_CN: "如果没有恢复过就无法确定。", right: true}
+      - {en: "It is reliable if saving reported no error.", zh_CN: "只要保存时没报错就是可靠的。", position: 2}
     say: {en: "A backup is only useful if you can actually restore it.", zh_CN: "真能恢复出来，备份才有用。"}
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}

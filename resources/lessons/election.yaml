@@ -17,9 +17,9 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", old: "term"}
     ask: {en: "We pause {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
     choices:
-      - {en: "They wait for {boss} indefinitely.", zh_CN: "一直等 {boss}，等多久都行。", right: "leader == ''"}
-      - {en: "Whichever times out first starts an election.", zh_CN: "先超时的那个发起选举。", right: "leader != ''"}
-      - {en: "The deputy that {boss} chose takes over.", zh_CN: "由 {boss} 事先指定的副手接任。"}
+      - {en: "They keep waiting for {boss} to resume.", zh_CN: "一直等到 {boss} 恢复运行。", right: "leader == ''"}
+      - {en: "The first to time out starts an election.", zh_CN: "先超时的那个发起选举。", right: "leader != ''", expected: true}
+      - {en: "The deputy that {boss} chose takes over.", zh_CN: "由 {boss} 指定的副手接任。"}
     do: ["pause {boss}"]
     wait: "process(boss) == 'paused' and leader != '' and term > old"
     say:
@@ -36,9 +36,9 @@ steps:
     point: ["node {boss}", "node {leader}"]
   - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。哪个领导者会下台？"}
     choices:
-      - {en: "{boss}, because its term is lower.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
-      - {en: "The new one, because {boss} was there first.", zh_CN: "新的领导者：{boss} 在先。", right: "role(boss) == 'leader'"}
-      - {en: "Neither. They share the writes.", zh_CN: "都不退位，两个一起处理写入。", position: 2}
+      - {en: "{boss}, because its term is lower.", zh_CN: "{boss}，因为它的任期比对方的低。", right: "role(boss) == 'follower'", expected: true}
+      - {en: "The new one, because {boss} was first.", zh_CN: "新领导者，因为 {boss} 在先。", right: "role(boss) == 'leader'"}
+      - {en: "Neither, because both were elected.", zh_CN: "都不下台，因为都是选出来的。", position: 2}
     do: ["resume {boss}"]
     wait: "process(boss) == 'running' and calm and role(boss) == 'follower'"
     say:
@@ -66,21 +66,21 @@ steps:
 review:
   - ask: {en: "Why are election timeouts randomized?", zh_CN: "超时为什么是随机的？"}
     choices:
-      - {en: "So that attackers can’t guess them.", zh_CN: "让攻击者猜不到。"}
-      - {en: "So that one node usually times out first and wins.", zh_CN: "这样通常有一个先到时间，抢在别人之前当选。", right: true}
-      - {en: "So that every node gets an equal turn as leader.", zh_CN: "让每个节点当领导者的次数一样多。"}
+      - {en: "So that attackers can’t predict an election.", zh_CN: "让攻击者猜不到选举的时间。"}
+      - {en: "So that one node usually starts before the rest.", zh_CN: "让某个节点比别人先发起选举。", right: true}
+      - {en: "So that the nodes take turns as leader.", zh_CN: "让各节点轮流当领导者。"}
     say: {en: "With identical timeouts, several nodes would often become candidates at once and split the vote.", zh_CN: "如果超时都一样，常会有几个节点同时成为候选人，选票就被瓜分了。"}
   - ask: {en: "How many times can a node vote in one term?", zh_CN: "一个节点在一个任期里可以投几次票？"}
     choices:
-      - {en: "Once", zh_CN: "一次", right: true}
-      - {en: "Once for each candidate", zh_CN: "给每个候选人各一次"}
-      - {en: "Again whenever a better candidate asks", zh_CN: "遇到更好的候选人就可以改投", position: 1}
+      - {en: "Once in the whole term", zh_CN: "整个任期只能投一次", right: true}
+      - {en: "Once for each candidate", zh_CN: "给每个候选人各投一次"}
+      - {en: "Once after each restart", zh_CN: "每次重启之后可以投一次", position: 1}
     say: {en: "Only once, so a term never has two leaders. The vote is saved to disk, so the node remembers it after a restart.", zh_CN: "一次。所以一个任期不会有两个领导者。选票记在磁盘上，重启也不会忘。"}
   - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if messages are sometimes delayed by 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果消息有时延迟 3 秒呢？"}
     choices:
-      - {en: "Elections happen even though the leader is healthy.", zh_CN: "领导者还活着，也会发生选举。", right: true}
-      - {en: "Data is lost.", zh_CN: "数据会丢失。"}
-      - {en: "Two leaders are elected in one term.", zh_CN: "同一任期会选出两个领导者。", position: 1}
+      - {en: "A leader can be replaced although it is healthy.", zh_CN: "正常的领导者也会被换掉。", right: true}
+      - {en: "A committed write can be lost.", zh_CN: "已提交的写入可能会丢失。"}
+      - {en: "Two leaders can win the same term.", zh_CN: "同一任期可能选出两个领导者。", position: 1}
     say: {en: "The cluster may be briefly unavailable, but it never loses data. Timing affects availability, not safety.", zh_CN: "集群可能暂时不可用，但不会丢数据：时序只影响可用性，不影响安全性。"}
 plan:
   - {minutes: 5, en: "Watch the rings for a minute. What refills them?", zh_CN: "看一分钟圆环。是什么把它们重新填满？"}

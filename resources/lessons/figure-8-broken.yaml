@@ -29,9 +29,9 @@ steps:
     point: ["entry put x = 1", "at n2 message append-accepted to n1"]
   - ask: {en: "Meanwhile, n3 requests votes again. Will n2, which has x = 1, vote for it?", zh_CN: "这时 n3 再次请求投票。有 x = 1 的 n2 会投给它吗？"}
     choices:
-      - {en: "No, n3 lacks an entry that a majority has.", zh_CN: "不会：n3 缺少多数派都有的条目。", right: "vote(n2) != n3"}
-      - {en: "Yes, n3’s last entry has a higher term.", zh_CN: "会：n3 日志末尾的任期更高。", right: "vote(n2) == n3"}
-      - {en: "No, n2 already voted for n1 in an earlier term.", zh_CN: "不会，n2 在更早的任期已经投给了 n1。", position: 1}
+      - {en: "No, n3 lacks an entry that a majority has.", zh_CN: "不会，n3 缺少多数派都有的条目。", right: "vote(n2) != n3"}
+      - {en: "Yes, n3’s last entry has a higher term.", zh_CN: "会，n3 最后一个条目的任期更高。", right: "vote(n2) == n3", expected: true}
+      - {en: "Yes, n2 votes for any node with a new term.", zh_CN: "会，谁发起新任期，n2 就投给谁。", position: 1}
     do: ["play figure-8 15 as light"]
     wait: "role(n3) == 'leader' and term(n3) == 5 and light == ''"
     say:
@@ -48,9 +48,9 @@ steps:
     point: ["client Alice", "log n3"]
   - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Can n3 still be elected?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。n3 还能当选吗？"}
     choices:
-      - {en: "Yes, just as before.", zh_CN: "能，和刚才一样。", right: "role(n3) == 'leader'"}
-      - {en: "No, the rule prevents it.", zh_CN: "不能：规则会阻止它。", right: "role(n3) != 'leader'"}
-      - {en: "Only if it fetches x = 1 first.", zh_CN: "只有先取回 x = 1 才能当选。"}
+      - {en: "Yes, the rule doesn’t affect the voting.", zh_CN: "能，这条规则并不影响投票。", right: "role(n3) == 'leader'", expected: true}
+      - {en: "No, the rule makes n2 reject it.", zh_CN: "不能，这条规则会让 n2 拒绝它。", right: "role(n3) != 'leader'"}
+      - {en: "Yes, but it fetches x = 1 first.", zh_CN: "能，但它要先取回 x = 1。"}
     do: ["play figure-8 --with-rule as light"]
     wait: "role(n3) == 'leader' and term(n3) == 5 and commit(n1) < last(n2) and light == ''"
     say:
@@ -60,25 +60,25 @@ steps:
 review:
   - ask: {en: "What does a node compare first when deciding whether to vote for a candidate?", zh_CN: "投票时先比较什么？"}
     choices:
-      - {en: "The commit indexes", zh_CN: "提交索引"}
-      - {en: "The terms of the last entries", zh_CN: "最后一个条目的任期", right: true}
-      - {en: "The lengths of the logs", zh_CN: "日志的长度", position: 2}
+      - {en: "The commit indexes of the two logs", zh_CN: "两份日志的提交索引"}
+      - {en: "The terms of the two logs’ last entries", zh_CN: "两份日志末尾条目的任期", right: true}
+      - {en: "The number of entries in the two logs", zh_CN: "两份日志里条目的数量", position: 2}
     say:
       en: "The voting node may not know which entries are committed."
       zh_CN: "投票的节点未必知道哪些条目已经提交。"
   - ask: {en: "If n2 had received the entry from term 4, could n3 have won?", zh_CN: "如果 n2 收到了任期 4 的条目，n3 还能当选吗？"}
     choices:
-      - {en: "No, the other two logs would be more up to date.", zh_CN: "不能：三个里有两个的日志比它新。", right: true}
-      - {en: "Yes, with a high enough term.", zh_CN: "能，只要任期够高。"}
-      - {en: "Yes, if its log were longer.", zh_CN: "能，只要它的日志更长。", position: 1}
+      - {en: "No, both other logs would be more up to date.", zh_CN: "不能，另外两份日志都比它的新。", right: true}
+      - {en: "Yes, if it campaigned with a high enough term.", zh_CN: "能，只要它竞选时的任期够高。"}
+      - {en: "No, n2 would have no vote left in later terms.", zh_CN: "不能，n2 在以后的任期都没有票了。", position: 1}
     say:
       en: "That’s why committing an entry from the current term makes all the earlier entries safe."
       zh_CN: "所以，自己任期的条目能保住它前面的所有条目。"
   - ask: {en: "Why does a new leader append an empty entry?", zh_CN: "新领导者为什么要写一个空条目？"}
     choices:
-      - {en: "To test its disk", zh_CN: "为了测试磁盘"}
-      - {en: "To commit older entries without waiting for a client", zh_CN: "不用等客户端，就能提交旧条目", right: true}
-      - {en: "To record who voted for it", zh_CN: "为了记下谁给它投了票"}
+      - {en: "To check that its own disk still works", zh_CN: "为了检查自己的磁盘是否正常"}
+      - {en: "To commit the entries from earlier terms", zh_CN: "为了提交以前任期留下的条目", right: true}
+      - {en: "To record which nodes have voted for it", zh_CN: "为了记下哪些节点给它投了票"}
     say:
       en: "The empty entry belongs to the leader’s own term, so committing it also commits all the earlier entries."
       zh_CN: "空条目属于领导者自己的任期，它一提交，前面的条目也就都提交了。"

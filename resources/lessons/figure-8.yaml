@@ -29,9 +29,9 @@ steps:
   - remember: {place: "entry(a, 'put x = old')"}
     ask: {en: "{boss} crashes, and {b}, {c} and {d} resume without x = old. Can one of them be elected?", zh_CN: "{boss} 宕机了。{b}、{c} 和 {d} 醒来，它们没有 x = old。其中一个能当选吗？"}
     choices:
-      - {en: "Yes, three out of five is a majority.", zh_CN: "能：五个里有三个就是多数派。", right: "termat(d, last(d)) > termat(boss, last(boss))"}
-      - {en: "No, they lack an entry that {a} has.", zh_CN: "不能：它们缺一个 {a} 有的条目。", right: "termat(d, last(d)) <= termat(boss, last(boss))"}
-      - {en: "No, {boss} has to resign first.", zh_CN: "不能，必须等 {boss} 先退位。", position: 1}
+      - {en: "Yes, if all three of them agree.", zh_CN: "能，只要这三个节点都同意。", right: "termat(d, last(d)) > termat(boss, last(boss))", expected: true}
+      - {en: "No, they lack an entry that {a} has.", zh_CN: "不能，它们缺一个 {a} 有的条目。", right: "termat(d, last(d)) <= termat(boss, last(boss))"}
+      - {en: "Yes, but it fetches x = old first.", zh_CN: "能，但要先取回 x = old。", position: 1}
     do: ["pause {a}", "kill {boss}", "resume {b}", "resume {c}", "resume {d}", {until: "running == 3"}, "campaign {d}", {until: "vote(b) == d and vote(c) == d"}, "hold {d} {b}", "hold {d} {c}", "hold {b} {d} --off", "hold {c} {d} --off", {until: "role(d) == 'leader' and termat(d, last(d)) == term(d) and durable(d) >= last(d)"}, "kill {d}", "pause {b}", "pause {c}"]
     wait: "process(d) == 'stopped' and paused == 3 and termat(d, last(d)) > termat(b, last(b)) and termat(d, last(d)) > termat(c, last(c))"
     hold: timers
@@ -43,9 +43,9 @@ steps:
     point: ["at {d} entry noop"]
   - ask: {en: "{boss} is reelected and replicates x = old to {b}, so three of five disks have it. Is it committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}：五块磁盘里有了三块。它会提交吗？"}
     choices:
-      - {en: "Yes, a majority has it.", zh_CN: "会，多数派都有了。", right: "commit(boss) >= entry(boss, 'put x = old')"}
-      - {en: "No, it’s from an earlier term.", zh_CN: "不会：它属于旧的任期。", right: "commit(boss) < entry(boss, 'put x = old')"}
-      - {en: "No, it has to be on all five disks.", zh_CN: "没有，必须五块磁盘都有才行。"}
+      - {en: "Yes, a majority now has it on disk.", zh_CN: "会，多数派已经存下了它。", right: "commit(boss) >= entry(boss, 'put x = old')"}
+      - {en: "No, only current-term entries count.", zh_CN: "不会，只有当前任期的条目才计数。", right: "commit(boss) < entry(boss, 'put x = old')", expected: true, position: 1}
+      - {en: "No, commits need all five disks.", zh_CN: "不会，提交需要五块磁盘都有。"}
     # {d} has already used the next term, so this takes two or three attempts.
     do: ["start --node {boss}", "heal {boss} {b}", "delay {boss} {b} 4s", "resume {a}", "resume {b}", {until: "process(boss) == 'running'"}, "campaign {boss}", "campaign {boss}", "campaign {boss}", {until: "role(boss) == 'leader' and match(b) >= entry(boss, 'put x = old')"}, "kill {boss}", "pause {a}", "pause {b}"]
     wait: "process(boss) == 'stopped' and paused == 3 and disks_with('put x = old') == 3"
@@ -60,9 +60,9 @@ steps:
   # The timers stay frozen until {d} has won. Then they run, because the task needs them.
   - ask: {en: "{d} comes back, along with {b} and {c}. Can x = old still be lost?", zh_CN: "{d} 回来了，{b} 和 {c} 也醒了。x = old 还会消失吗？"}
     choices:
-      - {en: "No, it’s on three of the five disks.", zh_CN: "不会：五块磁盘里有三块存着它。", right: "entry(b, 'put x = old') > 0"}
-      - {en: "Yes, {d}’s last entry has a higher term.", zh_CN: "会：{d} 的最后一个条目任期更高。", right: "entry(b, 'put x = old') == 0"}
-      - {en: "No, a new leader collects missing entries first.", zh_CN: "不会，新领导者会先收集缺少的条目。"}
+      - {en: "No, it is on three of the five disks.", zh_CN: "不会，五块磁盘里有三块存着它。", right: "entry(b, 'put x = old') > 0"}
+      - {en: "Yes, {d}’s last entry is from a higher term.", zh_CN: "会，{d} 的末尾条目任期更高。", right: "entry(b, 'put x = old') == 0", expected: true}
+      - {en: "No, a new leader collects missing entries.", zh_CN: "不会，新领导者会收集缺少的条目。"}
     do: ["heal", "start --node {d}", "resume {b}", "resume {c}", {until: "process(d) == 'running'"}, "campaign {d}", "campaign {d}", "campaign {d}", {until: "leader == d and commit(d) == last(d)"}, "hold '*' timers --off"]
     wait: "leader == d and commit(d) == last(d) and last(b) == last(d) and last(c) == last(d) and logs_with('put x = old') == 2"
     hold: timers
@@ -93,21 +93,21 @@ steps:
 review:
   - ask: {en: "What would have gone wrong if the leader had committed x = old once it was on three disks?", zh_CN: "如果三块磁盘存下 x = old 时领导者就提交了它，会出什么问题？"}
     choices:
-      - {en: "An acknowledged write would have been lost.", zh_CN: "客户端已经收到“已写入”，这次写入却消失了。", right: true}
-      - {en: "Nothing; the outcome is the same.", zh_CN: "没有问题：结果是一样的。"}
-      - {en: "Two leaders would have shared a term.", zh_CN: "同一任期会出现两个领导者。", position: 2}
+      - {en: "An acknowledged write would have been lost.", zh_CN: "得到应答的写入会丢失。", right: true}
+      - {en: "The next election would have had no winner.", zh_CN: "下一次选举会选不出领导者。", position: 1}
+      - {en: "Two leaders would have shared the same term.", zh_CN: "同一任期会出现两个领导者。", position: 1}
     say: {en: "A committed entry must never change, so committing it at that point would have been wrong.", zh_CN: "已提交的内容绝不能再变。所以那时提交就错了。"}
   - ask: {en: "So how does an entry from an earlier term ever get committed?", zh_CN: "那么，旧任期的条目到底怎样才会提交？"}
     choices:
-      - {en: "Along with a later entry from the leader’s current term", zh_CN: "等领导者自己任期的条目在它后面提交，一并提交", right: true}
-      - {en: "After enough time has passed", zh_CN: "过一段时间就提交"}
-      - {en: "The leader rewrites it with the current term", zh_CN: "领导者把它的任期改成当前任期", position: 1}
+      - {en: "A later entry from the current term is committed.", zh_CN: "它后面有当前任期的条目提交了。", right: true}
+      - {en: "It stays on a majority for an election timeout.", zh_CN: "它在多数派上保存满一个选举超时。"}
+      - {en: "The leader rewrites it with the current term.", zh_CN: "领导者把它的任期改成当前任期。", position: 1}
     say: {en: "Once a majority has that later entry, no node without it can win an election.", zh_CN: "多数派有了后面那个条目，缺少它的节点就不可能当选。"}
   - ask: {en: "{b} had x = old and {d} didn’t. Why did {b} still vote for {d}?", zh_CN: "{b} 有 x = old，{d} 没有。{b} 为什么还投票给 {d}？"}
     choices:
-      - {en: "It compares the last entries’ terms before the log lengths.", zh_CN: "它先比最后一个条目的任期，再比长度。", right: true}
-      - {en: "It votes for whoever asks first.", zh_CN: "谁先请求就投给谁。"}
-      - {en: "It compares commit indexes, which were equal.", zh_CN: "它比较的是提交索引，而两者相等。", position: 2}
+      - {en: "{d}’s last entry had a higher term.", zh_CN: "{d} 的最后一个条目任期更高。", right: true}
+      - {en: "{d}’s request was the first to arrive.", zh_CN: "{d} 的投票请求最先到达。"}
+      - {en: "{d}’s commit index was higher.", zh_CN: "{d} 的提交索引比它的更高。", position: 2}
     say: {en: "{d}’s last entry has a higher term, so its log counts as more up to date.", zh_CN: "{d} 的最后一个条目任期更高，所以它的日志算是比较新的。"}
 plan:
   - {minutes: 10, en: "Draw Figure 8 of the paper on the board, up to panel (c). What could happen next?", zh_CN: "在黑板上画出论文的图 8，画到 (c) 为止。接下来可能发生什么？"}

@@ -27,9 +27,9 @@ steps:
     point: ["layer index", "layer read"]
   - ask: {en: "What do you get if you read x at revision 3?", zh_CN: "在修订版本 3 读 x，会得到什么？"}
     choices:
-      - {en: "Nothing: row 3.0 is y’s.", zh_CN: "得不到值，3.0 属于 y。", right: "seen == ''"}
-      - {en: "“a”, from row 2.0.", zh_CN: "得到 a，来自 2.0 这一行。", right: "seen == 'a'"}
-      - {en: "“b”, from row 4.0.", zh_CN: "得到 b，来自 4.0 这一行。", right: "seen == 'b'"}
+      - {en: "No value, since row 3.0 is y’s.", zh_CN: "得不到值，3.0 这一行属于 y。", right: "seen == ''"}
+      - {en: "The value “a”, from row 2.0.", zh_CN: "得到 a，来自 2.0 这一行。", right: "seen == 'a'", expected: true}
+      - {en: "The value “b”, from row 4.0.", zh_CN: "得到 b，来自 4.0 这一行。", right: "seen == 'b'"}
     do: ["at n1 get x --revision 3 as seen"]
     say:
       en: "The key index finds the last change to x at or before revision 3. That’s 2.0, so you get “{seen}”."
@@ -38,9 +38,9 @@ steps:
     point: ["key x = a", "layer read"]
   - ask: {en: "n1 restarts and loses its key index. Can it still find the old value of x?", zh_CN: "n1 重启，内存中的键索引没有了。它还找得到 x 的旧值吗？"}
     choices:
-      - {en: "No, it can find only the latest value.", zh_CN: "找不到，只能找到最新的值。", right: "again != 'a'"}
-      - {en: "Yes, it can find every version.", zh_CN: "找得到，每个版本都能找到。", right: "again == 'a'"}
-      - {en: "Only by replaying its whole WAL.", zh_CN: "只有重放整个 WAL 才能找到。", position: 1}
+      - {en: "No, it finds only the latest value.", zh_CN: "找不到，它只能找到最新的值。", right: "again != 'a'"}
+      - {en: "Yes, it scans the rows of its backend file.", zh_CN: "找得到，它会扫描后端文件。", right: "again == 'a'", expected: true}
+      - {en: "Yes, it replays its WAL from the start.", zh_CN: "找得到，它会从头重放 WAL。", position: 1}
     do: ["restart n1", {until: "calm"}, "at n1 get x --revision 3 as again"]
     say:
       en: "n1 finds “{again}”. Each row also contains its key, so a node rebuilds the key index at startup by scanning all the rows."
@@ -75,30 +75,30 @@ steps:
 review:
   - ask: {en: "Why is a node with many old versions slow to start?", zh_CN: "旧版本很多的节点，为什么启动得慢？"}
     choices:
-      - {en: "It fetches them from the leader.", zh_CN: "它要从领导者那里取来。"}
-      - {en: "It scans every row to rebuild its index.", zh_CN: "它要读遍所有行来建索引。", right: true}
-      - {en: "It replays every write since the cluster began.", zh_CN: "它要重放集群建立以来的每次写入。"}
+      - {en: "It fetches the versions from the leader.", zh_CN: "它要从领导者那里取回这些版本。"}
+      - {en: "It scans every row to rebuild its index.", zh_CN: "它要扫描所有的行来重建索引。", right: true}
+      - {en: "It replays every write since the first one.", zh_CN: "它要重放有史以来的每次写入。"}
     say:
       en: "Compaction speeds up startup and shrinks the index."
       zh_CN: "压缩之后，启动更快，索引也更小。"
     show: {layers: ["index", "backend"], accent: "backend"}
   - ask: {en: "Who benefits from the database file being sorted by revision?", zh_CN: "文件按修订版本排序，对谁有好处？"}
     choices:
-      - {en: "An unsynced watcher that is catching up", zh_CN: "正在追赶的 watcher", right: true}
-      - {en: "A client listing keys by prefix", zh_CN: "按前缀列出键的客户端"}
-      - {en: "A client reading one key’s latest value", zh_CN: "读取某个键最新值的客户端", position: 2}
+      - {en: "A watcher catching up on past changes", zh_CN: "正在追赶历史变更的 watcher", right: true}
+      - {en: "A client listing the keys with a prefix", zh_CN: "按前缀列出一批键的客户端"}
+      - {en: "A client reading a key’s latest value", zh_CN: "读取某个键最新值的客户端", position: 2}
     say:
       en: "All the changes after a given revision are stored next to each other."
       zh_CN: "某个修订版本之后的所有变更，都挨在一起。"
     show: {layers: ["backend"]}
   - ask: {en: "Can a client store a 10 MiB file under one key?", zh_CN: "客户端能把 10 MiB 的文件存进一个键吗？"}
     choices:
-      - {en: "Yes, as long as it fits in the quota.", zh_CN: "能，只要不超过配额。"}
-      - {en: "No, requests are limited to 1.5 MiB by default.", zh_CN: "不能：一个请求默认最大 1.5 MiB。", right: true}
-      - {en: "Yes, etcd splits it into several entries.", zh_CN: "可以，etcd 会把它拆成几个条目。", position: 2}
+      - {en: "Yes, as long as it fits in the quota.", zh_CN: "能，存储的配额比这大得多。"}
+      - {en: "No, it exceeds the default request limit.", zh_CN: "不能，它超过了默认的请求大小上限。", right: true}
+      - {en: "No, values have to be valid UTF-8 text.", zh_CN: "不能，etcd 的值只能是 UTF-8 文本。", position: 2}
     say:
-      en: "Each write is a single log entry, so a large one holds up all the writes behind it."
-      zh_CN: "一次写入就是一个日志条目，后面的条目都要等它。"
+      en: "By default, a request can be at most 1.5 MiB. Each write is a single log entry, so a large one holds up all the writes behind it."
+      zh_CN: "一个请求默认最大 1.5 MiB。一次写入就是一个日志条目，太大就会挡住后面的写入。"
 plan:
   - {minutes: 10, en: "How would you find a word in a diary? How would an index at the back help?", zh_CN: "怎样在日记里找一个词？末尾加上索引会怎样？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -22,9 +22,9 @@ steps:
   - remember: {boss: "leader", away: "follower", before: "commit"}
     ask: {en: "We kill {away}. Will {boss} still accept writes?", zh_CN: "{away} 被杀死。{boss} 还接受写入吗？"}
     choices:
-      - {en: "Yes, two of the three nodes are up.", zh_CN: "接受：三个里还有两个。", right: "commit > before + 2"}
-      - {en: "No, it will wait for {away}.", zh_CN: "不接受，它等 {away}。", right: "commit <= before + 2"}
-      - {en: "Only after it has removed {away}.", zh_CN: "要先把 {away} 移除才行。", position: 1}
+      - {en: "Yes, two of the three nodes are up.", zh_CN: "接受，三个里还有两个在运行。", right: "commit > before + 2", expected: true}
+      - {en: "No, it has to wait for {away} to return.", zh_CN: "不接受，它要等 {away} 回来。", right: "commit <= before + 2"}
+      - {en: "Yes, but it has to remove {away} first.", zh_CN: "接受，但它要先把 {away} 移除。", position: 1}
     do: ["kill {away}", "put a 2", "put a 3", "put a 4"]
     wait: "process(away) == 'stopped' and entry(boss, 'put a = 4') > 0 and commit >= entry(boss, 'put a = 4') and entry(away, 'put a = 2') == 0"
     say:
@@ -35,9 +35,9 @@ steps:
   - remember: {end: "last(away)"}
     ask: {en: "{away} restarts. What does {boss} send it?", zh_CN: "{away} 重新启动。{boss} 会发给它什么？"}
     choices:
-      - {en: "The whole log, from the beginning.", zh_CN: "从头开始的整个日志。"}
-      - {en: "The entries after index {end}.", zh_CN: "索引 {end} 之后它缺少的部分。", right: true}
-      - {en: "Nothing; it has to ask a client.", zh_CN: "什么也不发：它要去问客户端。"}
+      - {en: "The whole log from index 1", zh_CN: "从索引 1 开始的整份日志"}
+      - {en: "The entries after index {end}", zh_CN: "索引 {end} 之后的条目", right: true}
+      - {en: "The latest value of each key", zh_CN: "每个键当前最新的值"}
     do: ["start --node {away}"]
     wait: "process(away) == 'running' and entry(away, 'put a = 4') > 0 and calm"
     say:
@@ -71,21 +71,21 @@ steps:
 review:
   - ask: {en: "A new leader doesn’t know where a follower’s log ends. How does it find out?", zh_CN: "新的领导者不知道跟随者的日志到哪里为止。它怎样弄清楚？"}
     choices:
-      - {en: "The follower rejects entries that don’t line up with its log.", zh_CN: "AppendEntries 与跟随者的日志接不上，跟随者就会拒绝。", right: true}
-      - {en: "It asks the follower for its whole log.", zh_CN: "向跟随者要来整份日志。"}
-      - {en: "It inherits the old leader’s match indexes.", zh_CN: "它继承了旧领导者的匹配索引。", position: 2}
+      - {en: "It backs up until an AppendEntries is accepted.", zh_CN: "逐步回退，直到 AppendEntries 被接受。", right: true}
+      - {en: "It downloads and compares the follower’s log.", zh_CN: "下载跟随者的整份日志，再逐条比较。"}
+      - {en: "It inherits the old leader’s match indexes.", zh_CN: "向旧领导者询问，沿用它记下的匹配索引。", position: 2}
     say: {en: "Each AppendEntries gives the index and term of the preceding entry. A follower without that entry rejects the message.", zh_CN: "每条 AppendEntries 都带着前一个条目的索引和任期；跟随者没有那个条目就会拒绝。"}
   - ask: {en: "One of three nodes is down. Which clients notice?", zh_CN: "三个里坏了一个，客户端会察觉吗？"}
     choices:
-      - {en: "Only those connected to it, which must switch nodes.", zh_CN: "只有连着它的客户端会：它们要换一个节点。", right: true}
-      - {en: "All of them, because writes fail.", zh_CN: "都会：写入都失败。"}
-      - {en: "Those whose keys were stored on that node.", zh_CN: "键正好存在那个节点上的客户端。"}
+      - {en: "Those that were connected to that node", zh_CN: "正好连着那个节点的客户端", right: true}
+      - {en: "Those that try to write while it is down", zh_CN: "在此期间写入的客户端"}
+      - {en: "Those whose keys were stored on that node", zh_CN: "键正好存在那个节点上的客户端"}
     say: {en: "A majority is still up, so the cluster keeps serving requests.", zh_CN: "多数派还在，集群照常服务。"}
   - ask: {en: "A follower has an entry that conflicts with the leader’s log. Can it keep that entry?", zh_CN: "跟随者有一个条目与领导者的日志冲突。它可以保留这个条目吗？"}
     choices:
-      - {en: "Yes, both logs are valid.", zh_CN: "可以，两者都对。"}
-      - {en: "No, its log is overwritten from the first conflict onward.", zh_CN: "不可以：从第一处冲突起，它的日志会被替换。", right: true}
-      - {en: "Yes, and the leader then copies it.", zh_CN: "可以，领导者随后会把它复制过去。", position: 1}
+      - {en: "Yes, if it has already saved the entry to disk.", zh_CN: "可以，只要这个条目已经落盘。"}
+      - {en: "No, the leader’s entry takes its place.", zh_CN: "不可以，它会被领导者的条目替换。", right: true}
+      - {en: "No, it must erase its whole log and start over.", zh_CN: "不可以，它必须清空日志从头再来。", position: 1}
     say: {en: "Such an entry was never committed, so the leader’s log takes precedence.", zh_CN: "那样的条目从未提交；以领导者的日志为准。"}
 plan:
   - {minutes: 5, en: "You were out sick for a week. How do you find out what you missed?", zh_CN: "你病了一周。怎样弄清错过了什么？"}

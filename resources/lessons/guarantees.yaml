@@ -18,9 +18,9 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win in the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
     choices:
-      - {en: "Yes, if the timing is unlucky.", zh_CN: "会，运气不好的时候。", right: "roles('leader') == 2 and term(a) == term(b)"}
-      - {en: "No, each node votes only once per term.", zh_CN: "不会：每个节点在一个任期里只投一票。", right: "roles('leader') == 1"}
-      - {en: "No, the node with the higher ID always wins.", zh_CN: "不能，总是 ID 较大的节点获胜。", position: 2}
+      - {en: "Yes, if their requests cross in flight.", zh_CN: "会，如果两边的请求恰好同时发出。", right: "roles('leader') == 2 and term(a) == term(b)"}
+      - {en: "No, each node has one vote per term.", zh_CN: "不会，每个节点每个任期只有一票。", right: "roles('leader') == 1", expected: true}
+      - {en: "No, the higher node ID breaks the tie.", zh_CN: "不会，平票时 ID 较大的节点获胜。", position: 2}
     do: ["kill {boss}", "campaign {a}", "campaign {b}"]
     wait: "leader != '' and calm"
     say:
@@ -35,9 +35,9 @@ steps:
   - remember: {old: "leader", c: "follower(1)", d: "follower(2)", place: "last(leader) + 1"}
     ask: {en: "{old} is isolated and appends x = 3. The others elect a leader. Can two different entries at index {place} share a term?", zh_CN: "{old} 断了网，写入 x = 3。另外两个也选出领导者。索引 {place} 上会不会有两个任期相同的不同条目？"}
     choices:
-      - {en: "Yes, both leaders write at that index.", zh_CN: "会：两个领导者都往那里写。", right: "termat(old, place) == termat(leader, place)"}
-      - {en: "No, each term has only one leader.", zh_CN: "不会：一个任期只有一个领导者。", right: "termat(old, place) != termat(leader, place)"}
-      - {en: "No, the new leader skips that index.", zh_CN: "不能，新领导者会跳过那个索引。", position: 2}
+      - {en: "Yes, both leaders write at that index.", zh_CN: "会，两个领导者都往那里写。", right: "termat(old, place) == termat(leader, place)"}
+      - {en: "No, the two leaders have different terms.", zh_CN: "不会，两者的任期不同。", right: "termat(old, place) != termat(leader, place)", expected: true, position: 1}
+      - {en: "No, the new leader skips that index.", zh_CN: "不会，新领导者会跳过那个索引。"}
     do: ["partition {old} {c},{d}", {background: "at {old} put x 3"}, {until: "leader != '' and leader != old and commit(leader) == last(leader)"}, "at {leader} put x 8"]
     wait: "leader != '' and leader != old and commit(leader) >= entry(leader, 'put x = 8') and entry(leader, 'put x = 8') > 0 and entry(old, 'put x = 3') == place"
     say:
@@ -58,9 +58,9 @@ steps:
   - remember: {now: "leader"}
     ask: {en: "x = 8 is committed, and then {now} crashes. Could the next leader be missing x = 8?", zh_CN: "x = 8 已提交。{now} 宕机了。下一个领导者会不会缺少 x = 8？"}
     choices:
-      - {en: "Yes, if it was lagging behind.", zh_CN: "会，如果它比较慢。", right: "entry(leader, 'put x = 8') == 0"}
-      - {en: "No, a node without it can’t win.", zh_CN: "不会：缺少它的日志无法当选。", right: "entry(leader, 'put x = 8') > 0"}
-      - {en: "Yes, but it fetches x = 8 after winning.", zh_CN: "可能，但它当选后会把 x = 8 取回来。", position: 1}
+      - {en: "Yes, if it was lagging behind.", zh_CN: "会，如果它的日志比较落后。", right: "entry(leader, 'put x = 8') == 0"}
+      - {en: "No, a node without it can’t win.", zh_CN: "不会，缺少它就无法当选。", right: "entry(leader, 'put x = 8') > 0", expected: true}
+      - {en: "Yes, but it fetches x = 8 after winning.", zh_CN: "会，但它当选后会取回 x = 8。", position: 1}
     do: ["hold {follower(1)} timers", "kill {now}"]  # so that the same node wins in every run
     wait: "leader != '' and leader != now"
     say:
@@ -98,9 +98,9 @@ steps:
 review:
   - ask: {en: "Do the guarantees depend on clocks?", zh_CN: "这些保证依赖时钟吗？"}
     choices:
-      - {en: "No, a bad clock can only cause delays.", zh_CN: "不依赖：时钟不准只会浪费时间。", right: true}
-      - {en: "Yes, the wrong timeout can lose data.", zh_CN: "依赖：超时设错了就会丢数据。"}
-      - {en: "Yes, entries are ordered by timestamp.", zh_CN: "依赖，条目是按时间戳排序的。"}
+      - {en: "No, a bad clock costs only availability.", zh_CN: "不依赖，时钟不准只影响可用性。", right: true}
+      - {en: "Yes, a timeout that is too short loses data.", zh_CN: "依赖，超时设得太短就会丢数据。"}
+      - {en: "No, the leader keeps the clocks in sync.", zh_CN: "不依赖，领导者会校准各节点的时钟。"}
     say: {en: "Whatever the timers do, votes and terms keep the cluster correct.", zh_CN: "不管计时器怎样，选票和任期都让集群保持正确。"}
   - ask: {en: "Which guarantee ensures that an acknowledged write is never lost?", zh_CN: "哪条保证让应答过的写入不会消失？"}
     choices:
@@ -110,9 +110,9 @@ review:
     say: {en: "A leader that lacked a committed entry could overwrite it, so such a node must never be elected.", zh_CN: "缺少已提交条目的领导者可能把它覆盖掉，所以这样的节点绝不能当选。"}
   - ask: {en: "Can a follower’s store lag behind the leader’s?", zh_CN: "跟随者的存储可以落后吗？"}
     choices:
-      - {en: "Yes, it goes through the same states, just later.", zh_CN: "可以：它经历相同的值，只是晚一些。", right: true}
-      - {en: "No, state machine safety forbids it.", zh_CN: "不可以：状态机安全性不允许。"}
-      - {en: "Yes, and it may apply entries in another order.", zh_CN: "可以，而且应用条目的顺序也可能不同。"}
+      - {en: "Yes, it applies the same entries later.", zh_CN: "可以，它只是晚一些应用相同的条目。", right: true}
+      - {en: "No, state machine safety forbids that.", zh_CN: "不可以，状态机安全性不允许落后。", position: 1}
+      - {en: "Yes, it may skip entries to catch up.", zh_CN: "可以，它还能跳过一些条目来追赶。", position: 2}
     say: {en: "The guarantee covers what is applied at each index, not when it is applied.", zh_CN: "这条保证说的是每个索引上应用什么，而不是什么时候应用。"}
 plan:
   - {minutes: 5, en: "Which promises must a bank keep even when its computers fail?", zh_CN: "银行的电脑出故障时，哪些承诺仍然必须兑现？"}

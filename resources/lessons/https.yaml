@@ -25,9 +25,9 @@ steps:
     point: ["certificate n1", "certificate CA"]
   - ask: {en: "A client with no certificate of its own tries to read x. What does it get?", zh_CN: "没有自己证书的客户端来读 x。它会得到什么？"}
     choices:
-      - {en: "1, because reading is harmless.", zh_CN: "1：读取无害。"}
-      - {en: "Nothing. The connection is rejected.", zh_CN: "什么也得不到：连接被拒绝。", right: "calm"}
-      - {en: "1, but without encryption.", zh_CN: "得到 1，只是没有加密。", position: 2}
+      - {en: "The value, because reading is harmless.", zh_CN: "得到值，因为读取没有害处。"}
+      - {en: "An error, because n1 rejects the connection.", zh_CN: "得到错误，因为 n1 拒绝了连接。", right: "calm"}
+      - {en: "The value, but over an unencrypted link.", zh_CN: "得到值，只是传输时没有加密。", position: 2}
     do: [{refused: "at n1 get x --no-certificate --client Bob as never"}]
     say:
       en: "n1 rejected the connection before reading any request. With --client-cert-auth, it requires a certificate from a trusted CA."
@@ -35,9 +35,9 @@ steps:
     point: ["client Bob", "at n1 flags client-cert-auth"]
   - ask: {en: "Someone copies the client’s certificate but not its private key. Can they connect?", zh_CN: "有人复制了客户端的证书，但没有私钥。能连上吗？"}
     choices:
-      - {en: "Yes, only the certificate is checked.", zh_CN: "能，检查的只是证书。"}
-      - {en: "No, they need the private key to prove they own it.", zh_CN: "不能：只有私钥能证明证书是谁的。", right: true}
-      - {en: "Yes, but they can only read.", zh_CN: "能，但只能读取。"}
+      - {en: "Yes, the node checks only the certificate.", zh_CN: "能，节点检查的只是证书。"}
+      - {en: "No, they must prove they have the key.", zh_CN: "不能，握手时要证明自己持有私钥。", right: true, position: 1}
+      - {en: "No, the node checks the client’s password.", zh_CN: "不能，节点还要检查密码。"}
     # A certificate cannot be presented without its private key, so n1 sees a client with no certificate.
     do: [{refused: "at n1 get x --no-certificate --client Bob as never"}]
     say:
@@ -66,21 +66,21 @@ steps:
 review:
   - ask: {en: "What does --cacert tell a client?", zh_CN: "--cacert 告诉客户端什么？"}
     choices:
-      - {en: "Which CAs can vouch for a node’s identity", zh_CN: "哪些 CA 可以证明节点的身份", right: true}
-      - {en: "Who the client is", zh_CN: "客户端是谁"}
+      - {en: "Which CAs can vouch for a node", zh_CN: "哪些 CA 可以证明节点的身份", right: true}
+      - {en: "Which identity to show to a node", zh_CN: "要向节点出示哪一个身份"}
       - {en: "Which key encrypts the data on disk", zh_CN: "磁盘上的数据用哪个密钥加密", position: 1}
     say: {en: "The file contains the certificates of the CAs that the client trusts.", zh_CN: "它包含客户端信任的 CA 的证书。"}
   - ask: {en: "The node’s certificate is for localhost, but the client connects to 10.0.0.7. What happens?", zh_CN: "证书是给 localhost 的，客户端访问 10.0.0.7。会怎样？"}
     choices:
-      - {en: "The client rejects the connection.", zh_CN: "客户端拒绝。", right: true}
-      - {en: "The node rejects the connection.", zh_CN: "节点拒绝。"}
-      - {en: "It works, because the CA is trusted.", zh_CN: "能连上，因为 CA 是可信的。", position: 1}
+      - {en: "The client rejects the certificate.", zh_CN: "客户端会拒绝这张证书。", right: true}
+      - {en: "The node rejects the client’s address.", zh_CN: "节点会拒绝客户端的地址。"}
+      - {en: "The client accepts the CA’s signature.", zh_CN: "客户端会因为信任 CA 而接受。", position: 1}
     say: {en: "The address must be listed in the certificate as a subject alternative name (SAN).", zh_CN: "地址必须写在证书里，作为主题备用名称。"}
   - ask: {en: "Is a single node really a cluster?", zh_CN: "单节点集群算集群吗？"}
     choices:
-      - {en: "Yes, one out of one is a majority.", zh_CN: "算：总共一个，这一个就是多数派。", right: true}
-      - {en: "No.", zh_CN: "不算"}
-      - {en: "Only for reads. Writes need three nodes.", zh_CN: "只在读取时算，写入需要三个节点。"}
+      - {en: "Yes, one out of one is a majority.", zh_CN: "算，总共一个，它自己就是多数派。", right: true}
+      - {en: "No, an election needs a second vote.", zh_CN: "不算，没有第二票，就选不出领导者。"}
+      - {en: "Yes, but it can’t commit any writes.", zh_CN: "算，不过只能读取，不能提交写入。"}
     say: {en: "The node elects itself and commits entries on its own. It just can’t tolerate any failures.", zh_CN: "它选自己，独自提交。只是不能容忍任何故障。"}
 plan:
   - {minutes: 10, en: "Create the certificates by hand, as described in cluster/COURSE.md.", zh_CN: "按照 cluster/COURSE.md 手工制作证书。"}

@@ -26,9 +26,9 @@ steps:
     point: ["entry put x = 2", "client Alice"]
   - ask: {en: "A fire destroys {boss} and {other}. Then {one} comes back. Who becomes the leader?", zh_CN: "{boss} 和 {other} 被烧毁了。{one} 回来了。之后谁是领导者？"}
     choices:
-      - {en: "{one}, because it’s the only one left.", zh_CN: "{one}：只剩它了。", right: "leader == one"}
-      - {en: "No one.", zh_CN: "没有领导者。", right: "leader == ''"}
-      - {en: "{one}, once the others time out as members.", zh_CN: "{one}，等其他成员超时被除名之后。"}
+      - {en: "{one}, because it is the last node left.", zh_CN: "{one}，因为只剩下它一个节点。", right: "leader == one"}
+      - {en: "No one, because {one} has only one vote.", zh_CN: "没有人，因为 {one} 只有一票。", right: "leader == ''", expected: true, position: 1}
+      - {en: "{one}, once the others’ membership expires.", zh_CN: "{one}，等其他成员超时被除名。"}
     do: ["kill {other}", "kill {boss}", "start --node {one}"]
     wait: "running == 1 and role(one) == 'pre-candidate'"
     hold: timers
@@ -39,9 +39,9 @@ steps:
     point: ["node {one}", "members"]
   - ask: {en: "We restart {one} with --force-new-cluster. What is x now?", zh_CN: "用 --force-new-cluster 启动 {one}。之后 x 是多少？"}
     choices:
-      - {en: "2, because that was committed.", zh_CN: "2：它已经提交了。", right: "seen == '2'"}
-      - {en: "1, because that’s what {one} has.", zh_CN: "1：{one} 只有这个。", right: "seen == '1'"}
-      - {en: "There is no x, because the cluster is new.", zh_CN: "没有 x：集群是新的。", right: "seen == ''"}
+      - {en: "It is 2, because that was committed.", zh_CN: "是 2，因为这次写入早就已经提交了。", right: "seen == '2'"}
+      - {en: "It is 1, because {one} missed a write.", zh_CN: "是 1，因为 {one} 错过了一次写入。", right: "seen == '1'", expected: true}
+      - {en: "It is gone, because the cluster is new.", zh_CN: "不存在，因为集群是新建的。", right: "seen == ''"}
     first: {en: "{one} restarts as a one-node cluster.", zh_CN: "{one} 以单节点集群的身份重启。"}
     do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x as seen"]
     wait: "leader == one and voters == 1 and seen == '1'"
@@ -68,25 +68,25 @@ steps:
 review:
   - ask: {en: "Two of five etcd nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个 etcd 节点里剩下两个。该用 --force-new-cluster 启动哪一个？"}
     choices:
-      - {en: "Both", zh_CN: "两个都启动"}
-      - {en: "The one with the higher commit index", zh_CN: "提交索引更高的那个", right: true}
-      - {en: "Either one, because their logs must be equal", zh_CN: "哪个都行，因为它们的日志一定相同"}
+      - {en: "Both of them at the same time", zh_CN: "同时启动这两个节点"}
+      - {en: "The one with the higher saved commit index", zh_CN: "启动提交索引更高的那个", right: true}
+      - {en: "The one with the larger database file", zh_CN: "启动数据库文件更大的那个"}
     say:
-      en: "etcd 3.5 discards the entries beyond the node’s saved commit index, however long its log is. Using the flag on both nodes would create two clusters."
+      en: "etcd 3.5 discards the entries beyond the saved commit index, however long the log is. Using the flag on both would create two clusters."
       zh_CN: "不管日志多长，etcd 3.5 都会丢弃已保存的提交索引之后的条目。两个节点都强制启动，就成了两个集群。"
   - ask: {en: "The other nodes are unreachable but may still be running. Should you use the flag?", zh_CN: "其他节点联系不上，但可能还在运行。该用这个参数吗？"}
     choices:
-      - {en: "Yes, they will catch up later.", zh_CN: "该：它们以后会跟上。"}
-      - {en: "No, first make sure they are shut down.", zh_CN: "不该：先确认它们已经停了。", right: true}
-      - {en: "Yes, the higher term will make them step down.", zh_CN: "应该，更高的任期会让它们退位。", position: 1}
+      - {en: "Yes, they usually catch up on reconnecting.", zh_CN: "该用，它们重新连上后通常会跟上。"}
+      - {en: "No, they could carry on as a second cluster.", zh_CN: "不该用，它们可能成为另一个集群。", right: true}
+      - {en: "No, the flag could erase their data as well.", zh_CN: "不该用，这个参数可能清空它们的数据。", position: 1}
     say:
       en: "If the other nodes are still running and have a quorum, they will keep accepting writes as a separate cluster."
       zh_CN: "其他节点如果还在运行并且构成多数派，就会作为另一个集群继续接受写入。"
   - ask: {en: "Should you leave the flag in the startup script?", zh_CN: "这个参数要留在启动脚本里吗？"}
     choices:
-      - {en: "No, use it only once.", zh_CN: "不要：它只用于一次启动。", right: true}
-      - {en: "Yes, it’s harmless.", zh_CN: "要：留着没有害处。"}
-      - {en: "Yes, or the old members will be added back.", zh_CN: "应该，否则旧成员会被加回来。", position: 2}
+      - {en: "No, each start would drop the other members.", zh_CN: "不要，每次启动都会移除其他成员。", right: true}
+      - {en: "Yes, or the old members would be added back.", zh_CN: "要，否则旧成员又会被加回来。", position: 1}
+      - {en: "No, each start could erase the node’s keys.", zh_CN: "不要，每次启动都可能清空节点上所有的键。", position: 1}
     say:
       en: "The flag would remove all the other members on every restart."
       zh_CN: "每启动一次，它都会再把其他成员全部移除。"

@@ -25,9 +25,9 @@ steps:
     point: ["entry put x = 5"]
   - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "{boss} 宕机了。{a} 和 {b} 可以互相联系。接下来谁当领导者？"}
     choices:
-      - {en: "{a}", zh_CN: "{a}", right: "leader == a"}
-      - {en: "{b}", zh_CN: "{b}", right: "leader == b"}
-      - {en: "Whichever requests votes first", zh_CN: "谁先请求就是谁"}
+      - {en: "{a} is sure to win.", zh_CN: "当选的一定是 {a}。", right: "leader == a", expected: true}
+      - {en: "{b} is sure to win.", zh_CN: "当选的一定是 {b}。", right: "leader == b"}
+      - {en: "The first to ask wins.", zh_CN: "先请求的会当选。"}
     do: ["kill {boss}"]
     wait: "process(boss) == 'stopped' and leader != '' and entry(leader, 'put x = 5') > 0"
     say:
@@ -44,9 +44,9 @@ steps:
     point: ["at {b} entry put x = 5"]
   - ask: {en: "{boss} comes back. Will it be the leader again?", zh_CN: "{boss} 回来了。它会重新当领导者吗？"}
     choices:
-      - {en: "Yes, it was the leader before.", zh_CN: "会，它本来就是领导者。", right: "leader == boss"}
-      - {en: "No, it will be a follower.", zh_CN: "不会，它成为跟随者。", right: "role(boss) == 'follower' and leader != boss"}
-      - {en: "No, it has to be added as a new member.", zh_CN: "不会，它必须作为新成员重新加入。"}
+      - {en: "Yes, it takes its old role back.", zh_CN: "会，它会恢复原来的身份。", right: "leader == boss"}
+      - {en: "No, it comes back as a follower.", zh_CN: "不会，它回来后是跟随者。", right: "role(boss) == 'follower' and leader != boss", expected: true}
+      - {en: "No, it rejoins as a new member.", zh_CN: "不会，它得作为新成员重新加入。"}
     do: ["heal", "start --node {boss}"]
     wait: "process(boss) == 'running' and calm"
     say:
@@ -75,21 +75,21 @@ steps:
 review:
   - ask: {en: "One log ends at (term 2, index 9), another at (term 3, index 5). Which is more up to date?", zh_CN: "两份日志的最后一个条目分别是（任期 2，索引 9）和（任期 3，索引 5）。哪份比较新？"}
     choices:
-      - {en: "The longer one", zh_CN: "更长的那份"}
-      - {en: "The one whose last entry has the higher term", zh_CN: "最后一个条目任期更高的那份", right: true}
-      - {en: "The one that was written to last", zh_CN: "最近被写入的那一份", position: 1}
+      - {en: "The first, because it has more entries", zh_CN: "第一份，因为它的条目比较多"}
+      - {en: "The second, because its last term is higher", zh_CN: "第二份，因为它末尾的任期更高", right: true}
+      - {en: "The second, because it has fewer entries", zh_CN: "第二份，因为它的条目比较少", position: 1}
     say: {en: "The terms of the last entries are compared first. Length only matters when those terms are equal.", zh_CN: "先比最后一个条目的任期；任期相同才比长度。"}
   - ask: {en: "Why is the winner of an election guaranteed to have every committed entry?", zh_CN: "为什么每个可能的当选者都有全部已提交的条目？"}
     choices:
-      - {en: "A majority has those entries, and winning requires a majority.", zh_CN: "多数派有这些条目，而当选也需要多数派。", right: true}
-      - {en: "Clients resend them.", zh_CN: "客户端会重新发送。"}
-      - {en: "The voters send it the entries that it lacks.", zh_CN: "投票者会把它缺少的条目发给它。", position: 1}
+      - {en: "Its voters include a node that has them.", zh_CN: "投票给它的节点里必有一个有这些条目。", right: true}
+      - {en: "Its clients resend them after the election.", zh_CN: "选举之后客户端会重新发送这些条目。"}
+      - {en: "Its voters send them along with their votes.", zh_CN: "投票的节点会把这些条目随选票发给它。", position: 1}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}
   - ask: {en: "What does a client notice when the leader crashes?", zh_CN: "领导者宕机时，客户端会察觉到什么？"}
     choices:
-      - {en: "Writes stall for about one election timeout.", zh_CN: "写入会停顿大约一个选举超时。", right: true}
-      - {en: "Its last acknowledged write disappears.", zh_CN: "它最近一次得到应答的写入不见了。"}
-      - {en: "Nothing, because a standby takes over at once.", zh_CN: "毫无感觉，因为备用节点立刻接任。", position: 2}
+      - {en: "Its writes stall until a new leader is elected.", zh_CN: "写入会停顿到选举结束。", right: true}
+      - {en: "Its last acknowledged write disappears.", zh_CN: "最近得到应答的写入不见了。"}
+      - {en: "Its writes go straight to a standby leader.", zh_CN: "写入立刻转给了备用领导者。", position: 2}
     say: {en: "Acknowledged writes are safe. An unacknowledged write may still take effect, so retrying it blindly could apply it twice.", zh_CN: "得到应答的写入不会丢。没有得到应答的写入仍可能生效，所以盲目重试可能写入两次。"}
 plan:
   - {minutes: 5, en: "Ask the class what a new leader needs to know before it can take over.", zh_CN: "提问：继任者必须知道什么？"}

@@ -18,9 +18,9 @@ steps:
     point: ["members"]
   - ask: {en: "If the new member could vote right away, how many of the four would have to agree?", zh_CN: "假如新成员一加入就有投票权，四个里要几个同意？"}
     choices:
-      - {en: "Two, as before", zh_CN: "两个，和以前一样"}
-      - {en: "Three, even though one member has no data yet", zh_CN: "三个，而其中一个还是空的", right: true}
-      - {en: "All four", zh_CN: "四个都要同意"}
+      - {en: "Two of the four", zh_CN: "四个里要两个"}
+      - {en: "Three of the four", zh_CN: "四个里要三个", right: true}
+      - {en: "All of the four", zh_CN: "四个都要同意"}
     do: ["add --learner"]
     wait: "members == 4 and role(newest) == 'learner' and running == 4 and majority == 2"
     within: 60s
@@ -47,9 +47,9 @@ steps:
   - remember: {old: "follower(1)"}
     ask: {en: "We want to retire {old} permanently. Is killing it enough?", zh_CN: "{old} 要永久离开。杀死它就够了吗？"}
     choices:
-      - {en: "Yes, a node that is down is no longer a member.", zh_CN: "够了：宕机的节点就不再是成员。"}
-      - {en: "No, it still counts as a member while it is down.", zh_CN: "不够：它宕机了，也还算在总数里。", right: true}
-      - {en: "Yes, the leader removes it after a timeout.", zh_CN: "够了，超时后领导者会把它移除。", position: 1}
+      - {en: "Yes, a node that is down is no longer a member.", zh_CN: "够了，宕机的节点就不再是成员。"}
+      - {en: "No, it still counts toward the cluster’s size.", zh_CN: "不够，它仍然算在成员总数里。", right: true}
+      - {en: "No, it leaves when its data is deleted.", zh_CN: "不够，要删掉它的数据才算离开。", position: 1}
     do: ["remove {old}"]
     wait: "voters == 3 and members == 3 and calm"
     within: 60s
@@ -80,21 +80,21 @@ steps:
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}
     choices:
-      - {en: "It would count toward the quorum before it could help.", zh_CN: "它会计入多数派，却帮不上忙。", right: true}
-      - {en: "It could become leader with an empty log.", zh_CN: "它可能带着空日志当上领导者。"}
-      - {en: "It would stop receiving old entries.", zh_CN: "它会再也收不到旧条目。"}
+      - {en: "It would raise the quorum before it could help.", zh_CN: "它会抬高多数派的门槛却帮不上忙。", right: true}
+      - {en: "It could be elected leader with an empty log.", zh_CN: "它可能带着空日志当选领导者。"}
+      - {en: "It would stop receiving the entries that it lacks.", zh_CN: "它会再也收不到自己缺少的旧条目。"}
     say: {en: "etcd rejects the promotion until the learner has nearly caught up with the leader.", zh_CN: "学习者基本追上领导者之前，etcd 会拒绝提升。"}
   - ask: {en: "One of three members has failed permanently. What is the safe way to replace it?", zh_CN: "三个成员里有一个永久损坏。怎样替换才安全？"}
     choices:
-      - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的，再添加新的。", right: true}
-      - {en: "Add a new voter, then remove the failed member.", zh_CN: "先添加新的投票成员，再移除坏的。"}
-      - {en: "Start an empty node under the old name.", zh_CN: "用原来的名字启动一个空节点。", position: 2}
+      - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的成员，再添加新的。", right: true}
+      - {en: "Add a new voter, then remove the failed one.", zh_CN: "先添加投票成员，再移除坏的。"}
+      - {en: "Wipe the failed member, then reuse its ID.", zh_CN: "先清空坏的成员，再沿用它的 ID。", position: 2}
     say: {en: "Adding first raises the quorum to three of four. If the new member fails to start, you can’t commit anything, not even its removal.", zh_CN: "先添加，就有四个投票成员，要三个同意。万一新的启动不了，什么也决定不了，连移除它都不行。"}
   - ask: {en: "Can clients read from a learner?", zh_CN: "客户端可以从学习者读取吗？"}
     choices:
-      - {en: "Yes, but only with serializable reads.", zh_CN: "可以，但只限可串行化读。", right: true}
-      - {en: "Yes, with any kind of read.", zh_CN: "可以，哪种读都行。"}
-      - {en: "No, it serves no requests at all.", zh_CN: "不能，它不处理任何请求。", position: 2}
+      - {en: "Yes, with serializable reads.", zh_CN: "可以，但必须用可串行化读。", right: true}
+      - {en: "Yes, with linearizable reads.", zh_CN: "可以，要用线性一致读。"}
+      - {en: "No, it rejects every read.", zh_CN: "不可以，它拒绝所有读取。", position: 2}
     say: {en: "Linearizable reads and all writes fail with “rpc not supported for learner”.", zh_CN: "线性一致读和所有写入都会得到“rpc not supported for learner”。"}
 plan:
   - {minutes: 5, en: "A new colleague takes part in a vote on their first day. What could go wrong?", zh_CN: "新同事第一天就参加表决。可能出什么问题？"}

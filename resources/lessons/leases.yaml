@@ -30,8 +30,8 @@ steps:
     ask: {en: "The leader, {boss}, crashes. What happens to the lease?", zh_CN: "倒计时还没结束，领导者 {boss} 宕机了。租约会怎样？"}
     choices:
       - {en: "It expires, because {boss} was timing it.", zh_CN: "会到期，因为计时的是 {boss}。", right: "leases(leader) == 0"}
-      - {en: "It survives, and the next leader times it.", zh_CN: "会保留，由新领导者计时。", right: "leases(leader) == 1"}
-      - {en: "It survives, but can never expire now.", zh_CN: "会保留，但再也不会到期。", position: 1}
+      - {en: "It survives, and the next leader times it.", zh_CN: "会保留，改由新的领导者计时。", right: "leases(leader) == 1", expected: true}
+      - {en: "It survives, but it can no longer expire.", zh_CN: "会保留，但再也不会到期。", position: 1}
     do: ["kill {boss}"]
     wait: "leader != '' and leader != boss and left(lease) > 0 and exists(leader, 'worker/1')"
     say:
@@ -51,9 +51,9 @@ steps:
     point: ["key worker/1 deleted"]
   - ask: {en: "Another worker, with a 5-second lease, crashes. Who deletes its key?", zh_CN: "另一个工作进程持有 5 秒的租约，却宕机了。谁来删除它的键？"}
     choices:
-      - {en: "No one", zh_CN: "没有人删除", right: "deleted(leader, 'worker/2') == 0"}
-      - {en: "The leader, once the lease expires", zh_CN: "到期后由领导者删除", right: "deleted(leader, 'worker/2') > 0"}
-      - {en: "The node, as soon as the connection drops", zh_CN: "连接一断，节点就删除"}
+      - {en: "An operator, by hand", zh_CN: "运维人员，要手工删除", right: "deleted(leader, 'worker/2') == 0"}
+      - {en: "The leader, once the lease has expired", zh_CN: "领导者，在租约到期时", right: "deleted(leader, 'worker/2') > 0", expected: true}
+      - {en: "Its node, once the connection drops", zh_CN: "它连着的节点，在连接断开时"}
     first: {en: "The worker writes worker/2 with its lease, and never renews it.", zh_CN: "工作进程写入 worker/2 并绑定租约，之后再也不续约。"}
     do: ["at {leader} grant 5 as short", "attach {short} worker/2 alive"]
     wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"
@@ -83,22 +83,22 @@ steps:
 review:
   - ask: {en: "Who keeps track of a lease’s remaining time?", zh_CN: "谁来计算租约的时间？"}
     choices:
-      - {en: "Every node, using its own clock", zh_CN: "每个节点用自己的时钟"}
-      - {en: "Only the leader", zh_CN: "只有领导者", right: true}
-      - {en: "Only the client", zh_CN: "只有客户端", position: 2}
+      - {en: "Each node on its own clock", zh_CN: "每个节点各自计时"}
+      - {en: "The leader on its own clock", zh_CN: "由领导者负责计时", right: true}
+      - {en: "The client that holds the lease", zh_CN: "由持有租约的客户端计时", position: 2}
     say: {en: "The followers know about the lease, but they wait for the leader to revoke it through the log.", zh_CN: "跟随者知道有这个租约，但要等领导者通过日志撤销它。"}
     show: {layers: ["leases"]}
   - ask: {en: "Is it safe for a worker to keep working after its lease expires?", zh_CN: "租约到期的工作进程可以继续工作吗？"}
     choices:
-      - {en: "No, another worker may have taken over.", zh_CN: "不可以：别的进程可能已经接替了它。", right: true}
-      - {en: "Yes, until it is told to stop.", zh_CN: "可以，直到有人叫它停下。"}
-      - {en: "Yes, if it renews the lease afterward.", zh_CN: "安全，只要事后再续约。", position: 2}
-    say: {en: "Checking a clock isn’t enough, because the worker may be paused right afterward. Fence each write: make it conditional on the revision of the worker’s key.", zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以它那个键的修订版本为条件，这叫做 fencing。"}
+      - {en: "No, another worker may have taken over.", zh_CN: "不可以，别的进程可能已经接替了它。", right: true}
+      - {en: "Yes, etcd usually stops it in time.", zh_CN: "可以，etcd 通常会及时叫停它。"}
+      - {en: "Yes, it can usually renew the lease later.", zh_CN: "可以，事后通常还能补上续约。", position: 2}
+    say: {en: "Checking a clock isn’t enough, since the worker may be paused right after. Fence each write by making it conditional on the key’s revision.", zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以它那个键的修订版本为条件，这叫做 fencing。"}
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:
-      - {en: "One", zh_CN: "一次", right: true}
-      - {en: "Ten", zh_CN: "十次"}
-      - {en: "None, as long as the keys are being written", zh_CN: "不用续约，只要一直在写这些键", position: 1}
+      - {en: "One renewal for the lease", zh_CN: "给租约续约一次", right: true}
+      - {en: "One renewal for each key", zh_CN: "给每个键各续约一次"}
+      - {en: "No renewal while they are written", zh_CN: "一直写入就不用续约", position: 1}
     say: {en: "You renew the lease, not the individual keys.", zh_CN: "续的是租约，不是键。"}
 plan:
   - {minutes: 5, en: "Think of a parking meter. Who checks whether your time is up, and whose clock counts?", zh_CN: "想想停车计时器：谁来检查是否超时？以谁的时钟为准？"}

@@ -21,9 +21,9 @@ steps:
     point: ["client Alice", "at n2 entry put x = 1"]
   - ask: {en: "n2 loses power and restarts. Can n3, which doesn’t have x = 1, be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
     choices:
-      - {en: "No, x = 1 is committed.", zh_CN: "不能：x = 1 已经提交。", right: "role(n3) != 'leader'"}
-      - {en: "Yes, n2 doesn’t have it either.", zh_CN: "能：n2 也没有它。", right: "role(n3) == 'leader'"}
-      - {en: "No, n2 remembers that it acknowledged x = 1.", zh_CN: "不能，n2 记得自己应答过 x = 1。", position: 1}
+      - {en: "No, n1 has committed x = 1.", zh_CN: "不能，n1 已经提交了 x = 1。", right: "role(n3) != 'leader'"}
+      - {en: "Yes, n2 no longer has x = 1.", zh_CN: "能，n2 那里也没有 x = 1 了。", right: "role(n3) == 'leader'", expected: true}
+      - {en: "No, n2 remembers acknowledging x = 1.", zh_CN: "不能，n2 记得确认过 x = 1。", position: 1}
     do: ["play lost-write as light"]
     wait: "role(n3) == 'leader' and logs_with('put x = 1') == 1 and light == 'leaders-have-all'"
     say:
@@ -40,9 +40,9 @@ steps:
     point: ["client Alice", "at n2 entry put x = 1"]
   - ask: {en: "n2 loses power again, and n3 requests votes. Does the rule keep x = 1 from being lost?", zh_CN: "n2 再次断电，n3 请求投票。这条规则保得住 x = 1 吗？"}
     choices:
-      - {en: "Yes, n3 loses the election.", zh_CN: "保得住：n3 会落选。", right: "role(n3) != 'leader'"}
-      - {en: "No, n3 wins without it.", zh_CN: "保不住：n3 没有它也能当选。", right: "role(n3) == 'leader'"}
-      - {en: "Yes, n3 fetches it from n1.", zh_CN: "能，n3 会从 n1 把它取回来。"}
+      - {en: "Yes, n3 loses the election this time.", zh_CN: "保得住，这一次 n3 会落选。", right: "role(n3) != 'leader'"}
+      - {en: "No, n3 wins the election without it.", zh_CN: "保不住，n3 没有它也能当选。", right: "role(n3) == 'leader'", expected: true}
+      - {en: "Yes, n3 wins and fetches it from n1.", zh_CN: "保得住，n3 会从 n1 取回它。"}
     do: ["play lost-write --with-rule as light"]
     wait: "role(n3) == 'leader' and light == ''"
     say:
@@ -52,25 +52,25 @@ steps:
 review:
   - ask: {en: "Which writes does Raft guarantee to keep?", zh_CN: "Raft 保证保住哪些写入？"}
     choices:
-      - {en: "Every write that reached a leader", zh_CN: "所有到达领导者的"}
-      - {en: "Every write that was committed", zh_CN: "已经提交的", right: true}
-      - {en: "Every write that is on at least one disk", zh_CN: "至少落到一块磁盘上的写入", position: 1}
+      - {en: "Every write that reached the leader", zh_CN: "到达了领导者的写入"}
+      - {en: "Every write that was committed", zh_CN: "已经提交了的写入", right: true}
+      - {en: "Every write that reached one disk", zh_CN: "落到一块磁盘上的写入", position: 1}
     say:
       en: "An unacknowledged write may or may not survive."
       zh_CN: "没有得到应答的写入，可能留下，也可能消失。"
   - ask: {en: "What does the rule cost?", zh_CN: "这条规则的代价是什么？"}
     choices:
-      - {en: "Every write waits for fsync on a majority.", zh_CN: "每次写入都要等多数派完成 fsync。", right: true}
-      - {en: "Every write waits for fsync on all nodes.", zh_CN: "每次写入都要等所有节点完成 fsync。"}
-      - {en: "Nothing, because clients never wait for fsync.", zh_CN: "没有代价，因为客户端从不等待 fsync。", position: 2}
+      - {en: "Each write waits for fsync on a majority.", zh_CN: "每次写入都要等多数派完成 fsync。", right: true}
+      - {en: "Each write waits for fsync on every node.", zh_CN: "每次写入都要等所有节点完成 fsync。"}
+      - {en: "Each read waits for fsync on the leader.", zh_CN: "每次读取都要等领导者完成 fsync。", position: 2}
     say:
       en: "That’s why etcd needs fast disks."
       zh_CN: "所以 etcd 需要快速的磁盘。"
   - ask: {en: "A disk reports that data is durable when it has only been cached. Is the cluster safe?", zh_CN: "数据只在缓存里，磁盘却说已经存好。集群还安全吗？"}
     choices:
-      - {en: "Yes, there are three nodes.", zh_CN: "安全：有三个节点。"}
-      - {en: "No, a power failure could cause the loss we just saw.", zh_CN: "不安全：一断电就可能重演刚才的事。", right: true}
-      - {en: "Yes, the WAL’s checksums can restore the data.", zh_CN: "安全，WAL 的校验和能恢复数据。"}
+      - {en: "Yes, the other nodes still have copies.", zh_CN: "安全，其他节点上总还有副本。"}
+      - {en: "No, a power failure can undo a commit.", zh_CN: "不安全，一断电已提交的写入就有危险。", right: true}
+      - {en: "Yes, the WAL’s checksums can restore it.", zh_CN: "安全，WAL 的校验和能恢复数据。"}
     say:
       en: "Raft assumes that data really is durable once fsync returns."
       zh_CN: "Raft 假定 fsync 返回时，数据确实已经落盘。"

@@ -37,9 +37,9 @@ steps:
     point: ["entry put x = old", "entry put x = new"]
   - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
     choices:
-      - {en: "{boss}’s, because it was written first.", zh_CN: "{boss} 的：它先写入。", right: "entry(boss, 'put x = old') > 0"}
-      - {en: "{now}’s, because it leads a higher term.", zh_CN: "{now} 的：它是更高任期的领导者。", right: "entry(boss, 'put x = old') == 0"}
-      - {en: "Both, one after the other.", zh_CN: "两份都保留，一先一后。"}
+      - {en: "{boss}’s, because its entry was written first.", zh_CN: "{boss} 的，因为它的条目先写入。", right: "entry(boss, 'put x = old') > 0"}
+      - {en: "{now}’s, because it leads a higher term.", zh_CN: "{now} 的，因为它是更高任期的领导者。", right: "entry(boss, 'put x = old') == 0", expected: true, position: 1}
+      - {en: "Both, because the two logs are merged.", zh_CN: "两份都保留，因为日志会合并。"}
     do: ["heal"]
     wait: "calm and running == 5 and logs_with('put x = new') == 5 and logs_with('put x = old') == 0"
     say:
@@ -50,9 +50,9 @@ steps:
   - remember: {next: "follower"}
     ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
     choices:
-      - {en: "None", zh_CN: "没有", right: "termat(next, last(next)) < term(next)"}
-      - {en: "One empty entry", zh_CN: "一个，而且是空的。", right: "termat(next, last(next)) == term(next) and termat(next, last(next) - 1) < term(next)"}
-      - {en: "One for each vote", zh_CN: "每张选票一个"}
+      - {en: "No new entry", zh_CN: "一个也不增加", right: "termat(next, last(next)) < term(next)"}
+      - {en: "One empty entry", zh_CN: "增加一个空条目", right: "termat(next, last(next)) == term(next) and termat(next, last(next) - 1) < term(next)", expected: true, position: 1}
+      - {en: "One entry per vote", zh_CN: "每张选票增加一个"}
     do: ["transfer {next}"]
     wait: "leader == next and calm"
     say:
@@ -63,9 +63,9 @@ steps:
     point: ["entry noop"]
   - ask: {en: "An entry from an earlier term is on three of five disks. Can the leader consider it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
     choices:
-      - {en: "Yes, three is a majority.", zh_CN: "能，三个就是多数派。"}
-      - {en: "Not yet. It could still be overwritten.", zh_CN: "还不能，它仍可能被覆盖。", right: true}
-      - {en: "No, old entries are always dropped.", zh_CN: "不能，旧条目一律丢弃。"}
+      - {en: "Yes, three of five is a majority.", zh_CN: "能，五个里有三个就是多数派。"}
+      - {en: "No, a later leader can still overwrite it.", zh_CN: "不能，以后的领导者还能覆盖它。", right: true}
+      - {en: "No, the leader discards old entries.", zh_CN: "不能，旧任期的条目必须丢弃。"}
     # Write a key so that the Rules tab shows the rule being used.
     do: ["put y 1"]
     wait: "calm"
@@ -93,21 +93,21 @@ steps:
 review:
   - ask: {en: "When is an entry permanently safe?", zh_CN: "条目什么时候才永远安全？"}
     choices:
-      - {en: "Once it is on disk", zh_CN: "落盘以后"}
-      - {en: "Once it is committed", zh_CN: "提交以后", right: true}
-      - {en: "As soon as any majority has it", zh_CN: "只要多数派有了它", position: 2}
+      - {en: "Once the leader has it on disk", zh_CN: "领导者把它落盘以后"}
+      - {en: "Once the leader has committed it", zh_CN: "领导者把它提交以后", right: true}
+      - {en: "Once any majority has it on disk", zh_CN: "任意一个多数派落盘以后", position: 2}
     say: {en: "Once an entry is committed, every node that could become leader has it.", zh_CN: "条目一旦提交，每个可能当选的节点都有它。"}
   - ask: {en: "What would go wrong without the empty entry?", zh_CN: "没有空条目会出什么问题？"}
     choices:
-      - {en: "Old entries would stay uncommitted until the next write.", zh_CN: "旧条目要一直等到有人写入新内容。", right: true}
-      - {en: "Elections would fail.", zh_CN: "选举会失败。"}
-      - {en: "Followers wouldn’t learn who the leader is.", zh_CN: "跟随者不会知道谁是领导者。", position: 1}
+      - {en: "Old entries would wait for the next write.", zh_CN: "旧条目要等到下一次写入才能提交。", right: true}
+      - {en: "Old entries would be lost in each election.", zh_CN: "每次选举都会丢掉旧任期的条目。"}
+      - {en: "Followers wouldn’t learn who the leader is.", zh_CN: "跟随者无法得知新的领导者是谁。", position: 1}
     say: {en: "A new leader wouldn’t know which entries are committed, so it couldn’t serve reads.", zh_CN: "新领导者无法知道什么已提交，也就无法应答读取。"}
   - ask: {en: "Can a committed entry in a follower’s log ever be overwritten?", zh_CN: "跟随者日志里已提交的条目，会被覆盖吗？"}
     choices:
-      - {en: "Never", zh_CN: "绝不可以", right: true}
-      - {en: "Yes, if the leader tells it to", zh_CN: "领导者要求时可以"}
-      - {en: "Yes, if it hasn’t applied the entry yet", zh_CN: "可以，只要还没应用这个条目", position: 2}
+      - {en: "No, every later leader has the same entry.", zh_CN: "不会，以后所有的领导者都有它。", right: true}
+      - {en: "Yes, if a leader with a higher term says so.", zh_CN: "会，只要更高任期的领导者要求。"}
+      - {en: "Yes, if it hasn’t been applied there yet.", zh_CN: "会，只要它还没有被应用。", position: 2}
     say: {en: "Every later leader has all the committed entries, so its log never conflicts with them.", zh_CN: "此后的每个领导者都有全部已提交的条目，所以它的日志不会与这些条目冲突。"}
 plan:
   - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 onward. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}

@@ -18,9 +18,9 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "Suppose both join at once, before {boss} and {a} find out. Could two leaders be elected in one term?", zh_CN: "假设两个同时加入，而 {boss} 和 {a} 还不知道。同一个任期里会不会选出两个领导者？"}
     choices:
-      - {en: "No, majorities always overlap.", zh_CN: "不会：多数派总有重叠。"}
-      - {en: "Yes, one with 2 of 3 votes and the other with 3 of 5.", zh_CN: "会：旧的三个里有两个，新的五个里有三个。", right: true}
-      - {en: "No, each member votes only once per term.", zh_CN: "不会，每个成员每个任期只投一票。", position: 2}
+      - {en: "No, any two majorities share a member.", zh_CN: "不会，任意两个多数派都有重叠。"}
+      - {en: "Yes, with 2 of 3 votes and 3 of 5 votes.", zh_CN: "会，旧的三个里两票，新的五个里三票。", right: true, position: 1}
+      - {en: "No, each member has one vote per term.", zh_CN: "不会，每个成员每个任期只投一票。"}
     do: ["add"]
     wait: "members == 4 and running == 4 and voters == 4 and calm"
     within: 60s
@@ -33,8 +33,8 @@ steps:
     ask: {en: "We partition the four members: {boss} and {a} on one side, {b} and {fresh} on the other. Which side has a leader?", zh_CN: "网络分区把四个成员隔开：{boss} 和 {a} 在这边，{b} 和 {fresh} 在那边。哪一边会有领导者？"}
     choices:
       - {en: "Both sides", zh_CN: "两边都有", right: "roles('leader') == 2"}
-      - {en: "One side", zh_CN: "其中一边", right: "roles('leader') == 1"}
-      - {en: "Neither side", zh_CN: "两边都没有", right: "roles('leader') == 0"}
+      - {en: "Just one side", zh_CN: "只有一边有", right: "roles('leader') == 1"}
+      - {en: "Neither side", zh_CN: "两边都没有", right: "roles('leader') == 0", expected: true}
     do: ["partition {boss},{a} {b},{fresh}"]
     wait: "in_touch < majority and roles('leader') == 0"
     hold: timers
@@ -72,22 +72,22 @@ steps:
 review:
   - ask: {en: "Can a running cluster safely change several members in one step?", zh_CN: "不停机的集群，能安全地一步变更几个成员吗？"}
     choices:
-      - {en: "Yes, require majorities of both the old and new members.", zh_CN: "过渡期间，旧成员和新成员各自的多数派都要同意。", right: true}
-      - {en: "Yes, if the new members have caught up.", zh_CN: "能，只要新成员已经追上。"}
-      - {en: "Yes, if the total stays odd.", zh_CN: "有，只要总数保持为奇数。"}
+      - {en: "Yes, if the old and new majorities both agree.", zh_CN: "能，只要新旧两个多数派都同意。", right: true}
+      - {en: "Yes, if the new members have caught up first.", zh_CN: "能，只要新成员事先已经追上日志。"}
+      - {en: "No, it always risks electing two leaders.", zh_CN: "不能，这样总有可能选出两个领导者。"}
     say: {en: "This is called joint consensus. Raft supports it, but etcd doesn’t use it.", zh_CN: "这就是联合共识。Raft 有这种方法，etcd 不用它。"}
   - ask: {en: "You need to move a three-member cluster to three new machines. Which approach is safe?", zh_CN: "三个成员的集群要换成三台新机器。哪种办法安全？"}
     choices:
       - {en: "Add a new member, remove an old one, and repeat.", zh_CN: "加一台新的，移出一台旧的，依次进行。", right: true}
-      - {en: "Remove all the old members, then add the new ones.", zh_CN: "先移出所有旧的，再加入新的。"}
-      - {en: "Edit --initial-cluster and restart them all.", zh_CN: "修改 --initial-cluster，然后全部重启。", position: 1}
+      - {en: "Stop the old members, add new ones, and start them.", zh_CN: "停掉旧的，加入新的，再启动它们。"}
+      - {en: "Edit --initial-cluster, copy it over, and restart.", zh_CN: "改好 --initial-cluster，分发下去，再重启。", position: 1}
     say: {en: "After every step, there is still a majority that has all the data.", zh_CN: "每一步之后，都有一个拥有全部数据的多数派。"}
   - ask: {en: "Why must the old and new majorities overlap during a membership change?", zh_CN: "成员变更时，多数派为什么必须有重叠？"}
     choices:
-      - {en: "A member that is in both can vote only once per term.", zh_CN: "共同的成员在一个任期里只投一票。", right: true}
-      - {en: "So that the leader is in both.", zh_CN: "这样领导者就在两边都有。"}
-      - {en: "So that clients keep their connections.", zh_CN: "为了让客户端保持连接。", position: 2}
-    say: {en: "That way, two candidates can’t both win, no matter which membership list each one is using.", zh_CN: "所以不管各自按哪些成员计算，两个候选人都不可能同时当选。"}
+      - {en: "So that they can’t each elect a leader.", zh_CN: "这样它们就不能各选出一个领导者。", right: true}
+      - {en: "So that the leader belongs to both of them.", zh_CN: "这样领导者就同时属于两边。"}
+      - {en: "So that clients can keep their connections.", zh_CN: "这样客户端的连接就不会中断。", position: 2}
+    say: {en: "A member that is in both majorities votes only once per term, so two candidates can’t both win, whichever member list each one uses.", zh_CN: "两边共同的成员每个任期只投一票，所以不管各自按哪份名单计算，两个候选人都不可能同时当选。"}
 plan:
   - {minutes: 10, en: "Draw three circles, then add two more. Find a majority of the three and a majority of the five that don’t overlap.", zh_CN: "画三个圆圈，再画两个。找出两个没有共同节点的多数派。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -31,9 +31,9 @@ steps:
   # no matter how long the class talks.
   - ask: {en: "The next write, x = 8, can’t reach {b}. When can {boss} tell the client that the write succeeded?", zh_CN: "接着写入 x = 8，但 {b} 收不到。{boss} 什么时候可以答复客户端“已写入”？"}
     choices:
-      - {en: "As soon as {boss} has it.", zh_CN: "{boss} 自己有了就可以。"}
-      - {en: "Once two of the three nodes have it on disk.", zh_CN: "三个里有两个存到磁盘以后。", right: "commit(boss) >= entry(boss, 'put x = 8')"}
-      - {en: "Once all three nodes have it.", zh_CN: "三个都有了以后。", right: "commit(boss) < entry(boss, 'put x = 8')"}
+      - {en: "As soon as {boss} has it on its own disk.", zh_CN: "{boss} 自己把它落盘以后。"}
+      - {en: "As soon as two nodes have it on disk.", zh_CN: "两个节点落盘以后。", right: "commit(boss) >= entry(boss, 'put x = 8')", expected: true}
+      - {en: "As soon as all three have it on disk.", zh_CN: "三个节点全都落盘以后。", right: "commit(boss) < entry(boss, 'put x = 8')"}
     do: ["hold '*' timers", "hold {boss} {b}", "at {boss} put x 8"]
     wait: "entry(boss, 'put x = 8') > 0 and commit(boss) >= entry(boss, 'put x = 8') and entry(b, 'put x = 8') == 0 and disks_with('put x = 8') == 2"
     hold: timers
@@ -45,9 +45,9 @@ steps:
     point: ["entry put x = 8"]
   - ask: {en: "We kill {boss}. What happens next?", zh_CN: "{boss} 被杀死。会发生什么？"}
     choices:
-      - {en: "{a} and {b} elect a new leader.", zh_CN: "{a} 和 {b} 选出新的领导者。", right: "leader == a or leader == b"}
-      - {en: "Everything stops until {boss} is back.", zh_CN: "一切都等 {boss} 回来。", right: "leader == ''"}
-      - {en: "The client picks a new leader.", zh_CN: "由客户端挑选新的领导者。"}
+      - {en: "{a} and {b} elect a new leader.", zh_CN: "{a} 和 {b} 选出新的领导者。", right: "leader == a or leader == b", expected: true}
+      - {en: "{a} and {b} wait until {boss} is back.", zh_CN: "{a} 和 {b} 一直等 {boss} 回来。", right: "leader == ''"}
+      - {en: "The client picks a new leader.", zh_CN: "客户端挑选新的领导者。"}
     do: ["heal", "kill {boss}"]
     wait: "leader != '' and leader != boss"
     say:
@@ -85,22 +85,22 @@ steps:
 review:
   - ask: {en: "Who decides the order of writes?", zh_CN: "谁决定写入的顺序？"}
     choices:
-      - {en: "The leader, through its log.", zh_CN: "领导者，用它的日志。", right: true}
-      - {en: "The client’s clock.", zh_CN: "客户端的时钟。"}
-      - {en: "Each node decides for itself.", zh_CN: "每个节点各自决定。"}
+      - {en: "The leader, through its log", zh_CN: "领导者，依据它的日志", right: true}
+      - {en: "The clients, by their clocks", zh_CN: "客户端，依据它们的时钟"}
+      - {en: "Each node, as writes arrive", zh_CN: "各节点，依据到达顺序"}
     say: {en: "Each term has at most one leader, and the leader’s log defines the order.", zh_CN: "一个任期最多有一个领导者，顺序就在它的日志里。"}
   - ask: {en: "What makes a follower start an election?", zh_CN: "什么会让跟随者发起选举？"}
     choices:
-      - {en: "Not hearing from the leader for a while.", zh_CN: "沉默：一段时间没有领导者的消息。", right: true}
-      - {en: "Running out of log space.", zh_CN: "日志满了。"}
-      - {en: "Receiving a client request.", zh_CN: "客户端的请求。"}
+      - {en: "Hearing nothing from the leader", zh_CN: "一段时间收不到领导者的消息", right: true}
+      - {en: "Falling far behind the leader’s log", zh_CN: "日志比领导者的落后太多"}
+      - {en: "Receiving a write from a client", zh_CN: "直接收到了客户端的写入"}
     say: {en: "A follower’s election timer runs out when it stops hearing from the leader.", zh_CN: "领导者没有消息，它的选举计时器就会走完。"}
   - ask: {en: "The leader crashes before a new entry reaches a majority. What happens to the entry?", zh_CN: "新条目还没有传到多数派，领导者就宕机了。这个条目会怎样？"}
     choices:
-      - {en: "It is always lost.", zh_CN: "一定会丢失。"}
-      - {en: "It may or may not survive; it was never acknowledged.", zh_CN: "可能保留，也可能丢失；客户端还没有收到应答。", right: true}
-      - {en: "It always survives, because it is on a disk.", zh_CN: "一定会保留，因为它已经落盘。", position: 1}
-    say: {en: "The client never got a response. The entry survives if the next leader has it; otherwise it is discarded.", zh_CN: "客户端还没有收到应答：下一个领导者有这个条目就保留，没有就丢弃。"}
+      - {en: "It is lost, because it wasn’t committed.", zh_CN: "会丢失，因为它还没有提交。"}
+      - {en: "It survives if the next leader has it.", zh_CN: "会保留，只要新领导者有它。", right: true}
+      - {en: "It survives as long as one disk has it.", zh_CN: "会保留，只要有一块磁盘存了它。", position: 1}
+    say: {en: "The entry survives if the next leader has it; otherwise it is discarded. Either is allowed, because the client never got a response.", zh_CN: "下一个领导者有这个条目就保留，没有就丢弃。客户端还没有收到应答，所以两种结果都可以。"}
 plan:
   - {minutes: 5, en: "Let the cluster run, and ask the class what the draining rings might mean.", zh_CN: "让集群运行，问学生：那些慢慢走空的圆环是什么意思？"}
   - {minutes: 15, en: "Run the lesson at a pace that suits the class.", zh_CN: "按学生的节奏上这一课。"}

@@ -83,7 +83,7 @@ steps:
     wait: "applied(n1) >= entry(n1, 'put x = 8') and waiting == 0 and entry(n3, 'put x = 8') == 0"
     say:
       en: "n2 confirms that it has x = 8. Two of three is a majority, so the leader commits x = 8 and replies."
-      zh_CN: "n2 确认存下了 x = 8。三台里有两台，就是多数派，所以领导者提交 x = 8 并答复客户端。"
+      zh_CN: "n2 确认存下了 x = 8。两台就是多数派，所以领导者提交它并答复客户端。"
     term: {en: "majority", zh_CN: "多数派"}
     point: ["client Alice"]
   - do: ["heal"]

@@ -14,9 +14,9 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
     ask: {en: "A partition separates {boss} and {a} from the other three, and a client sends x = 3 to {boss}. Which side can commit writes?", zh_CN: "网络分区把 {boss} 和 {a} 与另外三个节点隔开，一个客户端向 {boss} 写 x = 3。哪一边能提交写入？"}
     choices:
-      - {en: "{boss}’s side, because it has the leader.", zh_CN: "{boss} 这边：领导者在这里。", right: "leader == boss"}
-      - {en: "The side with three nodes.", zh_CN: "有三个节点的那边。", right: "leader == b or leader == c or leader == d"}
-      - {en: "Both sides.", zh_CN: "两边都能。"}
+      - {en: "The side with the leader", zh_CN: "有领导者的那一边", right: "leader == boss"}
+      - {en: "The side with three nodes", zh_CN: "有三个节点的那一边", right: "leader == b or leader == c or leader == d", expected: true}
+      - {en: "Each side on its own", zh_CN: "两边各自都能提交"}
     do:
       - "hold '*' timers"
       - "partition {boss},{a} {b},{c},{d}"
@@ -49,9 +49,9 @@ steps:
   - remember: {since: "term(a)"}
     ask: {en: "{a} hasn’t heard from a leader in a long time. What does it do?", zh_CN: "{a} 太久没有领导者的消息了。它会做什么？"}
     choices:
-      - {en: "It starts one new term after another.", zh_CN: "一个接一个地开始新任期。", right: "term(a) > since"}
-      - {en: "It checks whether it could win, without changing its term.", zh_CN: "先问别人会不会投票给自己，任期不变。", right: "term(a) == since"}
-      - {en: "It makes itself the leader of its side.", zh_CN: "它自己当上这一边的领导者。"}
+      - {en: "It starts one new term after another.", zh_CN: "一个接一个地开始新的任期。", right: "term(a) > since"}
+      - {en: "It polls the others in its current term.", zh_CN: "保持任期不变并试探能否当选。", right: "term(a) == since", expected: true}
+      - {en: "It makes itself the leader of its own side.", zh_CN: "自己当上这一边的领导者。"}
     do: ["campaign {a}"]
     show: {disc: term}
     wait: "role(a) == 'pre-candidate' and term(a) == since"
@@ -87,9 +87,9 @@ steps:
     point: ["node {lone}"]
   - ask: {en: "{lone} reconnects with its higher term. What happens to {steady}?", zh_CN: "{lone} 带着很高的任期回来。这对 {steady} 有什么影响？"}
     choices:
-      - {en: "Nothing. It stays leader in the same term.", zh_CN: "没有影响：它在原任期继续当领导者。", right: "term == then"}
-      - {en: "It has to step down, even though it was healthy.", zh_CN: "它必须下台，尽管一切正常。", right: "term > then"}
-      - {en: "It stays leader, and {lone} lowers its term.", zh_CN: "它继续当领导者，{lone} 把任期降回来。", position: 1}
+      - {en: "It stays leader and ignores {lone}’s term.", zh_CN: "它继续领导，不理会 {lone} 的任期。", right: "term == then"}
+      - {en: "It steps down and adopts {lone}’s term.", zh_CN: "它下台，并改用 {lone} 的任期。", right: "term > then", expected: true, position: 1}
+      - {en: "It stays leader and lowers {lone}’s term.", zh_CN: "它继续领导，让 {lone} 降回原任期。", position: 2}
     do: ["heal"]
     wait: "calm and running == 5 and term(lone) == term(steady) and term > then and logs_with('put x = 3') == 0"
     say:
@@ -119,21 +119,21 @@ steps:
 review:
   - ask: {en: "Can two nodes both believe they are the leader?", zh_CN: "会不会同时有两个节点都以为自己是领导者？"}
     choices:
-      - {en: "Yes, temporarily, in different terms.", zh_CN: "会，有一段时间，在不同的任期里。", right: true}
-      - {en: "No, never.", zh_CN: "绝不会"}
-      - {en: "Yes, even in the same term.", zh_CN: "可以，甚至在同一任期。", position: 2}
+      - {en: "Yes, but only in different terms.", zh_CN: "会，但它们的任期一定不同。", right: true}
+      - {en: "No, the old one always steps down first.", zh_CN: "不会，旧的总是先下台。"}
+      - {en: "Yes, even within the same term.", zh_CN: "会，甚至在同一个任期里。", position: 2}
     say: {en: "The old leader can’t commit any new write, because a majority has moved on to a newer term.", zh_CN: "旧领导者提交不了任何新的写入，因为多数派已经进入更高的任期。"}
   - ask: {en: "What happens to entries that exist only on the minority side?", zh_CN: "只有节点少的一边才有的条目，会怎样？"}
     choices:
       - {en: "They are merged into the new leader’s log.", zh_CN: "会合并进新领导者的日志。"}
-      - {en: "They are overwritten by the new leader’s log.", zh_CN: "会被新领导者的日志替换。", right: true}
-      - {en: "They are committed once the partition heals.", zh_CN: "分区修复后就会提交。", position: 1}
+      - {en: "They are replaced by the new leader’s entries.", zh_CN: "会被新领导者的条目替换掉。", right: true}
+      - {en: "They are committed once the partition heals.", zh_CN: "会在分区修复之后提交。", position: 1}
     say: {en: "Raft never merges logs. The leader’s log always wins, which is why x = 3 disappeared.", zh_CN: "Raft 从不合并日志，总以领导者的为准。x = 3 就是这样消失的。"}
   - ask: {en: "One data center has three nodes and another has two. The link between them fails. Which writes stop?", zh_CN: "五个节点分在两个机房，3 个和 2 个。机房之间的链路断了。哪些写入会停止？"}
     choices:
-      - {en: "Writes in the smaller data center", zh_CN: "较小机房里的", right: true}
-      - {en: "All writes", zh_CN: "全部"}
-      - {en: "Writes on the side without the old leader", zh_CN: "没有原领导者的那一边的写入", position: 2}
+      - {en: "Writes in the smaller data center", zh_CN: "较小的那个机房里的写入", right: true}
+      - {en: "Writes in both of the data centers", zh_CN: "两个机房里的写入", position: 1}
+      - {en: "Writes on the side without the old leader", zh_CN: "没有原领导者的那一边的写入", position: 1}
     say: {en: "Losing the larger data center would stop all writes, which is why clusters are often spread across three sites.", zh_CN: "如果失去的是较大的机房，全部写入都会停止：所以集群通常分布在三个机房。"}
 plan:
   - {minutes: 5, en: "Split the class into two groups that can’t talk to each other. Who gets to decide where to have lunch?", zh_CN: "把班级分成两半，互相不能说话。谁来决定午饭？"}

@@ -20,9 +20,9 @@ steps:
     point: ["layer size"]
   - ask: {en: "A client writes 11 MiB more. What does the node do?", zh_CN: "客户端还要写入 11 MiB。节点会怎么做？"}
     choices:
-      - {en: "It deletes the oldest keys.", zh_CN: "删除最旧的键。"}
-      - {en: "It rejects writes.", zh_CN: "达到配额后拒绝写入。", right: "alarms == 1"}
-      - {en: "It grows and slows down.", zh_CN: "继续变大，并且变慢。", right: "alarms == 0"}
+      - {en: "It deletes the oldest keys.", zh_CN: "删除最旧的键来腾出空间。"}
+      - {en: "It starts rejecting writes.", zh_CN: "开始拒绝新的写入。", right: "alarms == 1", expected: true, position: 1}
+      - {en: "It grows and slows down.", zh_CN: "继续变大并且越来越慢。", right: "alarms == 0"}
     do: [{refused: "at n1 fill more/ 600 20000"}]
     wait: "alarms == 1 and saved(n1) == applied(n1)"
     say:
@@ -66,9 +66,9 @@ steps:
     point: ["layer size"]
   - ask: {en: "There is space now. Will the next write clear the alarm?", zh_CN: "现在有空间了。下一次写入会让告警消失吗？"}
     choices:
-      - {en: "Yes, and the write succeeds.", zh_CN: "会，写入也会成功。", right: "alarms == 0"}
-      - {en: "No, someone has to disarm the alarm first.", zh_CN: "不会，必须先有人解除告警。", right: "alarms == 1"}
-      - {en: "No, the node has to restart first.", zh_CN: "不会，节点必须先重启。", position: 2}
+      - {en: "Yes, a write that fits clears the alarm.", zh_CN: "会，放得下的写入会解除告警。", right: "alarms == 0"}
+      - {en: "No, someone has to disarm it first.", zh_CN: "不会，必须先有人解除。", right: "alarms == 1", expected: true}
+      - {en: "No, the node has to restart first.", zh_CN: "不会，要先重启节点。", position: 2}
     do: [{refused: "at n1 put x 1"}]
     say:
       en: "The write is rejected again. The alarm stays active until an operator disarms it, so that a full store never goes unnoticed."
@@ -87,22 +87,22 @@ review:
   - ask: {en: "What is etcd’s default storage quota?", zh_CN: "etcd 的默认配额是多少？"}
     choices:
       - {en: "2 GiB", zh_CN: "2 GiB", right: true}
-      - {en: "The size of the disk", zh_CN: "和磁盘一样大"}
+      - {en: "512 MiB", zh_CN: "512 MiB"}
       - {en: "8 GiB", zh_CN: "8 GiB", position: 2}
     say: {en: "The default is 2 GiB, and the recommended maximum is 8 GiB.", zh_CN: "默认 2 GiB；不建议超过 8 GiB。"}
     show: {layers: ["size"], accent: "size"}
   - ask: {en: "Only one of three nodes has a full store. Which nodes reject writes?", zh_CN: "三个节点中只有一个满了。谁拒绝写入？"}
     choices:
-      - {en: "Just that one", zh_CN: "那一个"}
-      - {en: "All of them", zh_CN: "全部", right: true}
-      - {en: "None, because the other two are a quorum", zh_CN: "都不拒绝，因为另外两个构成多数派", position: 1}
+      - {en: "The node that is full", zh_CN: "写满的那个节点"}
+      - {en: "All three of the nodes", zh_CN: "三个节点都拒绝", right: true}
+      - {en: "None of the three nodes", zh_CN: "三个节点都不拒绝", position: 1}
     say: {en: "The alarm is replicated through the log, so every node behaves the same way.", zh_CN: "告警写入日志，所以大家的做法一致。"}
   - ask: {en: "What keeps a busy cluster from filling up?", zh_CN: "怎样防止繁忙的集群被写满？"}
     choices:
-      - {en: "Automatic compaction", zh_CN: "自动压缩", right: true}
-      - {en: "Adding more nodes", zh_CN: "更多节点"}
-      - {en: "Overwriting keys instead of adding new ones", zh_CN: "只覆盖已有的键，不添加新键"}
-    say: {en: "Set --auto-compaction-retention. Adding nodes doesn’t help, because every node stores all the data.", zh_CN: "设置 --auto-compaction-retention。每个节点都存全部内容，增加节点没有用。"}
+      - {en: "Compacting old revisions regularly", zh_CN: "定期压缩存储里的旧版本", right: true}
+      - {en: "Adding more nodes to the cluster", zh_CN: "给集群添加更多的节点"}
+      - {en: "Overwriting the existing keys", zh_CN: "只覆盖已有的键而不新建"}
+    say: {en: "Set --auto-compaction-retention, because even an overwrite adds a version. More nodes don’t help, because each stores all the data.", zh_CN: "请设置 --auto-compaction-retention，因为覆盖已有的键也会多出一个版本。每个节点都存全部内容，增加节点没有用。"}
 plan:
   - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

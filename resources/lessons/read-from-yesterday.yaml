@@ -23,9 +23,9 @@ steps:
     point: ["client Alice", "node n1"]
   - ask: {en: "The same client reads x from n1. What does it get?", zh_CN: "同一个客户端向 n1 读 x。它会得到什么？"}
     choices:
-      - {en: "x = 1, because that is committed.", zh_CN: "x = 1：它已经提交了。", right: "light == ''"}
-      - {en: "Key not found.", zh_CN: "“没有 x”。", right: "light != ''"}
-      - {en: "A redirect to n2.", zh_CN: "被重定向到 n2。"}
+      - {en: "The committed value of x", zh_CN: "x 已经提交的值", right: "light == ''"}
+      - {en: "A reply that x doesn’t exist", zh_CN: "“x 不存在”的应答", right: "light != ''", expected: true, position: 1}
+      - {en: "A redirect to the leader n2", zh_CN: "转向领导者 n2 的重定向"}
     do: ["play read-from-yesterday as light"]
     wait: "light == 'reads-are-current'"
     say:
@@ -42,9 +42,9 @@ steps:
     point: ["entry put x = 1", "node n1"]
   - ask: {en: "The client reads x from n1 again. What does n1 do this time?", zh_CN: "客户端再向 n1 读 x。这次 n1 会怎么做？"}
     choices:
-      - {en: "It checks with the others that it is still the leader.", zh_CN: "问其他节点自己还是不是领导者。", right: true}
-      - {en: "It fetches x from n2.", zh_CN: "从 n2 取来 x。"}
-      - {en: "It checks its clock to see if its term has expired.", zh_CN: "它查看时钟，判断任期是否到期。", position: 2}
+      - {en: "It asks whether it is still the leader.", zh_CN: "询问自己是否仍是领导者。", right: true}
+      - {en: "It fetches the latest value from n2.", zh_CN: "从 n2 取来 x 最新的值。"}
+      - {en: "It checks whether its term has expired.", zh_CN: "查看自己的任期是否到期。", position: 2}
     do: ["play read-from-yesterday --with-rule as light"]
     wait: "light == '' and revision(n1) == 1"
     say:
@@ -54,25 +54,25 @@ steps:
 review:
   - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
     choices:
-      - {en: "No, one round of heartbeats is enough.", zh_CN: "不会：一轮心跳就够了。", right: true}
-      - {en: "Yes, one per read.", zh_CN: "会，每个读请求写一个条目。"}
-      - {en: "Only if the client reads from a follower.", zh_CN: "只有从跟随者读取时才会。", position: 1}
+      - {en: "No, a round of heartbeats confirms the leadership.", zh_CN: "不会，只需要一轮心跳。", right: true}
+      - {en: "Yes, each read appends one empty entry.", zh_CN: "会，每个读请求写一个空条目。"}
+      - {en: "No, unless the client reads from a follower.", zh_CN: "不会，除非是从跟随者读取。", position: 1}
     say:
       en: "A linearizable read costs a network round trip, but no disk write."
       zh_CN: "线性一致读需要一次网络往返，但不用写磁盘。"
   - ask: {en: "Suppose a leader that loses its quorum steps down after a timeout. Is that enough to prevent stale reads?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够防止陈旧读？"}
     choices:
-      - {en: "Yes, always.", zh_CN: "够，任何时候都够。"}
-      - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够：它察觉之前，别人可能已经当选。", right: true}
-      - {en: "Yes, if the clocks show the same time.", zh_CN: "够了，只要各时钟的时间一致。"}
+      - {en: "Yes, it steps down before anyone is elected.", zh_CN: "够，它总会在别人当选之前下台。"}
+      - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够，它察觉之前别人可能已经当选。", right: true}
+      - {en: "Yes, as long as the clocks show the same time.", zh_CN: "够，各节点的时钟是一致的。"}
     say:
       en: "A paused leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
       zh_CN: "暂停过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"
   - ask: {en: "Can an etcd client opt out of this rule?", zh_CN: "etcd 的客户端可以不要这条规则吗？"}
     choices:
-      - {en: "No, it applies to every read.", zh_CN: "不可以，每次读都有。"}
-      - {en: "Yes, with --consistency=s.", zh_CN: "可以，用 --consistency=s。", right: true}
-      - {en: "Yes, by connecting to a follower.", zh_CN: "可以，连接跟随者就行。", position: 1}
+      - {en: "No, the rule applies to every read.", zh_CN: "不可以，每次读取都要遵守。"}
+      - {en: "Yes, by passing --consistency=s.", zh_CN: "可以，加上 --consistency=s。", right: true}
+      - {en: "Yes, by connecting to a follower.", zh_CN: "可以，改连一个跟随者就行。", position: 1}
     say:
       en: "That requests a serializable read. Any node can serve it immediately, but the value may be stale."
       zh_CN: "这是可串行化读（serializable）：任何节点都能立刻应答，但给出的可能是旧值。"

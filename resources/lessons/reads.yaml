@@ -34,9 +34,9 @@ steps:
     point: ["node {boss}", "node {now}", "entry put x = new"]
   - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），只要它本地的 x。会得到什么？"}
     choices:
-      - {en: "old", zh_CN: "old", right: "seen == 'old'"}
-      - {en: "new", zh_CN: "new", right: "seen == 'new'"}
-      - {en: "An error", zh_CN: "一个错误", position: 2}
+      - {en: "The value “old”", zh_CN: "旧的值 old", right: "seen == 'old'", expected: true}
+      - {en: "The value “new”", zh_CN: "新的值 new", right: "seen == 'new'"}
+      - {en: "A timeout error", zh_CN: "超时错误", position: 2}
     do: ["at {boss} get x --serializable as seen"]
     say:
       en: "The client gets “{seen}”, a stale read. Reading from a node’s local store is fast, but the data may be out of date."
@@ -45,9 +45,9 @@ steps:
     point: ["client Alice"]
   - ask: {en: "Another client reads x from {boss}, this time with the default consistency. What happens?", zh_CN: "另一个客户端用默认方式向 {boss} 读 x。这次呢？"}
     choices:
-      - {en: "It gets no response.", zh_CN: "它得不到应答。", right: "role(boss) == 'leader' and leader != boss"}
-      - {en: "It also gets “old”.", zh_CN: "也得到 old。"}
-      - {en: "It gets “new” from the new leader.", zh_CN: "它从新领导者那里得到“new”。", position: 1}
+      - {en: "The client gets no response.", zh_CN: "客户端得不到应答。", right: "role(boss) == 'leader' and leader != boss"}
+      - {en: "The client gets “old” again.", zh_CN: "客户端也得到 old。"}
+      - {en: "The client gets “new” from {now}.", zh_CN: "客户端从 {now} 得到 new。", position: 1}
     do: [{refused: "at {boss} get x --client Bob as never"}]
     say:
       en: "The read gets no response, because {boss} first needs a quorum to confirm that it is still the leader. This check is called ReadIndex."
@@ -86,21 +86,21 @@ steps:
 review:
   - ask: {en: "What does linearizability guarantee?", zh_CN: "“线性一致”承诺了什么？"}
     choices:
-      - {en: "A read sees every write acknowledged before it began.", zh_CN: "读取开始之前已经应答过的写入，它全都能看到。", right: true}
-      - {en: "Every node always has the same data.", zh_CN: "每个节点的数据任何时刻都一样。"}
-      - {en: "Every request gets an answer, even in a partition.", zh_CN: "即使发生分区，每个请求也都有响应。"}
+      - {en: "A read sees every write acknowledged before it.", zh_CN: "读取能看到之前应答过的所有写入。", right: true}
+      - {en: "Every node has the same data at every moment.", zh_CN: "所有节点的数据在任何时刻都一样。"}
+      - {en: "Every request gets a response during a partition.", zh_CN: "发生分区时所有请求也都有应答。"}
     say: {en: "The cluster behaves as if there were one copy of the data and every operation took effect at a single instant.", zh_CN: "就好像只有一份数据，每次调用都发生在某一个瞬间。"}
   - ask: {en: "When is a serializable read good enough?", zh_CN: "什么时候用可串行化读就够了？"}
     choices:
-      - {en: "When stale data does no harm", zh_CN: "旧的应答也无害的时候", right: true}
-      - {en: "When implementing a lock", zh_CN: "用于锁"}
-      - {en: "Always, as long as it goes to the leader", zh_CN: "任何时候，只要是发给领导者", position: 2}
+      - {en: "When slightly outdated data does no harm", zh_CN: "稍旧的数据也无妨的时候", right: true}
+      - {en: "When checking who holds a lock", zh_CN: "要确认锁在谁手里的时候", position: 1}
+      - {en: "Whenever the read goes to the leader", zh_CN: "读请求发给领导者的时候", position: 1}
     say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "可串行化读不需要领导者，所以故障期间也能用。"}
-  - ask: {en: "Does a linearizable read have to go through the log?", zh_CN: "线性一致读必须写入日志吗？"}
+  - ask: {en: "Can a linearizable read be served without adding to the log?", zh_CN: "线性一致读可以不写日志吗？"}
     choices:
-      - {en: "No, one round of heartbeats is enough.", zh_CN: "不必：一轮心跳就够了。", right: true}
-      - {en: "Yes, just like a write.", zh_CN: "必须，和写入一样。"}
-      - {en: "No, the leader can answer without any check.", zh_CN: "不必，领导者不用确认就能回答。", position: 1}
+      - {en: "Yes, a round of heartbeats is enough.", zh_CN: "可以，一轮心跳就够了。", right: true}
+      - {en: "No, it has to be ordered like a write.", zh_CN: "不可以，它要和写入一样排序。"}
+      - {en: "No, it needs an empty entry of its own.", zh_CN: "不可以，每次读都要一个空条目。", position: 1}
     say: {en: "The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied.", zh_CN: "领导者记下提交索引，由多数派确认它仍是领导者；等到应用了这个索引，再应答读取。"}
 plan:
   - {minutes: 5, en: "Someone hands you yesterday’s newspaper and says it’s today’s. How could you tell?", zh_CN: "你在昨天的报纸上读“今天”的新闻。怎样才能发现？"}

@@ -25,9 +25,9 @@ steps:
     point: ["at n1 message heartbeat"]
   - ask: {en: "We isolate n1 in both clusters. What does etcd’s n1 do?", zh_CN: "在两个集群里都把 n1 隔离。etcd 的 n1 会怎么做？"}
     choices:
-      - {en: "It stays leader until it hears of a new term.", zh_CN: "继续当领导者，直到得知新的任期。", right: "role(n1) == 'leader'"}
-      - {en: "It steps down, just like Raftarium’s n1.", zh_CN: "和 Raftarium 的 n1 一样，自己下台。", right: "role(n1) != 'leader'"}
-      - {en: "It exits with an error.", zh_CN: "它会报错退出。", position: 2}
+      - {en: "It leads until it hears of a new term.", zh_CN: "继续领导，直到得知新的任期。", right: "role(n1) == 'leader'"}
+      - {en: "It steps down after an election timeout.", zh_CN: "超时之后，自己下台。", right: "role(n1) != 'leader'", expected: true}
+      - {en: "It exits with an error about the quorum.", zh_CN: "报告失去多数派，然后退出。", position: 2}
     do: ["partition n1"]
     wait: "leader != '' and leader != 'n1' and role(n1) == 'pre-candidate' and term(n1) < term"
     within: 90s
@@ -48,9 +48,9 @@ steps:
     point: ["node n1"]
   - ask: {en: "We heal both partitions. What happens to etcd’s n1?", zh_CN: "修复两边的网络分区。etcd 的 n1 会怎样？"}
     choices:
-      - {en: "It follows the new leader and gets x = 8.", zh_CN: "跟随新的领导者，并得到 x = 8。", right: "logs_with('put x = 8') == 3"}
-      - {en: "It keeps x = 5 until it is restarted.", zh_CN: "重启之前，x 一直是 5。", right: "logs_with('put x = 8') < 3"}
-      - {en: "It becomes the leader again and restores x = 5.", zh_CN: "它重新成为领导者，并恢复 x = 5。", position: 2}
+      - {en: "It follows the new leader and gets x = 8.", zh_CN: "跟随新领导者并得到 x = 8。", right: "logs_with('put x = 8') == 3", expected: true}
+      - {en: "It keeps x = 5 until it is restarted.", zh_CN: "在重启之前一直保留 x = 5。", right: "logs_with('put x = 8') < 3"}
+      - {en: "It takes over again and restores x = 5.", zh_CN: "重新当上领导者并恢复 x = 5。", position: 2}
     do: ["heal"]
     wait: "calm and logs_with('put x = 8') == 3"
     within: 60s
@@ -61,21 +61,21 @@ steps:
 review:
   - ask: {en: "Why might the two clusters elect different nodes?", zh_CN: "为什么两个集群可能选出不同的节点？"}
     choices:
-      - {en: "Election timeouts are random.", zh_CN: "选举超时是随机的。", right: true}
-      - {en: "They use different voting rules.", zh_CN: "它们的投票规则不同。"}
-      - {en: "Each prefers the node with the lowest ID.", zh_CN: "它们各自优先选 ID 最小的节点。", position: 1}
+      - {en: "Their election timeouts are chosen at random.", zh_CN: "它们的选举超时是随机的。", right: true}
+      - {en: "Their rules for voting are different.", zh_CN: "它们的投票规则不一样。"}
+      - {en: "Each prefers its lowest member ID.", zh_CN: "它们各自优先选 ID 最小的。", position: 1}
     say: {en: "The rules are the same. Any node with an up-to-date log can win if its timer expires first.", zh_CN: "规则是一样的。只要日志足够新，谁的计时器先到期，谁就可能当选。"}
   - ask: {en: "Why did the isolated n1 step down?", zh_CN: "被隔离的 n1 为什么下台？"}
     choices:
-      - {en: "The new leader told it to.", zh_CN: "新的领导者通知了它。"}
-      - {en: "It stopped hearing from a quorum.", zh_CN: "它收不到多数派的回应了。", right: true}
+      - {en: "The new leader told it to step down.", zh_CN: "新的领导者通知它下台。"}
+      - {en: "It no longer heard from a quorum.", zh_CN: "它收不到多数派的应答了。", right: true}
       - {en: "Its term reached a fixed time limit.", zh_CN: "它的任期到了固定的时限。"}
     say: {en: "No message could reach n1. With CheckQuorum, a leader that can’t reach a quorum steps down by itself.", zh_CN: "任何消息都到不了 n1。有了 CheckQuorum，联系不上多数派的领导者会自己下台。"}
   - ask: {en: "Why are etcd’s election timers not drawn?", zh_CN: "为什么没有画出 etcd 的选举计时器？"}
     choices:
-      - {en: "etcd doesn’t use election timers.", zh_CN: "etcd 不使用选举计时器。"}
-      - {en: "They don’t appear in its messages or its WAL.", zh_CN: "它的消息和 WAL 里都没有计时器。", right: true}
-      - {en: "Only etcd’s leader has a timer.", zh_CN: "etcd 只有领导者才有计时器。"}
+      - {en: "etcd holds elections without any timers.", zh_CN: "etcd 的选举不使用计时器。"}
+      - {en: "They don’t appear in etcd’s messages or WAL.", zh_CN: "消息和 WAL 里都没有计时器。", right: true}
+      - {en: "etcd runs a timer only on the leader.", zh_CN: "etcd 的计时器都在领导者上。"}
     say: {en: "etcd has the same timers, but they exist only in its memory, where the proxy can’t see them.", zh_CN: "etcd 也有同样的计时器，但它们只存在于内存中，代理看不到。"}
 plan:
   - {minutes: 5, en: "Ask the class which parts of the earlier lessons they expect to differ in real etcd.", zh_CN: "问一问学生：前几课的内容，哪些在真正的 etcd 里可能不一样？"}

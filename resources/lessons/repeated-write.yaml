@@ -21,9 +21,9 @@ steps:
     point: ["client Alice", "entry put x = 1"]
   - ask: {en: "Alice’s write has timed out. Now {a} and {b} resume. What is x?", zh_CN: "Alice 的写入超时了。现在 {a} 和 {b} 醒来。x 是多少？"}
     choices:
-      - {en: "0, because her write failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
-      - {en: "1, because it went through after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
-      - {en: "1 on {boss}, but 0 on the other nodes.", zh_CN: "在 {boss} 上是 1，在其他节点上是 0。"}
+      - {en: "0, because her write was canceled.", zh_CN: "是 0，因为她的写入被取消了。", right: "seen == '0'"}
+      - {en: "1, because her write still commits.", zh_CN: "是 1，因为写入后来提交了。", right: "seen == '1'", expected: true}
+      - {en: "0 or 1, because the nodes now disagree.", zh_CN: "是 0 或 1，因为各节点不再一致。"}
     do: ["resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
     wait: "seen == '1'"
     say:
@@ -33,9 +33,9 @@ steps:
     point: ["client Alice", "client Bob"]
   - ask: {en: "Bob writes x = 2. Then Alice’s client retries x = 1, just to be safe. What is x?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 是多少？"}
     choices:
-      - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
-      - {en: "1, because Bob’s write is overwritten.", zh_CN: "1：Bob 的写入被抹掉了。", right: "after == '1'"}
-      - {en: "2, because etcd rejects conflicting writes.", zh_CN: "2，因为 etcd 会拒绝冲突的写入。", position: 1}
+      - {en: "2, because etcd recognizes the retry.", zh_CN: "是 2，因为 etcd 认得出这是重试。", right: "after == '2'"}
+      - {en: "1, because the retry is a new write.", zh_CN: "是 1，因为重试是一次新的写入。", right: "after == '1'", expected: true}
+      - {en: "2, because etcd rejects conflicting writes.", zh_CN: "是 2，因为 etcd 会拒绝冲突的写入。", position: 1}
     do: ["at {boss} put x 2 --client Bob", "at {boss} put x 1 --client Alice", "at {boss} get x --client Bob as after"]
     wait: "after == '1'"
     say:
@@ -45,13 +45,13 @@ steps:
   - remember: {then: "revision"}
     ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本（revision）{then} 之后没有变过；然后重复一次。一共写了几次？"}
     choices:
-      - {en: "Once", zh_CN: "一次", right: "hers == 1 and again == 0"}
-      - {en: "Twice", zh_CN: "两次", right: "hers == 1 and again == 1"}
-      - {en: "Never, because the retry cancels the first write", zh_CN: "一次也没有，因为重试撤销了第一次写入"}
+      - {en: "Once, because the retry’s compare fails.", zh_CN: "一次，因为重试时比较失败。", right: "hers == 1 and again == 0", expected: true}
+      - {en: "Twice, because both compares succeed.", zh_CN: "两次，因为两次比较都成功。", right: "hers == 1 and again == 1"}
+      - {en: "Never, because the retry undoes the write.", zh_CN: "零次，因为重试撤销了写入。"}
     do: ["at {boss} txn x=3 if x@{then} as hers", "at {boss} txn x=3 if x@{then} as again"]
     say:
-      en: "Once. The first write changed x, so the retry’s compare fails. Resending the same transaction is safe, but a failed compare doesn’t mean that nothing was written."
-      zh_CN: "一次。第一次写入改变了 x，所以重试时比较失败。原样重发这个事务是安全的，但比较失败并不说明之前没有写入。"
+      en: "Once, because the first write changed x. Resending the same transaction is safe, but its failed compare doesn’t mean nothing was written."
+      zh_CN: "一次，因为第一次写入改变了 x。原样重发这个事务是安全的，但比较失败并不说明之前没有写入。"
     term: {en: "transaction", zh_CN: "事务"}
     point: ["key x = 3", "client Alice"]
     show: {picture: store, layers: [chart, transactions], accent: transactions, select: "{boss}"}
@@ -78,21 +78,21 @@ steps:
 review:
   - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}
     choices:
-      - {en: "“x = 5 if x was last changed at revision 12”", zh_CN: "“x = 5，仅当 x 最后一次变更是在修订版本 12”", right: true}
-      - {en: "“x = 5”", zh_CN: "“x = 5”"}
-      - {en: "“delete x”", zh_CN: "“删除 x”", position: 2}
-    say: {en: "If the first attempt succeeded, the condition fails on the retry, so nothing is written twice.", zh_CN: "如果第一次已经成功，重试时条件就不成立，不会写两次。"}
+      - {en: "“x = 5 if x’s mod revision is 12”", zh_CN: "“如果 x 的 mod revision 是 12，就写入 5”", right: true}
+      - {en: "“x = 5 if x’s current value is 4”", zh_CN: "“如果 x 现在的值仍然是 4，就写入 5”"}
+      - {en: "“delete x if x exists at that moment”", zh_CN: "“如果 x 这个键此刻仍然存在，就把它删除”", position: 2}
+    say: {en: "A revision never repeats, so the retry fails if the first attempt succeeded. But another client may write 4 again, or recreate x.", zh_CN: "修订版本不会重复，所以第一次成功后，重试必然失败。值却可能重复：别的客户端可能再写入 4，或者重新创建 x。"}
   - ask: {en: "How does the Raft paper prevent a retried command from being applied twice?", zh_CN: "Raft 论文怎样避免重复的命令被应用两次？"}
     choices:
-      - {en: "Commands have serial numbers, and the store tracks the latest.", zh_CN: "客户端给命令编号，存储记住最后一个编号。", right: true}
-      - {en: "The leader never forgets a client.", zh_CN: "领导者从不忘记任何客户端。"}
-      - {en: "The leader drops commands that look alike.", zh_CN: "领导者会丢弃内容相同的命令。"}
+      - {en: "Clients give each command a serial number.", zh_CN: "客户端给每条命令编上序号。", right: true}
+      - {en: "Leaders drop uncommitted commands on a timeout.", zh_CN: "领导者丢弃超时未提交的命令。", position: 1}
+      - {en: "Leaders drop commands that look the same.", zh_CN: "领导者丢弃内容相同的命令。", position: 2}
     say: {en: "etcd doesn’t number commands. Instead, you make the write conditional on the key’s revision.", zh_CN: "etcd 没有这种编号：你要用键的修订版本作为写入的条件。"}
-  - ask: {en: "A conditional write that also sets a unique marker key has timed out. How can the client find out whether it happened?", zh_CN: "一次条件写入超时了，它同时会写一个唯一的标记键。客户端怎样才能确定它是否生效？"}
+  - ask: {en: "A conditional write that also sets a unique marker key times out. How can the client tell whether it happened?", zh_CN: "一次条件写入超时了，它同时会写一个唯一的标记键。客户端怎样才能确定它是否生效？"}
     choices:
-      - {en: "It resends the write, then reads the marker.", zh_CN: "原样重发，再读标记键。", right: true}
-      - {en: "It waits for a second response.", zh_CN: "等第二次应答。"}
-      - {en: "It doesn’t need to. A timeout means failure.", zh_CN: "不用查，超时就表示失败。", position: 1}
+      - {en: "It resends the write, then reads the marker.", zh_CN: "先原样重发这次写入，再读标记键。", right: true}
+      - {en: "It reads the marker, and trusts its absence.", zh_CN: "马上读标记键，没有就是没生效。"}
+      - {en: "It resends the write, and trusts a failed compare.", zh_CN: "原样重发，比较失败就是没生效。", position: 1}
     say: {en: "Once the resent write gets a response, the first one can no longer take effect, so the marker settles it. A read alone could come too early.", zh_CN: "重发的请求得到应答后，第一次请求就不可能再生效，这时标记键才能说明结果。只读不重发，可能读得太早。"}
 plan:
   - {minutes: 5, en: "You’re paying online and the page hangs. Do you click “Pay” again?", zh_CN: "你在网上付款，页面卡住了。你会再点一次“付款”吗？"}

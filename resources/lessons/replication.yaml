@@ -43,9 +43,9 @@ steps:
     point: ["entry put x = 5"]
   - ask: {en: "We deliver the held message to {c}. What happens to x = 5?", zh_CN: "暂扣的消息送到 {c}。x = 5 会怎样？"}
     choices:
-      - {en: "It is committed, because 3 of 5 have it.", zh_CN: "会提交：五个里有三个存下了。", right: "entry(boss, 'put x = 5') > 0 and commit(boss) >= entry(boss, 'put x = 5')"}
-      - {en: "It waits for all five nodes.", zh_CN: "会等五个都存下。", right: "commit(boss) < entry(boss, 'put x = 5')"}
-      - {en: "It is rolled back, because {b} and {d} lack it.", zh_CN: "会被撤回：{b} 和 {d} 收不到它。", right: "entry(boss, 'put x = 5') == 0"}
+      - {en: "It is committed, because 3 of 5 have it.", zh_CN: "会提交，因为五个里有三个存下了。", right: "entry(boss, 'put x = 5') > 0 and commit(boss) >= entry(boss, 'put x = 5')", expected: true}
+      - {en: "It waits, because all five must have it.", zh_CN: "会等待，因为五个节点都要存下它。", right: "commit(boss) < entry(boss, 'put x = 5')"}
+      - {en: "It is undone, because {b} and {d} lack it.", zh_CN: "会撤回，因为 {b} 和 {d} 收不到它。", right: "entry(boss, 'put x = 5') == 0"}
     do: ["hold {boss} {c} --off"]
     wait: "commit(boss) >= entry(boss, 'put x = 5') and durable(c) >= entry(boss, 'put x = 5') and waiting == 0 and disks_with('put x = 5') == 3"
     hold: timers
@@ -66,9 +66,9 @@ steps:
     point: ["client Alice"]
   - ask: {en: "We reconnect {b} and restart {d}. Does an operator need to copy the entry to them?", zh_CN: "{b} 重新连上，{d} 重新启动。需要有人把条目复制给它们吗？"}
     choices:
-      - {en: "Yes, it must be copied by hand.", zh_CN: "需要，手工复制。"}
-      - {en: "No, the leader knows what each one is missing.", zh_CN: "不需要：领导者知道每个节点缺什么。", right: "last(d) == last(leader)"}
-      - {en: "No, they ask the nearest follower for it.", zh_CN: "不需要，它们会向最近的跟随者索取。"}
+      - {en: "Yes, the leader doesn’t resend entries.", zh_CN: "需要，领导者不会重发条目。"}
+      - {en: "No, the leader sends all that they lack.", zh_CN: "不需要，领导者会补发缺少的条目。", right: "last(d) == last(leader)"}
+      - {en: "No, they fetch it from the nearest follower.", zh_CN: "不需要，它们会向别的跟随者索取。"}
     do: ["heal", "start --node {d}"]
     wait: "running == 5 and calm and logs_with('put x = 5') == 5"
     say:
@@ -97,21 +97,21 @@ steps:
 review:
   - ask: {en: "Whose disks count toward the majority?", zh_CN: "哪些磁盘计入多数派？"}
     choices:
-      - {en: "Only the followers’.", zh_CN: "只算跟随者的。"}
-      - {en: "Every voter’s, including the leader’s.", zh_CN: "所有投票成员的，包括领导者。", right: true}
-      - {en: "Every member’s, including learners’.", zh_CN: "所有成员的，包括学习者。", position: 1}
+      - {en: "The followers’, but not the leader’s", zh_CN: "跟随者的，不包括领导者"}
+      - {en: "The voters’, including the leader’s", zh_CN: "投票成员的，包括领导者", right: true}
+      - {en: "The members’, including the learners’", zh_CN: "所有成员的，包括学习者", position: 1}
     say: {en: "The leader counts itself too, but only once the entry is on its own disk.", zh_CN: "领导者自己的磁盘存下条目之后，它才把自己算进去。"}
   - ask: {en: "A client gets no response to a write. What can it conclude?", zh_CN: "客户端的写入没有收到应答。它知道什么？"}
     choices:
-      - {en: "The write failed.", zh_CN: "没有写入。"}
-      - {en: "The write succeeded.", zh_CN: "已经写入。"}
-      - {en: "Nothing, because the write may or may not take effect.", zh_CN: "都不能断定，因为写入可能生效，也可能不生效。", right: true}
+      - {en: "The write has been rolled back.", zh_CN: "这次写入已经被撤回。"}
+      - {en: "The write has been committed.", zh_CN: "这次写入已经提交。"}
+      - {en: "The write could go either way.", zh_CN: "两种结果都有可能。", right: true}
     say: {en: "The outcome is unknown. Even reading the key doesn’t settle it, because the write may take effect later or may already have been overwritten.", zh_CN: "结果是未知的。读一下这个键也无法断定：写入可能稍后才生效，也可能已经被别人覆盖。"}
   - ask: {en: "An entry is only on the leader’s disk. What state is it in?", zh_CN: "只在领导者磁盘上的条目是什么状态？"}
     choices:
-      - {en: "Committed", zh_CN: "已提交"}
-      - {en: "Stored, but it could still be lost", zh_CN: "已存储，但仍可能消失", right: true}
-      - {en: "Applied, but not committed", zh_CN: "已应用，但未提交", position: 2}
+      - {en: "Committed, but not yet applied", zh_CN: "已经提交，但还没有应用"}
+      - {en: "Stored, but not yet committed", zh_CN: "已经存下，但还没有提交", right: true}
+      - {en: "Applied, but not yet committed", zh_CN: "已经应用，但还没有提交", position: 2}
     say: {en: "If the next leader doesn’t have the entry, it will be overwritten.", zh_CN: "下一个领导者如果没有它，就会把它替换掉。"}
 plan:
   - {minutes: 5, en: "Ask the class when an email counts as sent: when it’s written, when it’s handed off, or when it’s read?", zh_CN: "提问：邮件什么时候算发出？写好时、交出时，还是被读到时？"}

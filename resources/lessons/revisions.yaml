@@ -21,9 +21,9 @@ steps:
   - remember: {then: "revision"}
     ask: {en: "A client writes x = b and then y = 1. What will the store’s revision be?", zh_CN: "客户端先写入 x = b，再写入 y = 1。存储的修订版本会是多少？"}
     choices:
-      - {en: "{then + 1}, because each key has its own counter.", zh_CN: "是 {then + 1}，因为每个键各有一个计数器。", right: "revision == then + 1"}
-      - {en: "{then + 2}, because all keys share one counter.", zh_CN: "是 {then + 2}，因为所有键共用一个计数器。", right: "revision == then + 2"}
-      - {en: "{then + 1}, because only a new key adds a revision.", zh_CN: "{then + 1}，因为只有新键才产生修订版本。", position: 1}
+      - {en: "{then + 1}, because each key has its own counter.", zh_CN: "{then + 1}，因为每个键各有一个计数器。", right: "revision == then + 1"}
+      - {en: "{then + 2}, because all keys share one counter.", zh_CN: "{then + 2}，因为所有键共用一个计数器。", right: "revision == then + 2", expected: true}
+      - {en: "{then + 1}, because only a new key is counted.", zh_CN: "{then + 1}，因为只有新建的键才计数。", position: 1}
     do: ["put x b", "put y 1"]
     wait: "calm and revision > then + 1"
     say:
@@ -32,9 +32,9 @@ steps:
     point: ["key y = 1"]
   - ask: {en: "x used to be “a” and is now “b”. Can a client still read the old value?", zh_CN: "x 以前是 a，现在是 b。客户端还能读到 a 吗？"}
     choices:
-      - {en: "No, it has been overwritten.", zh_CN: "不能，a 已经被覆盖了。", right: "seen == 'b'"}
-      - {en: "Yes, at revision {then}.", zh_CN: "能，指定修订版本 {then} 就能读到。", right: "seen == 'a'"}
-      - {en: "Only by restoring a backup.", zh_CN: "只有恢复备份才能读到。"}
+      - {en: "No, the new value has replaced it.", zh_CN: "不能，新值已经覆盖了它。", right: "seen == 'b'"}
+      - {en: "Yes, by reading at revision {then}.", zh_CN: "能，指定修订版本 {then} 就行。", right: "seen == 'a'", expected: true}
+      - {en: "Yes, by reading from a follower.", zh_CN: "能，改从跟随者读取就行。"}
     do: ["at {leader} get x --revision {then} as seen"]
     wait: "seen == 'a'"
     say:
@@ -46,9 +46,9 @@ steps:
   - remember: {before: "revision"}
     ask: {en: "One transaction writes x and y. How much does the revision increase?", zh_CN: "一个事务同时写入 x 和 y。修订版本会增加多少？"}
     choices:
-      - {en: "By one, because the two changes count as one.", zh_CN: "增加 1，因为两项变更只算一次。", right: "revision == before + 1"}
-      - {en: "By two, one for each key.", zh_CN: "增加 2，每个键各算一次。", right: "revision == before + 2"}
-      - {en: "By three: two writes and a commit.", zh_CN: "增加三：两次写入加一次提交。", position: 2}
+      - {en: "By one, for the whole transaction.", zh_CN: "增加 1，整个事务算一次。", right: "revision == before + 1", expected: true}
+      - {en: "By two, one for each of the keys.", zh_CN: "增加 2，每个键各算一次。", right: "revision == before + 2"}
+      - {en: "By three, for two writes and a commit.", zh_CN: "增加 3，提交也算一次。", position: 2}
     do: ["at {leader} txn x=c y=2 as done"]
     wait: "calm and revision > before"
     say:
@@ -86,27 +86,27 @@ steps:
 review:
   - ask: {en: "A put writes the same value that the key already has. What happens?", zh_CN: "写入的值与键现有的值相同。会发生什么？"}
     choices:
-      - {en: "Nothing", zh_CN: "什么也不发生"}
-      - {en: "It creates a new revision and a new version of the key", zh_CN: "存储的修订版本和键的版本都加 1", right: true}
-      - {en: "It creates a new revision, but keeps the version", zh_CN: "产生新的修订版本，但键的版本不变", position: 1}
+      - {en: "Neither the revision nor the version goes up", zh_CN: "修订版本和键的版本都不变"}
+      - {en: "Both the revision and the version go up", zh_CN: "修订版本和键的版本都加 1", right: true}
+      - {en: "The revision goes up but the version doesn’t", zh_CN: "修订版本加 1 而键的版本不变", position: 1}
     do: ["put y 2"]
     wait: "calm"
     say: {en: "We wrote y = 2 again. Every put counts as a change, whatever value it writes.", zh_CN: "我们又写了一次 y = 2。不管写的是什么值，每次写入都算一次变更。"}
     show: {layers: ["chart", "versions"], accent: "versions"}
   - ask: {en: "A key is deleted and then written again. What is its version now?", zh_CN: "一个键被删除后又重新写入。这时它的版本是多少？"}
     choices:
-      - {en: "1, because a new generation begins.", zh_CN: "1：新的一代开始了。", right: true}
-      - {en: "One higher than before.", zh_CN: "比以前多一。"}
-      - {en: "The same as the store’s revision.", zh_CN: "和存储的修订版本相同。", position: 2}
+      - {en: "The same as for a brand-new key.", zh_CN: "和全新的键一样。", right: true}
+      - {en: "One higher than before the delete.", zh_CN: "比删除之前多 1。", position: 1}
+      - {en: "The same as the store’s revision.", zh_CN: "和存储的修订版本一样。", position: 1}
     do: ["at {leader} del x", "put x d"]
     wait: "calm and version(leader, 'x') == 1"
     say: {en: "x = d is version 1 of a new generation. The version counts the writes to a key since it was last created.", zh_CN: "x = d 是新一代的版本 1。版本（version）记录的是键最近一次创建以来的写入次数。"}
     show: {layers: ["chart", "versions", "generations"], accent: "versions"}
   - ask: {en: "Do all nodes assign the same revision to the same change?", zh_CN: "各个节点给同一次变更的修订版本相同吗？"}
     choices:
-      - {en: "Yes, they apply the same log in the same order.", zh_CN: "相同：它们按相同的顺序应用同一份日志。", right: true}
-      - {en: "No, each node keeps its own count.", zh_CN: "不同，各数各的。"}
-      - {en: "Yes, because their clocks are synchronized.", zh_CN: "是，因为它们的时钟是同步的。", position: 1}
+      - {en: "Yes, they apply the same log in order.", zh_CN: "相同，它们按顺序应用同一份日志。", right: true}
+      - {en: "No, each counts the requests it receives.", zh_CN: "不同，各自只数自己收到的请求。"}
+      - {en: "Yes, they keep their clocks synchronized.", zh_CN: "相同，它们的时钟保持同步。", position: 1}
     say: {en: "All nodes assign the same revisions, so a client can compare revisions that come from different nodes.", zh_CN: "各节点分配的修订版本一致，所以客户端可以比较来自不同节点的修订版本。"}
     show: {layers: ["chart"]}
 plan:

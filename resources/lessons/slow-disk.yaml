@@ -18,9 +18,9 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "We are about to stall the disk of {boss}, the leader. Can a write still be committed?", zh_CN: "我们马上要卡住领导者 {boss} 的磁盘。写入还能提交吗？"}
     choices:
-      - {en: "No, the leader must store it first.", zh_CN: "不能：领导者必须先存下它。", right: "commit(boss) < entry(boss, 'put x = 1')"}
-      - {en: "Yes, the two followers form a quorum.", zh_CN: "能：两个跟随者就是多数派。", right: "commit(boss) >= entry(boss, 'put x = 1')"}
-      - {en: "No, every node must store it.", zh_CN: "不能，每个节点都必须存下它。", position: 1}
+      - {en: "No, the leader has to store it first.", zh_CN: "不能，领导者必须先存下它。", right: "commit(boss) < entry(boss, 'put x = 1')"}
+      - {en: "Yes, the two followers form a quorum.", zh_CN: "能，两个跟随者就够了。", right: "commit(boss) >= entry(boss, 'put x = 1')", expected: true, position: 1}
+      - {en: "Yes, the leader’s memory counts as a disk.", zh_CN: "能，领导者的内存也算一份。", position: 2}
     do: ["disk slow {boss} 24h", {background: "at {boss} put x 1"}]
     hold: timers
     wait: "entry(boss, 'put x = 1') > durable(boss) and durable(a) >= entry(boss, 'put x = 1') and durable(b) >= entry(boss, 'put x = 1') and commit(boss) >= entry(boss, 'put x = 1')"
@@ -32,8 +32,8 @@ steps:
     point: ["entry put x = 1"]
   - ask: {en: "Now we stall {a}’s disk too. What happens to the next write?", zh_CN: "现在再卡住 {a} 的磁盘。下一次写入会怎样？"}
     choices:
-      - {en: "It waits, because only {b} can store it.", zh_CN: "它会等待：只有 {b} 能存下它。", right: "commit(boss) < entry(boss, 'put x = 2')"}
-      - {en: "It succeeds, because one disk is enough.", zh_CN: "会成功：一块磁盘就够了。", right: "commit(boss) >= entry(boss, 'put x = 2')"}
+      - {en: "It waits, because one disk is not a quorum.", zh_CN: "会等待，因为一块磁盘不够。", right: "commit(boss) < entry(boss, 'put x = 2')", expected: true}
+      - {en: "It succeeds, because {b} has it on disk.", zh_CN: "会成功，因为 {b} 已经让它落盘。", right: "commit(boss) >= entry(boss, 'put x = 2')"}
       - {en: "It succeeds, because all three have it in memory.", zh_CN: "会成功，因为三个节点的内存里都有。", position: 2}
     do: ["disk slow {a} 24h", {background: "at {boss} put x 2"}]
     hold: timers
@@ -73,19 +73,19 @@ review:
     choices:
       - {en: "Two", zh_CN: "两个", right: true}
       - {en: "Four", zh_CN: "四个"}
-      - {en: "None", zh_CN: "一个也不行"}
+      - {en: "None", zh_CN: "零个"}
     say: {en: "A commit waits only for the three fastest disks. Clients that are connected to a slow follower may still have to wait for it.", zh_CN: "提交只等最快的三块磁盘。不过，连着慢跟随者的客户端仍可能要等它。"}
   - ask: {en: "Why not just skip the fsync?", zh_CN: "为什么不干脆省掉 fsync？"}
     choices:
-      - {en: "A power failure could lose acknowledged writes.", zh_CN: "因为断电可能丢失已应答的写入。", right: true}
-      - {en: "It’s safe to skip, because the other nodes have copies.", zh_CN: "可以省：其他节点还有副本。"}
-      - {en: "kill -9 would erase the page cache.", zh_CN: "kill -9 会清空页缓存。", position: 2}
+      - {en: "A power failure could lose acknowledged writes.", zh_CN: "断电可能丢失已应答的写入。", right: true}
+      - {en: "The followers couldn’t receive new entries.", zh_CN: "跟随者会收不到新的条目。"}
+      - {en: "A kill -9 could erase the data in the page cache.", zh_CN: "kill -9 可能清空页缓存。", position: 2}
     say: {en: "A power failure can hit every node at once. Then no copy survives, even though the write was acknowledged.", zh_CN: "断电可能同时影响所有节点。那就一份也不剩了，而客户端已经收到“已写入”。"}
   - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档对硬件的首要要求是什么？"}
     choices:
-      - {en: "Lots of CPU cores", zh_CN: "很多处理器"}
-      - {en: "Disks with consistently fast fsync", zh_CN: "fsync 又快又稳定的磁盘", right: true}
-      - {en: "Very large disks", zh_CN: "容量很大的磁盘"}
+      - {en: "Processors with many cores", zh_CN: "核数很多的处理器"}
+      - {en: "Disks with low write latency", zh_CN: "写入延迟很低的磁盘", right: true}
+      - {en: "Disks with a very large capacity", zh_CN: "容量非常大的磁盘"}
     say: {en: "etcd’s hardware guide calls fast disks the most critical factor for performance and stability, because every write waits for fsync.", zh_CN: "etcd 的硬件指南说，快速的磁盘是性能和稳定性最关键的因素，因为每次写入都要等 fsync。"}
 plan:
   - {minutes: 5, en: "How long does an fsync take on this machine? Check the chart in the Node tab.", zh_CN: "这台机器的一次 fsync 要多久？看看“节点”标签页里的曲线。"}

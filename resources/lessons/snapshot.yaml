@@ -27,9 +27,9 @@ steps:
   - remember: {end: "last(away)"}
     ask: {en: "Clients make 40 more writes. Will {boss} keep every entry until {away} is back?", zh_CN: "接着又写入 40 次。{boss} 会把每个条目都留到 {away} 回来吗？"}
     choices:
-      - {en: "Yes, a follower still needs them.", zh_CN: "会：还有节点需要它们。", right: "first(boss) <= end + 1"}
-      - {en: "No, it saves its store and discards old entries.", zh_CN: "不会：它保存自己的存储，然后丢弃旧条目。", right: "first(boss) > end + 1"}
-      - {en: "No, it discards each entry once it is committed.", zh_CN: "不会，每个条目一提交就被丢弃。"}
+      - {en: "Yes, it keeps whatever a follower needs.", zh_CN: "会，跟随者需要的条目它都留着。", right: "first(boss) <= end + 1"}
+      - {en: "No, it saves its store and drops old entries.", zh_CN: "不会，它保存存储后就丢弃旧条目。", right: "first(boss) > end + 1", expected: true}
+      - {en: "No, it drops each entry once it is committed.", zh_CN: "不会，每个条目一提交它就马上丢弃。"}
     do: ["at {boss} fill data/ 40 3"]
     wait: "first(boss) > end + 1 and calm and applied(boss) - wal_snapshot(boss) <= 10"
     say:
@@ -49,9 +49,9 @@ steps:
     point: ["layer snapshot", "at {boss} flags snapshot-count"]
   - ask: {en: "{away} comes back, but the entries after index {end} are gone. How does it catch up?", zh_CN: "{away} 重新启动。索引 {end} 之后的条目已经没有了。它怎样追上？"}
     choices:
-      - {en: "It can’t.", zh_CN: "追不上。", right: "last(away) < first(boss)"}
-      - {en: "{boss} sends it the snapshot.", zh_CN: "{boss} 把快照发给它。", right: "last(away) >= first(boss)"}
-      - {en: "Clients repeat their writes.", zh_CN: "客户端重新写入。"}
+      - {en: "It can’t, so it has to be replaced.", zh_CN: "它追不上，只能换掉这个节点。", right: "last(away) < first(boss)"}
+      - {en: "{boss} sends it a snapshot, then new entries.", zh_CN: "{boss} 先发快照，再发条目。", right: "last(away) >= first(boss)", expected: true}
+      - {en: "Clients notice, and repeat their writes.", zh_CN: "客户端发现后，会重新写入。"}
     do: ["start --node {away}"]
     wait: "process(away) == 'running' and last(away) >= last(boss) and wal_snapshot(away) > end and calm"
     say:
@@ -99,21 +99,21 @@ steps:
 review:
   - ask: {en: "What does a snapshot contain?", zh_CN: "快照里有什么？"}
     choices:
-      - {en: "Every entry in the log", zh_CN: "日志的所有条目"}
-      - {en: "The state of the store at a given index", zh_CN: "到某个索引为止的存储内容", right: true}
-      - {en: "The last ten writes", zh_CN: "最近十次写入"}
+      - {en: "Every log entry up to a given index", zh_CN: "到某个索引为止的日志条目"}
+      - {en: "The contents of the store at a given index", zh_CN: "到某个索引为止的存储内容", right: true}
+      - {en: "The writes since the previous snapshot", zh_CN: "上一次快照之后的写入"}
     say: {en: "A snapshot holds the result of applying the entries, not the entries themselves. That’s why it can replace them.", zh_CN: "是条目产生的结果，而不是条目本身：所以它可以代替它们。"}
   - ask: {en: "Why does the leader keep some entries that its snapshot already covers?", zh_CN: "快照已经包含了旧条目，领导者为什么还留着一些？"}
     choices:
-      - {en: "For followers that are only slightly behind", zh_CN: "留给只落后一点的跟随者", right: true}
-      - {en: "As a backup", zh_CN: "作为备份"}
-      - {en: "So that clients can read old revisions", zh_CN: "为了让客户端读取旧的修订版本", position: 2}
+      - {en: "To serve followers that are slightly behind", zh_CN: "留给只落后一点的跟随者", right: true}
+      - {en: "To undo them if the next leader lacks them", zh_CN: "以便换了领导者之后撤销它们", position: 1}
+      - {en: "To let clients read the keys’ old revisions", zh_CN: "让客户端能读取旧的修订版本", position: 1}
     say: {en: "Sending a few entries is quick, but sending the whole store can take minutes.", zh_CN: "几个条目很快就能发完；整个存储可能要几分钟。"}
   - ask: {en: "Can a snapshot contain a write that was never committed?", zh_CN: "快照里会有从未提交的写入吗？"}
     choices:
-      - {en: "Yes, if the leader took it too early.", zh_CN: "会，如果领导者动作快。"}
-      - {en: "No, the store only contains applied entries.", zh_CN: "不会：存储里只有已应用的条目。", right: true}
-      - {en: "Yes, it includes the whole log.", zh_CN: "可能，它包含整份日志。", position: 1}
+      - {en: "Yes, if the leader took it too early.", zh_CN: "会，如果领导者做快照太早。"}
+      - {en: "No, it holds only applied entries.", zh_CN: "不会，快照里只有已应用的条目。", right: true}
+      - {en: "No, it waits for all nodes to have the write.", zh_CN: "不会，快照要等所有节点都存下。", position: 1}
     say: {en: "An entry is applied only after it is committed, so a snapshot never has to be rolled back.", zh_CN: "应用之前必已提交；所以快照永远不会被收回。"}
 plan:
   - {minutes: 5, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}

@@ -36,9 +36,9 @@ steps:
     point: ["node {a}", "node {b}"]
   - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this election?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。这次选举谁会当选？"}
     choices:
-      - {en: "{a}, because it asked first.", zh_CN: "{a}，它先请求。"}
-      - {en: "Both of them.", zh_CN: "两个都是。"}
-      - {en: "No one.", zh_CN: "没有人。", right: "vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b"}
+      - {en: "{a} wins it.", zh_CN: "{a} 会当选。"}
+      - {en: "Both of them win it.", zh_CN: "两个都会当选。"}
+      - {en: "No one wins it.", zh_CN: "谁也不会当选。", right: "vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b"}
     # The timers are frozen, so these two nodes campaign only because they are told to.
     do: ["hold '*' timers", "kill {boss}", "campaign {a}", "campaign {b}"]
     wait: "term(a) == term(b) and vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b and votes(a) == 2 and votes(b) == 2 and roles('leader') == 0"
@@ -51,9 +51,9 @@ steps:
     point: ["votes"]
   - ask: {en: "The links are restored. What happens next?", zh_CN: "断开的链路重新接上。接下来会怎样？"}
     choices:
-      - {en: "Nothing, until someone intervenes.", zh_CN: "一直这样，直到有人干预。", right: "leader == ''"}
-      - {en: "A node times out and starts a new election.", zh_CN: "某个计时器走完：新的任期，新的投票。", right: "leader != ''"}
-      - {en: "The voters vote again in the same term.", zh_CN: "大家在同一任期重新投票。"}
+      - {en: "The tie lasts until an operator breaks it.", zh_CN: "僵局持续到有人干预为止。", right: "leader == ''"}
+      - {en: "One of the nodes times out and starts a new term.", zh_CN: "某个节点超时，开始新的任期。", right: "leader != ''", expected: true, position: 1}
+      - {en: "The nodes vote again in the same term.", zh_CN: "大家留在原任期，重新投票。"}
     do: ["heal"]
     wait: "leader != '' and leader != boss"
     say:
@@ -82,21 +82,21 @@ steps:
 review:
   - ask: {en: "What makes split votes rare?", zh_CN: "是什么让选票瓜分很少发生？"}
     choices:
-      - {en: "Randomized timeouts", zh_CN: "随机的超时", right: true}
-      - {en: "An odd number of nodes", zh_CN: "节点数是奇数"}
-      - {en: "Fast disks", zh_CN: "快速的磁盘"}
+      - {en: "Randomized election timeouts", zh_CN: "随机的选举超时", right: true}
+      - {en: "An odd number of nodes", zh_CN: "奇数个投票成员"}
+      - {en: "Tie-breaking by node ID", zh_CN: "平票时比较节点 ID"}
     say: {en: "With randomized timeouts, one node usually starts and wins an election before any other node times out.", zh_CN: "超时是随机的，所以通常有一个节点先发起选举并当选，这时其他节点还没有超时。"}
   - ask: {en: "Five is an odd number. Can a five-node cluster still have a split vote?", zh_CN: "五是奇数，五个节点的集群也会选票瓜分吗？"}
     choices:
-      - {en: "Yes, if a node is down or there are three candidates.", zh_CN: "会，比如缺一个节点，或者有三个候选人时。", right: true}
-      - {en: "No, never.", zh_CN: "不会。"}
-      - {en: "Only if a node votes twice.", zh_CN: "只有某个节点投了两次票才会。", position: 1}
+      - {en: "Yes, if a node is down or three nodes compete.", zh_CN: "会，如果缺一个节点或有三个候选人。", right: true}
+      - {en: "No, one side always gets more votes.", zh_CN: "不会，总有一方得到的票比较多。"}
+      - {en: "Yes, but it takes a node that votes twice.", zh_CN: "会，但前提是有节点投了两次票。", position: 1}
     say: {en: "You just saw it happen. Four nodes were left, and they split two against two.", zh_CN: "你已经看到了：剩下四个，投成了 2 比 2。"}
   - ask: {en: "What does a split vote cost?", zh_CN: "选票瓜分的代价是什么？"}
     choices:
-      - {en: "Committed entries", zh_CN: "已提交的条目"}
-      - {en: "About one election timeout without a leader", zh_CN: "大约一个选举超时的时间里没有领导者", right: true}
-      - {en: "A short time with two leaders", zh_CN: "短时间内出现两个领导者", position: 2}
+      - {en: "The loss of the last few committed entries", zh_CN: "丢失最近提交的几个条目"}
+      - {en: "About one election timeout without a leader", zh_CN: "大约一个选举超时里没有领导者", right: true}
+      - {en: "About one election timeout with two leaders", zh_CN: "大约一个选举超时里有两个领导者", position: 2}
     say: {en: "A split vote only delays the election. Committed entries are not affected.", zh_CN: "选票瓜分只会推迟选举。已提交的内容不受影响。"}
 plan:
   - {minutes: 10, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}

@@ -14,8 +14,8 @@ steps:
     ask: {en: "We kill {a} but only pause {b}. What can {boss} tell from Raft’s messages?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 从 Raft 的消息里能看出什么？"}
     choices:
       - {en: "That {a} is dead and {b} is still alive.", zh_CN: "{a} 宕机了，{b} 还活着。"}
-      - {en: "Only that neither node is responding.", zh_CN: "两者一样：没有应答。", right: "match(a) < last(boss) and match(b) < last(boss)"}
-      - {en: "Nothing, because {b} still answers heartbeats.", zh_CN: "没有异常，因为 {b} 仍在应答心跳。"}
+      - {en: "That neither {a} nor {b} is responding.", zh_CN: "{a} 没有应答，{b} 也没有。", right: "match(a) < last(boss) and match(b) < last(boss)"}
+      - {en: "That {a} is silent but {b} still responds.", zh_CN: "{a} 没有应答，{b} 还在应答心跳。"}
     do: ["kill {a}", "pause {b}", "put x 1"]
     wait: "process(b) == 'paused' and entry(boss, 'put x = 1') > 0 and commit(boss) >= entry(boss, 'put x = 1')"
     say:
@@ -25,9 +25,9 @@ steps:
     point: ["node {a}", "node {b}"]
   - ask: {en: "Both nodes come back. Which one has to read its log from disk?", zh_CN: "两个都回来了。哪一个必须从磁盘读取日志？"}
     choices:
-      - {en: "{a}, which was killed", zh_CN: "被杀死的 {a}", right: true}
-      - {en: "{b}, which was paused", zh_CN: "被暂停的 {b}"}
-      - {en: "Both", zh_CN: "两个都要"}
+      - {en: "The killed node {a}", zh_CN: "被杀死的 {a}", right: true}
+      - {en: "The paused node {b}", zh_CN: "被暂停的 {b}"}
+      - {en: "Both {a} and {b}", zh_CN: "{a} 和 {b} 都要"}
     do: ["start --node {a}", "resume {b}"]
     wait: "running == 5 and calm"
     say:
@@ -72,21 +72,21 @@ steps:
 review:
   - ask: {en: "A process hasn’t responded for 10 s. Has it crashed?", zh_CN: "一个进程 10 秒没有回应。它宕机了吗？"}
     choices:
-      - {en: "Yes.", zh_CN: "是"}
-      - {en: "There’s no way to tell.", zh_CN: "没有人能断定。", right: true}
-      - {en: "No, as long as its connection is still open.", zh_CN: "没有，只要它的连接还开着。", position: 1}
+      - {en: "It has, because no pause lasts that long.", zh_CN: "宕机了，因为暂停不会这么久。"}
+      - {en: "We can’t tell, because a slow one is silent too.", zh_CN: "无法断定，因为很慢的进程也没有回音。", right: true}
+      - {en: "It hasn’t, if its connection is still open.", zh_CN: "没有宕机，只要连接还开着。", position: 1}
     say: {en: "It could be slow, paused or unreachable, and it could come back at any time.", zh_CN: "它可能很慢、被暂停或断开，随时可能回来。"}
-  - ask: {en: "What can pause a process in production?", zh_CN: "现实中什么会让进程停顿？"}
+  - ask: {en: "Which of these can pause a process in production?", zh_CN: "在生产环境中，下面哪种情况会让进程停顿？"}
     choices:
-      - {en: "An overloaded host, a VM migration or garbage collection", zh_CN: "繁忙的机器、迁移中的虚拟机、垃圾回收", right: true}
-      - {en: "Only SIGSTOP", zh_CN: "只有 SIGSTOP"}
-      - {en: "Nothing, as long as the program has no bugs", zh_CN: "只要程序没有缺陷，就不会暂停"}
-    say: {en: "After a pause, a process can’t assume that what it knew before is still true.", zh_CN: "所以进程之前相信的事，之后必须重新检查。"}
+      - {en: "An overloaded host or a VM migration", zh_CN: "机器过载或者虚拟机迁移", right: true}
+      - {en: "A cut network cable or a firewall rule", zh_CN: "网线断开或者防火墙拦截"}
+      - {en: "A clock that is set to the wrong time", zh_CN: "机器的时钟被设错了时间"}
+    say: {en: "Garbage collection can do it too. After a pause, a process can’t assume that what it knew before is still true.", zh_CN: "垃圾回收也会造成停顿。停顿之后，进程不能假定之前知道的事仍然成立。"}
   - ask: {en: "What stops an old leader from writing when it comes back?", zh_CN: "什么机制阻止回来的旧领导者写入？"}
     choices:
-      - {en: "The term in every message", zh_CN: "每条消息里的任期", right: true}
-      - {en: "Its clock", zh_CN: "它的时钟"}
-      - {en: "It was removed from the member list", zh_CN: "它已被移出成员列表", position: 2}
+      - {en: "The term that each message carries", zh_CN: "每条消息里带着的任期", right: true}
+      - {en: "The expiry time of its leadership", zh_CN: "它的领导权的到期时间"}
+      - {en: "Its removal from the member list", zh_CN: "它已经被移出成员名单", position: 2}
     say: {en: "The other nodes reject messages from an older term and reply with the current one.", zh_CN: "其他节点拒绝旧任期的消息，并告知自己的任期。"}
 plan:
   - {minutes: 5, en: "A friend isn’t answering your messages. List the possible reasons. Which of them could you tell apart?", zh_CN: "朋友没有回消息。列出原因；哪些能分辨出来？"}

@@ -19,9 +19,9 @@ steps:
     point: ["client Alice", "client Bob"]
   - ask: {en: "Each subtracts one and writes the result. What is the final count?", zh_CN: "两人各自把读到的数减一，再先后写回。最后存储里是几张票？"}
     choices:
-      - {en: "8: both sales count", zh_CN: "8 张，因为卖出了两张", right: "left_over == '8'"}
-      - {en: "9: one sale is lost", zh_CN: "9 张，因为漏记了一张", right: "left_over == '9'"}
-      - {en: "9: Bob’s write is rejected", zh_CN: "9 张，因为 Bob 的写入被拒绝"}
+      - {en: "8, because both sales count.", zh_CN: "8 张，因为两次卖票都记上了。", right: "left_over == '8'"}
+      - {en: "9, because one sale is overwritten.", zh_CN: "9 张，因为漏记了一次卖票。", right: "left_over == '9'", expected: true}
+      - {en: "9, because Bob’s write is rejected.", zh_CN: "9 张，因为 Bob 的写入被拒绝了。"}
     do: ["at {leader} put tickets 9 --client Alice", "at {leader} put tickets 9 --client Bob", "at {leader} get tickets --client Carol as left_over"]
     wait: "calm and mod_revision(leader, 'tickets') == 4"
     say:
@@ -41,9 +41,9 @@ steps:
     point: ["client Alice", "client Bob"]
   - ask: {en: "Alice’s compare-and-swap arrives first. What happens to Bob’s?", zh_CN: "Alice 的请求先到。Bob 的写入会怎样？"}
     choices:
-      - {en: "It succeeds too.", zh_CN: "也会成功。", right: "his == 1"}
-      - {en: "His compare fails, so nothing is written.", zh_CN: "什么也不会写入，因为他的条件不成立。", right: "his == 0"}
-      - {en: "etcd retries it with the new count.", zh_CN: "etcd 会用新的余票数自动重试。", position: 1}
+      - {en: "It succeeds and also writes 8.", zh_CN: "会成功，同样写入 8。", right: "his == 1"}
+      - {en: "It fails and writes nothing.", zh_CN: "会失败，什么也不写入。", right: "his == 0", expected: true}
+      - {en: "It is retried and writes 7.", zh_CN: "会自动重试，写入 7。", position: 1}
     do: ["at {leader} txn tickets=8 if tickets@{then} --client Alice as hers", "at {leader} txn tickets=8 if tickets@{then} --client Bob as his"]
     wait: "calm and hers == 1"
     say:
@@ -57,7 +57,7 @@ steps:
     do: ["at {leader} get tickets --client Bob as seen", "at {leader} txn tickets=7 bob=1 if tickets@{fresh} --client Bob as again"]
     wait: "calm and revision > fresh and again == 1 and mod_revision(leader, 'bob') == mod_revision(leader, 'tickets')"
     say:
-      en: "Bob read {seen}, and this time his compare succeeds. The sale and the receipt are written together, so the receipt proves the sale even if the response is lost."
+      en: "Bob read {seen}, and now his compare succeeds. The receipt is written with the sale, so it proves the sale even if the response is lost."
       zh_CN: "Bob 读到 {seen}，这次比较成功了。余票和收据由一个事务同时写入，所以即使应答丢失，收据也能证明票已卖出。"
     show: {select: "{leader}"}
     point: ["key tickets = 7", "key bob", "client Bob"]
@@ -94,23 +94,23 @@ steps:
 review:
   - ask: {en: "The leader crashes during a transaction that writes three keys. What could end up in the store?", zh_CN: "事务写三个键时领导者宕机了。存储里可能是什么？"}
     choices:
-      - {en: "All three changes, or none", zh_CN: "三个都变了，或者都没变", right: true}
-      - {en: "One or two of them", zh_CN: "只变了一两个"}
-      - {en: "All three on some nodes, and never on others", zh_CN: "有的节点三个都变了，有的永远不变", position: 2}
+      - {en: "Either all three changes or none of them", zh_CN: "所有键都变了或者都没变", right: true}
+      - {en: "The changes that were made before the crash", zh_CN: "宕机之前写到的那些键变了"}
+      - {en: "Different changes on different nodes for good", zh_CN: "各节点上变了的键永远不同", position: 2}
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
     show: {layers: ["chart"], keys: []}
   - ask: {en: "Every write has a revision above 0. What does comparing a key’s mod revision with 0 check?", zh_CN: "每次写入的修订版本都大于 0。那么在条件里把键的 mod revision 和 0 比较，是在检查什么？"}
     choices:
-      - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
-      - {en: "Any revision matches.", zh_CN: "任何修订版本都可以。"}
-      - {en: "The latest revision.", zh_CN: "最新的修订版本。", position: 1}
+      - {en: "That the key doesn’t exist yet", zh_CN: "这个键还不存在", right: true}
+      - {en: "That the key has an empty value", zh_CN: "这个键的值是空的"}
+      - {en: "That the key was never updated", zh_CN: "这个键没被改过", position: 1}
     say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：这是实现锁的基础。"}
-  - ask: {en: "Does a client need to hold a lock between its read and its write?", zh_CN: "从读取到写入的这段时间，客户端必须持有锁吗？"}
+  - ask: {en: "With compare-and-swap, can a client do without a lock between its read and its write?", zh_CN: "使用比较并交换时，客户端在读取和写入之间可以不加锁吗？"}
     choices:
-      - {en: "No, the compare detects a change in between.", zh_CN: "不必，比较会发现其间的修改。", right: true}
-      - {en: "Yes.", zh_CN: "必须"}
-      - {en: "No, the read locks the key automatically.", zh_CN: "不必，读取会自动锁住这个键。", position: 2}
-    say: {en: "This is optimistic concurrency control. But a resent request also fails its compare if the first one succeeded, so look for your receipt before starting over.", zh_CN: "这叫做乐观并发控制。但如果第一次请求已经成功，重发的请求也会比较失败，所以重新开始之前要先查收据。"}
+      - {en: "Yes, the compare detects any change in between.", zh_CN: "可以，比较能发现其间发生的修改。", right: true}
+      - {en: "No, another write could slip in unnoticed.", zh_CN: "不可以，别的写入可能悄悄插进来。"}
+      - {en: "No, a compare works only under a lock.", zh_CN: "不可以，持有锁时比较才有效。", position: 2}
+    say: {en: "This is optimistic concurrency control. But a resent request fails its compare if the first one succeeded, so check the receipt first.", zh_CN: "这叫做乐观并发控制。但如果第一次请求已经成功，重发的请求也会比较失败，所以重新开始之前要先查收据。"}
 plan:
   - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -20,9 +20,9 @@ steps:
   - remember: {boss: "leader", next: "follower", old: "term"}
     ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 移交给 {next}。这需要投票吗？"}
     choices:
-      - {en: "No, {boss} simply appoints it.", zh_CN: "不需要：{boss} 直接指定。", right: "leader == next and term == old"}
-      - {en: "Yes, but {next} starts it without waiting for a timeout.", zh_CN: "需要：{next} 请求投票，只是不用等超时。", right: "leader == next and term > old"}
-      - {en: "Yes, after {next}’s election timer runs out.", zh_CN: "需要，等 {next} 的选举计时器到期。"}
+      - {en: "No, {boss} appoints it within the same term.", zh_CN: "不需要，{boss} 在本任期内直接指定。", right: "leader == next and term == old"}
+      - {en: "Yes, {next} starts one right away.", zh_CN: "需要，{next} 会立即发起选举。", right: "leader == next and term > old", expected: true}
+      - {en: "Yes, {next} starts one after its timeout.", zh_CN: "需要，{next} 等到超时再发起选举。"}
     do: ["transfer {next}"]
     wait: "leader == next and calm and term > old"
     say:
@@ -40,9 +40,9 @@ steps:
     point: ["client Alice", "node {boss}"]
   - ask: {en: "{boss} is still paused. Can {next} transfer leadership back to it?", zh_CN: "{boss} 停住不动。{next} 能把领导权交还给它吗？"}
     choices:
-      - {en: "Yes, it is still a member.", zh_CN: "能，它是成员。", right: "leader == boss"}
-      - {en: "No, the successor must be caught up and responding.", zh_CN: "不能：继任者必须有完整的日志，并且能应答。", right: "leader != boss"}
-      - {en: "Yes, the transfer completes when {boss} resumes.", zh_CN: "能，等 {boss} 恢复后转移就会完成。", position: 2}
+      - {en: "Yes, {boss} is still a voting member.", zh_CN: "能，{boss} 仍然是投票成员。", right: "leader == boss"}
+      - {en: "No, the successor has to respond.", zh_CN: "不能，继任者要能应答。", right: "leader != boss", expected: true}
+      - {en: "No, a former leader can’t lead again.", zh_CN: "不能，卸任的领导者不能再当选。", position: 2}
     do: [{refused: "transfer {boss}"}]
     wait: "leader == next"
     say:
@@ -68,21 +68,21 @@ steps:
 review:
   - ask: {en: "What does the leader do with writes during a transfer?", zh_CN: "移交期间，领导者怎样处理写入？"}
     choices:
-      - {en: "It briefly stops accepting new ones.", zh_CN: "那一刻不接受新的写入。", right: true}
-      - {en: "It discards the earlier ones.", zh_CN: "丢掉旧的写入。"}
-      - {en: "Both nodes accept them for a moment.", zh_CN: "两个节点会短暂地同时接受写入。"}
+      - {en: "It stops accepting new writes.", zh_CN: "暂时不接受新的写入。", right: true}
+      - {en: "It undoes its uncommitted writes.", zh_CN: "撤销还没有提交的写入。"}
+      - {en: "It shares them with its successor.", zh_CN: "和继任者一起接受写入。"}
     say: {en: "If the leader kept accepting writes, the successor might never catch up.", zh_CN: "如果领导者继续接受写入，继任者可能永远追不上。"}
   - ask: {en: "Why can the successor campaign while the other nodes still have a working leader?", zh_CN: "大家都能收到领导者的消息，为什么继任者还可以竞选？"}
     choices:
-      - {en: "Its RequestVote is marked as a leadership transfer.", zh_CN: "它的 RequestVote 注明了这是领导权移交。", right: true}
-      - {en: "It has the longest log.", zh_CN: "它的日志最长。"}
-      - {en: "It inherits the old leader’s votes.", zh_CN: "它继承了旧领导者的选票。", position: 1}
+      - {en: "Its RequestVote is flagged as a transfer.", zh_CN: "它的 RequestVote 注明了这是移交。", right: true}
+      - {en: "Its log is longer than the leader’s log.", zh_CN: "它的日志比现任领导者的还要长。"}
+      - {en: "It inherits the votes of the old leader.", zh_CN: "它继承了旧领导者得到的选票。", position: 1}
     say: {en: "Normally, nodes ignore vote requests while they are still hearing from a leader.", zh_CN: "平时，只要还能收到领导者的消息，节点就会忽略投票请求。"}
   - ask: {en: "What does an etcd leader do when it receives SIGTERM?", zh_CN: "etcd 的领导者收到 SIGTERM 时会自动做什么？"}
     choices:
-      - {en: "It transfers leadership, then exits.", zh_CN: "先移交领导权，再结束。", right: true}
-      - {en: "It exits immediately.", zh_CN: "立即结束。"}
-      - {en: "It removes itself from the cluster.", zh_CN: "它把自己从集群中移除。", position: 2}
+      - {en: "It transfers leadership, then exits.", zh_CN: "先移交领导权，再退出。", right: true}
+      - {en: "It takes a snapshot, then exits.", zh_CN: "先保存一份快照，再退出。"}
+      - {en: "It removes its membership, then exits.", zh_CN: "先把自己移出集群，再退出。", position: 2}
     say: {en: "That’s why a graceful shutdown is less disruptive than kill -9.", zh_CN: "所以正常停止比 kill -9 温和。"}
 plan:
   - {minutes: 5, en: "In a relay race, when does the second runner start running?", zh_CN: "接力赛：第二棒什么时候起跑？"}

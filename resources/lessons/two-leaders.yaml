@@ -21,9 +21,9 @@ steps:
     point: ["at n1 votes", "at n3 votes"]
   - ask: {en: "Now n2’s RequestVote reaches n3. Who ends up as leader?", zh_CN: "现在 n2 的 RequestVote 到了 n3。之后谁是领导者？"}
     choices:
-      - {en: "n1, because it was first.", zh_CN: "n1：它在先。", right: "role(n2) != 'leader'"}
-      - {en: "n2, because the later vote counts.", zh_CN: "n2：后投的票算数。", right: "role(n1) != 'leader'"}
-      - {en: "Both of them.", zh_CN: "两个都是。", right: "roles('leader') == 2"}
+      - {en: "n1, because the earlier vote counts.", zh_CN: "n1，因为先投的那一票算数。", right: "role(n2) != 'leader'"}
+      - {en: "n2, because the later vote counts.", zh_CN: "n2，因为后投的那一票算数。", right: "role(n1) != 'leader'"}
+      - {en: "Both, because both votes count.", zh_CN: "两个都是，因为两票都算数。", right: "roles('leader') == 2", expected: true}
     do: ["play two-leaders as light"]
     wait: "roles('leader') == 2 and light == 'one-leader-a-term'"
     say:
@@ -41,9 +41,9 @@ steps:
     point: ["node n1", "at n2 message vote-request to n3"]
   - ask: {en: "n3 doesn’t know that n1 has won. Does it vote for n2?", zh_CN: "n3 还不知道 n1 已经当选。它会投给 n2 吗？"}
     choices:
-      - {en: "Yes, because it doesn’t know of a leader.", zh_CN: "会：它不知道有领导者。", right: "vote(n3) == n2"}
-      - {en: "No, it remembers that it already voted.", zh_CN: "不会：它记得自己投过票。", right: "vote(n3) == n1"}
-      - {en: "It asks n1 who won first.", zh_CN: "它会先问 n1 谁赢了。", position: 2}
+      - {en: "Yes, it doesn’t know of any leader.", zh_CN: "会，它还不知道有领导者。", right: "vote(n3) == n2"}
+      - {en: "No, it has already cast its vote in this term.", zh_CN: "不会，它在本任期已经投过票。", right: "vote(n3) == n1", expected: true}
+      - {en: "No, it first asks n1 whether it has won.", zh_CN: "不会，它要先问 n1 是否当选。", position: 2}
     do: ["play two-leaders --with-rule as light"]
     wait: "roles('leader') == 1 and light == ''"
     say:
@@ -53,17 +53,17 @@ steps:
 review:
   - ask: {en: "Why does a node write its vote to disk before sending it?", zh_CN: "选票为什么要先写进磁盘再发出？"}
     choices:
-      - {en: "So that the leader can read the vote from the disk.", zh_CN: "领导者要从那里读取。"}
-      - {en: "Otherwise, it could vote again after a restart.", zh_CN: "否则节点重启后可能再投一次。", right: true}
-      - {en: "Because votes are entries in the log.", zh_CN: "因为选票是日志里的条目。", position: 1}
+      - {en: "So that the leader can count it later.", zh_CN: "这样领导者以后可以再来清点。"}
+      - {en: "So that it doesn’t vote again after a restart.", zh_CN: "这样它重启之后就不会再投一次。", right: true}
+      - {en: "So that the vote is replicated like an entry.", zh_CN: "这样选票才能像条目一样被复制。", position: 1}
     say:
       en: "Forgetting a vote is as dangerous as voting twice."
       zh_CN: "忘掉自己投过票，和投两次票一样危险。"
   - ask: {en: "With the rule in place, can two nodes both believe they are the leader?", zh_CN: "有了这条规则，还会有两个节点同时自认为是领导者吗？"}
     choices:
-      - {en: "No, never.", zh_CN: "不会。"}
-      - {en: "Yes, in different terms.", zh_CN: "会，但任期不同。", right: true}
-      - {en: "Yes, in one term, after a tied vote.", zh_CN: "可以，平票之后在同一任期里。"}
+      - {en: "No, the rule makes that impossible.", zh_CN: "不会，这条规则排除了这种情况。"}
+      - {en: "Yes, if they were elected in different terms.", zh_CN: "会，如果它们的任期不同。", right: true}
+      - {en: "Yes, if a vote ends in a tie.", zh_CN: "会，如果某次选举是平票。"}
     say:
       en: "The older leader can’t commit anything new, because a majority has moved on to a later term."
       zh_CN: "旧的那个提交不了新内容：多数派已经离开了它的任期。"

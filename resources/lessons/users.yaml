@@ -25,9 +25,9 @@ steps:
     point: ["user ada"]
   - ask: {en: "A client reads exam/1 without logging in. What does it get?", zh_CN: "一个客户端不报用户名，就来读 exam/1。它会得到什么？"}
     choices:
-      - {en: "Nothing. Only the teacher can read it.", zh_CN: "什么也得不到：只有老师可以读。", right: "seen == ''"}
-      - {en: "The value “secret”, as before.", zh_CN: "secret，和以前一样", right: "seen == 'secret'"}
-      - {en: "Nothing. Creating a user turns authentication on.", zh_CN: "什么也得不到，创建用户就启用了认证。", position: 1}
+      - {en: "An error, because the client has no role.", zh_CN: "得到错误，因为它没有任何角色。", right: "seen == ''"}
+      - {en: "The value, because nothing is enforced yet.", zh_CN: "得到值，因为现在还不检查权限。", right: "seen == 'secret'", expected: true}
+      - {en: "An empty value, because the key is hidden.", zh_CN: "得到空值，因为这个键被隐藏了。", position: 1}
     do: ["at n1 get exam/1 --client Anonymous as seen"]
     say:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
@@ -41,9 +41,9 @@ steps:
     point: ["auth", "user root"]
   - ask: {en: "ada logs in with her user name and password. What can she read?", zh_CN: "ada 报上用户名和密码。她能读到什么？"}
     choices:
-      - {en: "Both keys, now that she is logged in", zh_CN: "两个键都能：已经知道她是谁了。"}
-      - {en: "Only notes/1", zh_CN: "只有 notes/1", right: "note == 'Raft'"}
-      - {en: "Neither key", zh_CN: "两个都不能", right: "note == ''"}
+      - {en: "Both notes/1 and exam/1", zh_CN: "notes/1 和 exam/1 都能读"}
+      - {en: "notes/1 but not exam/1", zh_CN: "能读 notes/1 而不能读 exam/1", right: "note == 'Raft'", expected: true}
+      - {en: "Neither notes/1 nor exam/1", zh_CN: "notes/1 和 exam/1 都不能读", right: "note == ''"}
     do: ["at n1 get notes/1 --user ada:pen --client 'ada (1)' as note", {refused: "at n1 get exam/1 --user ada:pen --client 'ada (2)' as never"}]
     say:
       en: "She reads “{note}” from notes/1, but exam/1 is denied because none of her roles has permission to read it."
@@ -81,21 +81,21 @@ steps:
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:
-      - {en: "Both notes/ and exam/", zh_CN: "notes/ 和 exam/", right: true}
-      - {en: "Only exam/, because the newer role wins", zh_CN: "只有 exam/：以新的角色为准。"}
-      - {en: "Only the keys that both roles allow", zh_CN: "只有两个角色都允许的键"}
+      - {en: "The keys that either role allows", zh_CN: "任意一个角色允许的键", right: true}
+      - {en: "The keys that the newer role allows", zh_CN: "较新的角色允许的键", position: 1}
+      - {en: "The keys that both roles allow", zh_CN: "两个角色都允许的键", position: 2}
     say: {en: "The permissions of all her roles are combined. A role can never deny access.", zh_CN: "她所有角色的权限相加。没有哪个角色是用来禁止的。"}
   - ask: {en: "Is a password safe while it is being sent to a node?", zh_CN: "密码在发给节点的路上安全吗？"}
     choices:
-      - {en: "Yes, always", zh_CN: "总是安全的"}
-      - {en: "Only over HTTPS", zh_CN: "只有用 HTTPS 才安全", right: true}
-      - {en: "Yes, because the client hashes it first", zh_CN: "安全，因为客户端会先做哈希", position: 1}
+      - {en: "Yes, enabling authentication encrypts it.", zh_CN: "安全，启用身份验证后它就会加密。"}
+      - {en: "No, unless the connection uses TLS.", zh_CN: "不安全，除非连接使用了 TLS。", right: true}
+      - {en: "Yes, the client hashes it before sending.", zh_CN: "安全，客户端发送之前会先做哈希。", position: 1}
     say: {en: "Without TLS, anyone on the network path can read the password, and your data too.", zh_CN: "没有 TLS，网络路径上的任何人都能看到密码和数据。"}
   - ask: {en: "ada can read notes/1 through notes/9, but she requests all keys. What does she get?", zh_CN: "ada 可以读 notes/1 到 notes/9，却请求所有的键。她会得到什么？"}
     choices:
-      - {en: "Only the keys she can read.", zh_CN: "她可以读的那些"}
-      - {en: "Nothing. The whole request is denied.", zh_CN: "什么也得不到：整个请求被拒绝。", right: true}
-      - {en: "All the keys, but without the other values.", zh_CN: "所有的键，但其他键不带值。", position: 2}
+      - {en: "The keys that she is allowed to read.", zh_CN: "她有权读取的那些键。"}
+      - {en: "An error for the request as a whole.", zh_CN: "整个请求被拒绝的错误。", right: true}
+      - {en: "The keys, minus the forbidden values.", zh_CN: "去掉了部分值的全部键。", position: 2}
     say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 不会悄悄过滤范围里的键，否则客户端会把部分结果误当成全部。"}
 plan:
   - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}

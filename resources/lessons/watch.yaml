@@ -30,9 +30,9 @@ steps:
     point: ["key x = 4"]
   - ask: {en: "Another client watches x, starting from revision 2. What will it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听键 x。它会收到什么？"}
     choices:
-      - {en: "Only future changes", zh_CN: "只收到今后的变更", right: "watchers(node, 'unsynced') == 0"}
-      - {en: "The past changes first, then new ones", zh_CN: "先收到过去的变更，再收到新的变更", right: "watchers(node, 'unsynced') >= 1"}
-      - {en: "The current value, then new changes", zh_CN: "先是当前值，然后是新的变更", position: 1}
+      - {en: "No past changes, just the new ones", zh_CN: "没有过去的变更，只有新的变更", right: "watchers(node, 'unsynced') == 0"}
+      - {en: "The past changes, then the new ones", zh_CN: "先是过去的变更，再是新的变更", right: "watchers(node, 'unsynced') >= 1", expected: true, position: 1}
+      - {en: "The current value, then new changes", zh_CN: "先是当前的值，再是新的变更", position: 2}
     do: ["stall catch-up {node}", "at {node} watch x --from 2 as past"]
     wait: "watchers(node) >= 2"
     say:
@@ -105,9 +105,9 @@ steps:
     point: ["layer victim"]
   - ask: {en: "The slow client reads again. How many of the 2,000 events are lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了多少？"}
     choices:
-      - {en: "The ones that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events < 2000"}
-      - {en: "None", zh_CN: "一个也没丢", right: "all_events >= 2000"}
-      - {en: "All but the newest one for each key", zh_CN: "除了每个键最新的一个，其余都丢失"}
+      - {en: "Those that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events < 2000"}
+      - {en: "Not a single one of the events", zh_CN: "这些事件一个也没有丢", right: "all_events >= 2000", expected: true}
+      - {en: "All but the newest for each key", zh_CN: "除了每个键最新的都丢了"}
     do: ["at {node} read jobs", "at {node} await jobs 2000 as all_events"]
     wait: "watchers(node, 'victim') + watchers(node, 'unsynced') + queued(node) + blocked(node) == 0"
     say:
@@ -125,9 +125,9 @@ steps:
     point: ["layer compaction"]
   - ask: {en: "A client watches x from revision 2. What happens?", zh_CN: "有客户端从修订版本 2 开始监听 x，会怎样？"}
     choices:
-      - {en: "It gets the remaining changes", zh_CN: "它会收到剩下的那些变更", right: "watchers(node, 'canceled') == 0"}
-      - {en: "Its watch is canceled", zh_CN: "它的监听会被取消", right: "watchers(node, 'canceled') >= 1"}
-      - {en: "It gets the old changes from the WAL", zh_CN: "它从 WAL 得到旧的变更", position: 1}
+      - {en: "It gets the changes that remain.", zh_CN: "它会收到剩下的变更。", right: "watchers(node, 'canceled') == 0"}
+      - {en: "The node cancels its watch with an error.", zh_CN: "它的监听会被取消并报错。", right: "watchers(node, 'canceled') >= 1", expected: true}
+      - {en: "It gets the old changes from the WAL.", zh_CN: "它会从 WAL 收到旧的变更。", position: 1}
     do: ["at {node} watch x --from 2 as late"]
     wait: "watchers(node, 'canceled') >= 1"
     say:
@@ -186,21 +186,21 @@ steps:
 review:
   - ask: {en: "Which changes can a watcher miss if it disconnects and resumes?", zh_CN: "watcher 断开后再恢复，可能漏掉哪些变更？"}
     choices:
-      - {en: "Only those that have been compacted", zh_CN: "只有已被压缩掉的", right: true}
-      - {en: "Those made while it was disconnected", zh_CN: "它离开期间发生的"}
-      - {en: "All but the last change to each key", zh_CN: "除了每个键最后一次，其余变更都会错过", position: 2}
+      - {en: "Those that have been compacted since", zh_CN: "此后已经被压缩掉的变更", right: true}
+      - {en: "Those made through a different node", zh_CN: "通过其他节点写入的变更"}
+      - {en: "Those that a later write replaced", zh_CN: "被后来的写入覆盖的变更", position: 2}
     say: {en: "The client names the revision to resume from and gets every change since then. If that revision has been compacted, it gets an error instead.", zh_CN: "客户端指明从哪个修订版本继续，就能收到此后的每次变更。如果这个修订版本已被压缩，它会收到错误。"}
   - ask: {en: "One transaction changes two keys. What does a client that is watching both receive?", zh_CN: "两个键在一个事务中变更。同时监听两者的客户端会得到什么？"}
     choices:
-      - {en: "Both events together", zh_CN: "两个事件一起到达", right: true}
-      - {en: "Only one of the events", zh_CN: "其中一个"}
+      - {en: "Two events with the same revision", zh_CN: "修订版本相同的两个事件", right: true}
+      - {en: "One event for the key changed last", zh_CN: "最后那个键的一个事件"}
       - {en: "Two events with different revisions", zh_CN: "修订版本不同的两个事件", position: 2}
     say: {en: "Events from the same revision are never split up.", zh_CN: "同一个修订版本的内容不会被拆开。"}
   - ask: {en: "Can a follower serve a watch?", zh_CN: "可以在跟随者上监听吗？"}
     choices:
-      - {en: "Yes, every node reports the changes it applies.", zh_CN: "可以：每个节点都会通知自己应用的内容。", right: true}
-      - {en: "No, only the leader can.", zh_CN: "不可以，只能在领导者上。"}
-      - {en: "Yes, by forwarding the watch to the leader.", zh_CN: "可以，把监听转发给领导者。"}
+      - {en: "Yes, it reports the changes that it applies.", zh_CN: "可以，它会通知自己应用的变更。", right: true}
+      - {en: "No, only the leader knows what is committed.", zh_CN: "不可以，跟随者不知道什么已提交。"}
+      - {en: "Yes, it forwards the watch to the leader.", zh_CN: "可以，它只是把监听转发给领导者。"}
     say: {en: "This means watchers can be spread across all the nodes.", zh_CN: "所以 watcher 可以分布在所有节点上。"}
 plan:
   - {minutes: 5, en: "Ask the class when polling is better than push notifications, and vice versa.", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}

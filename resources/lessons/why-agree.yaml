@@ -20,9 +20,9 @@ steps:
     point: ["node n1", "client Alice"]
   - ask: {en: "We kill n1. What does a client get when it reads x?", zh_CN: "n1 被杀死。客户端读 x 会得到什么？"}
     choices:
-      - {en: "8, because the value is on disk.", zh_CN: "8：值在磁盘上。"}
-      - {en: "No response at all.", zh_CN: "什么应答也没有。", right: "process(n1) == 'stopped'"}
-      - {en: "An empty value.", zh_CN: "一个空值。"}
+      - {en: "It gets 8 from the disk.", zh_CN: "从磁盘得到 8。"}
+      - {en: "It gets no response at all.", zh_CN: "得不到任何应答。", right: "process(n1) == 'stopped'", position: 1}
+      - {en: "It gets an empty value.", zh_CN: "得到一个空的值。"}
     do: ["kill n1", {refused: "at n1 get x as seen"}]
     wait: "process(n1) == 'stopped'"
     say:
@@ -50,9 +50,9 @@ steps:
   - remember: {second: "newest"}
     ask: {en: "{second} crashes. Can n1 safely keep accepting writes on its own?", zh_CN: "{second} 宕机了。n1 可以独自继续接受写入吗？"}
     choices:
-      - {en: "Yes, it has all the data.", zh_CN: "可以，它什么都有。"}
-      - {en: "No, it can’t tell a crash from a network failure.", zh_CN: "不可以：它分不清对方是宕机了，还是网线断了。", right: "roles('leader') == 0"}
-      - {en: "Yes, half of the nodes is enough.", zh_CN: "可以，有一半节点就够了。"}
+      - {en: "Yes, it still has a complete copy of the data.", zh_CN: "可以，它那里仍然有全部的数据。"}
+      - {en: "No, the other node may just be unreachable.", zh_CN: "不可以，对方也许只是断了网。", right: "roles('leader') == 0"}
+      - {en: "No, some keys may be only on the other node.", zh_CN: "不可以，有些键也许只存在对方那里。"}
     do: ["kill {second}"]
     wait: "roles('leader') == 0 and process(second) == 'stopped'"
     hold: timers
@@ -74,9 +74,9 @@ steps:
   - remember: {third: "newest"}
     ask: {en: "{third} crashes. Can the other two keep working?", zh_CN: "{third} 宕机了。另外两个能继续工作吗？"}
     choices:
-      - {en: "Yes, two out of three is enough.", zh_CN: "能：三个里有两个同意就行。", right: "leader != '' and process(third) == 'stopped'"}
-      - {en: "No, they stop accepting writes, as n1 did.", zh_CN: "不能，和刚才一样。", right: "leader == ''"}
-      - {en: "They can read, but they can’t write.", zh_CN: "它们能读，但不能写。", position: 2}
+      - {en: "Yes, two of three are a quorum.", zh_CN: "能，三个里有两个就够了。", right: "leader != '' and process(third) == 'stopped'", expected: true}
+      - {en: "No, they have to wait for {third}.", zh_CN: "不能，它们必须等 {third} 回来。", right: "leader == ''"}
+      - {en: "No, they are limited to reads.", zh_CN: "不能，它们只能读取。", position: 2}
     do: ["kill {third}", "put x 9"]
     wait: "process(third) == 'stopped' and leader != '' and calm and disks_with('put x = 9') == 2"
     say:
@@ -109,15 +109,15 @@ review:
     say: {en: "Three out of five is a majority, so two nodes can be down.", zh_CN: "五个里有三个就是多数派，所以可以缺两个。"}
   - ask: {en: "Does a four-node cluster tolerate more failures than a three-node cluster?", zh_CN: "四个节点的集群，是不是比三个节点的更能容错？"}
     choices:
-      - {en: "Yes, it can lose two nodes.", zh_CN: "是，那样可以缺两个。"}
-      - {en: "No, its majority is three, so it can still lose only one.", zh_CN: "不是：要三个同意，仍然只能缺一个。", right: true}
-      - {en: "No, an even number can’t elect a leader.", zh_CN: "不能，偶数个节点选不出领导者。"}
+      - {en: "Yes, it can lose two nodes instead of one.", zh_CN: "是，它可以缺两个节点。"}
+      - {en: "No, it needs three nodes for a majority.", zh_CN: "不是，它要三个节点同意。", right: true}
+      - {en: "No, an even number can’t elect a leader.", zh_CN: "不是，偶数个节点选不出领导者。"}
     say: {en: "A majority of four is three, so the fourth node adds no fault tolerance.", zh_CN: "四个节点的多数派是三个：多出来的第四个并不增加容错能力。"}
   - ask: {en: "Why do any two majorities have a node in common?", zh_CN: "为什么任意两个多数派都有共同的节点？"}
     choices:
-      - {en: "Because each contains more than half of the nodes.", zh_CN: "因为每个都超过一半。", right: true}
-      - {en: "Because the leader is always in both.", zh_CN: "因为领导者总在两者之中。"}
-      - {en: "Because the number of nodes is odd.", zh_CN: "因为节点数是奇数。", position: 2}
+      - {en: "Each has more than half of the nodes.", zh_CN: "每个多数派都超过一半。", right: true}
+      - {en: "Each must include the current leader.", zh_CN: "每个多数派都包含领导者。", position: 1}
+      - {en: "Each cluster has an odd number of nodes.", zh_CN: "集群的节点数是奇数。", position: 1}
     say: {en: "Two groups that each contain more than half must overlap, and the shared node knows what was decided.", zh_CN: "两组都超过一半，就必有重叠：重叠的节点知道已经决定了什么。"}
 plan:
   - {minutes: 10, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}

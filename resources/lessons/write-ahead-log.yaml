@@ -56,9 +56,9 @@ steps:
   - remember: {base: "saved(boss)"}
     ask: {en: "Both writes were acknowledged. We kill all three nodes. What survives?", zh_CN: "两次写入都已得到应答。现在杀死全部三个节点，还剩下什么？"}
     choices:
-      - {en: "Nothing, because their memory is gone.", zh_CN: "什么也不剩，因为内存没有了。", right: "disks_with('put a = 1') == 0"}
-      - {en: "Every acknowledged write.", zh_CN: "所有得到过应答的写入。", right: "disks_with('put a = 1') > 0"}
-      - {en: "Only what the backend has saved.", zh_CN: "只有后端已经保存的内容。", position: 1}
+      - {en: "None of the writes", zh_CN: "两次写入都不剩", right: "disks_with('put a = 1') == 0"}
+      - {en: "Every acknowledged write", zh_CN: "得到应答的写入都还在", right: "disks_with('put a = 1') > 0", expected: true}
+      - {en: "Only what the backend saved", zh_CN: "只剩后端保存的内容", position: 1}
     do: ["kill n1", "kill n2", "kill n3"]
     wait: "stopped == 3 and disks_with('put x = 5') == 3 and disks_with('put a = 1') == 3"
     say:
@@ -114,9 +114,9 @@ steps:
     point: ["entry put y = 6", "entry put z = 7"]
   - ask: {en: "We kill all three nodes again, before any fsync completes. Does y = 6 survive?", zh_CN: "fsync 还没完成，我们就再次杀死全部三个节点。y = 6 还在吗？"}
     choices:
-      - {en: "No, it was never fsynced.", zh_CN: "不在，因为 fsync 从未完成。", right: "written(now) < entry(now, 'put y = 6')"}
-      - {en: "Yes, the operating system already had it.", zh_CN: "在，因为操作系统已经拿到了它。", right: "written(now) >= entry(now, 'put y = 6')"}
-      - {en: "No, a restart drops uncommitted entries.", zh_CN: "不能，重启会丢弃未提交的条目。", position: 2}
+      - {en: "No, its fsync didn’t complete.", zh_CN: "不在，它的 fsync 还没有完成。", right: "written(now) < entry(now, 'put y = 6')"}
+      - {en: "Yes, the operating system has it.", zh_CN: "还在，操作系统已经拿到了它。", right: "written(now) >= entry(now, 'put y = 6')", expected: true}
+      - {en: "No, a restart drops uncommitted entries.", zh_CN: "不在，重启会丢弃未提交的条目。", position: 2}
     do: ["kill n1", "kill n2", "kill n3"]
     wait: "stopped == 3"
     say:
@@ -158,21 +158,21 @@ steps:
 review:
   - ask: {en: "When can a follower acknowledge an entry?", zh_CN: "跟随者什么时候可以确认一个条目？"}
     choices:
-      - {en: "As soon as it receives the entry.", zh_CN: "收到以后。"}
-      - {en: "Once its fsync has completed.", zh_CN: "fsync 完成以后。", right: true}
-      - {en: "Only after it has applied the entry.", zh_CN: "要等到应用了这个条目之后。"}
+      - {en: "Once it has received the entry.", zh_CN: "收到这个条目以后。"}
+      - {en: "Once it has fsynced the entry.", zh_CN: "让这个条目落盘以后。", right: true}
+      - {en: "Once it has applied the entry.", zh_CN: "应用了这个条目以后。"}
     say: {en: "An acknowledgment is a promise that must survive even a power failure.", zh_CN: "确认是一个承诺，断电也不能让它失效。"}
   - ask: {en: "Besides entries, what must be on disk?", zh_CN: "除了条目，还有什么必须落盘？"}
     choices:
-      - {en: "The node’s current term and vote", zh_CN: "任期和选票", right: true}
-      - {en: "The list of clients", zh_CN: "客户端列表"}
-      - {en: "Which node is the leader", zh_CN: "哪个节点是领导者", position: 1}
+      - {en: "The node’s term and its vote", zh_CN: "节点当前的任期和选票", right: true}
+      - {en: "The followers’ match indexes", zh_CN: "各个跟随者的匹配索引"}
+      - {en: "The name of the current leader", zh_CN: "当前领导者的名字", position: 1}
     say: {en: "A node that forgot its vote could vote twice in the same term.", zh_CN: "忘记自己投过票的节点，可能在一个任期里投两次。"}
   - ask: {en: "A power failure leaves a torn record at the end of the WAL. What does the node do?", zh_CN: "断电使 WAL 末尾的记录残缺。节点会怎么做？"}
     choices:
-      - {en: "It truncates the incomplete record and continues.", zh_CN: "截掉不完整的记录，继续工作。", right: true}
-      - {en: "It deletes the whole WAL.", zh_CN: "删除整个 WAL。"}
-      - {en: "It repairs the record from its checksum.", zh_CN: "它用校验和修复这条记录。", position: 1}
+      - {en: "It drops the record and carries on.", zh_CN: "截掉这条记录，继续工作。", right: true}
+      - {en: "It deletes the WAL and starts over.", zh_CN: "删除整个 WAL，从头开始。"}
+      - {en: "It repairs the record from its checksum.", zh_CN: "根据校验和，修复这条记录。", position: 1}
     say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node won’t start.", zh_CN: "残缺的记录从未确认过，所以可以放心丢弃。如果损坏的是更早的记录，节点会拒绝启动。"}
 plan:
   - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}

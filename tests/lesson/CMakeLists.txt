@@ -1,6 +1,6 @@
 raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp test_glossary.cpp test_lesson_file.cpp test_lesson_run.cpp
   test_command.cpp test_settle_detector.cpp test_step_failures.cpp
-  test_lesson_tasks.cpp test_etcd_support.cpp
+  test_lesson_tasks.cpp test_etcd_support.cpp test_guessing.cpp
   test_lesson_show.cpp DEPS raftarium_lesson)
 
 # Every lesson to its end, on real processes.
