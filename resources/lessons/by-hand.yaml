@@ -59,7 +59,7 @@ steps:
     point: ["members"]
   - ask: {en: "We register a new member and start it with an empty disk. What will its log contain?", zh_CN: "登记了一个新成员，它带着空磁盘启动。它的日志里会有什么？"}
     choices:
-      - {en: "The writes made after it joined", zh_CN: "它加入之后的写入", right: "logs_with('put x = 1') < members"}
+      - {en: "Just the writes made after it joined", zh_CN: "仅有它加入之后的写入", right: "logs_with('put x = 1') < members"}
       - {en: "The writes from before and after it joined", zh_CN: "它加入之前和之后的写入", right: "logs_with('put x = 1') == members", expected: true}
       - {en: "The writes that we copy from a backup", zh_CN: "我们从备份复制过去的写入"}
     do: ["add"]

@@ -19,11 +19,11 @@ steps:
     term: {en: "snapshot", zh_CN: "快照"}
     point: ["file course.db"]
   - remember: {good: "revision"}
-    ask: {en: "Someone deletes every key under course/. Do the other nodes still have them?", zh_CN: "有人删除了 course/ 下的所有键。其他节点那里还有吗？"}
+    ask: {en: "Someone deletes every key under course/. Do the other nodes still return them?", zh_CN: "有人删除了 course/ 下的所有键。在其他节点上还读得到吗？"}
     choices:
-      - {en: "Yes, each replica keeps its own copy.", zh_CN: "有，每个副本都留着自己的一份。", right: "there == 'H-104'"}
-      - {en: "No, the delete was replicated too.", zh_CN: "没有，删除也被复制了。", right: "there == ''", expected: true}
-      - {en: "Yes, until they take their next snapshot.", zh_CN: "有，会保留到下一次快照。"}
+      - {en: "Yes, each replica keeps its own copy.", zh_CN: "读得到，每个副本都留着一份。", right: "there == 'H-104'"}
+      - {en: "No, the delete was replicated too.", zh_CN: "读不到，删除也被复制了。", right: "there == ''", expected: true}
+      - {en: "Yes, until they take their next snapshot.", zh_CN: "读得到，直到下一次快照为止。"}
     do: ["delete-keys 'course/*'", "at {follower} get course/room as there"]
     wait: "calm"
     show: {select: "{follower}"}

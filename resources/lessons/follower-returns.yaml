@@ -75,7 +75,7 @@ review:
       - {en: "It downloads and compares the follower’s log.", zh_CN: "下载跟随者的整份日志，再逐条比较。"}
       - {en: "It inherits the old leader’s match indexes.", zh_CN: "向旧领导者询问，沿用它记下的匹配索引。", position: 2}
     say: {en: "Each AppendEntries gives the index and term of the preceding entry. A follower without that entry rejects the message.", zh_CN: "每条 AppendEntries 都带着前一个条目的索引和任期；跟随者没有那个条目就会拒绝。"}
-  - ask: {en: "One of three nodes is down. Which clients notice?", zh_CN: "三个里坏了一个，客户端会察觉吗？"}
+  - ask: {en: "In a three-node cluster, one follower is down. Which clients notice?", zh_CN: "三个节点里有一个跟随者宕机了。哪些客户端会察觉？"}
     choices:
       - {en: "Those that were connected to that node", zh_CN: "正好连着那个节点的客户端", right: true}
       - {en: "Those that try to write while it is down", zh_CN: "在此期间写入的客户端"}

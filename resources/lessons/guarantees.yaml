@@ -112,7 +112,7 @@ review:
     choices:
       - {en: "Yes, it applies the same entries later.", zh_CN: "可以，它只是晚一些应用相同的条目。", right: true}
       - {en: "No, state machine safety forbids that.", zh_CN: "不可以，状态机安全性不允许落后。", position: 1}
-      - {en: "Yes, it may skip entries to catch up.", zh_CN: "可以，它还能跳过一些条目来追赶。", position: 2}
+      - {en: "Yes, it may apply entries in any order.", zh_CN: "可以，它还能打乱应用条目的顺序。", position: 2}
     say: {en: "The guarantee covers what is applied at each index, not when it is applied.", zh_CN: "这条保证说的是每个索引上应用什么，而不是什么时候应用。"}
 plan:
   - {minutes: 5, en: "Which promises must a bank keep even when its computers fail?", zh_CN: "银行的电脑出故障时，哪些承诺仍然必须兑现？"}

@@ -69,7 +69,7 @@ review:
   - ask: {en: "A disk reports that data is durable when it has only been cached. Is the cluster safe?", zh_CN: "数据只在缓存里，磁盘却说已经存好。集群还安全吗？"}
     choices:
       - {en: "Yes, the other nodes still have copies.", zh_CN: "安全，其他节点上总还有副本。"}
-      - {en: "No, a power failure can undo a commit.", zh_CN: "不安全，一断电已提交的写入就有危险。", right: true}
+      - {en: "No, a power failure can undo a commit.", zh_CN: "不安全，断电会危及已提交的写入。", right: true}
       - {en: "Yes, the WAL’s checksums can restore it.", zh_CN: "安全，WAL 的校验和能恢复数据。"}
     say:
       en: "Raft assumes that data really is durable once fsync returns."

@@ -93,7 +93,7 @@ review:
     show: {layers: ["size"], accent: "size"}
   - ask: {en: "Only one of three nodes has a full store. Which nodes reject writes?", zh_CN: "三个节点中只有一个满了。谁拒绝写入？"}
     choices:
-      - {en: "The node that is full", zh_CN: "写满的那个节点"}
+      - {en: "Just the node that is full", zh_CN: "仅写满的那个节点拒绝"}
       - {en: "All three of the nodes", zh_CN: "三个节点都拒绝", right: true}
       - {en: "None of the three nodes", zh_CN: "三个节点都不拒绝", position: 1}
     say: {en: "The alarm is replicated through the log, so every node behaves the same way.", zh_CN: "告警写入日志，所以大家的做法一致。"}

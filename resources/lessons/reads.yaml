@@ -32,7 +32,7 @@ steps:
     header: [term]
     term: {en: "stale leader", zh_CN: "过时的领导者"}
     point: ["node {boss}", "node {now}", "entry put x = new"]
-  - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），只要它本地的 x。会得到什么？"}
+  - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），直接读它本地的 x。会得到什么？"}
     choices:
       - {en: "The value “old”", zh_CN: "旧的值 old", right: "seen == 'old'", expected: true}
       - {en: "The value “new”", zh_CN: "新的值 new", right: "seen == 'new'"}
@@ -92,7 +92,7 @@ review:
     say: {en: "The cluster behaves as if there were one copy of the data and every operation took effect at a single instant.", zh_CN: "就好像只有一份数据，每次调用都发生在某一个瞬间。"}
   - ask: {en: "When is a serializable read good enough?", zh_CN: "什么时候用可串行化读就够了？"}
     choices:
-      - {en: "When slightly outdated data does no harm", zh_CN: "稍旧的数据也无妨的时候", right: true}
+      - {en: "When slightly old data does no harm", zh_CN: "稍旧的数据也无妨的时候", right: true}
       - {en: "When checking who holds a lock", zh_CN: "要确认锁在谁手里的时候", position: 1}
       - {en: "Whenever the read goes to the leader", zh_CN: "读请求发给领导者的时候", position: 1}
     say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "可串行化读不需要领导者，所以故障期间也能用。"}

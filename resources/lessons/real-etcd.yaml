@@ -61,7 +61,7 @@ steps:
 review:
   - ask: {en: "Why might the two clusters elect different nodes?", zh_CN: "为什么两个集群可能选出不同的节点？"}
     choices:
-      - {en: "Their election timeouts are chosen at random.", zh_CN: "它们的选举超时是随机的。", right: true}
+      - {en: "Their election timeouts are random.", zh_CN: "它们的选举超时是随机的。", right: true}
       - {en: "Their rules for voting are different.", zh_CN: "它们的投票规则不一样。"}
       - {en: "Each prefers its lowest member ID.", zh_CN: "它们各自优先选 ID 最小的。", position: 1}
     say: {en: "The rules are the same. Any node with an up-to-date log can win if its timer expires first.", zh_CN: "规则是一样的。只要日志足够新，谁的计时器先到期，谁就可能当选。"}
@@ -75,7 +75,7 @@ review:
     choices:
       - {en: "etcd holds elections without any timers.", zh_CN: "etcd 的选举不使用计时器。"}
       - {en: "They don’t appear in etcd’s messages or WAL.", zh_CN: "消息和 WAL 里都没有计时器。", right: true}
-      - {en: "etcd runs a timer only on the leader.", zh_CN: "etcd 的计时器都在领导者上。"}
+      - {en: "etcd runs a timer only on the leader.", zh_CN: "etcd 的计时器仅在领导者上运行。"}
     say: {en: "etcd has the same timers, but they exist only in its memory, where the proxy can’t see them.", zh_CN: "etcd 也有同样的计时器，但它们只存在于内存中，代理看不到。"}
 plan:
   - {minutes: 5, en: "Ask the class which parts of the earlier lessons they expect to differ in real etcd.", zh_CN: "问一问学生：前几课的内容，哪些在真正的 etcd 里可能不一样？"}

@@ -76,7 +76,7 @@ steps:
     show: {picture: store, tab: keys, layers: [chart], keys: [x]}
     point: ["key x"]
 review:
-  - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}
+  - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "即使中间有别的客户端写过，哪种写入也可以放心重试？"}
     choices:
       - {en: "“x = 5 if x’s mod revision is 12”", zh_CN: "“如果 x 的 mod revision 是 12，就写入 5”", right: true}
       - {en: "“x = 5 if x’s current value is 4”", zh_CN: "“如果 x 现在的值仍然是 4，就写入 5”"}

@@ -103,7 +103,7 @@ review:
     choices:
       - {en: "That the key doesn’t exist yet", zh_CN: "这个键还不存在", right: true}
       - {en: "That the key has an empty value", zh_CN: "这个键的值是空的"}
-      - {en: "That the key was never updated", zh_CN: "这个键没被改过", position: 1}
+      - {en: "That the key was written just once", zh_CN: "这个键只写过一次", position: 1}
     say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：这是实现锁的基础。"}
   - ask: {en: "With compare-and-swap, can a client do without a lock between its read and its write?", zh_CN: "使用比较并交换时，客户端在读取和写入之间可以不加锁吗？"}
     choices:

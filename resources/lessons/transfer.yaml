@@ -18,7 +18,7 @@ steps:
     header: [leader]
     point: ["node {leader}"]
   - remember: {boss: "leader", next: "follower", old: "term"}
-    ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 移交给 {next}。这需要投票吗？"}
+    ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 把领导权移交给 {next}。这需要选举吗？"}
     choices:
       - {en: "No, {boss} appoints it within the same term.", zh_CN: "不需要，{boss} 在本任期内直接指定。", right: "leader == next and term == old"}
       - {en: "Yes, {next} starts one right away.", zh_CN: "需要，{next} 会立即发起选举。", right: "leader == next and term > old", expected: true}

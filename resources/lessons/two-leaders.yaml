@@ -67,7 +67,7 @@ review:
     say:
       en: "The older leader can’t commit anything new, because a majority has moved on to a later term."
       zh_CN: "旧的那个提交不了新内容：多数派已经离开了它的任期。"
-  - ask: {en: "In a five-node cluster, how many nodes must vote twice to get two leaders in one term?", zh_CN: "五个节点。要有几个投两次票，一个任期才会有两个领导者？"}
+  - ask: {en: "In a five-node cluster, how many nodes must vote twice to get two leaders in one term?", zh_CN: "五个节点的集群里，至少要几个节点投两次票，一个任期才会有两个领导者？"}
     choices:
       - {en: "One", zh_CN: "一个", right: true}
       - {en: "Three", zh_CN: "三个"}

@@ -81,9 +81,9 @@ steps:
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:
-      - {en: "The keys that either role allows", zh_CN: "任意一个角色允许的键", right: true}
-      - {en: "The keys that the newer role allows", zh_CN: "较新的角色允许的键", position: 1}
-      - {en: "The keys that both roles allow", zh_CN: "两个角色都允许的键", position: 2}
+      - {en: "Any of the keys that either role allows", zh_CN: "两个角色各自允许的键都能读", right: true}
+      - {en: "Just the keys that the newer role allows", zh_CN: "仅限较新的角色允许的键", position: 1}
+      - {en: "Just the keys that both roles allow", zh_CN: "仅限两个角色都允许的键", position: 2}
     say: {en: "The permissions of all her roles are combined. A role can never deny access.", zh_CN: "她所有角色的权限相加。没有哪个角色是用来禁止的。"}
   - ask: {en: "Is a password safe while it is being sent to a node?", zh_CN: "密码在发给节点的路上安全吗？"}
     choices:

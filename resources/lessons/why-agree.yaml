@@ -109,8 +109,8 @@ review:
     say: {en: "Three out of five is a majority, so two nodes can be down.", zh_CN: "五个里有三个就是多数派，所以可以缺两个。"}
   - ask: {en: "Does a four-node cluster tolerate more failures than a three-node cluster?", zh_CN: "四个节点的集群，是不是比三个节点的更能容错？"}
     choices:
-      - {en: "Yes, it can lose two nodes instead of one.", zh_CN: "是，它可以缺两个节点。"}
-      - {en: "No, it needs three nodes for a majority.", zh_CN: "不是，它要三个节点同意。", right: true}
+      - {en: "Yes, it can lose two nodes instead of one.", zh_CN: "是，它可以容忍两个节点宕机。"}
+      - {en: "No, it needs three nodes for a majority.", zh_CN: "不是，它的多数派是三个节点。", right: true}
       - {en: "No, an even number can’t elect a leader.", zh_CN: "不是，偶数个节点选不出领导者。"}
     say: {en: "A majority of four is three, so the fourth node adds no fault tolerance.", zh_CN: "四个节点的多数派是三个：多出来的第四个并不增加容错能力。"}
   - ask: {en: "Why do any two majorities have a node in common?", zh_CN: "为什么任意两个多数派都有共同的节点？"}
