@@ -4,6 +4,7 @@
 #include "cluster/control/plan/plan_comparison.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/base/byte_text.h"
 #include "cluster/client/txn.h"
 #include "cluster/control/plan/plan_sources.h"
 
@@ -15,16 +16,15 @@ namespace {
 class PlanComparison {
 public:
     PlanComparison(WritePlan& plan, const client::ClientOptions& servers, bool serializable)
-        : m_plan(plan), m_client(client::TxnClient::create(servers)) {
-        m_options.serializable = serializable;
+        : m_plan(plan), m_servers(servers), m_serializable(serializable) {
+        if (plan.steps.size() <= m_namesPerRequest) m_byNameUntil = plan.steps.size();
     }
 
     base::Status run(const Progress& progress) {
         while (m_next < m_plan.steps.size()) {
             if (progress && !progress(static_cast<std::int64_t>(m_next), std::ssize(m_plan.steps)))
                 return previewCanceled();
-            const bool byName = m_next < m_byNameUntil || m_plan.steps.size() - m_next <= m_namesPerRequest;
-            if (auto read = byName ? readByName() : readRange(); !read) return read;
+            if (auto read = m_next < m_byNameUntil ? readByName() : readRange(); !read) return read;
         }
         return {};
     }
@@ -36,45 +36,77 @@ private:
         constexpr std::size_t kMaxKeysReadPerStep = 4;
         const std::size_t first = m_next;
         const std::size_t end = std::min(m_plan.steps.size(), first + std::size_t{client::kRangePageKeys});
-        client::RangeOptions options = m_options;
+        client::RangeOptions options;
         options.rangeEnd = m_plan.steps[end - 1].key + '\0';
         options.limit = m_pageKeys;
-        const auto response = read({client::TxnGet{m_plan.steps[first].key, options}});
-        if (!response) {
+        const auto page = readFromNextKey(options);
+        if (!page) {
             m_byNameUntil = end;
-            return isApiError(response.error(), base::ApiError::permissionDenied) ? base::Status() : response.error();
+            return isApiError(page.error(), base::ApiError::permissionDenied) ? base::Status() : page.error();
         }
-        const auto& page = std::get<client::RangeResult>(response->responses.front());
-        for (const client::KeyValue& stored : page.kvs) {
+        for (const client::KeyValue& stored : page->kvs) {
             while (m_next < end && m_plan.steps[m_next].key < stored.key) compareNext(nullptr);
             if (m_next < end && m_plan.steps[m_next].key == stored.key) compareNext(&stored);
         }
-        while (!page.more && m_next < end) compareNext(nullptr);
-        if (page.kvs.size() > kMaxKeysReadPerStep * (m_next - first)) m_byNameUntil = end;
-        m_pageKeys = client::nextPageKeys(page);
+        while (!page->more && m_next < end) compareNext(nullptr);
+        if (page->kvs.size() > kMaxKeysReadPerStep * (m_next - first)) m_byNameUntil = end;
+        m_pageKeys = client::nextPageKeys(*page);
         return {};
     }
 
     base::Status readByName() {
-        std::vector<client::TxnOp> gets;
-        for (std::size_t i = m_next; i < m_plan.steps.size() && gets.size() < m_namesPerRequest; ++i)
-            gets.emplace_back(client::TxnGet{m_plan.steps[i].key, m_options});
-        const auto response = read(std::move(gets));
-        if (!response) {
-            m_namesPerRequest /= 2;  // the cluster may have a low --max-txn-ops or --max-request-bytes
-            return m_namesPerRequest > 0 && client::isTooLarge(response.error()) ? base::Status() : response.error();
+        using enum base::ApiError;
+        const std::size_t count = std::min(m_namesPerRequest, m_plan.steps.size() - m_next);
+        if (count == 1) return readOneKey();
+        client::Txn txn;
+        client::RangeOptions options;
+        options.serializable = m_serializable;
+        for (std::size_t i = 0; i < count; ++i)
+            txn.success.emplace_back(client::TxnGet{m_plan.steps[m_next + i].key, options});
+        if (!m_transactions) m_transactions = client::TxnClient::create(m_servers);
+        const auto response = m_transactions->run(txn);
+        if (response) {
+            m_plan.clusterId = response->header.clusterId;
+            for (const auto& each : response->responses) {
+                const std::vector<client::KeyValue>& found = std::get<client::RangeResult>(each).kvs;
+                compareNext(found.empty() ? nullptr : &found.front());
+            }
+            return {};
         }
-        for (const auto& each : response->responses) {
-            const std::vector<client::KeyValue>& found = std::get<client::RangeResult>(each).kvs;
-            compareNext(found.empty() ? nullptr : &found.front());
-        }
+        const base::ApiError error = apiErrorOf(response.error());
+        // Halving adapts to a low --max-txn-ops or --max-request-bytes, and finds a key that the user may not read.
+        if (client::isTooLarge(response.error()) || error == permissionDenied)
+            m_namesPerRequest = count / 2;
+        else if (error == notSupportedForLearner || (error == noLeader && m_serializable))
+            m_namesPerRequest = 1;  // such a node rejects even a transaction that only reads, but serves a plain read
+        else
+            return response.error();
         return {};
     }
 
-    base::Result<client::TxnResult> read(std::vector<client::TxnOp> gets) {
-        auto response = m_client->run({{}, std::move(gets), {}});
-        if (response) m_plan.clusterId = response->header.clusterId;
-        return response;
+    base::Status readOneKey() {
+        constexpr std::size_t kMaxKeyBytes = 80;
+        const auto found = readFromNextKey({});
+        if (found) {
+            compareNext(found->kvs.empty() ? nullptr : &found->kvs.front());
+            return {};
+        }
+        if (!isApiError(found.error(), base::ApiError::permissionDenied)) return found.error();
+        base::Error error = base::sayError(
+            found.error().code,
+            {RAFTARIUM_TEXT("Plan",
+                            "permission denied: this user cannot read \"{0}\". The preview needs read permission for "
+                            "every key that it would write"),
+             {base::byteTextEnds(m_plan.steps[m_next].key, kMaxKeyBytes)}});
+        error.api = found.error().api;
+        return error;
+    }
+
+    base::Result<client::RangeResult> readFromNextKey(const client::RangeOptions& options) {
+        if (!m_ranges) m_ranges = clusterReader(m_servers, m_serializable);
+        auto page = m_ranges(m_plan.steps[m_next].key, options);
+        if (page) m_plan.clusterId = page->header.clusterId;
+        return page;
     }
 
     void compareNext(const client::KeyValue* stored) {
@@ -90,8 +122,11 @@ private:
     }
 
     WritePlan& m_plan;
-    const std::unique_ptr<client::TxnClient> m_client;
-    client::RangeOptions m_options;
+    const client::ClientOptions& m_servers;
+    const bool m_serializable;
+    // Each of these two signs in separately, so they are created when they are first needed.
+    client::RangeReader m_ranges;
+    std::unique_ptr<client::TxnClient> m_transactions;
     std::size_t m_next = 0, m_byNameUntil = 0, m_namesPerRequest = client::kMaxTxnOperations;
     std::int64_t m_pageKeys = client::kFirstPageKeys;
 };

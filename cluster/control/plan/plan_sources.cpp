@@ -3,6 +3,7 @@
 
 #include "cluster/control/plan/plan_sources.h"
 
+#include "cluster/base/api_error.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/store/key_file.h"
@@ -43,6 +44,21 @@ WriteStep stepOfStoredKey(client::KeyValue&& stored) {
     step.sourceRevision = stored.modRevision;
     step.lease = stored.lease;
     return step;
+}
+
+// All pages are read at the first page's revision, which can be compacted meanwhile. If the caller wants the latest
+// keys, the read then starts again, after `reset` has dropped the keys that were visited.
+base::Status visitKeysWithRestarts(const client::RangeReader& source, const std::vector<KeySet>& sets,
+                                   const client::RangeOptions& options, const client::KeyVisitor& visit,
+                                   const std::function<void()>& reset, const Progress& progress) {
+    constexpr int kMaxAttempts = 3;
+    for (int attempt = 1;; ++attempt) {
+        base::Status read = visitKeys(source, sets, options, visit, progress);
+        if (read || options.revision != 0 || attempt == kMaxAttempts ||
+            !isApiError(read.error(), base::ApiError::compacted))
+            return read;
+        reset();
+    }
 }
 
 }  // namespace
@@ -116,7 +132,15 @@ base::Result<WritePlan> planCopy(const client::RangeReader& source, const CopyRe
     };
     client::RangeOptions options;
     options.revision = request.revision;
-    if (auto read = visitKeys(source, sets, options, add, progress); !read) return read.error();
+    const auto reset = [&] {
+        plan.steps.clear();
+        leftOut = 0;
+    };
+    if (auto read = visitKeysWithRestarts(source, sets, options, add, reset, progress); !read) return read.error();
+    if (plan.steps.empty() && leftOut > 0)
+        return base::sayError(base::Errc::notFound,
+                              {RAFTARIUM_TEXT("Plan", "all keys that start with \"{0}\" are already inside the target"),
+                               {shortKeyText(request.from)}});
     if (plan.steps.empty())
         return base::sayError(base::Errc::notFound,
                               {request.prefix ? RAFTARIUM_TEXT("Plan", "no key starts with \"{0}\"")
@@ -137,7 +161,8 @@ base::Result<WritePlan> planRestore(const client::RangeReader& source, const std
         plan.steps.push_back(stepOfStoredKey(std::move(stored)));
         return base::Status();
     };
-    if (auto read = visitKeys(source, sets, options, add, progress); !read) return read.error();
+    const auto reset = [&plan] { plan.steps.clear(); };
+    if (auto read = visitKeysWithRestarts(source, sets, options, add, reset, progress); !read) return read.error();
     return plan;
 }
 
@@ -151,7 +176,8 @@ base::Status planRemovals(WritePlan& plan, const client::RangeReader& target, co
             removals.push_back({std::move(stored.key)});
         return base::Status();
     };
-    if (auto read = visitKeys(target, sets, options, add, progress); !read) return read;
+    const auto reset = [&removals] { removals.clear(); };
+    if (auto read = visitKeysWithRestarts(target, sets, options, add, reset, progress); !read) return read;
     std::ranges::move(removals, std::back_inserter(plan.steps));
     plan.sortSteps();
     return {};

@@ -24,7 +24,8 @@ std::size_t storedBytesOf(const WriteStep& step) {
 
 // A key appears in the comparison, in the write, and in the read that explains a failure.
 std::size_t requestBytesOf(const WriteStep& step) {
-    return storedBytesOf(step) + 2 * step.key.size() + 3 * step.sourceKey.size();
+    constexpr std::size_t kEncodingBytes = 32;
+    return kEncodingBytes + storedBytesOf(step) + 2 * step.key.size() + 3 * step.sourceKey.size();
 }
 
 // After any other error, the transaction may have been applied. That includes NOSPACE, which etcd also returns for the
@@ -34,7 +35,7 @@ bool provesRejection(const base::Error& error) {
     const auto is = [&error](base::ApiError each) { return isApiError(error, each); };
     return client::isTooLarge(error) ||
            std::ranges::any_of(std::array{permissionDenied, userEmpty, authFailed, invalidAuthToken, authOldRevision,
-                                          leaseNotFound, tooManyRequests, notSupportedForLearner},
+                                          leaseNotFound, tooManyRequests, notSupportedForLearner, noLeader},
                                is);
 }
 
@@ -69,7 +70,7 @@ private:
 
     // A client cannot read --max-request-bytes. If the largest key goes first and is too large, nothing is written.
     void sendLargestFirst() {
-        constexpr std::size_t kSmallBytes = 8 << 10;  // such keys stay in key order
+        constexpr std::size_t kSmallBytes = 1 << 10;  // such keys stay in key order
         const auto largest =
             std::ranges::max_element(m_queue, {}, [](WriteStep* step) { return requestBytesOf(*step); });
         if (largest != m_queue.end() && requestBytesOf(**largest) > kSmallBytes)
@@ -90,11 +91,10 @@ private:
     }
 
     Batch takeBatch() {
-        constexpr std::size_t kMaxBytes = 1 << 20;  // etcd's default limit is 1.5 MiB
         Batch batch;
         for (std::size_t bytes = 0; !m_queue.empty() && batch.size() < m_maxSteps; m_queue.pop_front()) {
             bytes += requestBytesOf(*m_queue.front());
-            if (!batch.empty() && bytes > kMaxBytes) break;
+            if (!batch.empty() && bytes > m_maxBytes) break;
             batch.push_back(m_queue.front());
         }
         return batch;
@@ -152,44 +152,69 @@ private:
     }
 
     base::Status handleError(const Batch& batch, const base::Error& error) {
-        if (client::isTooLarge(error) && batch.size() > 1) {
-            m_maxSteps = batch.size() / 2;
-            m_queue.insert(m_queue.begin(), batch.begin(), batch.end());
-            return {};
-        }
-        if (client::isTooLarge(error))
-            return base::sayError(
-                error.code,
-                {RAFTARIUM_TEXT("Plan",
-                                "the request containing the key \"{0}\" is too large (the key and its value take {1} "
-                                "bytes). Leave the key out, or raise --max-request-bytes. The cluster reported: {2}"),
-                 {base::byteTextBegin(batch.front()->key, kKeyBytesInError), storedBytesOf(*batch.front()),
-                  textOf(error)}});
+        if (client::isTooLarge(error)) return retrySmaller(batch, error);
         if (!m_sent || m_servers.credentials.readOnly || provesRejection(error)) return error;
         const WriteOutcome outcome = findOutcome(batch, error);
         for (WriteStep* step : batch) step->outcome = outcome;
         return outcome == WriteOutcome::written && m_queue.empty() ? base::Status() : error;
     }
 
-    // Reads the keys again after a lost response. New values prove that the transaction was applied. Old values prove
-    // the opposite only if the cluster did respond, because a request that timed out may still be committed.
-    WriteOutcome findOutcome(const Batch& batch, const base::Error& error) const {
-        if (!batch.front()->modRevision) return WriteOutcome::unknown;
-        Batch sorted = batch;
-        std::ranges::sort(sorted, {}, &WriteStep::key);
-        WritePlan now;
-        for (const WriteStep* step : sorted) now.steps.push_back({step->key, step->chosenState()});
-        if (!compareWithCluster(now, m_servers, false)) return WriteOutcome::unknown;
-        std::size_t untouched = 0, applied = 0;
-        for (std::size_t i = 0; i < sorted.size(); ++i) {
-            if (now.steps[i].modRevision == sorted[i]->modRevision)
-                ++untouched;
-            else if (now.steps[i].wanted.isCurrent)
-                ++applied;
+    base::Status retrySmaller(const Batch& batch, const base::Error& error) {
+        const bool hasTooManyOps = isApiError(error, base::ApiError::tooManyOps);
+        if (batch.size() > 1) {
+            std::size_t bytes = 0;
+            for (const WriteStep* step : batch) bytes += requestBytesOf(*step);
+            if (hasTooManyOps)
+                m_maxSteps = batch.size() / 2;
+            else
+                m_maxBytes = bytes / 2;
+            m_queue.insert(m_queue.begin(), batch.begin(), batch.end());
+            return {};
         }
-        if (applied == sorted.size()) return WriteOutcome::written;
-        return untouched == sorted.size() && isApiError(error, base::ApiError::noSpace) ? WriteOutcome::notWritten
-                                                                                        : WriteOutcome::unknown;
+        if (hasTooManyOps)
+            return base::sayError(
+                error.code,
+                {RAFTARIUM_TEXT("Plan",
+                                "a move needs two operations in one transaction. Raise the cluster's --max-txn-ops"),
+                 {}});
+        return base::sayError(
+            error.code,
+            {RAFTARIUM_TEXT("Plan",
+                            "the request containing the key \"{0}\" is too large (the key and its value take {1} "
+                            "bytes). Leave the key out, or raise --max-request-bytes. The cluster reported: {2}"),
+             {base::byteTextBegin(batch.front()->key, kKeyBytesInError), storedBytesOf(*batch.front()),
+              textOf(error)}});
+    }
+
+    // Reads the keys again after a lost response. The transaction was applied if every key has its new state, all from
+    // one revision. Old values prove the opposite only if the cluster did respond, because a request that timed out may
+    // still be committed.
+    WriteOutcome findOutcome(const Batch& batch, const base::Error& error) {
+        if (!batch.front()->modRevision) return WriteOutcome::unknown;
+        WritePlan now;  // its source revisions are the mod revisions that the transaction compared
+        for (const WriteStep* step : batch) {
+            now.steps.push_back(
+                {.key = step->key, .wanted = step->chosenState(), .sourceRevision = *step->modRevision});
+            if (moves()) now.steps.push_back({.key = step->sourceKey, .sourceRevision = step->sourceRevision});
+        }
+        now.sortSteps();
+        if (!compareWithCluster(now, m_servers, false) || (m_plan.clusterId != 0 && now.clusterId != m_plan.clusterId))
+            return WriteOutcome::unknown;
+        bool untouched = true, applied = true;
+        std::int64_t revision = 0;
+        for (const WriteStep& step : now.steps) {
+            const std::int64_t modRevision = step.modRevision.value_or(0);
+            if (revision == 0) revision = modRevision;
+            untouched = untouched && modRevision == step.sourceRevision;
+            applied = applied && modRevision != step.sourceRevision && step.wanted.isCurrent &&
+                      (modRevision == 0 || modRevision == revision);
+        }
+        if (applied) {
+            m_result.revision = std::max(m_result.revision, revision);
+            return WriteOutcome::written;
+        }
+        return untouched && isApiError(error, base::ApiError::noSpace) ? WriteOutcome::notWritten
+                                                                       : WriteOutcome::unknown;
     }
 
     WritePlan& m_plan;
@@ -198,6 +223,7 @@ private:
     std::unique_ptr<client::TxnClient> m_client;
     std::deque<WriteStep*> m_queue;  // either all steps have a mod revision, or none has
     std::size_t m_maxSteps = client::kMaxTxnOperations / (moves() ? 2 : 1);
+    std::size_t m_maxBytes = 1 << 20;  // etcd's default limit is 1.5 MiB
     std::atomic<bool> m_sent = false;
     WriteResult m_result;
 };
