@@ -30,22 +30,28 @@ void setDoubt(WriteStep& step, inspect::KeyDoubt doubt) {
         step.others.push_back({std::move(state.value), state.entryIndex});
 }
 
+// Between the end of an older backup and the start of the WAL, a key may have been written without a trace.
+bool mayPrecedeLostWrite(const StoreHistory& history, const StoreHistory::Versions& versions, std::size_t position) {
+    const HistoryVersion& version = versions[position];
+    if (version.layer != HistoryVersion::Layer::olderBackup) return false;
+    if (position + 1 == versions.size()) return !version.deleted || history.info().hasGap();
+    const HistoryVersion& next = versions[position + 1];
+    return next.layer != version.layer && !next.followsBackup && history.info().hasGap();
+}
+
 // The last value of a deleted key is that of its last put. If that put may have been rejected, the puts before it are
 // possible too, back to one that certainly took effect.
-base::Status addLastValues(WriteStep& step, const StoreHistory& history, StoreHistory::KeyId id) {
+base::Status addLastValues(WriteStep& step, const StoreHistory& history, StoreHistory::KeyId id, std::int64_t upTo) {
     const StoreHistory::Versions versions = history.versions(id);
     std::set<std::string> listed;
     bool proven = false;
     for (std::size_t i = versions.size(); !proven && i-- > 0;) {
         const HistoryVersion& version = versions[i];
+        if (version.revision > upTo) continue;
+        if (upTo > history.info().backupRevision && mayPrecedeLostWrite(history, versions, i)) step.mayBeUnknown = true;
         if (version.deleted) continue;
         proven = !version.uncertain;
-        // Between an older backup and the WAL, the key may have been written without a trace.
-        const bool mayBeStale =
-            version.layer == HistoryVersion::Layer::olderBackup &&
-            (i + 1 == versions.size() ||
-             (versions[i + 1].layer != version.layer && !versions[i + 1].followsBackup && history.info().hasGap()));
-        step.mayBeUnknown = step.mayBeUnknown || mayBeStale || !version.hasValue();
+        step.mayBeUnknown = step.mayBeUnknown || !version.hasValue();
         if (!version.hasValue()) continue;
         auto value = history.value(version);
         if (!value) return value.error();
@@ -71,7 +77,7 @@ base::Status addDeletedKey(WritePlan& plan, const StoreHistory& history, StoreHi
     if ((last.deleted ? last.maxRevision() : history.info().compactRevision) < since) return {};
     WriteStep& step = plan.steps.emplace_back(WriteStep{std::string(history.key(id))});
     step.deletedAt = last.deleted && last.exact() ? last.revision : 0;
-    return addLastValues(step, history, id);
+    return addLastValues(step, history, id, history.info().revision);
 }
 
 base::Status addKeyAsOf(WritePlan& plan, const StoreHistory& history, StoreHistory::KeyId id,
@@ -161,6 +167,28 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
     return {};
 }
 
+// A deleted key without a proven value at A gets its last value, so the other candidates for that are alternatives too.
+base::Status addDoubtOfDeletedKey(WriteStep& step, const inspect::ChangeSet& set, const inspect::KeyChange& change) {
+    WriteStep last;
+    if (auto added = addLastValues(last, *set.older, change.recovered->keyId, set.to); !added) return added;
+    step.mayBeUnknown = step.mayBeUnknown || last.mayBeUnknown;
+    for (control::WantedState& other : last.others)
+        if (std::ranges::count(step.others, other.value, &control::WantedState::value) == 0)
+            step.others.push_back(std::move(other));
+    return {};
+}
+
+// A key that was created after A may also have existed at A, if the files have no trace of its deletion.
+base::Status addDoubtOfAddedKey(WriteStep& step, const inspect::ChangeSet& set, const inspect::KeyChange& change) {
+    inspect::KeyDoubt doubt;
+    if (set.older != set.newer)
+        doubt.mayBeUnknown = change.uncertain;
+    else if (!set.older->stateAt(change.last->keyId, set.from).certain)
+        if (auto added = set.older->addOtherStates(doubt, change.last->keyId, set.from, {}); !added) return added;
+    setDoubt(step, std::move(doubt));
+    return {};
+}
+
 }  // namespace
 
 base::Result<WritePlan> planRestore(const RestoreSource& source, const RestoreQuery& query,
@@ -203,13 +231,18 @@ base::Result<WritePlan> planUndo(const inspect::ChangeSet& set, const std::vecto
             if (!value) return value.error();
             step.expected = std::move(*value);
         }
-        if (change.kind == inspect::KeyChange::Kind::added) continue;  // the wanted state is "absent"
+        if (change.kind == inspect::KeyChange::Kind::added) {  // the wanted state is "absent"
+            if (auto added = addDoubtOfAddedKey(step, set, change); !added) return added.error();
+            continue;
+        }
         step.valueUnknown = change.recovered == nullptr || change.recovered == change.after;
         if (step.valueUnknown) continue;
         if (auto wanted = setWanted(step, *set.older, *change.recovered); !wanted) return wanted.error();
         auto doubt = set.doubtOf(change);
         if (!doubt) return doubt.error();
         if (*doubt) setDoubt(step, std::move(**doubt));
+        if (set.older != set.newer || !change.isDeletion() || change.recoveredIsAtA) continue;
+        if (auto added = addDoubtOfDeletedKey(step, set, change); !added) return added.error();
     }
     return plan;
 }
