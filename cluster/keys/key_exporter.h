@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KeyExporter writes keys as JSON lines that `cluster import-keys` reads, or as YAML for `kubectl apply`.
+// KeyExporter writes keys as JSON lines that `raftariumctl keys import` reads, or as YAML for `kubectl apply`.
 #pragma once
 
 #include "cluster/control/plan/write_plan.h"

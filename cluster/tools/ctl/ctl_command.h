@@ -153,6 +153,7 @@ void warnIfRestarted(control::Cluster& cluster);  // from the disks of a branch 
 void addHeldCommand(Commands& commands, CLI::App* cluster);
 void addFeedCommand(Commands& commands, CLI::App* cluster);
 void addKeyCommands(Commands& commands);
+void addKeysCommands(Commands& commands);  // `keys import`, `keys copy` and `keys move`
 void addTxnCommand(Commands& commands);
 void addAuthCommands(Commands& commands);
 void addUserCommands(Commands& commands);

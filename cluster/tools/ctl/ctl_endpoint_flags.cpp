@@ -27,7 +27,7 @@ std::string remoteAlternativeTo(const std::string& command) {
         {"disarm", "'raftariumctl alarm disarm'"},
         {"edit", "'raftariumctl txn'"},
         {"grant", "'raftariumctl lease grant'"},
-        {"import-keys", "'raftariumctl put', or Import in 'raftarium --connect URL'"},
+        {"import-keys", "'raftariumctl keys import --overwrite'"},
         {"keep-versions", "'raftariumctl put --keep-versions'"},
         {"put-back", "'raftariumctl get --rev' and 'raftariumctl put'"},
         {"renew", "'raftariumctl lease keep-alive'"},

@@ -91,6 +91,7 @@ void addClient(Commands& commands) {
 
 void addOwn(Commands& commands) {
     addClusterCommands(commands);
+    addKeysCommands(commands);
     addWalCommands(commands);
     addPostMortemCommand(commands);
     addTraceCommands(commands);

@@ -35,14 +35,21 @@ public:
     }
 
     void show(const char* work, int percent) {
-        const auto now = std::chrono::steady_clock::now();
-        if (now - m_last < std::chrono::milliseconds(300) || ::isatty(STDERR_FILENO) == 0) return;
-        m_last = now;
-        m_shown = true;
-        std::fprintf(stderr, "\r\033[K%s: %d%%", work, percent);
+        if (startUpdate()) std::fprintf(stderr, "\r\033[K%s: %d%%", work, percent);
+    }
+    void showCount(const char* work, long long count) {  // for work whose total is unknown
+        if (startUpdate()) std::fprintf(stderr, "\r\033[K%s: %lld", work, count);
     }
 
 private:
+    bool startUpdate() {
+        const auto now = std::chrono::steady_clock::now();
+        if (now - m_last < std::chrono::milliseconds(300)) return false;
+        m_last = now;
+        m_shown = ::isatty(STDERR_FILENO) != 0;
+        return m_shown;
+    }
+
     std::chrono::steady_clock::time_point m_last = std::chrono::steady_clock::now();
     bool m_shown = false;
 };
