@@ -265,7 +265,7 @@ void addChangesCommand(Commands& commands, CLI::App& database) {
     auto* output = command->add_option(
         "--export", arguments->output,
         "Save the keys' earlier values in a .yaml file for `kubectl apply --server-side`, or a .json file for "
-        "`cluster import-keys`");
+        "`keys import`");
     command
         ->add_flag("--include-owned", arguments->includeOwned, "Also export objects that a controller would recreate")
         ->needs(output);
