@@ -10,6 +10,7 @@
 #include "tests/bench/long_work.h"
 #include "tests/bench/loop_stalls.h"
 #include "tests/bench/open_keys.h"
+#include "tests/bench/preview_cost.h"
 #include "tests/bench/server_process.h"
 #include "tests/bench/subscriber_process.h"
 #include "tests/bench/telemetry_cost.h"
@@ -261,6 +262,17 @@ int compareOpening(const std::string& node, const std::string& etcd, const std::
     return 0;
 }
 
+int comparePreviews(const Peer& etcd, const std::string& directory, int rounds) {
+    int failures = 0;
+    for (const int keys : {10'000, 100'000}) {
+        const std::string error = bench::measurePreviews(etcd.program, directory, keys, rounds);
+        if (error.empty()) continue;
+        std::printf("preview failed: %s\n", error.c_str());
+        ++failures;
+    }
+    return failures;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -345,5 +357,7 @@ int main(int argc, char** argv) {
         std::printf("history failed: %s\n", error.c_str());
         ++failures;
     }
+    if (peers.size() > 1 && earlier.empty() && isSelected("preview", filter))
+        failures += comparePreviews(peers.back(), directory, rounds);
     return failures == 0 ? 0 : 1;
 }
