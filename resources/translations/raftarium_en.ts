@@ -2,32 +2,12 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>AsOfBar</name>
-    <message numerus="yes">
-        <source>◆ %Ln changed since then</source>
-        <translation>
-            <numerusform>◆ %Ln changed since then</numerusform>
-            <numerusform>◆ %Ln changed since then</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>BrowserFooter</name>
     <message numerus="yes">
         <source>The file has %n more problem(s).</source>
         <translation>
             <numerusform>The file has %n more problem.</numerusform>
             <numerusform>The file has %n more problems.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ChangeActions</name>
-    <message numerus="yes">
-        <source>Export %Ln keys</source>
-        <translation>
-            <numerusform>Export %Ln key</numerusform>
-            <numerusform>Export %Ln keys</numerusform>
         </translation>
     </message>
 </context>
@@ -48,44 +28,6 @@
         <translation>
             <numerusform>%n node affected</numerusform>
             <numerusform>%n nodes affected</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ChosenBar</name>
-    <message numerus="yes">
-        <source>%Ln selected</source>
-        <translation>
-            <numerusform>%Ln selected</numerusform>
-            <numerusform>%Ln selected</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln…</source>
-        <translation>
-            <numerusform>Delete %Ln…</numerusform>
-            <numerusform>Delete %Ln…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln keys?</source>
-        <translation>
-            <numerusform>Delete %Ln key?</numerusform>
-            <numerusform>Delete %Ln keys?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Export %Ln keys</source>
-        <translation>
-            <numerusform>Export %Ln key</numerusform>
-            <numerusform>Export %Ln keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln keys to another cluster</source>
-        <translation>
-            <numerusform>Copy %Ln key to another cluster</numerusform>
-            <numerusform>Copy %Ln keys to another cluster</numerusform>
         </translation>
     </message>
 </context>
@@ -113,16 +55,6 @@
         <translation>
             <numerusform>%Ln change</numerusform>
             <numerusform>%Ln changes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ExportProgress</name>
-    <message numerus="yes">
-        <source>Reading… %Ln keys so far</source>
-        <translation>
-            <numerusform>Reading… %Ln key so far</numerusform>
-            <numerusform>Reading… %Ln keys so far</numerusform>
         </translation>
     </message>
 </context>
@@ -256,12 +188,39 @@
     </message>
 </context>
 <context>
+    <name>KeyCommands</name>
+    <message numerus="yes">
+        <source>Delete %Ln keys?</source>
+        <translation>
+            <numerusform>Delete %Ln key?</numerusform>
+            <numerusform>Delete %Ln keys?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln keys that start with %1?</source>
+        <translation>
+            <numerusform>Delete %Ln key that starts with %1?</numerusform>
+            <numerusform>Delete %Ln keys that start with %1?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>KeyHeader</name>
     <message numerus="yes">
         <source>The recording contains only %1 of %Ln bytes</source>
         <translation>
             <numerusform>The recording contains only %1 of %Ln byte</numerusform>
             <numerusform>The recording contains only %1 of %Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>KeyMenu</name>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>%Ln selected</numerusform>
+            <numerusform>%Ln selected</numerusform>
         </translation>
     </message>
 </context>
@@ -286,19 +245,12 @@
     </message>
 </context>
 <context>
-    <name>KeysPanel</name>
+    <name>KeyToolbar</name>
     <message numerus="yes">
-        <source>%Ln found</source>
+        <source>%Ln selected</source>
         <translation>
-            <numerusform>%Ln found</numerusform>
-            <numerusform>%Ln found</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln keys</source>
-        <translation>
-            <numerusform>%Ln key</numerusform>
-            <numerusform>%Ln keys</numerusform>
+            <numerusform>%Ln selected</numerusform>
+            <numerusform>%Ln selected</numerusform>
         </translation>
     </message>
 </context>
@@ -346,6 +298,16 @@
         <translation>
             <numerusform>%n voting member</numerusform>
             <numerusform>%n voting members</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>PlanView</name>
+    <message numerus="yes">
+        <source>Use the newest value for %Ln keys</source>
+        <translation>
+            <numerusform>Use the newest value for %Ln key</numerusform>
+            <numerusform>Use the newest value for %Ln keys</numerusform>
         </translation>
     </message>
 </context>
@@ -398,6 +360,23 @@
         <translation>
             <numerusform>%n event</numerusform>
             <numerusform>%n events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ScopeForm</name>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>%Ln selected</numerusform>
+            <numerusform>%Ln selected</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected in %1</source>
+        <translation>
+            <numerusform>%Ln selected in %1</numerusform>
+            <numerusform>%Ln selected in %1</numerusform>
         </translation>
     </message>
 </context>
@@ -517,30 +496,6 @@
     </message>
 </context>
 <context>
-    <name>ValueView</name>
-    <message numerus="yes">
-        <source>Revision %1 · %Ln bytes</source>
-        <translation>
-            <numerusform>Revision %1 · %Ln byte</numerusform>
-            <numerusform>Revision %1 · %Ln bytes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln JSON fields changed</source>
-        <translation>
-            <numerusform>%Ln JSON field changed</numerusform>
-            <numerusform>%Ln JSON fields changed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The recording contains only %1 of %Ln bytes</source>
-        <translation>
-            <numerusform>The recording contains only %1 of %Ln byte</numerusform>
-            <numerusform>The recording contains only %1 of %Ln bytes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>VersionPane</name>
     <message numerus="yes">
         <source>the latest %Ln versions</source>
@@ -626,6 +581,47 @@
     </message>
 </context>
 <context>
+    <name>WorkProgress</name>
+    <message numerus="yes">
+        <source>Reading… %Ln keys so far</source>
+        <translation>
+            <numerusform>Reading… %Ln key so far</numerusform>
+            <numerusform>Reading… %Ln keys so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Writing: %1 of %Ln keys</source>
+        <translation>
+            <numerusform>Writing: %1 of %Ln key</numerusform>
+            <numerusform>Writing: %1 of %Ln keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Comparing with the cluster: %1 of %Ln keys</source>
+        <translation>
+            <numerusform>Comparing with the cluster: %1 of %Ln key</numerusform>
+            <numerusform>Comparing with the cluster: %1 of %Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>WriteDialog</name>
+    <message numerus="yes">
+        <source>%Ln keys were changed in %1</source>
+        <translation>
+            <numerusform>%Ln key was changed in %1</numerusform>
+            <numerusform>%Ln keys were changed in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not finished: %Ln keys were changed in %1</source>
+        <translation>
+            <numerusform>Not finished: %Ln key was changed in %1</numerusform>
+            <numerusform>Not finished: %Ln keys were changed in %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::Actions</name>
     <message numerus="yes">
         <source>%n keys were deleted at revision %1.</source>
@@ -639,30 +635,6 @@
         <translation>
             <numerusform>%n message was not duplicated, because a duplicated client write would be applied twice.</numerusform>
             <numerusform>%n messages were not duplicated, because a duplicated client write would be applied twice.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys were restored to their state at revision %1.</source>
-        <translation>
-            <numerusform>%n key was restored to its state at revision %1.</numerusform>
-            <numerusform>%n keys were restored to their state at revision %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys were written. The last write was at revision %1.</source>
-        <translation>
-            <numerusform>%n key was written. The last write was at revision %1.</numerusform>
-            <numerusform>%n keys were written. The last write was at revision %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::gui::ChangeRecovery</name>
-    <message numerus="yes">
-        <source>Exported %1 of %Ln keys</source>
-        <translation>
-            <numerusform>Exported %1 of %Ln key</numerusform>
-            <numerusform>Exported %1 of %Ln keys</numerusform>
         </translation>
     </message>
 </context>
@@ -721,36 +693,12 @@
     </message>
 </context>
 <context>
-    <name>raftarium::gui::KeyActs</name>
+    <name>raftarium::gui::KeyExport</name>
     <message numerus="yes">
-        <source>%n keys were saved.</source>
+        <source>%Ln keys were saved in %1.</source>
         <translation>
-            <numerusform>%n key was saved.</numerusform>
-            <numerusform>%n keys were saved.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys were written to cluster %1.</source>
-        <translation>
-            <numerusform>%n key was written to cluster %1.</numerusform>
-            <numerusform>%n keys were written to cluster %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::gui::KeyRows</name>
-    <message numerus="yes">
-        <source>%n bytes, not text</source>
-        <translation>
-            <numerusform>%n byte, not text</numerusform>
-            <numerusform>%n bytes, not text</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>text, %n characters</source>
-        <translation>
-            <numerusform>text, %n character</numerusform>
-            <numerusform>text, %n characters</numerusform>
+            <numerusform>%Ln key was saved in %1.</numerusform>
+            <numerusform>%Ln keys were saved in %1.</numerusform>
         </translation>
     </message>
 </context>

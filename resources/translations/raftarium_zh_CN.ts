@@ -243,31 +243,6 @@
     </message>
 </context>
 <context>
-    <name>AsOfBar</name>
-    <message>
-        <source>As of revision</source>
-        <translation>截至修订版本</translation>
-    </message>
-    <message>
-        <source>Back to now</source>
-        <translation>回到现在</translation>
-    </message>
-    <message>
-        <source>Drag to rewind</source>
-        <translation>拖动回看</translation>
-    </message>
-    <message numerus="yes">
-        <source>◆ %Ln changed since then</source>
-        <translation>
-            <numerusform>◆ 已改 %Ln&#xa0;个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Changes not counted</source>
-        <translation>未统计此后的变更</translation>
-    </message>
-</context>
-<context>
     <name>AsOfControl</name>
     <message>
         <source>As of revision</source>
@@ -1029,63 +1004,6 @@
     </message>
 </context>
 <context>
-    <name>ChangeActions</name>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Select the keys first.</source>
-        <translation>请先选择键。</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Export %Ln keys</source>
-        <translation>
-            <numerusform>导出 %Ln&#xa0;个键</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Exports each key’s value at revision %1, or else its last known value.</source>
-        <translation>导出每个键在修订版本 %1 时的值；如果没有，则导出最后已知的值。</translation>
-    </message>
-    <message>
-        <source>Each transaction writes up to 100 keys.</source>
-        <translation>每个事务最多写入 100 个键。</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>This bypasses the Kubernetes API server. It is safer to export YAML and apply it.</source>
-        <translation>这会绕过 Kubernetes API 服务器。更安全的做法是导出 YAML 再应用。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Undo the selected changes?</source>
-        <translation>撤销所选的变更？</translation>
-    </message>
-    <message>
-        <source>Keys get back their value at revision %1, or else their last known value. Keys that were added after that revision are deleted.</source>
-        <translation>各个键会恢复为修订版本 %1 时的值，否则恢复为最后已知的值。在该修订版本之后新增的键会被删除。</translation>
-    </message>
-    <message>
-        <source>Restoring…</source>
-        <translation>正在恢复…</translation>
-    </message>
-</context>
-<context>
     <name>ChangeRange</name>
     <message>
         <source>Close backup</source>
@@ -1444,84 +1362,18 @@
     </message>
 </context>
 <context>
-    <name>ChosenBar</name>
-    <message numerus="yes">
-        <source>%Ln selected</source>
-        <translation>
-            <numerusform>已选 %Ln&#xa0;个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln…</source>
-        <translation>
-            <numerusform>删除 %Ln&#xa0;个…</numerusform>
-        </translation>
+    <name>ChoicePane</name>
+    <message>
+        <source>The files do not prove this key’s value. It may be none of these.</source>
+        <translation>文件无法证明这个键的值，它也可能不是下列任何一个。</translation>
     </message>
     <message>
-        <source>Copy to…</source>
-        <translation>复制到…</translation>
+        <source>The files do not prove which of these values the key had.</source>
+        <translation>文件无法证明这个键当时是下列哪一个值。</translation>
     </message>
     <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln keys?</source>
-        <translation>
-            <numerusform>删除 %Ln&#xa0;个键？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message numerus="yes">
-        <source>Export %Ln keys</source>
-        <translation>
-            <numerusform>导出 %Ln&#xa0;个键</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln keys to another cluster</source>
-        <translation>
-            <numerusform>把 %Ln&#xa0;个键复制到另一个集群</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Restore to revision %1…</source>
-        <translation>恢复到 %1&#xa0;时…</translation>
-    </message>
-    <message>
-        <source>Clear selection</source>
-        <translation>取消选择</translation>
-    </message>
-    <message>
-        <source>Restore these keys to revision %1?</source>
-        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的状态？</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.</source>
-        <translation>这些键会被原子地删除，前提是它们在修订版本 %1 之后都没有变更。存储压缩之前，仍可查看它们的历史。</translation>
-    </message>
-    <message>
-        <source>Keys changed since then get their old values back, deleted keys are recreated, and keys created since then are deleted. Unchanged keys are left as they are.</source>
-        <translation>变更过的键恢复当时的值，删除的键重新出现，之后新增的键会被删除。此后没有变更的键不会重写。</translation>
-    </message>
-    <message>
-        <source>No other cluster is running. Start another cluster and try again.</source>
-        <translation>没有其他正在运行的集群。请再启动一个集群后重试。</translation>
-    </message>
-    <message>
-        <source>Exports the keys as of revision %1.</source>
-        <translation>导出修订版本 %1 时的键。</translation>
+        <source>Skip this key</source>
+        <translation>跳过这个键</translation>
     </message>
 </context>
 <context>
@@ -2484,10 +2336,6 @@
         <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止占用该范围内端口的程序</translation>
     </message>
     <message>
-        <source>nothing was imported because the request containing the key &quot;{0}&quot; is too large (the key and its value take {1} bytes). Remove the key, or raise --max-request-bytes. The cluster reported: {2}</source>
-        <translation>未导入任何键，因为包含键“{0}”（连同值共 {1} 字节）的请求过大。请删除该键，或调高 --max-request-bytes。集群返回：{2}</translation>
-    </message>
-    <message>
         <source>Keys skipped because they already exist: {0}.</source>
         <translation>因已存在而跳过的键：{0}&#xa0;个。</translation>
     </message>
@@ -2696,10 +2544,6 @@
         <translation>PATH 中没有 etcd：请安装它（Debian 软件包 etcd-server），或用 --etcd-program 指定路径</translation>
     </message>
     <message>
-        <source>nothing was imported because the file has no values and would erase the value of &quot;{0}&quot;. Export the keys again without --keys-only</source>
-        <translation>未导入任何内容，因为文件中没有值，导入会清空“{0}”的值。请去掉 --keys-only 后重新导出</translation>
-    </message>
-    <message>
         <source>{0} is etcd {1}, which Raftarium cannot run: use etcd 3.4 or newer</source>
         <translation>{0} 是 etcd {1}，Raftarium 无法运行它：请使用 etcd 3.4 或更新的版本</translation>
     </message>
@@ -2882,6 +2726,10 @@
     <message>
         <source>its folder does not exist</source>
         <translation>它所在的文件夹不存在</translation>
+    </message>
+    <message>
+        <source>nothing was imported: {0}</source>
+        <translation>没有导入任何内容：{0}</translation>
     </message>
 </context>
 <context>
@@ -3535,6 +3383,10 @@
     <message>
         <source>Copy the value</source>
         <translation>复制值</translation>
+    </message>
+    <message>
+        <source>Show as escaped text</source>
+        <translation>显示为转义文本</translation>
     </message>
 </context>
 <context>
@@ -4359,14 +4211,29 @@
         <source>Scale (1 = window)</source>
         <translation>倍率（1 = 窗口）</translation>
     </message>
-</context>
-<context>
-    <name>ExportProgress</name>
-    <message numerus="yes">
-        <source>Reading… %Ln keys so far</source>
-        <translation>
-            <numerusform>正在读取：已读 %Ln&#xa0;个键</numerusform>
-        </translation>
+    <message>
+        <source>Export keys</source>
+        <translation>导出键</translation>
+    </message>
+    <message>
+        <source>Exports each key’s value at A, or else its last known value.</source>
+        <translation>导出每个键在 A 处的值；如果未知，则导出最后已知的值。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
     </message>
 </context>
 <context>
@@ -5151,10 +5018,6 @@
         <source>Hex</source>
         <translation>十六进制</translation>
     </message>
-    <message>
-        <source>Escaped</source>
-        <translation>转义</translation>
-    </message>
 </context>
 <context>
     <name>GlossaryPage</name>
@@ -5737,10 +5600,6 @@
         <translation>只读取以 {0} 开头的键。</translation>
     </message>
     <message>
-        <source>cannot preview more than {0} keys; select fewer, or export and import them</source>
-        <translation>最多只能预览 {0} 个键；请少选一些，或先导出再导入</translation>
-    </message>
-    <message>
         <source>The sizes of keys include writes that are not in the database file yet.</source>
         <translation>键的大小包含尚未写入数据库文件的写入。</translation>
     </message>
@@ -6238,45 +6097,6 @@
     </message>
 </context>
 <context>
-    <name>KeyActions</name>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Edit</source>
-        <translation>编辑</translation>
-    </message>
-    <message>
-        <source>This value is too long to edit here. To replace it, import a file.</source>
-        <translation>值太长，无法在此编辑。如需替换，请从文件导入。</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Export keys</source>
-        <translation>导出键</translation>
-    </message>
-    <message>
-        <source>This key</source>
-        <translation>此键</translation>
-    </message>
-    <message>
-        <source>Same prefix</source>
-        <translation>相同前缀</translation>
-    </message>
-    <message>
-        <source>All keys</source>
-        <translation>所有键</translation>
-    </message>
-    <message>
-        <source>Exports the keys as of revision %1.</source>
-        <translation>导出修订版本 %1 时的键。</translation>
-    </message>
-</context>
-<context>
     <name>KeyAxisView</name>
     <message>
         <source>History of %1</source>
@@ -6352,7 +6172,11 @@
     </message>
 </context>
 <context>
-    <name>KeyDetail</name>
+    <name>KeyCommands</name>
+    <message>
+        <source>New key…</source>
+        <translation>新建键…</translation>
+    </message>
     <message>
         <source>Edit</source>
         <translation>编辑</translation>
@@ -6362,56 +6186,84 @@
         <translation>删除</translation>
     </message>
     <message>
-        <source>Now: version %1 · created %2 · modified %3</source>
-        <translation>现在：版本&#xa0;%1 · 创建于 %2 · 修改于 %3</translation>
+        <source>Import…</source>
+        <translation>导入…</translation>
     </message>
     <message>
-        <source>Deleted at revision %1</source>
-        <translation>在修订版本&#xa0;%1 删除</translation>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1&#xa0;秒</translation>
+        <source>Copy…</source>
+        <translation>复制…</translation>
     </message>
     <message>
-        <source>lease %1</source>
-        <translation>租约 %1</translation>
+        <source>Move…</source>
+        <translation>移动…</translation>
     </message>
     <message>
-        <source>Put</source>
-        <translation>写入</translation>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
     </message>
     <message>
-        <source>Loading history…</source>
-        <translation>正在加载历史…</translation>
+        <source>These files are read-only. Use Restore to write their keys to a cluster.</source>
+        <translation>这些文件是只读的。要把其中的键写入集群，请使用“恢复”。</translation>
     </message>
     <message>
-        <source>Revision %1 is older than the loaded history</source>
-        <translation>修订版本 %1 早于已加载的历史</translation>
+        <source>A recording is read-only.</source>
+        <translation>录像是只读的。</translation>
     </message>
     <message>
-        <source>Did not exist at revision %1</source>
-        <translation>在修订版本&#xa0;%1&#xa0;时不存在</translation>
+        <source>This cluster is open read-only. To allow writes, click Read-only in the header.</source>
+        <translation>这个集群以只读方式打开。要允许写入，请点击顶栏中的“只读”。</translation>
     </message>
     <message>
-        <source>The key’s history could not be read.</source>
-        <translation>无法读取这个键的历史。</translation>
+        <source>The recording is still being read.</source>
+        <translation>录像还在读取中。</translation>
     </message>
     <message>
-        <source>At revision %4: version %1 · created %2 · modified %3</source>
-        <translation>修订版本 %4 时：版本 %1 · 创建于 %2 · 修改于 %3</translation>
+        <source>No node is reachable.</source>
+        <translation>没有可连接的节点。</translation>
+    </message>
+    <message>
+        <source>Select a key first.</source>
+        <translation>请先选择一个键。</translation>
+    </message>
+    <message>
+        <source>The value is still being read.</source>
+        <translation>值还在读取中。</translation>
     </message>
     <message>
         <source>This value is too long to edit here. To replace it, import a file.</source>
         <translation>值太长，无法在此编辑。如需替换，请从文件导入。</translation>
     </message>
     <message>
-        <source>Revision %1 has been compacted</source>
-        <translation>修订版本&#xa0;%1 已被压缩</translation>
+        <source>Select the keys in the Overview.</source>
+        <translation>请在“概览”中选择键。</translation>
     </message>
     <message>
-        <source>The history is incomplete: versions may be missing</source>
-        <translation>历史不完整：可能缺少版本</translation>
+        <source>This key does not exist now.</source>
+        <translation>这个键现在不存在。</translation>
+    </message>
+    <message>
+        <source>Select a key or a prefix first.</source>
+        <translation>请先选择一个键或前缀。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln keys?</source>
+        <translation>
+            <numerusform>删除 %Ln&#xa0;个键？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln keys that start with %1?</source>
+        <translation>
+            <numerusform>删除以 %1 开头的 %Ln 个键？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.</source>
+        <translation>这些键会被原子地删除，前提是它们在修订版本 %1 之后都没有变更。存储压缩之前，仍可查看它们的历史。</translation>
     </message>
 </context>
 <context>
@@ -6442,6 +6294,30 @@
         <source>Back to the whole store (Backspace)</source>
         <translation>返回整个存储（Backspace）</translation>
     </message>
+    <message>
+        <source>The history is incomplete: versions may be missing</source>
+        <translation>历史不完整：可能缺少版本</translation>
+    </message>
+    <message>
+        <source>At revision %4: version %1 · created %2 · modified %3</source>
+        <translation>修订版本 %4 时：版本 %1 · 创建于 %2 · 修改于 %3</translation>
+    </message>
+    <message>
+        <source>Now: version %1 · created %2 · modified %3</source>
+        <translation>现在：版本&#xa0;%1 · 创建于 %2 · 修改于 %3</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>%1 s left</source>
+        <translation>剩余 %1 秒</translation>
+    </message>
 </context>
 <context>
     <name>KeyList</name>
@@ -6452,14 +6328,6 @@
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>版本</translation>
-    </message>
-    <message>
-        <source>Modified at</source>
-        <translation>修改于</translation>
     </message>
     <message>
         <source>Keys</source>
@@ -6526,10 +6394,6 @@
         <translation>录像只包含录制期间变更过的键。</translation>
     </message>
     <message>
-        <source>Add a key using the form above, or run etcdctl put in a terminal.</source>
-        <translation>在上方写入一个键，或者在终端中使用 etcdctl。</translation>
-    </message>
-    <message>
         <source>Count</source>
         <translation>数量</translation>
     </message>
@@ -6564,6 +6428,19 @@
     <message>
         <source>Changes may still find them in the WAL.</source>
         <translation>“变更”页也许还能从 WAL 中找到它们。</translation>
+    </message>
+    <message>
+        <source>Click “New key…”, or run etcdctl put in a terminal.</source>
+        <translation>点击“新建键…”，或在终端中运行 etcdctl put。</translation>
+    </message>
+</context>
+<context>
+    <name>KeyMenu</name>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>已选 %Ln&#xa0;个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6895,42 +6772,27 @@
     </message>
 </context>
 <context>
+    <name>KeyToolbar</name>
+    <message>
+        <source>Commands on keys</source>
+        <translation>键的操作</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>已选 %Ln&#xa0;个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clear selection</source>
+        <translation>取消选择</translation>
+    </message>
+</context>
+<context>
     <name>KeysPanel</name>
-    <message numerus="yes">
-        <source>%Ln found</source>
-        <translation>
-            <numerusform>找到 %Ln&#xa0;个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln keys</source>
-        <translation>
-            <numerusform>%Ln&#xa0;个键</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Import keys</source>
-        <translation>导入键</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>导入</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Search…</source>
-        <translation>搜索…</translation>
-    </message>
-    <message>
-        <source>New key…</source>
-        <translation>新建键…</translation>
-    </message>
-    <message>
-        <source>Choose a file exported from Raftarium, or a file containing the output of etcdctl with “-w json”. If any line is invalid, nothing is imported.</source>
-        <translation>请选择从 Raftarium 导出的文件，或 etcdctl 加“-w json”的输出。只要有一行无效，就不会写入任何内容。</translation>
+        <source>The key’s history could not be read.</source>
+        <translation>无法读取这个键的历史。</translation>
     </message>
 </context>
 <context>
@@ -8116,21 +7978,6 @@
     <message>
         <source>Loading…</source>
         <translation>正在读取…</translation>
-    </message>
-</context>
-<context>
-    <name>LockableButton</name>
-    <message>
-        <source>These files are open read-only.</source>
-        <translation>这些文件以只读方式打开。</translation>
-    </message>
-    <message>
-        <source>A recording is read-only.</source>
-        <translation>录像是只读的。</translation>
-    </message>
-    <message>
-        <source>This cluster is open read-only.</source>
-        <translation>此集群以只读方式打开。</translation>
     </message>
 </context>
 <context>
@@ -10138,6 +9985,74 @@
         <source>Save situation…</source>
         <translation>保存局面…</translation>
     </message>
+    <message>
+        <source>New key…</source>
+        <translation>新建键…</translation>
+    </message>
+    <message>
+        <source>put create add</source>
+        <translation>put 写入 创建 添加</translation>
+    </message>
+    <message>
+        <source>Edit the selected key</source>
+        <translation>编辑选中的键</translation>
+    </message>
+    <message>
+        <source>change value</source>
+        <translation>修改 值</translation>
+    </message>
+    <message>
+        <source>Delete the selected keys…</source>
+        <translation>删除选中的键…</translation>
+    </message>
+    <message>
+        <source>remove prefix</source>
+        <translation>移除 前缀</translation>
+    </message>
+    <message>
+        <source>Import keys…</source>
+        <translation>导入键…</translation>
+    </message>
+    <message>
+        <source>load file JSON</source>
+        <translation>加载 文件 JSON</translation>
+    </message>
+    <message>
+        <source>Export keys…</source>
+        <translation>导出键…</translation>
+    </message>
+    <message>
+        <source>save file JSON YAML</source>
+        <translation>保存 文件 JSON YAML</translation>
+    </message>
+    <message>
+        <source>Copy keys…</source>
+        <translation>复制键…</translation>
+    </message>
+    <message>
+        <source>duplicate prefix</source>
+        <translation>拷贝 前缀</translation>
+    </message>
+    <message>
+        <source>Move keys…</source>
+        <translation>移动键…</translation>
+    </message>
+    <message>
+        <source>rename prefix</source>
+        <translation>重命名 改名 前缀</translation>
+    </message>
+    <message>
+        <source>Restore keys…</source>
+        <translation>恢复键…</translation>
+    </message>
+    <message>
+        <source>recover deleted undelete undo backup</source>
+        <translation>找回 误删 已删除 撤销 备份</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
 </context>
 <context>
     <name>Offline</name>
@@ -11081,21 +10996,6 @@
     </message>
 </context>
 <context>
-    <name>OverwriteSwitch</name>
-    <message>
-        <source>Overwrite existing keys</source>
-        <translation>覆盖现有键</translation>
-    </message>
-    <message>
-        <source>Existing keys with the same names are overwritten and detached from their leases.</source>
-        <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
-    </message>
-    <message>
-        <source>Keys that already exist are skipped.</source>
-        <translation>已存在的键会被跳过。</translation>
-    </message>
-</context>
-<context>
     <name>Pace</name>
     <message>
         <source>heartbeat %1, election %2</source>
@@ -11340,6 +11240,194 @@
     <message>
         <source>Explain the selection (W), or right-click any item</source>
         <translation>解释所选内容（W），也可以右键单击任意一项</translation>
+    </message>
+</context>
+<context>
+    <name>Plan</name>
+    <message>
+        <source>permission denied: this user cannot read &quot;{0}&quot;. The preview needs read permission for every key that it would write</source>
+        <translation>权限不足：该用户无法读取“{0}”。预览需要对每个待写入的键都有读权限</translation>
+    </message>
+    <message>
+        <source>a key cannot be empty</source>
+        <translation>键不能为空</translation>
+    </message>
+    <message>
+        <source>only current keys can be moved, and only within a cluster</source>
+        <translation>只能移动当前的键，而且只能在同一个集群内移动</translation>
+    </message>
+    <message>
+        <source>the source and the target are the same</source>
+        <translation>源和目标相同</translation>
+    </message>
+    <message>
+        <source>cannot move &quot;{0}&quot; to &quot;{1}&quot;, because the target is inside the source. Choose a target that does not start with &quot;{0}&quot;</source>
+        <translation>无法把“{0}”移动到“{1}”，因为目标位于源之内。请选择一个不以“{0}”开头的目标</translation>
+    </message>
+    <message>
+        <source>the key &quot;{0}&quot; would get an empty name</source>
+        <translation>键“{0}”的新名称会是空的</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; would become &quot;{1}&quot;, which is inside the source. Choose another target</source>
+        <translation>“{0}”会变成“{1}”，而后者位于源之内。请选择其他目标</translation>
+    </message>
+    <message>
+        <source>all keys that start with &quot;{0}&quot; are already inside the target</source>
+        <translation>以“{0}”开头的键都已经位于目标之内</translation>
+    </message>
+    <message>
+        <source>no key starts with &quot;{0}&quot;</source>
+        <translation>没有以“{0}”开头的键</translation>
+    </message>
+    <message>
+        <source>the key &quot;{0}&quot; does not exist</source>
+        <translation>键“{0}”不存在</translation>
+    </message>
+    <message>
+        <source>Keys that are already inside the target are not copied: {0}.</source>
+        <translation>有 {0} 个键已经位于目标之内，不会被复制。</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>移动</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>Move and overwrite</source>
+        <translation>移动并覆盖</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>覆盖</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Skip: already the same</source>
+        <translation>跳过：已经相同</translation>
+    </message>
+    <message>
+        <source>Skip: already exists</source>
+        <translation>跳过：已存在</translation>
+    </message>
+    <message>
+        <source>Skip: changed since B</source>
+        <translation>跳过：B 之后有变更</translation>
+    </message>
+    <message>
+        <source>Skip: no value chosen</source>
+        <translation>跳过：未选择值</translation>
+    </message>
+    <message>
+        <source>Skip: value unknown</source>
+        <translation>跳过：值未知</translation>
+    </message>
+    <message>
+        <source>Not written</source>
+        <translation>未写入</translation>
+    </message>
+    <message>
+        <source>Skip: changed by another client</source>
+        <translation>跳过：已被其他客户端修改</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Moved</source>
+        <translation>已移动</translation>
+    </message>
+    <message>
+        <source>Moved and overwritten</source>
+        <translation>已移动并覆盖</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>已覆盖</translation>
+    </message>
+    <message>
+        <source>Keys that had a lease get none, so they will not expire: {0}.</source>
+        <translation>有 {0} 个键原本带有租约，写入后没有租约，因此不会过期。</translation>
+    </message>
+    <message>
+        <source>Overwritten keys are detached from their own leases: {0}.</source>
+        <translation>有 {0} 个键被覆盖后会脱离原有的租约。</translation>
+    </message>
+    <message>
+        <source>All values are empty. The file may have been exported with --keys-only.</source>
+        <translation>所有值都是空的。这个文件可能是用 --keys-only 导出的。</translation>
+    </message>
+    <message>
+        <source>A key whose outcome is unknown is either at its source or at its target.</source>
+        <translation>结果未知的键要么还在源位置，要么已在目标位置。</translation>
+    </message>
+    <message>
+        <source>stopped by the user</source>
+        <translation>已被用户停止</translation>
+    </message>
+    <message>
+        <source>the address now leads to another cluster than in the preview</source>
+        <translation>这个地址现在指向的集群与预览时的不同</translation>
+    </message>
+    <message>
+        <source>a move needs two operations in one transaction. Raise the cluster&apos;s --max-txn-ops</source>
+        <translation>移动需要在一个事务中执行两个操作。请调高集群的 --max-txn-ops</translation>
+    </message>
+    <message>
+        <source>the request containing the key &quot;{0}&quot; is too large (the key and its value take {1} bytes). Leave the key out, or raise --max-request-bytes. The cluster reported: {2}</source>
+        <translation>包含键“{0}”的请求太大（键和值共 {1} 字节）。请去掉这个键，或调高 --max-request-bytes。集群报告：{2}</translation>
+    </message>
+    <message>
+        <source>the file has no values and would erase the value of &quot;{0}&quot;. Export the keys again without --keys-only</source>
+        <translation>文件中没有值，导入会清空“{0}”的值。请去掉 --keys-only 重新导出</translation>
+    </message>
+    <message>
+        <source>These keys were deleted at different revisions, from {0} to {1}. To leave out the earlier deletions, enter a revision.</source>
+        <translation>这些键是在 {0} 到 {1} 之间的不同修订版本被删除的。要排除较早的删除，请输入一个修订版本。</translation>
+    </message>
+    <message>
+        <source>Values from WAL entries for which the files record no commit: {0}.</source>
+        <translation>有 {0} 个值来自文件中没有提交记录的 WAL 条目。</translation>
+    </message>
+    <message>
+        <source>Some values may be wrong. Their alternatives are known only as of the latest revision.</source>
+        <translation>有些值可能不正确。只有在最新的修订版本上才能列出它们的其他可能取值。</translation>
+    </message>
+    <message>
+        <source>the history of the store has not been read</source>
+        <translation>还没有读取存储的历史</translation>
+    </message>
+    <message>
+        <source>revision {0} has been compacted, and the oldest readable revision is {1}. A copy of a member&apos;s data directory, or a backup, may still have the values</source>
+        <translation>修订版本 {0} 已被压缩，最早可读的修订版本是 {1}。成员数据目录的副本或备份中可能还有这些值</translation>
+    </message>
+</context>
+<context>
+    <name>PlanView</name>
+    <message numerus="yes">
+        <source>Use the newest value for %Ln keys</source>
+        <translation>
+            <numerusform>对 %Ln 个键使用最新的值</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
     </message>
 </context>
 <context>
@@ -12330,10 +12418,6 @@
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Import…</source>
-        <translation>导入…</translation>
-    </message>
-    <message>
         <source>Lease</source>
         <translation>租约</translation>
     </message>
@@ -12392,6 +12476,22 @@
     <message>
         <source>The cluster is paused, so a write waits until you run it.</source>
         <translation>集群已暂停，写入要等到集群继续运行后才能完成。</translation>
+    </message>
+    <message>
+        <source>Discard your changes?</source>
+        <translation>放弃修改？</translation>
+    </message>
+    <message>
+        <source>The key has not been saved.</source>
+        <translation>这个键还没有保存。</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Keep editing</source>
+        <translation>继续编辑</translation>
     </message>
 </context>
 <context>
@@ -12465,18 +12565,6 @@
     <message>
         <source>Delete the cluster</source>
         <translation>删除集群</translation>
-    </message>
-    <message>
-        <source>Stopping…</source>
-        <translation>正在停止……</translation>
-    </message>
-    <message>
-        <source>Going back…</source>
-        <translation>正在回退…</translation>
-    </message>
-    <message>
-        <source>The nodes are repeating the session up to that moment. If you cancel, they restart from their present disks, and nothing is lost.</source>
-        <translation>节点正在重现那一刻之前的经过。如果取消，节点会从当前的磁盘重启，数据不会丢失。</translation>
     </message>
     <message>
         <source>Undo later edits too?</source>
@@ -12846,6 +12934,14 @@
         <source>Runs Raftarium’s node, so it does not prove that etcd will start.</source>
         <translation>运行的是 Raftarium 的节点，因此不能证明 etcd 能启动。</translation>
     </message>
+    <message>
+        <source>Restore keys…</source>
+        <translation>恢复键…</translation>
+    </message>
+    <message>
+        <source>Write keys from the selected option to a running cluster</source>
+        <translation>把所选方案中的键写入正在运行的集群</translation>
+    </message>
 </context>
 <context>
     <name>RefusalBox</name>
@@ -13013,33 +13109,6 @@
     </message>
 </context>
 <context>
-    <name>RestoreKeyDialog</name>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
-    </message>
-    <message>
-        <source>Restore %1…</source>
-        <translation>恢复 %1…</translation>
-    </message>
-    <message>
-        <source>Restore %1?</source>
-        <translation>要恢复 %1 吗？</translation>
-    </message>
-    <message>
-        <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
-        <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
-    </message>
-    <message>
-        <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
-        <translation>用修订版本&#xa0;%1 的值重新创建这个键，前提是其他客户端尚未重新创建它。</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>恢复</translation>
-    </message>
-</context>
-<context>
     <name>ResultBanner</name>
     <message>
         <source>The attempt has ended, so the window now shows its recording.</source>
@@ -13112,6 +13181,21 @@
     <message>
         <source>As of revision</source>
         <translation>截至修订版本</translation>
+    </message>
+</context>
+<context>
+    <name>RewindProgress</name>
+    <message>
+        <source>Stopping…</source>
+        <translation>正在停止……</translation>
+    </message>
+    <message>
+        <source>Going back…</source>
+        <translation>正在回退…</translation>
+    </message>
+    <message>
+        <source>The nodes are repeating the session up to that moment. If you cancel, they restart from their present disks, and nothing is lost.</source>
+        <translation>节点正在重现那一刻之前的经过。如果取消，节点会从当前的磁盘重启，数据不会丢失。</translation>
     </message>
 </context>
 <context>
@@ -14463,6 +14547,109 @@
     </message>
 </context>
 <context>
+    <name>ScopeForm</name>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Enter a key.</source>
+        <translation>请输入一个键。</translation>
+    </message>
+    <message>
+        <source>Waiting for the files to be read…</source>
+        <translation>正在等待文件读取完成……</translation>
+    </message>
+    <message>
+        <source>The files have not been read in full. Close this dialog, and finish reading them first.</source>
+        <translation>文件还没有读完。请关闭此对话框，先完成读取。</translation>
+    </message>
+    <message>
+        <source>No node is reachable.</source>
+        <translation>没有可连接的节点。</translation>
+    </message>
+    <message>
+        <source>Reading the history: %1%</source>
+        <translation>正在读取历史：%1%</translation>
+    </message>
+    <message>
+        <source>Finding deleted keys takes a scan of every stored version, which delays other clients’ writes. On a busy cluster, open a copy of a data directory instead.</source>
+        <translation>查找已删除的键需要扫描所有已存储的版本，这会拖慢其他客户端的写入。如果集群繁忙，请改为打开数据目录的副本。</translation>
+    </message>
+    <message>
+        <source>The history has not been read yet.</source>
+        <translation>还没有读取历史。</translation>
+    </message>
+    <message>
+        <source>all keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>One key</source>
+        <translation>单个键</translation>
+    </message>
+    <message>
+        <source>Prefix</source>
+        <translation>前缀</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected</source>
+        <translation>
+            <numerusform>已选 %Ln&#xa0;个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected in %1</source>
+        <translation>
+            <numerusform>在 %1 中已选 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Keys deleted since revision</source>
+        <translation>自某修订版本起删除的键</translation>
+    </message>
+    <message>
+        <source>All keys as of revision</source>
+        <translation>某修订版本时的所有键</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Scan</source>
+        <translation>扫描</translation>
+    </message>
+    <message>
+        <source>Scan again</source>
+        <translation>重新扫描</translation>
+    </message>
+    <message>
+        <source>Deletions after revision %1 are not included.</source>
+        <translation>不包括修订版本 %1 之后的删除。</translation>
+    </message>
+</context>
+<context>
     <name>ScrollPane</name>
     <message>
         <source>Scrollable text</source>
@@ -14490,29 +14677,6 @@
     <message>
         <source>Next match</source>
         <translation>下一个结果</translation>
-    </message>
-</context>
-<context>
-    <name>SearchScopeButton</name>
-    <message>
-        <source>Contains</source>
-        <translation>包含</translation>
-    </message>
-    <message>
-        <source>In values</source>
-        <translation>在值中</translation>
-    </message>
-    <message>
-        <source>Deleted keys</source>
-        <translation>已删除的键</translation>
-    </message>
-    <message>
-        <source>Starts with</source>
-        <translation>开头是</translation>
-    </message>
-    <message>
-        <source>Search scope</source>
-        <translation>搜索范围</translation>
     </message>
 </context>
 <context>
@@ -16230,6 +16394,29 @@
     </message>
 </context>
 <context>
+    <name>TargetDialog</name>
+    <message>
+        <source>Choose the cluster to write to</source>
+        <translation>选择要写入的集群</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>正在连接……</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Local clusters</source>
+        <translation>本地集群</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you confirm the preview.</source>
+        <translation>确认预览之前不会写入任何内容。</translation>
+    </message>
+</context>
+<context>
     <name>TaskButtons</name>
     <message>
         <source>Show a hint</source>
@@ -16643,10 +16830,6 @@
     <message>
         <source>Deleted</source>
         <translation>已删除</translation>
-    </message>
-    <message>
-        <source>Put…</source>
-        <translation>写入…</translation>
     </message>
     <message numerus="yes">
         <source>%Ln found</source>
@@ -17192,51 +17375,6 @@
     <message>
         <source>Only whitespace is changed. Numbers and strings stay exactly as written.</source>
         <translation>只改变空白字符，数字和字符串保持原样。</translation>
-    </message>
-</context>
-<context>
-    <name>ValueView</name>
-    <message>
-        <source>Copy the value</source>
-        <translation>复制值</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Loading the value…</source>
-        <translation>正在读取值…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Revision %1 · %Ln bytes</source>
-        <translation>
-            <numerusform>修订版本 %1 · %Ln 字节</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln JSON fields changed</source>
-        <translation>
-            <numerusform>%Ln 个 JSON 字段有变更</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The recording contains only %1 of %Ln bytes</source>
-        <translation>
-            <numerusform>录像仅含&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Revisions %1 and %2 have the same value</source>
-        <translation>%1 和 %2 的值相同</translation>
-    </message>
-    <message>
-        <source>Changes from revision %1 to %2</source>
-        <translation>从 %1 到 %2</translation>
-    </message>
-    <message>
-        <source>No JSON fields changed. The values differ only in whitespace or field order.</source>
-        <translation>没有 JSON 字段变更，只有空白或顺序不同。</translation>
     </message>
 </context>
 <context>
@@ -18947,22 +19085,36 @@
     </message>
 </context>
 <context>
-    <name>WorkDialog</name>
-    <message>
-        <source>Writing keys: %1 of %2</source>
-        <translation>正在写入键：%1 / %2</translation>
-    </message>
+    <name>WorkProgress</name>
     <message>
         <source>Stopping…</source>
         <translation>正在停止……</translation>
     </message>
     <message>
-        <source>Reading keys…</source>
-        <translation>正在读取键……</translation>
+        <source>Writing…</source>
+        <translation>正在写入……</translation>
     </message>
     <message>
-        <source>If you cancel, the keys written so far are kept.</source>
-        <translation>取消后，已写入的键会保留。</translation>
+        <source>Reading…</source>
+        <translation>正在读取……</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading… %Ln keys so far</source>
+        <translation>
+            <numerusform>正在读取：已读 %Ln&#xa0;个键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Writing: %1 of %Ln keys</source>
+        <translation>
+            <numerusform>正在写入：已完成 %1 个，共 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Comparing with the cluster: %1 of %Ln keys</source>
+        <translation>
+            <numerusform>正在与集群比较：已完成 %1 个，共 %Ln 个键</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18993,6 +19145,165 @@
     <message>
         <source>This connection is read-only. You can allow writes from the menu.</source>
         <translation>此连接是只读的。可以在菜单中允许写入。</translation>
+    </message>
+</context>
+<context>
+    <name>WriteDialog</name>
+    <message>
+        <source>Choose a file that Raftarium exported, or the output of “etcdctl get --prefix -w json”.</source>
+        <translation>请选择 Raftarium 导出的文件，或“etcdctl get --prefix -w json”的输出。</translation>
+    </message>
+    <message>
+        <source>Choose the cluster to write to.</source>
+        <translation>请选择要写入的集群。</translation>
+    </message>
+    <message>
+        <source>Enter the new prefix.</source>
+        <translation>请输入新的前缀。</translation>
+    </message>
+    <message>
+        <source>Enter the new name.</source>
+        <translation>请输入新的名称。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln keys were changed in %1</source>
+        <translation>
+            <numerusform>已更改 %1 中的 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not finished: %Ln keys were changed in %1</source>
+        <translation>
+            <numerusform>未完成：已更改 %1 中的 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Import keys</source>
+        <translation>导入键</translation>
+    </message>
+    <message>
+        <source>Copy keys</source>
+        <translation>复制键</translation>
+    </message>
+    <message>
+        <source>Move keys</source>
+        <translation>移动键</translation>
+    </message>
+    <message>
+        <source>Undo the selected changes</source>
+        <translation>撤销选中的变更</translation>
+    </message>
+    <message>
+        <source>Restore keys</source>
+        <translation>恢复键</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>导入</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>移动</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>The cluster is paused, so a write waits until you run it.</source>
+        <translation>集群已暂停，写入要等到集群继续运行后才能完成。</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>file</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>源</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>new prefix</source>
+        <translation>新前缀</translation>
+    </message>
+    <message>
+        <source>new name</source>
+        <translation>新名称</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Choose a cluster…</source>
+        <translation>选择集群…</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>更改…</translation>
+    </message>
+    <message>
+        <source>Overwrite newer changes</source>
+        <translation>覆盖更新的变更</translation>
+    </message>
+    <message>
+        <source>Overwrite existing keys</source>
+        <translation>覆盖现有键</translation>
+    </message>
+    <message>
+        <source>To finish, click “Preview again”. It compares the keys with the cluster as it is now.</source>
+        <translation>要完成剩余的部分，请点击“重新预览”，它会按集群的当前状态重新比较。</translation>
+    </message>
+    <message>
+        <source>Keys get back their value at A, or else their last known value. Keys added since A are deleted.</source>
+        <translation>键会恢复为 A 处的值；如果未知，则恢复为最后已知的值。A 之后新增的键会被删除。</translation>
+    </message>
+    <message>
+        <source>The keys are copied as of revision %1.</source>
+        <translation>复制的是修订版本 %1 时的键。</translation>
+    </message>
+    <message>
+        <source>No deleted keys match. If the keys still exist in this store, choose “All keys as of revision”.</source>
+        <translation>没有匹配的已删除键。如果这些键在此存储中仍然存在，请选择“某修订版本时的所有键”。</translation>
+    </message>
+    <message>
+        <source>No keys match.</source>
+        <translation>没有匹配的键。</translation>
+    </message>
+    <message>
+        <source>Preview again</source>
+        <translation>重新预览</translation>
+    </message>
+    <message>
+        <source>Copy report</source>
+        <translation>复制报告</translation>
     </message>
 </context>
 <context>
@@ -19066,10 +19377,6 @@
         <translation>%1 没有被删除，因为其他客户端已修改或删除了它。</translation>
     </message>
     <message>
-        <source>Nothing has changed since revision %1, so nothing was written.</source>
-        <translation>自修订版本&#xa0;%1 以来没有变更，因此未写入任何内容。</translation>
-    </message>
-    <message>
         <source>This is a recording, so there is no cluster to control.</source>
         <translation>这是录像：没有可以操作的集群。</translation>
     </message>
@@ -19081,18 +19388,6 @@
         <source>%n messages were not duplicated, because a duplicated client write would be applied twice.</source>
         <translation>
             <numerusform>有 %n&#xa0;条消息未被复制，因为重复的客户端写入会被应用两次。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys were restored to their state at revision %1.</source>
-        <translation>
-            <numerusform>%n&#xa0;个键已恢复到修订版本&#xa0;%1&#xa0;时的状态。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys were written. The last write was at revision %1.</source>
-        <translation>
-            <numerusform>已写入 %n&#xa0;个键，最后一次写入位于修订版本&#xa0;%1。</numerusform>
         </translation>
     </message>
     <message>
@@ -19199,67 +19494,6 @@
     <message>
         <source>Unknown, because a read failed: %1</source>
         <translation>读取失败，无法确定：%1</translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::gui::ChangeRecovery</name>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Exported %1 of %Ln keys</source>
-        <translation>
-            <numerusform>已导出 %Ln 个键中的 %1 个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No file was written.</source>
-        <translation>未写入任何文件。</translation>
-    </message>
-    <message>
-        <source>Recreate</source>
-        <translation>重新创建</translation>
-    </message>
-    <message>
-        <source>Overwrite</source>
-        <translation>覆盖</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Skip: changed since B</source>
-        <translation>跳过：B 之后有变更</translation>
-    </message>
-    <message>
-        <source>Skip: earlier value unknown</source>
-        <translation>跳过：之前的值未知</translation>
-    </message>
-    <message>
-        <source>Recreate without its lease</source>
-        <translation>重新创建（不带租约）</translation>
-    </message>
-    <message>
-        <source>Skip: already restored</source>
-        <translation>跳过：已恢复</translation>
-    </message>
-    <message>
-        <source>Restore, but marked for deletion</source>
-        <translation>恢复，但已标记为删除</translation>
-    </message>
-    <message>
-        <source>Restore complete</source>
-        <translation>恢复完成</translation>
-    </message>
-    <message>
-        <source>The restore was interrupted</source>
-        <translation>恢复被中断</translation>
-    </message>
-    <message>
-        <source>Click Restore… again to see which keys are left.</source>
-        <translation>再次点击“恢复…”可查看还剩哪些键。</translation>
     </message>
 </context>
 <context>
@@ -20012,33 +20246,9 @@
 </context>
 <context>
     <name>raftarium::gui::KeyActs</name>
-    <message numerus="yes">
-        <source>%n keys were saved.</source>
-        <translation>
-            <numerusform>已保存 %n&#xa0;个键。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
-        <source>No node is reachable.</source>
-        <translation>没有可连接的节点。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys were written to cluster %1.</source>
-        <translation>
-            <numerusform>已把 %n&#xa0;个键写入集群 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was exported, because none of these keys exist at revision %1. To export a deleted key, go to a revision before its deletion.</source>
-        <translation>未导出任何内容，因为这些键在修订版本 %1 均不存在。要导出已删除的键，请先转到删除之前的修订版本。</translation>
-    </message>
-    <message>
-        <source>No file was written.</source>
-        <translation>未写入任何文件。</translation>
+        <source>There is nothing to delete, because none of these keys exist now.</source>
+        <translation>这些键现在都不存在，没有可删除的内容。</translation>
     </message>
 </context>
 <context>
@@ -20057,18 +20267,20 @@
     </message>
 </context>
 <context>
-    <name>raftarium::gui::KeyRows</name>
-    <message numerus="yes">
-        <source>%n bytes, not text</source>
-        <translation>
-            <numerusform>%n&#xa0;字节，不是文本</numerusform>
-        </translation>
+    <name>raftarium::gui::KeyExport</name>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
     </message>
     <message numerus="yes">
-        <source>text, %n characters</source>
+        <source>%Ln keys were saved in %1.</source>
         <translation>
-            <numerusform>文本，%n&#xa0;个字符</numerusform>
+            <numerusform>已把 %Ln 个键保存到 %1。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No file was written, because there are no keys to export.</source>
+        <translation>没有可导出的键，因此没有写入文件。</translation>
     </message>
 </context>
 <context>
@@ -21713,6 +21925,48 @@
     <message>
         <source>client %1</source>
         <translation>客户端 %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::WritePreview</name>
+    <message>
+        <source>These files come from another cluster, with the ID %1.</source>
+        <translation>这些文件来自另一个集群，其 ID 为 %1。</translation>
+    </message>
+    <message>
+        <source>This bypasses the Kubernetes API server. It is safer to export YAML and apply it.</source>
+        <translation>这会绕过 Kubernetes API 服务器。更安全的做法是导出 YAML 再应用。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::WriteRows</name>
+    <message>
+        <source>doubtful</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>marked for deletion</source>
+        <translation>已标记为待删除</translation>
+    </message>
+    <message>
+        <source>deleted at %1</source>
+        <translation>删除于 %1</translation>
+    </message>
+    <message>
+        <source>Newest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>WAL entry %1</source>
+        <translation>WAL 条目 %1</translation>
+    </message>
+    <message>
+        <source>etcd user %1</source>
+        <translation>etcd 用户 %1</translation>
+    </message>
+    <message>
+        <source>(the key does not exist)</source>
+        <translation>（键不存在）</translation>
     </message>
 </context>
 </TS>
