@@ -74,9 +74,19 @@ def key_history(stage: Stage, _: Path) -> None:
         write_sample_keys(cluster)
         for language, suffix in LANGUAGES.items():
             with stage.window("--open", cluster.name, "--workspace", "keys", *look(language, "projector")):
-                stage.click(90, 225)  # the folder /config
-                stage.click(110, 254)  # its only key
+                stage.click(110, 268)  # the folder /config
+                stage.click(130, 297)  # its only key
                 stage.grab(FOLDER / f"key-history{suffix}.png")
+
+
+def restore(stage: Stage, _: Path) -> None:
+    with Cluster(stage, "demo", "--nodes", "3", "--pace", "etcd") as cluster:
+        write_sample_keys(cluster)
+        cluster.ctl("del", "--prefix", "/")
+        with stage.window("--open", cluster.name, "--workspace", "keys", *look("en")):
+            stage.click(565, 75)  # Restore…
+            time.sleep(3)
+            stage.grab(FOLDER / "restore.png")
 
 
 def wal(stage: Stage, _: Path) -> None:
@@ -128,6 +138,7 @@ PICTURES: dict[str, Callable[[Stage, Path], None]] = {
     "election": election,
     "partition": partition,
     "key-history": key_history,
+    "restore": restore,
     "wal": wal,
     "watch": watch,
     "postmortem": postmortem,
