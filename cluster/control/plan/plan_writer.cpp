@@ -7,6 +7,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/client/txn.h"
 #include "cluster/control/plan/plan_comparison.h"
+#include "cluster/control/spec/paths.h"
 
 #include <algorithm>
 #include <atomic>
