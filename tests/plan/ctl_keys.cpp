@@ -14,6 +14,7 @@
 #include <QProcess>
 
 #include <csignal>
+#include <fstream>
 
 namespace raftarium::test {
 
@@ -138,6 +139,30 @@ private slots:
         QCOMPARE(run.out.count("Not written  a/"), 5000 - std::ssize(small.values()));
     }
 
+    void theClusterCommandsUseThePlanToo() {
+        e2e::ClusterFixture fixture;
+        VERIFY_EMPTY(fixture.start(1));
+        QVERIFY(fixture.putSome("n1", 1));
+        const auto local = [](const QString& line, const KeyValues& input = {}) {
+            return ctl("--cluster=demo " + line, input);
+        };
+        QCOMPARE(local("keys import -", numberedKeys("a/", 3)).code, 0);
+        const QString before = local("get a/ --prefix").out;
+        const QString revision = QString::number(fixture.clientOf("n1")->range("a/")->header.revision);
+        QCOMPARE(local("keys move a/00000 a/new").code, 0);
+        QCOMPARE(local("put a/00001 changed").code, 0);
+        const QString putBack = "cluster put-back a/* --revision " + revision;
+        VERIFY_CONTAINS(local(putBack + " --unchanged-since " + revision).error, "nothing was written because a/00001");
+        QCOMPARE(local(putBack).error, "");
+        QCOMPARE(local("get a/ --prefix").out, before);
+
+        const std::string file = m_server->folder().toStdString() + "/keys.json";
+        std::ofstream(file) << control::keyFileLine("a/00000", "other", 0) << control::keyFileLine("b", "1", 0);
+        VERIFY_CONTAINS(local(QString("cluster import-keys --skip-existing ") + file.c_str()).out, "already exist: 1.");
+        QCOMPARE(local("get a/ --prefix").out, before);
+        QCOMPARE(local("get b").out, "b\n1\n");
+    }
+
     void aLocalClusterIsTheDefaultAndMayBePaused() {
         e2e::ClusterFixture fixture;
         VERIFY_EMPTY(fixture.start(
@@ -151,6 +176,22 @@ private slots:
         VERIFY_CONTAINS(run.out, "Move  300 keys");
         run = ctl("--cluster=demo keys copy a/00000 a/00001 --dry-run");
         VERIFY_CONTAINS(run.out, "Skip: already exists  1 key");
+
+        // The app's previews are serializable, so they also work without a quorum.
+        VERIFY_OK(fixture.cluster->apply(control::RunClock{}));
+        for (const char* node : {"n2", "n3"}) QCOMPARE(ctl(QString("--cluster=demo cluster kill ") + node).code, 0);
+        QVERIFY(e2e::waitUntil([&] {
+            const auto status = fixture.clientOf("n1")->status();
+            return status && status->leader == 0;
+        }));
+        const std::string survivor = fixture.nodeOf("n1").clientUrl();
+        const client::ClientOptions servers{
+            {survivor, fixture.nodeOf("n2").clientUrl()}, 10'000, 2000, fixture.cluster->status().spec.credentials()};
+        for (const int count : {5, 300}) {
+            control::WritePlan plan = planOfValues(numberedKeys("a/", count));
+            VERIFY_OK(control::compareWithCluster(plan, servers, true));
+            QCOMPARE(totalsText(plan), QString("Skip: already the same %1").arg(count));
+        }
     }
 };
 
