@@ -175,11 +175,10 @@ private slots:
         QFETCH(QString, query);
         std::vector<unsigned> seeds(qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 3000 : 60);
         std::iota(seeds.begin(), seeds.end(), 0U);
-        seeds.insert(seeds.end(), {150, 1431});  // these found bugs
+        seeds.insert(seeds.end(), {150, 1431, 2210});  // these found bugs
         for (const unsigned seed : seeds) {
-            // StoreHistory itself is wrong for these: it infers revisions that are off by one, and it misses a
-            // deletion.
-            if (seed == 234 || seed == 2210) continue;
+            // Its guessed revisions match six puts in a row, which HISTORY.md assumes is no coincidence.
+            if (seed == 234) continue;
             fixture::RandomLog random(seed);
             for (int i = 40 + random.below(200); i > 0; --i)
                 seed % 4 == 0 ? random.addSwap(false) : random.addAnyRequest();

@@ -258,8 +258,10 @@ base::Result<std::optional<KeyDoubt>> ChangeSet::doubtOf(const KeyChange& change
     KeyDoubt doubt{std::string(change.key)};
     base::Status status =
         older->stateAt(id, from).certain ? base::Status() : older->addOtherStates(doubt, id, from, *value);
-    if (status && change.recovered->uncertain)
-        status = older->addOtherStates(doubt, id, change.recovered->maxRevision(), *value);
+    // As of the compaction's revision, the compacted versions would no longer be candidates.
+    const std::int64_t writtenBy = std::min(
+        change.recovered->maxRevision(), change.recovered->compacted ? older->info().compactRevision - 1 : INT64_MAX);
+    if (status && change.recovered->uncertain) status = older->addOtherStates(doubt, id, writtenBy, *value);
     if (!status) return status.error();
     return doubt.others.empty() && !doubt.mayBeUnknown ? Doubt() : Doubt(std::move(doubt));
 }

@@ -75,12 +75,28 @@ bool StoreHistory::mayBeStale(const Versions& all, std::size_t position, std::in
            !(position + 1 < all.size() && all[position + 1].followsBackup);
 }
 
+namespace {
+
+// A put with ignore_lease may keep a lease that the WAL does not name. Revoking that lease then leaves no deletion.
+bool mayHaveExpiredUnseen(const HistoryInfo& info, const StoreHistory::Versions& all, std::size_t position,
+                          std::int64_t revision) {
+    const HistoryVersion& put = all[position];
+    if (!put.keepsLease || put.deleted || !put.compacted) return false;
+    if (position + 1 < all.size() && all[position + 1].existed && !all[position + 1].uncertain) return false;
+    return std::ranges::any_of(info.untracedDeletions, [&](const UntracedDeletion& deletion) {
+        return deletion.key.empty() && deletion.maxRevision > put.revision && deletion.minRevision <= revision;
+    });
+}
+
+}  // namespace
+
 StoreHistory::KeyState StoreHistory::stateAt(KeyId id, std::int64_t revision) const {
     const Versions all = versions(id);
     KeyState state;
     bool decided = false;
     visitCandidates(id, revision, [&](std::size_t i, bool applies) {
-        state.certain = state.certain && applies && !mayBeStale(all, i, revision);
+        state.certain = state.certain && applies && !mayBeStale(all, i, revision) &&
+                        !mayHaveExpiredUnseen(m_info, all, i, revision);
         if (!all[i].deleted) state = {&all[i], state.certain && all[i].hasValue()};
         decided = applies || !all[i].deleted;
         return !decided;
@@ -104,7 +120,7 @@ base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_
         if (!bytes) status = bytes.error();
         if (bytes && all[i].hasValue()) add({*bytes, entryIndex(all[i])});
         if (all[i].deleted) add({std::nullopt, entryIndex(all[i])});
-        if (mayBeStale(all, i, revision)) add({});
+        if (mayBeStale(all, i, revision) || mayHaveExpiredUnseen(m_info, all, i, revision)) add({});
         if (mayBeStale(all, i, revision) || (!all[i].deleted && !all[i].hasValue())) doubt.mayBeUnknown = true;
         return status.ok();
     });
