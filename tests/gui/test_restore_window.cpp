@@ -73,7 +73,7 @@ private slots:
         grant.set_ttl(3600);
         log.request(wire::RequestField::leaseGrant, grant);
         const raft::Index purged = log.entries.size();
-        // The revisions show that one of the two leases existed, but not which one.
+        // The files do not show which of the two leases existed.
         for (const auto& [key, lease] : {std::pair("app/a", 8), {"app/b", 7}}) {
             log.put(key, "certain");
             log.put(key, "perhaps rejected", lease);
@@ -81,6 +81,9 @@ private slots:
             request.set_key(key);
             log.request(wire::RequestField::deleteRange, request);
         }
+        etcdserverpb::LeaseRevokeRequest revocation;
+        revocation.set_id(7);
+        log.request(wire::RequestField::leaseRevoke, revocation);
         log.put("new", "1");
         random.compact(10);
         const QString folder = m_folder.filePath("purged");

@@ -78,7 +78,7 @@ QtObject {
             ["copy", qsTr("Copy keys…"), qsTr("duplicate prefix")],
             ["move", qsTr("Move keys…"), qsTr("rename prefix")],
             ["restore", qsTr("Restore keys…"), qsTr("recover deleted undelete undo backup")]]
-        return workspaces.locked || session.phase === Session.Empty ? [] : commands.map(([name, title, words]) => (
+        return workspaces.locked || session.phase === Session.Empty ? [] : Array.from(commands, ([name, title, words]) => (
             {kind: qsTr("Keys"), title: title, words: words, run: () => workspaces.runKeyCommand(name)}))
     }
     function offer(kind: string, title: string, run: var, keys: string): var {

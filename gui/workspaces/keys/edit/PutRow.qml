@@ -136,7 +136,7 @@ Item {
         yes: qsTr("Discard")
         cancelText: qsTr("Keep editing")
         danger: true
-        onAccepted: proceed()
+        onAccepted: proceed.call()
         onRejected: area.forceActiveFocus()
     }
 

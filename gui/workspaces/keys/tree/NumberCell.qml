@@ -3,7 +3,6 @@
 
 // NumberCell shows a count or a size in a row of the key tree.
 import QtQuick
-import Raftarium.Keys
 import Raftarium.Theme
 import Raftarium.Widgets
 

@@ -24,7 +24,7 @@ Item {
         : history.written && !history.confirmed ? qsTr("The history is incomplete: versions may be missing")
         : lines.shownBytes < lines.bytes
         ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
-        : [revisions, lines.note].filter(part => part.length > 0).join(" · ")
+        : Array.of(revisions, lines.note).filter(part => part.length > 0).join(" · ")
     readonly property string revisions: !history.exists || history.version < 0 ? ""
         : (history.asOf > 0 ? qsTr("At revision %4: version %1 · created %2 · modified %3")
             : qsTr("Now: version %1 · created %2 · modified %3"))

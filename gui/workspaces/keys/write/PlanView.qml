@@ -71,7 +71,7 @@ Rectangle {
             id: notes
             Layout.fillWidth: true
             visible: text.length > 0 && !root.working
-            text: root.preview.notes.join("\n")
+            text: Array.from(root.preview.notes).join("\n")
             color: Theme.color.warning
             wrapMode: Text.Wrap
             maximumLineCount: Math.max(2, Math.floor(0.25 * root.height / Theme.smallSize))
