@@ -124,6 +124,11 @@ base::Result<WritePlan> planFromHistory(const StoreHistory& history, const Resto
     }
     const std::int64_t from = std::max<std::int64_t>(1, query.revision - (query.deleted ? 1 : 0));
     plan.notes = inspect::whyIncomplete(history, prefix, from, history.info().revision);
+    if (!history.info().usesWal && !history.info().partial && from < history.info().compactRevision)
+        plan.notes = {{RAFTARIUM_TEXT("Plan",
+                                      "Keys that were deleted before the compaction at revision {0} are not listed. A "
+                                      "copy of a member's data directory may still have them."),
+                       {history.info().compactRevision}}};
     noteDeletionRevisions(plan);
     return plan;
 }

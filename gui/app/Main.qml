@@ -93,6 +93,7 @@ T.ApplicationWindow {
         height: panes.stageAlone && workspaces.stageShown ? 0 : implicitHeight
         visible: height > 0 && !window.mode.sheet
         workspace: workspaces.current
+        hasPostMortem: workspaces.hasPostMortem
         postMortemVersion: workspaces.postMortemItem?.etcdVersion ?? ""
         onWorkspaceRequested: name => workspaces.show(name)
         session: window.session

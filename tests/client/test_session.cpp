@@ -72,8 +72,9 @@ public:
         if (known.ok()) ++puts;
         return known;
     }
-    grpc::Status Txn(grpc::ServerContext* context, const pb::TxnRequest*, pb::TxnResponse* out) override {
+    grpc::Status Txn(grpc::ServerContext* context, const pb::TxnRequest* in, pb::TxnResponse* out) override {
         out->set_succeeded(true);
+        for (int i = 0; i < in->success_size(); ++i) out->add_responses();
         return check(*context);
     }
     grpc::Status Status(grpc::ServerContext*, const pb::StatusRequest*, pb::StatusResponse*) override {

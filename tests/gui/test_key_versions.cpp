@@ -253,6 +253,11 @@ private slots:
         QVERIFY(QSignalSpy(&exporter, &KeyExport::failed).wait(kWithinMs));
         QVERIFY(!QFile::exists(path));
 
+        const QString database = QString::fromStdString(session.offline()->info().databasePath);
+        QSignalSpy rejected(&exporter, &KeyExport::failed);
+        exporter.start(&scope, database, 0);
+        QVERIFY(rejected.value(0).value(0).toString().contains("never changes the files that are open"));
+
         namespace fs = std::filesystem;
         for (int round = 0; round < 2; ++round) {  // the second round replaces public files
             scope.setProperty("revision", 102);

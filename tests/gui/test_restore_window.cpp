@@ -122,6 +122,24 @@ private slots:
         QVERIFY(stored("dead/") == (Values{{"dead/key", "kept"}}));
     }
 
+    void aRemoteClusterRestoresTheVersionThatACompactionKept() {
+        const std::int64_t kept = m_client->put("kept", "old").value().header.revision;
+        QVERIFY(m_client->compact(m_client->put("later", "2").value().header.revision, true).ok());
+        QVERIFY(m_client->put("kept", "new").ok());
+        test::MouseUser user;
+        QVERIFY(user.start({"--connect", m_etcd->clientUrl(), "--user", "root:pw", "--workspace", "keys"}));
+        QVERIFY(user.click("accessBadge"));
+        QVERIFY(user.click("Allow writes"));
+        QVERIFY(user.click("kept"));
+        QTRY_VERIFY_WITH_TIMEOUT(user.control("2 versions"), kWithinMs);
+        QVERIFY(user.click("Restore…"));
+        QTRY_VERIFY_WITH_TIMEOUT(user.control("Overwrite (1)"), kWithinMs);
+        QCOMPARE(user.control("scopeRevision")->property("text").toLongLong(), kept);
+        QVERIFY(user.click("Restore"));
+        QTRY_VERIFY_WITH_TIMEOUT(user.control("Overwritten (1)"), kWithinMs);
+        QCOMPARE(stored("kept").at("kept"), "old");
+    }
+
     void aReadOnlyConnectionLocksEveryWrite() {
         test::MouseUser user;
         QVERIFY(user.start({"--connect", m_etcd->clientUrl(), "--user", "root:pw", "--workspace", "keys"}));

@@ -94,6 +94,21 @@ private slots:
         QCOMPARE(report["revision"].toInteger(), m_server->revision());
     }
 
+    void aSuspiciousFileGetsANote() {
+        const QTemporaryDir folder;
+        const std::pair<const char*, const char*> cases[] = {
+            {R"({"header":{},"kvs":[{"key":"YQ==","value":"MQ=="}],"more":true,"count":9})", "--limit"},
+            {R"({"a":"1"} {"a":"2"})", "more than once"}};
+        for (const auto& [text, note] : cases) {
+            const QString path = folder.filePath("keys.json");
+            std::ofstream(path.toStdString()) << text;
+            VERIFY_CONTAINS(keys("import --dry-run " + path).out, note);
+        }
+        const QString binary = folder.filePath("snapshot.db");
+        std::ofstream(binary.toStdString()) << std::string(16, '\0') << "\xed\xda\x0c\xed";
+        VERIFY_CONTAINS(keys("import " + binary).error, "snapshot, open it in the app");
+    }
+
     void mistakesAreExplained() {
         m_server->put({{"a/x", "1"}});
         const std::tuple<const char*, int, const char*> cases[] = {

@@ -128,7 +128,7 @@ private slots:
         QVERIFY(server->etcd().put("a/kept", "1", {.lease = kept}));
         QVERIFY(server->etcd().put("a/expired", "2", {.lease = expired}));
         server->put({{"a/plain", "3"}});
-        VERIFY_CONTAINS(notesText(server->previewCopy({"a/", "c/", true}).value()), "will not expire: 2");
+        VERIFY_CONTAINS(notesText(server->previewCopy({"a/", "c/", true}).value()), "2 of the keys had a lease");
         control::WritePlan plan = server->previewCopy({"a/", "b/", true, true}).value();
         QCOMPARE(notesText(plan), "");
         QVERIFY(server->etcd().leaseRevoke(expired));  // as the leader does when it expires

@@ -90,7 +90,8 @@ base::Status visitKeys(const client::RangeReader& source, const std::vector<KeyS
 }
 
 base::Result<WritePlan> planImport(const std::string& file) {
-    auto keys = readKeyFile(file);
+    bool truncated = false;
+    auto keys = readKeyFile(file, &truncated);
     if (!keys) return keys.error();
     WritePlan plan;
     plan.valuesOmitted = std::ranges::all_of(*keys, &StoredKey::valueOmitted);
@@ -98,6 +99,14 @@ base::Result<WritePlan> planImport(const std::string& file) {
     for (StoredKey& key : *keys)
         plan.steps.push_back(stepOfStoredKey({std::move(key.key), std::move(key.value), 0, 0, 0, key.hadLease}));
     plan.sortSteps();
+    if (truncated)
+        plan.notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "The file says that more keys exist, so it was probably exported with --limit."),
+             {}});
+    if (plan.steps.size() < keys->size())
+        plan.notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "Some keys appear more than once in the file. The last value of each is used."),
+             {}});
     return plan;
 }
 
@@ -146,6 +155,10 @@ base::Result<WritePlan> planCopy(const client::RangeReader& source, const CopyRe
                               {request.prefix ? RAFTARIUM_TEXT("Plan", "no key starts with \"{0}\"")
                                               : RAFTARIUM_TEXT("Plan", "the key \"{0}\" does not exist"),
                                {shortKeyText(request.from)}});
+    if (!request.from.empty() && !request.to.empty() && request.from.ends_with('/') != request.to.ends_with('/'))
+        plan.notes.push_back({RAFTARIUM_TEXT("Plan", "Only \"{0}\" ends in a slash, so \"{1}\" becomes \"{2}\"."),
+                              {shortKeyText(request.from.ends_with('/') ? request.from : request.to),
+                               shortKeyText(plan.steps.front().sourceKey), shortKeyText(plan.steps.front().key)}});
     if (leftOut > 0)
         plan.notes.push_back(
             {RAFTARIUM_TEXT("Plan", "Keys that are already inside the target are not copied: {0}."), {leftOut}});

@@ -71,10 +71,12 @@ std::vector<base::Text> notesOf(const WritePlan& plan, bool afterWriting) {
     std::vector<base::Text> notes = plan.notes;
     if (withoutLease > 0)
         notes.push_back(
-            {RAFTARIUM_TEXT("Plan", "Keys that had a lease get none, so they will not expire: {0}."), {withoutLease}});
+            {RAFTARIUM_TEXT("Plan",
+                            "{0} of the keys had a lease. They are written without one, so they will not expire."),
+             {withoutLease}});
     if (detached > 0)
         notes.push_back(
-            {RAFTARIUM_TEXT("Plan", "Overwritten keys are detached from their own leases: {0}."), {detached}});
+            {RAFTARIUM_TEXT("Plan", "Overwriting detaches {0} of the existing keys from their leases."), {detached}});
     if (plan.valuesOmitted)
         notes.push_back(
             {RAFTARIUM_TEXT("Plan", "All values are empty. The file may have been exported with --keys-only."), {}});

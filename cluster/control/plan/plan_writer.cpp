@@ -154,6 +154,13 @@ private:
 
     base::Status handleError(const Batch& batch, const base::Error& error) {
         if (client::isTooLarge(error)) return retrySmaller(batch, error);
+        if (isApiError(error, base::ApiError::permissionDenied) && !m_servers.credentials.readOnly)
+            return base::sayError(
+                error.code,
+                {RAFTARIUM_TEXT(
+                     "Plan",
+                     "permission denied: this user cannot write \"{0}\", or another key in the same transaction"),
+                 {base::byteTextEnds(batch.front()->key, kKeyBytesInError)}});
         if (!m_sent || m_servers.credentials.readOnly || provesRejection(error)) return error;
         const WriteOutcome outcome = findOutcome(batch, error);
         for (WriteStep* step : batch) step->outcome = outcome;

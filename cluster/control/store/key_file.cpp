@@ -76,6 +76,7 @@ public:
 
     std::size_t line() const { return m_line; }
     const base::Text& problem() const { return m_problem; }
+    bool truncated() const { return m_truncated; }
     bool finish();  // when all was read
 
     bool null() override { return value(Field::Kind::null, {}); }
@@ -124,6 +125,7 @@ private:
     std::size_t m_skipped = 0;  // so deep in something that is not looked at
     std::size_t m_line = 0;
     base::Text m_problem;
+    bool m_truncated = false;
     // Rows with etcd's revisions that stand outside its answer: taken out of it as they were, or decoded by somebody.
     std::vector<std::size_t> m_fromEtcd;
 };
@@ -208,6 +210,8 @@ bool RowReader::end_object() {
                                std::all_of(row.fields.begin(), row.fields.end(), [](const Field& one) {
                                    return one.name == "header" || one.name == "count" || one.name == "more";
                                });
+    if (const Field* const more = row.find("more"); row.isAnswer && more != nullptr && more->text == "true")
+        m_truncated = true;
     if (row.isAnswer || isEmptyAnswer) return true;
     if (row.inAnswer || row.hasOneOf({"key", "key64", "value", "value64"})) return take(row);
     return takeAll(row);
@@ -310,6 +314,11 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a string is missing its closing quote"), {}});
     if (character == "\"")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a comma or colon is missing before a string"), {}});
+    if (character == std::string_view("\0", 1))
+        return refuse(
+            m_text.line(),
+            {RAFTARIUM_TEXT("Control", "the file is binary. If it is a snapshot, open it in the app and click Restore"),
+             {}});
     if (character == "/" || character == "#")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "JSON does not allow comments"), {}});
     if (reason.find("overflow") != std::string_view::npos)
@@ -330,7 +339,7 @@ std::string keyFileLine(std::string_view key, std::string_view value, std::int64
     return object.dump() + "\n";
 }
 
-base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::string& path) {
+base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::string& path, bool* truncated) {
     std::vector<StoredKey> out;
     JsonText text(in);
     std::istream stream(&text);
@@ -354,13 +363,14 @@ base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::strin
                               {RAFTARIUM_TEXT("Control", "{0} cannot be read: {1}"), {path, std::strerror(EIO)}});
     if (out.empty())
         return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "{0} contains no keys"), {path}});
+    if (truncated != nullptr) *truncated = rows.truncated();
     return out;
 }
 
-base::Result<std::vector<StoredKey>> readKeyFile(const std::string& path) {
+base::Result<std::vector<StoredKey>> readKeyFile(const std::string& path, bool* truncated) {
     std::ifstream in;
     if (auto opened = openText(path, in); !opened) return opened.error();
-    return readKeys(in, path);
+    return readKeys(in, path, truncated);
 }
 
 }  // namespace raftarium::control

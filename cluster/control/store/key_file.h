@@ -31,8 +31,9 @@ struct StoredKey {
 };
 
 std::string keyFileLine(std::string_view key, std::string_view value, std::int64_t lease);  // with its newline
-// The whole file, or an error that names the line, what is wrong with it, and what can be read.
-base::Result<std::vector<StoredKey>> readKeyFile(const std::string& path);
-base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::string& path);
+// The whole file, or an error that names the line, what is wrong with it, and what can be read. `truncated` is set if
+// etcdctl printed only some of the keys.
+base::Result<std::vector<StoredKey>> readKeyFile(const std::string& path, bool* truncated = nullptr);
+base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::string& path, bool* truncated = nullptr);
 
 }  // namespace raftarium::control

@@ -178,9 +178,7 @@ base::Result<PostMortemReport> examineCluster(const std::vector<std::string>& pa
 
 base::Status writeRecoverySnapshot(const RecoveryOption& option, const std::string& path,
                                    const ProgressCallback& progress) {
-    OfflineOptions source = option.source;
-    source.lastIndex = option.upToIndex;
-    const auto store = OfflineStore::load(option.path, source, progress);
+    const auto store = OfflineStore::load(option.path, option.dataOptions(), progress);
     if (!store) return store.error();
     if (const OfflineInfo info = (*store)->info(); info.replayedIndex != option.upToIndex)
         return base::sayError(

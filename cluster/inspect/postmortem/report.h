@@ -177,6 +177,11 @@ struct RecoveryOption {
     std::vector<base::Text> notes;
     std::optional<std::size_t> lossNote;  // the position of the note that says what the option discards
 
+    OfflineOptions dataOptions() const {  // `source`, without the entries that the option discards
+        OfflineOptions options = source;
+        options.lastIndex = upToIndex;
+        return options;
+    }
     bool rebuilds() const { return !restarts() && kind != RecoveryKind::databaseOnly; }
     bool restarts() const { return kind <= RecoveryKind::forceNewCluster; }
 };

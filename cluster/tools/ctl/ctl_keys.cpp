@@ -58,11 +58,6 @@ base::Result<control::WritePlan> planKeysCopy(const client::RangeReader& source,
                                               const control::Progress& progress) {
     auto plan = control::planCopy(source, request, progress);
     if (!plan) return explainCopyError(plan.error(), source, request);
-    const control::WriteStep& first = plan->steps.front();
-    if (!request.from.empty() && !request.to.empty() && request.from.ends_with('/') != request.to.ends_with('/'))
-        plan->notes.push_back({{"", "Only {0} ends in a slash, so {1} becomes {2}."},
-                               {quotedKey(request.from.ends_with('/') ? request.from : request.to),
-                                quotedKey(first.sourceKey), quotedKey(first.key)}});
     return plan;
 }
 
@@ -110,14 +105,16 @@ control::WriteResult writeKeys(control::WritePlan& plan, client::ClientOptions s
     ProgressLine line;
     control::WriteResult result = control::writePlan(plan, servers, keysProgress(line, "Writing keys", interrupted));
     if (!result.status && cancel.stop_requested())
-        result.status = base::Error{base::Errc::aborted, "stopped by the user"};
+        result = {base::Error{base::Errc::aborted, "stopped by the user"}, true, result.revision};
     return result;
 }
 
 base::Status statusOfKeysRun(const control::WritePlan& plan, const control::WriteResult& result) {
     if (!result.status) {
         base::Error error = result.status.error();
-        error.text += "\nYou can repeat the command to write the remaining keys.";
+        error.text += result.canceled
+                          ? "\nYou can repeat the command to write the remaining keys."
+                          : "\nOnce the cause is fixed, you can repeat the command to write the remaining keys.";
         return error;
     }
     if (plan.counts().of(control::WriteOutcome::conflict) == 0) return {};

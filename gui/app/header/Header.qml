@@ -18,6 +18,7 @@ Item {
     property LessonPlayer lessons: null
     property Laboratory laboratory: null
     property string workspace: "cluster"
+    property bool hasPostMortem: false
     property string postMortemVersion  // of the etcd cluster that the post-mortem shows
     property bool controlsShown
     property bool inspectorShown
@@ -91,7 +92,7 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: !root.mode.guided
             current: root.workspace
-            postMortem: root.offline && root.session.offline.kind === OfflineSource.DataDirectory
+            postMortem: root.hasPostMortem
             compact: root.room < 1000
             onChosen: name => root.workspaceRequested(name)
         }

@@ -23,8 +23,11 @@ FocusScope {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: current === "cluster" && !offline
     readonly property bool hasKeys: source.readable || source.state === OfflineSource.Loading
+    // A recovery option can select a database file that is not among the opened paths.
+    readonly property bool hasPostMortem: offline
+        && (source.kind === OfflineSource.DataDirectory || !Array.from(source.paths).includes(source.path))
     readonly property bool placeholderShown: offline && (current === "keys" ? !hasKeys
-        : current === "cluster" && source.kind !== OfflineSource.DataDirectory)
+        : current === "cluster" && !hasPostMortem)
     readonly property Item currentItem: (keys.shown ? keys.item : wal.shown ? wal.item
         : postMortem.shown ? postMortem.item : null) as Item
     readonly property KeysWorkspace keysItem: currentItem as KeysWorkspace

@@ -73,10 +73,7 @@ Item {
         height: Math.max(minimumHeight, (root.hasKey ? 0.47 : 1) * root.height - y)
         compact: true
         commands: commands
-        onPrefixPicked: prefix => {
-            root.history.clear()
-            commands.prefix = prefix
-        }
+        onPrefixPicked: prefix => commands.prefix = prefix
     }
     ColumnLayout {
         y: treePane.y + treePane.height + Theme.gapSmall

@@ -135,6 +135,7 @@ FocusScope {
         commands: commands
         store: wholeStore
         showsUnplaced: unplaced.current >= 0
+        onKeysMoved: overview.prefix = ""
         onTargetRequested: target => root.targetRequested(target)
     }
 

@@ -232,7 +232,7 @@ void PostMortem::restoreKeys() {
     if (!m_report || m_report->options.empty() || !session()) return;
     const auto report = m_report;  // opening the data may replace it
     const inspect::RecoveryOption& option = report->options[static_cast<std::size_t>(m_selectedOption)];
-    session()->offline()->selectAs(QString::fromStdString(option.path), option.source);
+    session()->offline()->selectAs(QString::fromStdString(option.path), option.dataOptions());
     emit restoreRequested();
 }
 

@@ -119,7 +119,7 @@ Item {
         function test_panelsKeepTheirState() {
             window.inspectorShown = true
             const keys = open("keys")
-            const prefix = "Search…"
+            const prefix = "Search keys"
             Find.field(keys, prefix).text = "course/"
             open("watches")
             verify(!keys.visible)

@@ -200,6 +200,7 @@ Item {
             press("Create")
             tryVerify(() => overwriteButton() !== null, patience)
             compare(valueOf("leased/other"), "theirs")
+            verify(Find.field(panel, "none").text.length > 4, "the form shows the lease that is kept")
             overwrite()
             tryVerify(() => valueOf("leased/other") === "mine", patience)
             tryVerify(() => Find.beginning(panel, "Now: version 2") !== null, patience)
@@ -357,7 +358,8 @@ Item {
             click("room/")
             tryVerify(() => row("room/").current, patience)
             press("Delete")
-            answer("Delete 4 keys that start with room/?", "Delete")
+            tryVerify(() => Find.label(Find.top(panel), "room/*") !== null, patience)
+            answer("Delete 4 keys?", "Delete")
             tryVerify(() => row("room/") === null, patience)
         }
         function test_6_escapeAsksBeforeDiscardingAnEdit() {

@@ -201,6 +201,11 @@ Item {
             press("Save")
             shown(`3 keys were saved in ${bench.file("keys.jsonl")}.`)
             press("Close")
+            press("Export…")
+            Find.field(Find.top(root), "file").text = bench.file("keys.jsonl")
+            shown("This file already exists.")
+            verify(Find.button(Find.top(root), "Replace the file") !== null)
+            press("Cancel")
             put("room/1", "mine")
             press("Import…")
             Find.field(Find.top(root), "file").text = bench.file("none.jsonl")
@@ -215,8 +220,7 @@ Item {
         function test_transfer_3_restoreDeletedKeysAndARevision() {
             const before = bench.session.summary.newestRevision
             chooseFromMenu("room/", "Delete")
-            shown("Delete 3 keys that start with room/?")
-            mouseClick(Find.button(shown("Delete 3 keys that start with room/?").parent, "Delete"))
+            mouseClick(Find.button(shown("Delete 3 keys?").parent, "Delete"))
             tryVerify(() => bench.session.summary.newestRevision > before, patience)
             press("Restore…")
             confirm("Create (3)", "Restore", "Created (3)")
@@ -238,6 +242,24 @@ Item {
             bench.session.time.togglePause()
             shown("Created (3)")
             press("Close")
+        }
+
+        function test_transfer_5_aPrefixReplacesTheOpenKey() {
+            Find.first(workspace, item => item.searchScope !== undefined).browser.history.choose("shop/config")
+            tryVerify(() => workspace.hasKey && !workspace.busy, patience)
+            mouseClick(shown("hall/"))
+            press("Delete")
+            shown("hall/*")
+            press("Cancel")
+        }
+        function test_transfer_6_escapeAsksBeforeDiscarding() {
+            press("New key…")
+            tryVerify(() => Find.field(Find.top(root), "key")?.activeFocus ?? false, patience)
+            typeText("unsaved")
+            mouseClick(shown("Lease ID"))
+            keyClick(Qt.Key_Escape)
+            press("Discard")
+            tryVerify(() => Find.field(Find.top(root), "key") === null, patience)
         }
 
         function test_versionsToKeep() {

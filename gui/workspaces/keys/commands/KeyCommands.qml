@@ -78,10 +78,10 @@ Item {
     Connections {
         target: root.browser.acts
 
-        function onDeletionPrepared(keys: real, revision: real, command: string) {
+        function onDeletionPrepared(keys: real, revision: real, names: string, command: string) {
             deleteKeys.concerned = keys
-            deleteKeys.title = root.hasChecked ? qsTr("Delete %Ln keys?", "", keys)
-                : qsTr("Delete %Ln keys that start with %1?", "", keys).arg(root.prefixText.slice(0, 80))
+            deleteKeys.title = qsTr("Delete %Ln keys?", "", keys)
+            deletedNames.text = names
             deleteKeys.body = qsTr("The keys are deleted atomically, and only if none of them has changed since "
                 + "revision %1. Their history remains readable until the store is compacted.").arg(String(revision))
             deleteKeys.command = command
@@ -100,6 +100,14 @@ Item {
         onAccepted: {
             root.browser.acts.act()
             root.browser.tree.chooseNone()
+        }
+
+        SmallText {
+            id: deletedNames
+            width: parent.width
+            isData: true
+            fixed: true
+            wrapMode: Text.WrapAnywhere
         }
     }
 }

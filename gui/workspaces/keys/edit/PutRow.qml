@@ -123,9 +123,12 @@ Item {
         background: Card {}
         contentItem: Item {
             id: room
-            focus: true
-            Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape
-            Keys.onEscapePressed: root.leave()
+
+            Shortcut {
+                sequence: "Esc"
+                enabled: sheet.opened && !discard.visible
+                onActivated: root.leave()
+            }
         }
     }
     Dialog {
@@ -243,7 +246,7 @@ Item {
                     visible: root.large || draft.lease.length > 0 || clock.lease.length > 0
                     TextLabel {
                         anchors.verticalCenter: parent.verticalCenter
-                        text: qsTr("Lease")
+                        text: qsTr("Lease ID")
                         font.pixelSize: Theme.smallSize
                     }
                     Field {
@@ -253,6 +256,10 @@ Item {
                         Accessible.name: qsTr("ID of the lease to attach, in hex")
                         text: draft.lease
                         onTextEdited: draft.lease = text
+                        Keys.onReturnPressed: event => {
+                            if (!root.large || (event.modifiers & Qt.ControlModifier) !== 0)
+                                root.write()
+                        }
                         validator: RegularExpressionValidator { regularExpression: /[0-9a-fA-F]{0,16}/ }
                     }
                     TextLabel {

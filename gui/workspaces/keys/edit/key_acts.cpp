@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/edit/key_acts.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/control/store/key_spans.h"
 #include "gui/session/models/text/say.h"
 
@@ -25,6 +26,19 @@ base::Result<client::RangeResult> countKeysOfSets(const keys::KeyReader& reader,
         total.count += counted->count;
     }
     return total;
+}
+
+// Returns a line for each of the first keys and prefixes, because checked rows may be hidden by a search.
+QString namesOfSets(const std::vector<control::KeySet>& sets) {
+    constexpr std::size_t kMaxLines = 8, kMaxNameBytes = 100;
+    QStringList lines;
+    for (std::size_t i = 0; i < std::min(sets.size(), kMaxLines); ++i) {
+        const QString name =
+            QString::fromStdString(base::byteTextEnds(sets[i].key, kMaxNameBytes) + (sets[i].prefix ? "*" : ""));
+        lines << (sets[i].except ? KeyActs::tr("except %1").arg(name) : name);
+    }
+    if (sets.size() > kMaxLines) lines << QStringLiteral("…");
+    return lines.join(u'\n');
 }
 
 }  // namespace
@@ -64,7 +78,7 @@ void KeyActs::prepareDeletion(const std::vector<control::KeySet>& sets) {
                           : say(total.error()),
                     {}, true);
             const std::int64_t revision = total->header.revision;
-            emit deletionPrepared(static_cast<double>(total->count), static_cast<double>(revision),
+            emit deletionPrepared(static_cast<double>(total->count), static_cast<double>(revision), namesOfSets(sets),
                                   prepare(control::DeleteKeys{sets, revision}));
         });
 }

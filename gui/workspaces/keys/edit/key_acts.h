@@ -39,7 +39,7 @@ public:
 signals:
     void sourceChanged();
     // The deletion fails if one of the keys changes after `revision`.
-    void deletionPrepared(double keys, double revision, const QString& command);
+    void deletionPrepared(double keys, double revision, const QString& names, const QString& command);
 
 private:
     QString prepare(control::Action action);

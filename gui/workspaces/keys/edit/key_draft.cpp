@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/edit/key_draft.h"
 
+#include "cluster/base/lease_id.h"
 #include "gui/session/models/text/say.h"
 
 #include <utility>
@@ -53,7 +54,7 @@ void KeyDraft::writeIfUnchanged(const Version& expected, const QByteArray& value
         if (current.modRevision == write.expected.modRevision)
             commit(write);
         else
-            reportConflict(write, current.modRevision);
+            reportConflict(write, current);
     });
 }
 
@@ -92,13 +93,19 @@ void KeyDraft::commit(const Write& write) {
         guard->reportFailure(write, say(outcome.error()));
         if (outcome.error().code != base::Errc::aborted) return;
         guard->readKey(write, [guard, write](const client::KeyValue& current) {
-            if (current.modRevision != write.expected.modRevision) guard->reportConflict(write, current.modRevision);
+            if (current.modRevision != write.expected.modRevision) guard->reportConflict(write, current);
         });
     });
 }
 
-void KeyDraft::reportConflict(const Write& write, std::int64_t actual) {
-    if (write.attempt == m_attempt) m_conflict = Version{write.expected.key, actual};
+void KeyDraft::reportConflict(const Write& write, const client::KeyValue& current) {
+    const std::int64_t actual = current.modRevision;
+    if (write.attempt == m_attempt) {
+        m_conflict = Version{write.expected.key, actual};
+        // Overwriting keeps this lease, so the form must show it.
+        if (!m_leaseChosen)
+            m_lease = current.lease == 0 ? QString() : QString::fromStdString(base::leaseIdText(current.lease));
+    }
     if (actual == 0)
         reportFailure(write, tr("Nothing was written, because the key has been deleted."));
     else if (write.expected.modRevision == 0)

@@ -60,7 +60,7 @@ private:
     void writeIfUnchanged(const Version& expected, const QByteArray& value);
     void readKey(const Write& write, std::function<void(const client::KeyValue&)> done);
     void commit(const Write& write);
-    void reportConflict(const Write& write, std::int64_t actual);
+    void reportConflict(const Write& write, const client::KeyValue& current);
     void reportFailure(const Write& write, const QString& text);
 
     QByteArray m_key;  // empty when creating

@@ -68,6 +68,8 @@ FocusScope {
         const item = list.itemAtIndex(row) as KeyRow
         if (item && item.kind === KeyTree.Key)
             picked(tree.keyAt(row))
+        else if (item && item.branch)
+            branchPicked(tree.keyAt(row))
     }
     function seen() {
         if (list.count > 0 && list.visible)

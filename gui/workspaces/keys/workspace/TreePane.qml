@@ -38,16 +38,15 @@ FocusScope {
     function focusRevision() {
         asOf.focusField()
     }
+    function pickPrefix(prefix: var) {
+        browser.history.clear()
+        prefixPicked(prefix)
+    }
     // A right-click outside the checked rows applies to that row alone.
     function showMenu(path: var, branch: bool, checked: bool) {
         if (!checked) {
             browser.tree.chooseNone()
-            if (branch || showsChanges) {
-                browser.history.clear()
-                prefixPicked(path)
-            } else {
-                browser.history.choose(path)
-            }
+            branch || showsChanges ? pickPrefix(path) : browser.history.choose(path)
         }
         menu.popup()
     }
@@ -157,7 +156,7 @@ FocusScope {
             chosenPrefix: root.commands.prefixText
             onPicked: key => root.browser.history.choose(key)
             onGoTo: revision => root.browser.pin(revision)
-            onBranchPicked: prefix => root.prefixPicked(prefix)
+            onBranchPicked: prefix => root.pickPrefix(prefix)
             onMenuRequested: (path, branch, checked) => root.showMenu(path, branch, checked)
             onSortRequested: order => root.order = order
         }
@@ -178,7 +177,7 @@ FocusScope {
             }
             onSortRequested: order => root.order = order
             onMenuRequested: row => root.showMenu(row.path, row.branch, false)
-            onPicked: row => row.branch || root.showsChanges ? root.prefixPicked(row.path)
+            onPicked: row => row.branch || root.showsChanges ? root.pickPrefix(row.path)
                 : root.browser.history.choose(row.path)
         }
         Divider {

@@ -17,14 +17,15 @@ Dialog {
     property bool yaml: false
     property string summary  // of a successful export
     property string message  // its notes, or the reason for a failure
+    property bool replaces: false
 
     // Set the scope first.
     function ask() {
         summary = message = ""
         scopeForm.showScope()
         path.text = withExtension(exporter.suggestFile(store.source.session.clusterName))
+        replaces = exporter.exists(path.text)
         open()
-        path.forceActiveFocus()
     }
     function withExtension(name: string): string {
         return name.replace(yaml ? /\.jsonl?$/i : /\.ya?ml$/i, yaml ? ".yaml" : ".jsonl")
@@ -34,10 +35,12 @@ Dialog {
     title: qsTr("Export keys")
     body: summary.length > 0 || !scope.ofChanges ? summary
         : qsTr("Exports each key’s value at A, or else its last known value.")
-    yes: summary.length > 0 ? "" : qsTr("Save")
+    yes: summary.length > 0 ? "" : replaces ? qsTr("Replace the file") : qsTr("Save")
+    danger: replaces
     cancelText: summary.length > 0 ? qsTr("Close") : qsTr("Cancel")
     ready: path.text.trim().length > 0 && scopeForm.obstacle.length === 0 && !exporter.work.active
     staysOpen: true
+    onOpened: path.forceActiveFocus()
     onYamlChanged: path.text = withExtension(path.text)
     onAccepted: {
         message = ""
@@ -96,14 +99,18 @@ Dialog {
                 width: parent.width
                 saves: true
                 placeholderText: qsTr("file")
-                onTextChanged: if (/\.(ya?ml|jsonl?)$/i.test(text)) root.yaml = /ml$/i.test(text)
-                onAccepted: root.accept()
+                onTextChanged: {
+                    root.replaces = exporter.exists(text)
+                    if (/\.(ya?ml|jsonl?)$/i.test(text))
+                        root.yaml = /ml$/i.test(text)
+                }
+                onAccepted: if (!root.replaces) root.accept()
             }
         }
         WrappedLabel {
             visible: text.length > 0
-            text: scopeForm.obstacle
-            quiet: true
+            text: scopeForm.obstacle || (root.replaces ? qsTr("This file already exists.") : "")
+            color: Theme.color.warning
         }
     }
     WorkProgress {

@@ -85,6 +85,8 @@ Rectangle {
 
             ListView {
                 id: list
+                property real detailWidth: 0  // these two are the widest so far, so that the columns line up
+                property real actionWidth: 0
                 Layout.fillWidth: true
                 Layout.fillHeight: true
                 clip: true
@@ -98,6 +100,7 @@ Rectangle {
                 C.ScrollBar.vertical: ThinScrollBar { overlay: true }
                 Accessible.role: Accessible.List
                 Accessible.name: qsTr("Preview")
+                onCountChanged: if (count === 0) detailWidth = actionWidth = 0
                 Keys.onUpPressed: root.preview.current = Math.max(0, root.preview.current - 1)
                 Keys.onDownPressed: root.preview.current = Math.min(count - 1, root.preview.current + 1)
 
@@ -131,11 +134,25 @@ Rectangle {
                             elide: Text.ElideMiddle
                         }
                         SmallText {
+                            Layout.preferredWidth: 0.22 * step.width
+                            visible: step.width > 48 * Theme.smallSize
+                            text: step.row.value
+                            isData: true
+                            fixed: true
+                            quiet: true
+                        }
+                        SmallText {
+                            Layout.minimumWidth: Math.min(list.detailWidth, 0.3 * step.width)
+                            Layout.maximumWidth: 0.3 * step.width
+                            horizontalAlignment: Text.AlignRight
+                            onImplicitWidthChanged: list.detailWidth = Math.max(list.detailWidth, implicitWidth)
                             visible: step.width > 40 * Theme.smallSize
                             text: step.row.detail
                             quiet: true
                         }
                         SmallText {
+                            Layout.minimumWidth: list.actionWidth
+                            onImplicitWidthChanged: list.actionWidth = Math.max(list.actionWidth, implicitWidth)
                             text: step.row.action
                             color: step.row.alarming ? Theme.color.danger
                                 : step.row.writes ? Theme.color.accent : Theme.color.warning

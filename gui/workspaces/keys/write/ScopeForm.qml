@@ -19,6 +19,8 @@ Column {
     readonly property KeySource source: store.source
     readonly property bool needsHistory: visible && hasTime && !scope.ofChanges && !source.recorded
         && (scope.deleted || scope.revision > 0 && scope.revision < source.compactRevision && store.hasWal)
+    property real newestRevision: 0  // when the dialog opened
+    readonly property bool scanIsOld: source.remote && !store.needsScan && store.revision < newestRevision
     readonly property OfflineSource files: source.offline ? source.session.offline : null
     // What must still happen before the keys can be read, or nothing.
     readonly property string obstacle: scope.ofChanges ? ""
@@ -33,10 +35,13 @@ Column {
         : store.task.error.length > 0 ? store.task.error
         : store.needsScan ? qsTr("Finding deleted keys takes a scan of every stored version, which delays other "
             + "clients’ writes. On a busy cluster, open a copy of a data directory instead.")
+        : scanIsOld ? qsTr("The last scan ends at revision %1, so it may miss deletions and newer values. Scan again.")
+            .arg(String(store.revision))
         : store.walPending || store.revision === 0 ? qsTr("The history has not been read yet.") : ""
 
     // Call this after setting the scope.
     function showScope() {
+        newestRevision = store.newestRevision
         keyField.show(scope.key)
         revisionField.text = scope.revision > 0 ? String(scope.revision) : ""
     }
@@ -123,7 +128,7 @@ Column {
         PushButton {
             id: scan
             text: root.store.needsScan ? qsTr("Scan") : qsTr("Scan again")
-            primary: root.store.needsScan
+            primary: root.store.needsScan || root.scanIsOld
             onClicked: root.store.refresh()
         }
         SmallText {

@@ -16,6 +16,7 @@ Item {
     readonly property bool opened: writeDialog.visible || exportDialog.visible
     readonly property bool needsHistory: writeDialog.needsHistory || exportDialog.needsHistory
     signal targetRequested(target: WriteTarget)
+    signal keysMoved()
 
     function ask(name: string) {
         const scope = name === "export" ? exportDialog.scope : writeDialog.scope
@@ -71,7 +72,10 @@ Item {
     Connections {
         target: root.browser.source
 
+        // A post-mortem opens the dialog while its files are still loading.
         function onReplaced() {
+            if (root.browser.source.offline)
+                return
             exportDialog.close()
             if (!writeDialog.writing)
                 writeDialog.close()
@@ -88,6 +92,8 @@ Item {
                 return
             root.browser.tree.chooseNone()
             root.browser.pin(0)
+            if (moves)
+                root.keysMoved()
         }
     }
     ExportDialog {

@@ -21,6 +21,7 @@ Dialog {
     readonly property bool imports: preview.operation === WritePreview.Import
     readonly property bool restores: preview.operation === WritePreview.Restore
     readonly property bool copies: !imports && !restores
+    readonly property bool moves: preview.operation === WritePreview.Move
     readonly property bool writing: preview.phase === WritePreview.Writing
     readonly property bool written: preview.phase === WritePreview.Written
     readonly property bool locked: target.isOpenCluster && session.api.readOnly
@@ -53,8 +54,9 @@ Dialog {
     }
 
     width: Math.min(900 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
-    title: written ? (preview.complete ? qsTr("%Ln keys were changed in %1", "", preview.writtenKeys)
-            : qsTr("Not finished: %Ln keys were changed in %1", "", preview.writtenKeys)).arg(target.name)
+    title: written ? (preview.complete ? qsTr("Finished: %Ln changes were written to %1", "", preview.plannedKeys)
+            : qsTr("Not finished: %1 of %Ln changes were written to %2", "", preview.plannedKeys)
+                .arg(preview.writtenKeys)).arg(target.name)
         : [qsTr("Import keys"), qsTr("Copy keys"), qsTr("Move keys"),
            scope.ofChanges ? qsTr("Undo the selected changes") : qsTr("Restore keys")][preview.operation]
     yes: written ? "" : [qsTr("Import"), qsTr("Copy"), qsTr("Move"), qsTr("Restore")][preview.operation]
@@ -135,17 +137,27 @@ Dialog {
 
             Row {
                 id: targetRow
-                readonly property real room: parent.width - overwrite.width - choose.width - 3 * Theme.gap
+                readonly property real room: parent.width - overwrite.width - (choose.visible ? choose.width : 0)
+                    - 3 * Theme.gap
                 spacing: Theme.gap
 
                 TextLabel {
+                    id: targetName
                     objectName: "targetName"
                     width: Math.min(implicitWidth, targetRow.room)
                     height: Theme.controlHeight
                     visible: root.target.name.length > 0
-                    text: root.target.name + (preview.clusterId.length > 0 ? ` (ID ${preview.clusterId})` : "")
+                    text: root.target.name
                     isData: true
                     font.weight: Font.DemiBold
+                }
+                SmallText {
+                    height: Theme.controlHeight
+                    visible: preview.clusterId.length > 0
+                        && targetName.width + implicitWidth + Theme.gap <= targetRow.room
+                    text: `ID ${preview.clusterId}`
+                    isData: true
+                    quiet: true
                 }
                 PushButton {
                     id: choose
@@ -160,7 +172,9 @@ Dialog {
                 id: overwrite
                 anchors.right: parent.right
                 width: Math.ceil(contentItem.implicitWidth)
-                text: root.scope.ofChanges ? qsTr("Overwrite newer changes") : qsTr("Overwrite existing keys")
+                text: root.scope.ofChanges ? qsTr("Overwrite newer changes")
+                    : root.restores && root.target.isOpenCluster && root.scope.prefix && !root.scope.deleted
+                    ? qsTr("Overwrite or delete newer keys") : qsTr("Overwrite existing keys")
             }
         }
     }
@@ -184,8 +198,9 @@ Dialog {
         preview: preview
         placeholder: root.obstacle
         emptyText: root.scope.deleted
-            ? qsTr("No deleted keys match. If the keys still exist in this store, choose “All keys as of revision”.")
-            : qsTr("No keys match.")
+            ? qsTr("No deleted keys match. Check the name, including any leading slash. If the keys still exist in "
+                + "this store, choose “All keys as of revision”.")
+            : qsTr("No keys match. Check the name, including any leading slash.")
     }
     Row {
         id: reportButtons

@@ -8,6 +8,9 @@
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"
 
+#include <QDir>
+#include <QFileInfo>
+
 namespace raftarium::gui {
 namespace {
 
@@ -30,17 +33,18 @@ base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& re
                         const control::Progress& progress, std::vector<base::Text>& notes) {
     if (request.changes) return exportChanges(exporter, request, progress);
     const keys::RestoreQuery& query = request.query;
-    const bool compacted = query.revision > 0 && query.revision < request.source.compactRevision;
-    const bool hasDoubts = request.source.files && request.source.files->info().doubtfulKeys > 0;
+    const keys::RestoreSource source = request.open(true);
+    const bool compacted = query.revision > 0 && query.revision < source.compactRevision;
+    const bool hasDoubts = source.files && source.files->info().doubtfulKeys > 0;
     if (!query.deleted && !compacted && !hasDoubts) {
         client::RangeOptions options;
         options.revision = query.revision;
         const auto add = [&](client::KeyValue&& stored) {
             return exporter.add(stored.key, stored.value, stored.lease);
         };
-        return control::visitKeys(request.reader(true), query.keys, options, add, progress);
+        return control::visitKeys(source.range, query.keys, options, add, progress);
     }
-    const auto plan = request.planRestore(true, progress);
+    const auto plan = keys::planRestore(source, query, progress);
     if (!plan) return plan.error();
     notes = plan->notes;
     for (const control::WriteStep& step : plan->steps)
@@ -69,7 +73,18 @@ base::Result<ExportSummary> exportToFile(const KeyScope::Request& request, const
     return summary;
 }
 
+bool isInsideAny(const QString& path, const QStringList& others) {
+    const QFileInfo file(path);
+    const QString real = file.exists() ? file.canonicalFilePath() : file.dir().canonicalPath();
+    return std::ranges::any_of(others, [&real](const QString& each) {
+        const QString other = QFileInfo(each).canonicalFilePath();
+        return !other.isEmpty() && (real == other || real.startsWith(other + u'/'));
+    });
+}
+
 }  // namespace
+
+bool KeyExport::exists(const QString& file) const { return QFileInfo(pathOfTyped(file)).isFile(); }
 
 QString KeyExport::suggestFile(const QString& storeName) const {
     return offeredDocument(storeName + QStringLiteral("-keys.jsonl"));
@@ -78,6 +93,10 @@ QString KeyExport::suggestFile(const QString& storeName) const {
 void KeyExport::start(KeyScope* scope, const QString& file, int format) {
     if (m_work.active()) return;
     const QString path = pathOfTyped(file);
+    const OfflineSource* files = scope->source()->session()->offline();
+    const QString backup = scope->backup();
+    if (isInsideAny(path, files->paths() << files->path() << backup))
+        return emit failed(tr("Cannot write %1, because Raftarium never changes the files that are open.").arg(path));
     onPool(
         this,
         [request = scope->request(), path, format, progress = m_work.begin()] {

@@ -11,6 +11,7 @@ namespace raftarium::gui {
 keys::RestoreSource KeyScope::Request::open(bool serializable) const {
     keys::RestoreSource opened = source;
     opened.range = reader(serializable);
+    if (readCompactRevision && !query.deleted && query.revision > 0) opened.compactRevision = readCompactRevision();
     return opened;
 }
 
@@ -23,14 +24,16 @@ base::Result<control::WritePlan> KeyScope::Request::planRestore(bool serializabl
 QString KeyScope::keyText() const { return textOfBytes(m_key); }
 
 KeyScope::Request KeyScope::request() const {
-    Request request{source()->readerFactory(),
-                    {},
-                    {m_checked, m_deleted, static_cast<std::int64_t>(m_revision)},
-                    m_changes,
-                    m_selected};
+    Request request{.reader = source()->readerFactory(), .changes = m_changes, .selected = m_selected};
+    request.query = {m_checked, m_deleted, static_cast<std::int64_t>(m_revision)};
+    if (source()->remote())
+        request.readCompactRevision = [servers = source()->session()->api()->clientOptions(),
+                                       prefix = source()->keyPrefix()] {
+            return keys::LiveReader(*client::EtcdClient::create(servers), {}, prefix).compactRevision();
+        };
     if (m_checked.empty()) request.query.keys = {{m_key.toStdString(), m_prefix}};
     request.source.compactRevision = static_cast<std::int64_t>(source()->compactRevision());
-    if (!m_store->needsScan()) request.source.history = m_store->history();
+    if (m_deleted ? !m_store->needsScan() : m_store->hasWal()) request.source.history = m_store->history();
     if (source()->offline()) request.source.files = source()->session()->offline()->store();
     return request;
 }

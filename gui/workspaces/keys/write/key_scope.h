@@ -30,16 +30,18 @@ public:
         base::Result<control::WritePlan> planRestore(bool serializable, const control::Progress& progress) const;
 
         KeySource::ReaderFactory reader;
-        keys::RestoreSource source;  // without its reader
-        keys::RestoreQuery query;
-        std::shared_ptr<const inspect::ChangeSet> changes;  // if it is set, `selected` takes the place of `query`
-        std::vector<std::uint32_t> selected;
+        std::function<std::int64_t()> readCompactRevision{};  // a remote cluster reports it only on request
+        keys::RestoreSource source{};                         // without its reader
+        keys::RestoreQuery query{};
+        std::shared_ptr<const inspect::ChangeSet> changes{};  // if it is set, `selected` takes the place of `query`
+        std::vector<std::uint32_t> selected{};
     };
 
     using QObject::QObject;
 
     KeySource* source() const { return m_store ? m_store->source() : nullptr; }
     inspect::SharedHistory history() const { return m_store->history(); }
+    QString backup() const { return m_store->backup(); }
     QString keyText() const;
     bool ofChanges() const { return m_changes != nullptr; }
     Request request() const;

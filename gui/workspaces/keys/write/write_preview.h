@@ -32,6 +32,7 @@ class WritePreview : public QObject {
     Q_PROPERTY(bool writable READ writable NOTIFY changed)
     Q_PROPERTY(int destroyedKeys READ destroyedKeys NOTIFY changed)  // those that are overwritten or deleted
     Q_PROPERTY(int undecidedKeys READ undecidedKeys NOTIFY changed)
+    Q_PROPERTY(int plannedKeys READ plannedKeys NOTIFY changed)
     Q_PROPERTY(int writtenKeys READ writtenKeys NOTIFY changed)
     Q_PROPERTY(bool complete READ complete NOTIFY changed)  // every planned write was done
     Q_PROPERTY(raftarium::gui::WriteRows* rows READ rows CONSTANT)
@@ -57,6 +58,7 @@ public:
     bool writable() const { return m_phase == Planned && m_error.isEmpty() && m_counts.writes() > 0; }
     int destroyedKeys() const;
     int undecidedKeys() const { return static_cast<int>(m_counts.of(control::WriteKind::undecided)); }
+    int plannedKeys() const { return static_cast<int>(m_counts.writes()); }
     int writtenKeys() const { return static_cast<int>(m_counts.of(control::WriteOutcome::written)); }
     bool complete() const {
         return m_phase == Written && m_counts.of(control::WriteOutcome::written) == m_counts.writes();

@@ -46,6 +46,13 @@ QString excerptOf(const std::string& bytes, std::size_t maxBytes) {
     return QString::fromStdString(base::byteTextEnds(bytes, maxBytes));
 }
 
+// A Kubernetes object may be a Secret, so only its kind is shown.
+QString valueExcerptOf(const std::string& key, const std::string& value, std::size_t maxBytes) {
+    const std::string kind = inspect::identifyValue(value).kind;
+    if (kind.empty() && key.find("/secrets/") != std::string::npos) return {};
+    return kind.empty() ? excerptOf(value, maxBytes) : textOfBytes(kind);
+}
+
 std::string userOfEntry(const inspect::StoreHistory& history, const std::string& key, std::uint64_t index) {
     for (const inspect::HistoryVersion& version : history.versions(history.find(key, false)))
         if (index != 0 && history.entryIndex(version) == index) return history.user(version);
@@ -76,7 +83,7 @@ control::WriteStep* WriteRows::stepAt(int row) const {
 }
 
 QVariant WriteRows::data(const QModelIndex& index, int role) const {
-    constexpr std::size_t kMaxNameBytes = 300;
+    constexpr std::size_t kMaxNameBytes = 300, kMaxValueBytes = 80;
     const control::WriteStep* step = stepAt(index.row());
     if (step == nullptr || role != kWholeRow) return {};
     const WriteKind kind = m_plan->kindOf(*step);
@@ -90,8 +97,10 @@ QVariant WriteRows::data(const QModelIndex& index, int role) const {
     const std::optional<std::string>& value = step->chosenState().value;
     if (step->isDoubtful() && !step->valueUnknown) details << tr("doubtful");
     if (row.writes && value && inspect::isTerminating(*value)) details << tr("marked for deletion");
+    if (m_plan->losesLease(*step)) details << tr("loses its lease");
     if (step->deletedAt != 0) details << tr("deleted at %1").arg(step->deletedAt);
     if (value) details << QString::fromStdString(inspect::binarySize(value->size()));
+    if (value) row.value = valueExcerptOf(step->key, *value, kMaxValueBytes);
     row.detail = details.join(QStringLiteral(" · "));
     return QVariant::fromValue(row);
 }
@@ -108,11 +117,9 @@ QVariantList WriteRows::choicesOf(const control::WriteStep& step, const inspect:
             details << tr("etcd user %1").arg(textOfBytes(user));
         QString text = tr("(the key does not exist)");
         if (state.value) {
-            // A Kubernetes object may be a Secret, so only its kind is shown.
-            const std::string kind = inspect::identifyValue(*state.value).kind;
-            text = kind.empty() ? excerptOf(*state.value, kMaxValueBytes) : textOfBytes(kind);
+            text = valueExcerptOf(step.key, *state.value, kMaxValueBytes);
             details << QString::fromStdString(inspect::binarySize(state.value->size()));
-            const bool isAbridged = !kind.empty() || state.value->size() > kMaxValueBytes / 4;
+            const bool isAbridged = state.value->size() > kMaxValueBytes / 4;
             if (i > 0 && step.wanted.value && isAbridged)
                 details << say(inspect::summarizeChange(*step.wanted.value, *state.value));
         }

@@ -16,13 +16,14 @@ struct WriteRow {
     Q_GADGET
     QML_VALUE_TYPE(writeRow)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
+    Q_PROPERTY(QString value MEMBER value CONSTANT)  // an excerpt of the new value
     Q_PROPERTY(QString detail MEMBER detail CONSTANT)
     Q_PROPERTY(QString action MEMBER action CONSTANT)
     Q_PROPERTY(bool writes MEMBER writes CONSTANT)
     Q_PROPERTY(bool alarming MEMBER alarming CONSTANT)  // it destroys a value, or it failed
 
 public:
-    QString name{}, detail{}, action{};
+    QString name{}, value{}, detail{}, action{};
     bool writes = false, alarming = false;
 };
 

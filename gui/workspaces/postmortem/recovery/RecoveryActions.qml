@@ -60,7 +60,7 @@ Column {
             height: root.buttonHeight
             enabled: root.postMortem.options.count > 0
             letters: Theme.smallSize
-            text: qsTr("Restore keys…")
+            text: qsTr("Restore…")
             hint: qsTr("Write keys from the selected option to a running cluster")
             onClicked: root.postMortem.restoreKeys()
         }
