@@ -196,13 +196,6 @@
             <numerusform>Delete %Ln keys?</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Delete %Ln keys that start with %1?</source>
-        <translation>
-            <numerusform>Delete %Ln key that starts with %1?</numerusform>
-            <numerusform>Delete %Ln keys that start with %1?</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>KeyHeader</name>
@@ -607,17 +600,17 @@
 <context>
     <name>WriteDialog</name>
     <message numerus="yes">
-        <source>%Ln keys were changed in %1</source>
+        <source>Finished: %Ln changes were written to %1</source>
         <translation>
-            <numerusform>%Ln key was changed in %1</numerusform>
-            <numerusform>%Ln keys were changed in %1</numerusform>
+            <numerusform>Finished: %Ln change was written to %1</numerusform>
+            <numerusform>Finished: %Ln changes were written to %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Not finished: %Ln keys were changed in %1</source>
+        <source>Not finished: %1 of %Ln changes were written to %2</source>
         <translation>
-            <numerusform>Not finished: %Ln key was changed in %1</numerusform>
-            <numerusform>Not finished: %Ln keys were changed in %1</numerusform>
+            <numerusform>Not finished: %1 of %Ln change was written to %2</numerusform>
+            <numerusform>Not finished: %1 of %Ln changes were written to %2</numerusform>
         </translation>
     </message>
 </context>

@@ -2731,6 +2731,10 @@
         <source>nothing was imported: {0}</source>
         <translation>没有导入任何内容：{0}</translation>
     </message>
+    <message>
+        <source>the file is binary. If it is a snapshot, open it in the app and click Restore</source>
+        <translation>这是一个二进制文件。如果它是快照，请在应用中打开它并点击“恢复”</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -4234,6 +4238,14 @@
     <message>
         <source>File</source>
         <translation>文件</translation>
+    </message>
+    <message>
+        <source>Replace the file</source>
+        <translation>替换文件</translation>
+    </message>
+    <message>
+        <source>This file already exists.</source>
+        <translation>这个文件已经存在。</translation>
     </message>
 </context>
 <context>
@@ -6253,12 +6265,6 @@
         <source>Delete %Ln keys?</source>
         <translation>
             <numerusform>删除 %Ln&#xa0;个键？</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Delete %Ln keys that start with %1?</source>
-        <translation>
-            <numerusform>删除以 %1 开头的 %Ln 个键？</numerusform>
         </translation>
     </message>
     <message>
@@ -11361,14 +11367,6 @@
         <translation>已覆盖</translation>
     </message>
     <message>
-        <source>Keys that had a lease get none, so they will not expire: {0}.</source>
-        <translation>有 {0} 个键原本带有租约，写入后没有租约，因此不会过期。</translation>
-    </message>
-    <message>
-        <source>Overwritten keys are detached from their own leases: {0}.</source>
-        <translation>有 {0} 个键被覆盖后会脱离原有的租约。</translation>
-    </message>
-    <message>
         <source>All values are empty. The file may have been exported with --keys-only.</source>
         <translation>所有值都是空的。这个文件可能是用 --keys-only 导出的。</translation>
     </message>
@@ -11415,6 +11413,34 @@
     <message>
         <source>revision {0} has been compacted, and the oldest readable revision is {1}. A copy of a member&apos;s data directory, or a backup, may still have the values</source>
         <translation>修订版本 {0} 已被压缩，最早可读的修订版本是 {1}。成员数据目录的副本或备份中可能还有这些值</translation>
+    </message>
+    <message>
+        <source>The file says that more keys exist, so it was probably exported with --limit.</source>
+        <translation>文件表明还有更多的键，它很可能是用 --limit 导出的。</translation>
+    </message>
+    <message>
+        <source>Some keys appear more than once in the file. The last value of each is used.</source>
+        <translation>有些键在文件中出现了不止一次，将使用各自的最后一个值。</translation>
+    </message>
+    <message>
+        <source>Only &quot;{0}&quot; ends in a slash, so &quot;{1}&quot; becomes &quot;{2}&quot;.</source>
+        <translation>只有“{0}”以斜杠结尾，因此“{1}”会变成“{2}”。</translation>
+    </message>
+    <message>
+        <source>{0} of the keys had a lease. They are written without one, so they will not expire.</source>
+        <translation>有 {0} 个键原本带有租约，写入后没有租约，因此不会过期。</translation>
+    </message>
+    <message>
+        <source>Overwriting detaches {0} of the existing keys from their leases.</source>
+        <translation>有 {0} 个现有的键被覆盖后会脱离原有的租约。</translation>
+    </message>
+    <message>
+        <source>permission denied: this user cannot write &quot;{0}&quot;, or another key in the same transaction</source>
+        <translation>权限不足：该用户无法写入“{0}”或同一事务中的其他键</translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before the compaction at revision {0} are not listed. A copy of a member&apos;s data directory may still have them.</source>
+        <translation>在修订版本 {0} 的压缩之前删除的键不会列出。成员数据目录的副本中可能还有这些键。</translation>
     </message>
 </context>
 <context>
@@ -12418,10 +12444,6 @@
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Lease</source>
-        <translation>租约</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -12492,6 +12514,10 @@
     <message>
         <source>Keep editing</source>
         <translation>继续编辑</translation>
+    </message>
+    <message>
+        <source>Lease ID</source>
+        <translation>租约 ID</translation>
     </message>
 </context>
 <context>
@@ -12935,12 +12961,12 @@
         <translation>运行的是 Raftarium 的节点，因此不能证明 etcd 能启动。</translation>
     </message>
     <message>
-        <source>Restore keys…</source>
-        <translation>恢复键…</translation>
-    </message>
-    <message>
         <source>Write keys from the selected option to a running cluster</source>
         <translation>把所选方案中的键写入正在运行的集群</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
     </message>
 </context>
 <context>
@@ -14647,6 +14673,10 @@
     <message>
         <source>Deletions after revision %1 are not included.</source>
         <translation>不包括修订版本 %1 之后的删除。</translation>
+    </message>
+    <message>
+        <source>The last scan ends at revision %1, so it may miss deletions and newer values. Scan again.</source>
+        <translation>上次扫描只到修订版本 %1，可能漏掉之后的删除和更新的值。请重新扫描。</translation>
     </message>
 </context>
 <context>
@@ -19165,18 +19195,6 @@
         <source>Enter the new name.</source>
         <translation>请输入新的名称。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln keys were changed in %1</source>
-        <translation>
-            <numerusform>已更改 %1 中的 %Ln 个键</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not finished: %Ln keys were changed in %1</source>
-        <translation>
-            <numerusform>未完成：已更改 %1 中的 %Ln 个键</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Import keys</source>
         <translation>导入键</translation>
@@ -19290,20 +19308,36 @@
         <translation>复制的是修订版本 %1 时的键。</translation>
     </message>
     <message>
-        <source>No deleted keys match. If the keys still exist in this store, choose “All keys as of revision”.</source>
-        <translation>没有匹配的已删除键。如果这些键在此存储中仍然存在，请选择“某修订版本时的所有键”。</translation>
-    </message>
-    <message>
-        <source>No keys match.</source>
-        <translation>没有匹配的键。</translation>
-    </message>
-    <message>
         <source>Preview again</source>
         <translation>重新预览</translation>
     </message>
     <message>
         <source>Copy report</source>
         <translation>复制报告</translation>
+    </message>
+    <message numerus="yes">
+        <source>Finished: %Ln changes were written to %1</source>
+        <translation>
+            <numerusform>已完成：已向 %1 写入 %Ln 项变更</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not finished: %1 of %Ln changes were written to %2</source>
+        <translation>
+            <numerusform>未完成：%Ln 项变更中有 %1 项已写入 %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Overwrite or delete newer keys</source>
+        <translation>覆盖或删除较新的键</translation>
+    </message>
+    <message>
+        <source>No deleted keys match. Check the name, including any leading slash. If the keys still exist in this store, choose “All keys as of revision”.</source>
+        <translation>没有匹配的已删除键。请检查名称，包括开头的斜杠。如果这些键在此存储中仍然存在，请选择“某修订版本时的所有键”。</translation>
+    </message>
+    <message>
+        <source>No keys match. Check the name, including any leading slash.</source>
+        <translation>没有匹配的键。请检查名称，包括开头的斜杠。</translation>
     </message>
 </context>
 <context>
@@ -20250,6 +20284,10 @@
         <source>There is nothing to delete, because none of these keys exist now.</source>
         <translation>这些键现在都不存在，没有可删除的内容。</translation>
     </message>
+    <message>
+        <source>except %1</source>
+        <translation>不含 %1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::KeyDraft</name>
@@ -20281,6 +20319,10 @@
     <message>
         <source>No file was written, because there are no keys to export.</source>
         <translation>没有可导出的键，因此没有写入文件。</translation>
+    </message>
+    <message>
+        <source>Cannot write %1, because Raftarium never changes the files that are open.</source>
+        <translation>无法写入 %1，因为 Raftarium 从不修改已打开的文件。</translation>
     </message>
 </context>
 <context>
@@ -21967,6 +22009,10 @@
     <message>
         <source>(the key does not exist)</source>
         <translation>（键不存在）</translation>
+    </message>
+    <message>
+        <source>loses its lease</source>
+        <translation>失去租约</translation>
     </message>
 </context>
 </TS>
