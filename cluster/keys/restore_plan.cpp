@@ -122,6 +122,7 @@ base::Result<WritePlan> planFromHistory(const StoreHistory& history, const Resto
                                                  : addKeyAsOf(plan, history, ids.begin, query);
         if (!added) return added.error();
     }
+    if (query.keys.size() == 1 && !query.keys.front().prefix && !plan.steps.empty()) return plan;  // no key is missing
     const std::int64_t from = std::max<std::int64_t>(1, query.revision - (query.deleted ? 1 : 0));
     plan.notes = inspect::whyIncomplete(history, prefix, from, history.info().revision);
     if (!history.info().usesWal && !history.info().partial && from < history.info().compactRevision)

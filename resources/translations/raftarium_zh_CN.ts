@@ -19339,6 +19339,10 @@
         <source>No keys match. Check the name, including any leading slash.</source>
         <translation>没有匹配的键。请检查名称，包括开头的斜杠。</translation>
     </message>
+    <message>
+        <source>No node is reachable.</source>
+        <translation>没有可连接的节点。</translation>
+    </message>
 </context>
 <context>
     <name>WriteGroup</name>

@@ -42,6 +42,7 @@ FocusScope {
 
         DiffToolbar {
             Layout.fillWidth: true
+            visible: root.height > 9 * Theme.smallSize  // in a low Keys tab, the value comes first
             history: root.history
             lines: root.lines
             byPath: root.byPath

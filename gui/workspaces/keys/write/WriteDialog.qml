@@ -29,6 +29,7 @@ Dialog {
         ? qsTr("Choose a file that Raftarium exported, or the output of “etcdctl get --prefix -w json”.")
         : !imports && scopeForm.obstacle.length > 0 ? scopeForm.obstacle
         : target.name.length === 0 ? qsTr("Choose the cluster to write to.")
+        : target.isOpenCluster && !session.api.reachable ? qsTr("No node is reachable.")
         : copies && !to.readable ? to.problem
         : copies && target.isOpenCluster && to.text === scope.keyText
         ? (scope.prefix ? qsTr("Enter the new prefix.") : qsTr("Enter the new name.")) : ""
@@ -56,7 +57,7 @@ Dialog {
     width: Math.min(900 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
     title: written ? (preview.complete ? qsTr("Finished: %Ln changes were written to %1", "", preview.plannedKeys)
             : qsTr("Not finished: %1 of %Ln changes were written to %2", "", preview.plannedKeys)
-                .arg(preview.writtenKeys)).arg(target.name)
+                .arg(preview.writtenKeys.toLocaleString(Qt.locale("en_US"), "f", 0))).arg(target.name)
         : [qsTr("Import keys"), qsTr("Copy keys"), qsTr("Move keys"),
            scope.ofChanges ? qsTr("Undo the selected changes") : qsTr("Restore keys")][preview.operation]
     yes: written ? "" : [qsTr("Import"), qsTr("Copy"), qsTr("Move"), qsTr("Restore")][preview.operation]
