@@ -177,20 +177,4 @@ std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<
     return out;
 }
 
-std::int64_t countChangedSince(const RangeCall& range, const std::string& prefix, std::int64_t revision) {
-    const auto before = countKeys(range, prefix, revision), now = countKeys(range, prefix, 0);
-    if (!before || !now || *before > kComparedMax || *now > kComparedMax) return -1;
-    client::RangeOptions changed;
-    const std::string from = beginRange(prefix, changed);
-    changed.serializable = changed.keysOnly = true;
-    changed.minModRevision = revision + 1;
-    const auto later = range(from, changed);
-    if (!later) return -1;
-    const auto made = std::count_if(later->kvs.begin(), later->kvs.end(),
-                                    [&](const client::KeyValue& kv) { return kv.createRevision > revision; });
-    // These keys were deleted. A key that was recreated counts once.
-    const std::int64_t gone = std::max<std::int64_t>(0, *before - (*now - made));
-    return static_cast<std::int64_t>(later->kvs.size()) + gone;
-}
-
 }  // namespace raftarium::keys

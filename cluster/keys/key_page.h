@@ -79,7 +79,5 @@ std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<
 // `item` must have been read at `revision`. A read that fails or exceeds a limit makes the result unknown.
 LaterChange changeSince(const RangeCall& range, const KeyItem& item, std::int64_t revision);
 base::Result<std::int64_t> countKeys(const RangeCall& range, const std::string& prefix, std::int64_t revision);
-// Counts the keys that were put or deleted after `revision`. Returns -1 if there are too many keys to compare.
-std::int64_t countChangedSince(const RangeCall& range, const std::string& prefix, std::int64_t revision);
 
 }  // namespace raftarium::keys

@@ -207,7 +207,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(tree.totalKeys(), 4.0, kWithinMs);
 
         tree.setRevision(7);  // "a" is deleted, and "d" is not written yet
-        QTRY_COMPARE_WITH_TIMEOUT(tree.changedLater(), 2.0, kWithinMs);
+        QTRY_COMPARE_WITH_TIMEOUT(tree.shownRevision(), 7.0, kWithinMs);
         QVERIFY(tree.rowOf("a") < 0 && tree.rowOf("c") >= 0 && tree.rowOf("d") < 0);
         tree.setRevision(2);
         QTRY_COMPARE_WITH_TIMEOUT(tree.compactRevision(), 4.0, kWithinMs);

@@ -392,7 +392,6 @@ private slots:
         store.put("a");
         store.remove("b");
         store.put("d");
-        QCOMPARE(keys::countChangedSince(store.range(), {}, then), std::int64_t{3});
         keys::KeyPageQuery query;
         query.revision = then;
         const auto page = keys::readKeyPage(store.range(), query);

@@ -5,6 +5,7 @@
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/plan/plan_sources.h"
 #include "cluster/control/plan/plan_writer.h"
+#include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/key_spans.h"
 #include "cluster/control/store/servers.h"

@@ -59,7 +59,6 @@ class KeyHistory : public QObject {
     Q_PROPERTY(double b READ b NOTIFY pairChanged)
     // A is the version before B unless the user chooses another one.
     Q_PROPERTY(bool comparesWithPrevious READ comparesWithPrevious WRITE setComparesWithPrevious NOTIFY pairChanged)
-    Q_PROPERTY(bool followsNewest READ followsNewest NOTIFY pairChanged)
 
 public:
     static constexpr std::size_t kChangesMax = 500;       // until loadOlder() is called
@@ -105,7 +104,6 @@ public:
     bool comparesWithPrevious() const { return m_comparesWithPrevious; }
     void setComparesWithPrevious(bool compares);
     double b() const { return static_cast<double>(m_b); }
-    bool followsNewest() const { return m_follows; }
 
     Q_INVOKABLE void refresh();
     Q_INVOKABLE void choose(const QByteArray& key);  // also selects its revision in the window, once that is known
@@ -126,7 +124,6 @@ public:
     // The revisions that stay if so many versions are kept and the key is put once more; the newest first.
     Q_INVOKABLE QList<qreal> keptWith(int versions) const;
     Q_INVOKABLE int versionsStored() const;
-    Q_INVOKABLE double nextChangeAfter(double revision) const;  // 0 if there is none
     // The key that was changed at a revision becomes the chosen one, and its change B.
     Q_INVOKABLE void findRevision(double revision);
 

@@ -175,11 +175,4 @@ void KeyHistory::findRevision(double revision) {
         });
 }
 
-double KeyHistory::nextChangeAfter(double revision) const {
-    const auto next = std::find_if(m_past.changes.rbegin(), m_past.changes.rend(), [&](const client::KeyValue& kv) {
-        return static_cast<double>(kv.modRevision) > revision;
-    });
-    return next == m_past.changes.rend() ? 0 : static_cast<double>(next->modRevision);
-}
-
 }  // namespace raftarium::gui

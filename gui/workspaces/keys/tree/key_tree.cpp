@@ -90,7 +90,6 @@ void KeyTree::setRevision(double revision) {
     const auto wanted = static_cast<std::int64_t>(revision);
     if (wanted == m_revision) return;
     m_revision = wanted;
-    m_changedLater = -1;
     forgetLater();
     emit queryChanged();
     reload();
@@ -207,7 +206,6 @@ void KeyTree::finish(Levels levels, quint64 round) {
     if (stale) return;
     follow();
     countBranches();
-    countLater();
     show(m_first, m_last);
     revealOn();
     openMainBranch();

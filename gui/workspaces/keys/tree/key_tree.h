@@ -46,9 +46,8 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(bool searching READ searching NOTIFY stateChanged)  // it goes on
     Q_PROPERTY(double foundKeys READ foundKeys NOTIFY stateChanged)
     Q_PROPERTY(int listedRows READ rowCount NOTIFY stateChanged)
-    Q_PROPERTY(double searched READ searched NOTIFY stateChanged)          // so many keys, or revisions, of
-    Q_PROPERTY(double toSearch READ toSearch NOTIFY stateChanged)          // so many
-    Q_PROPERTY(double changedLater READ changedLater NOTIFY stateChanged)  // keys, since `revision`; -1: not known
+    Q_PROPERTY(double searched READ searched NOTIFY stateChanged)  // so many keys, or revisions, of
+    Q_PROPERTY(double toSearch READ toSearch NOTIFY stateChanged)  // so many
     // The search stopped early or was not confirmed, so there may be more matches.
     Q_PROPERTY(bool incomplete READ incomplete NOTIFY stateChanged)
     // These three describe a search for deleted keys.
@@ -94,7 +93,6 @@ public:
     double searchedFrom() const { return m_where == Deleted ? static_cast<double>(m_deleted.searchedFrom()) : 0; }
     bool hasOlder() const { return m_where == Deleted && m_deleted.hasOlder(); }
     bool confirmed() const { return m_where != Deleted || m_deleted.confirmed(); }
-    double changedLater() const { return static_cast<double>(m_changedLater); }
     double chosenKeys() const { return static_cast<double>(choice().keys()); }
 
     Q_INVOKABLE void reload();
@@ -134,7 +132,6 @@ private:
     void readMore(const std::string& parent);
     void readDetails();
     void countBranches();
-    void countLater();
     void revealOn();
     void readUpTo(const std::string& level, const std::string& key);
     void beginSearch();
@@ -162,7 +159,7 @@ private:
     std::string m_bytes;  // what is looked for: what was typed
     // Where no key has that: what is shown as it was typed. A key that is no text can be copied from the screen.
     std::optional<std::string> m_shownBytes;
-    std::int64_t m_revision = 0, m_shownRevision = 0, m_compactRevision = 0, m_seen = 0, m_changedLater = -1;
+    std::int64_t m_revision = 0, m_shownRevision = 0, m_compactRevision = 0, m_seen = 0;
     std::int64_t m_searched = 0, m_toSearch = 0;
     bool m_denied = false, m_reading = false, m_again = false, m_searching = false, m_detailing = false;
     bool m_partInFlight = false;  // of a search

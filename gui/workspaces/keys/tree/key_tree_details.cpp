@@ -96,18 +96,4 @@ void KeyTree::countBranches() {
         });
 }
 
-void KeyTree::countLater() {
-    if (m_revision == 0 || !m_source) return;
-    m_source->run<std::int64_t>(
-        this,
-        [from = prefix(), revision = m_revision](const keys::KeyReader& reader) {
-            return keys::countChangedSince(reader.rangeCall(), from, revision);
-        },
-        [this, round = m_round](std::int64_t count) {
-            if (round != m_round) return;
-            m_changedLater = count;
-            emit stateChanged();
-        });
-}
-
 }  // namespace raftarium::gui

@@ -47,10 +47,9 @@ class ValueLines : public QAbstractListModel {
     Q_PROPERTY(bool text READ text NOTIFY stateChanged)                // they are text
     Q_PROPERTY(bool same READ same NOTIFY stateChanged)                // A and B have the same value
     Q_PROPERTY(raftarium::gui::Rows* paths READ paths CONSTANT)        // with A, if both have fields
-    Q_PROPERTY(int pathCount READ pathCount NOTIFY stateChanged)
-    Q_PROPERTY(bool structured READ structured NOTIFY stateChanged)   // the values have fields
-    Q_PROPERTY(int changeCount READ changeCount NOTIFY stateChanged)  // runs of changed lines outside of folds
-    Q_PROPERTY(QString kind READ kind NOTIFY stateChanged)            // of a Kubernetes object
+    Q_PROPERTY(bool structured READ structured NOTIFY stateChanged)    // the values have fields
+    Q_PROPERTY(int changeCount READ changeCount NOTIFY stateChanged)   // runs of changed lines outside of folds
+    Q_PROPERTY(QString kind READ kind NOTIFY stateChanged)             // of a Kubernetes object
     Q_PROPERTY(QString apiVersion READ apiVersion NOTIFY stateChanged)
     Q_PROPERTY(QString note READ note NOTIFY stateChanged)   // how B was decoded, or why it was not
     Q_PROPERTY(bool secret READ secret NOTIFY stateChanged)  // A or B is a Kubernetes Secret
@@ -118,7 +117,6 @@ public:
     bool text() const { return m_shown.text; }
     bool same() const { return m_shown.same; }
     PathList* paths() { return &m_paths; }
-    int pathCount() const { return static_cast<int>(m_shown.paths.size()); }
     bool structured() const { return m_shown.structured || m_shown.json; }
     int changeCount() const;
     QString kind() const { return QString::fromStdString(m_shown.identity.kind); }
