@@ -14,7 +14,6 @@ namespace raftarium::keys {
 namespace {
 
 constexpr std::int64_t kKeysReadFirst = 64, kKeysReadMost = 8192;  // pairs a call
-constexpr std::int64_t kComparedMax = 200'000;
 
 KeyItem keyItemOf(const client::KeyValue& kv) {
     return {kv.key, false, 1, kv.version, kv.createRevision, kv.modRevision};
