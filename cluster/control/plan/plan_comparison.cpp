@@ -77,7 +77,7 @@ private:
         // Halving adapts to a low --max-txn-ops or --max-request-bytes, and finds a key that the user may not read.
         if (client::isTooLarge(response.error()) || error == permissionDenied)
             m_namesPerRequest = count / 2;
-        else if (error == notSupportedForLearner || (error == noLeader && m_serializable))
+        else if (error == notSupportedForLearner || error == noSpace || (error == noLeader && m_serializable))
             m_namesPerRequest = 1;  // such a node rejects even a transaction that only reads, but serves a plain read
         else
             return response.error();
