@@ -89,20 +89,21 @@ private slots:
         scope.setProperty("store", QVariant::fromValue(&store));
         scope.setChanges(&changes);
         KeyExport exporter;
-        exporter.start(&scope, folder.filePath("out.json"), 0);
+        const QTemporaryDir elsewhere;  // an export never writes into the files that are open
+        const QString exported = elsewhere.filePath("out.json");
+        exporter.start(&scope, exported, 0);
         QVERIFY(QSignalSpy(&exporter, &KeyExport::saved).wait(kWaitMs));
-        QCOMPARE(fixture::readWholeFile(folder.filePath("out.json").toStdString()),
+        QCOMPARE(fixture::readWholeFile(exported.toStdString()),
                  std::string(R"({"key":"app/gone","value":"precious"})") + '\n');
 
         // A deleted key is exported directly, although its revision has been compacted.
         for (const bool lastValue : {true, false}) {
             scope.setKey("app/gone", false);
             QVERIFY(lastValue ? scope.setProperty("deleted", true) : scope.setProperty("revision", 6));
-            QVERIFY(QFile::remove(folder.filePath("out.json")));
-            exporter.start(&scope, folder.filePath("out.json"), 0);
+            QVERIFY(QFile::remove(exported));
+            exporter.start(&scope, exported, 0);
             QVERIFY(QSignalSpy(&exporter, &KeyExport::saved).wait(kWaitMs));
-            QVERIFY(fixture::readWholeFile(folder.filePath("out.json").toStdString()).find("precious") !=
-                    std::string::npos);
+            QVERIFY(fixture::readWholeFile(exported.toStdString()).find("precious") != std::string::npos);
         }
         changes.setProperty("from", 1);
         QTRY_VERIFY_WITH_TIMEOUT(changes.error().contains("older than the known history"), kWaitMs);
