@@ -88,6 +88,12 @@ struct Step {
     observe::ViewChoice viewChoice;
     std::optional<Expression> entry;  // evaluated when the step starts, and again for the caption
     bool review = false;              // one of the closing questions about the whole lesson
+    // A review question shows the moment of this earlier step (an index into Lesson::steps), or else the present if it
+    // has "show", "do" or "point", or else nothing.
+    std::optional<std::size_t> replay;
+    bool showsPresent = true;
+
+    bool hasNoPicture() const { return !showsPresent && !replay; }
 };
 
 struct PlanPart {

@@ -93,6 +93,21 @@ void readEngine(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Les
         yaml.note(root["engine"], "a lesson with two clusters cannot have tasks");
 }
 
+// Reads "replay" for the lesson's last step. The file counts steps from 1, as the window does.
+void readReplay(YamlReader& yaml, const YAML::Node& item, Lesson& lesson) {
+    const YAML::Node replay = YamlReader::field(item, "replay");
+    if (!replay) return;
+    Step& step = lesson.steps.back();
+    if (step.showsPresent)
+        return yaml.note(replay, R"("replay" is only allowed in a review question without "show", "do" or "point")");
+    const std::int64_t count = std::ranges::count(lesson.steps, false, &Step::review);
+    const std::int64_t number = yaml.number(item, "replay", 1, count, 0);
+    if (number < 1 || number > count) return;
+    step.replay = static_cast<std::size_t>(number - 1);
+    if (lesson.steps[*step.replay].say.empty())
+        yaml.note(replay, "step " + std::to_string(number) + R"( cannot be replayed, because it has no "say")");
+}
+
 // "2.3" is the third lesson of part 2. It is read as a string, because 2.10 and 2.1 are the same number.
 void readPlace(YamlReader& yaml, const YAML::Node& node, Lesson& lesson) {
     const std::vector<std::string> numbers = absl::StrSplit(yaml.text(node), '.');
@@ -141,13 +156,17 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     for (const YAML::Node& item : yaml.list(root, "steps")) {
         lesson.steps.push_back(steps.read(item, false));
         timers.arrange(item, lesson.steps.back());
+        readReplay(yaml, item, lesson);
     }
     if (lesson.steps.empty()) yaml.note(root, "a lesson needs \"steps\"");
     for (const Step& step : lesson.steps)
         if (lesson.looks == "sheet" && (!step.ask.empty() || !step.task.empty() || !step.first.empty()))
             yaml.note(step.fileLine,
                       "a sheet can only use \"say\": it has no questions, and its captions appear before any action");
-    for (const YAML::Node& item : yaml.list(root, "review")) lesson.steps.push_back(steps.read(item, true));
+    for (const YAML::Node& item : yaml.list(root, "review")) {
+        lesson.steps.push_back(steps.read(item, true));
+        readReplay(yaml, item, lesson);
+    }
     lesson.played = steps.played();
     readEngine(steps, yaml, root, lesson);
     readExtras(steps, yaml, root, lesson);

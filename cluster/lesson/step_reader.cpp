@@ -121,7 +121,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     step.review = review;
     if (!m_yaml.isMap(node, "a step",
                       {"remember", "ask", "choices", "task", "hints", "solution", "mistakes", "first", "do", "wait",
-                       "within", "otherwise", "hold", "say", "term", "header", "show", "point"}))
+                       "within", "otherwise", "hold", "say", "term", "header", "show", "point", "replay"}))
         return step;
     step.remember = names(node["remember"]);
     readTask(node, step);
@@ -149,6 +149,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     }
     readShow(node["show"], step);
     readTargets(node, step);
+    step.showsPresent = !review || node["show"] || node["do"] || node["point"] || node["task"];
     return step;
 }
 

@@ -43,6 +43,27 @@ private slots:
         for (std::size_t i = 0; i < expected.size(); ++i) QCOMPARE(lesson->steps[i].viewChoice, expected[i]);
     }
 
+    void aReviewQuestionReplaysAStepOrHasNoPicture() {
+        const std::string steps = "- {wait: calm}\n- {say: a}\nreview:\n";
+        const auto review = [](const std::string& more) {
+            return "- {ask: Q, choices: [{en: a, right: true}, {en: b}], say: S" + more + "}\n";
+        };
+        const auto lesson = parse(steps + review(", replay: 2") + review("") + review(", show: {picture: store}"));
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        QCOMPARE(lesson->steps[2].replay, std::optional<std::size_t>(1));
+        for (std::size_t i = 0; i < lesson->steps.size(); ++i) QCOMPARE(lesson->steps[i].hasNoPicture(), i == 3);
+
+        for (const auto& [text, cause] : std::vector<std::pair<std::string, std::string>>{
+                 {steps + review(", replay: 1"), "has no \"say\""},
+                 {steps + review(", replay: 3"), "1 to 2"},
+                 {steps + review(", replay: 2, do: [put x 1]"), "only allowed in a review question"},
+                 {"- {say: a}\n- {say: b, replay: 1}", "only allowed in a review question"}}) {
+            const auto refused = parse(text);
+            QVERIFY2(!refused && refused.error().text.find(cause) != std::string::npos,
+                     refused ? text.c_str() : refused.error().text.c_str());
+        }
+    }
+
     void captionsRecordTheView() {
         auto lesson = parse(R"(
 - ask: Q
