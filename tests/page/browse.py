@@ -5,7 +5,7 @@
 Usage: browse.py URL [--size 1440x900] [--dark] [--no-scripts] [--print] [--picture FILE.png]
 with expressions as a JSON list on stdin
 Prints {"results": [...], "problems": [...], "requests": [...], "seconds": until the page was ready}.
-An expression such as "size 640x360" resizes the window instead, and its result is null.
+An expression such as "size 640x360" resizes the window instead, and "reload" reloads the page. Their result is null.
 RAFTARIUM_CHROMIUM selects a browser other than the one on the PATH.
 """
 import argparse
@@ -74,6 +74,10 @@ class Browser:
     def run(self, expression: str) -> Any:
         if expression.startswith("size "):
             return self.resize(expression.removeprefix("size "))
+        if expression == "reload":
+            url = self.run("delete document.documentElement.dataset.ready, location.href")
+            self.open(url, True)
+            return None
         result = self.call("Runtime.evaluate", expression=expression, awaitPromise=True, returnByValue=True)
         if "exceptionDetails" in result:
             raise RuntimeError(f"{expression}: {result['exceptionDetails'].get('exception', {}).get('description')}")

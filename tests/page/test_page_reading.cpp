@@ -35,6 +35,13 @@ const QString kPlay = R"((() => {
   return Object.values(shown)
 })())";
 
+// Defines tap(), which clicks a button, lets any playback finish, and returns the beginning of the headline.
+const QString kDefineTap = R"(globalThis.tap = selector => {
+  document.querySelector(selector).click()
+  for (let i = 0; raftarium.playing && i < 10000; ++i) raftarium.advance(20)
+  return document.getElementById('sentence').textContent.slice(0, 8)
+})";
+
 // Returns the elements that are off screen, covered or too small.
 const QString kUnusable =
     R"(raftarium.show(), [...document.querySelectorAll('#stage, #sentence, #play, #choices button')]
@@ -160,20 +167,38 @@ private slots:
         QCOMPARE(results.at(8).toDouble(), 59e9);
     }
 
-    void phoneShowsThePictureTheQuestionAndPlay() {
+    void aStudentReadsOnAPhone() {
         RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
-        QStringList expressions{"raftarium.go(5e9), document.querySelectorAll('#choices button').length"};
+        Checks checks{{"raftarium.go(5e9), document.querySelectorAll('#choices button').length", 3}};
         for (const char* size : {"360x640", "390x844", "640x360", "844x390", "844x340"})
-            expressions << QString("size ") + size << kUnusable;
-        const QJsonArray results = test::browse(pagePath(), expressions)["results"].toArray();
-        QCOMPARE(results.size(), expressions.size());
-        QCOMPARE(results.at(0).toInt(), 3);
-        for (qsizetype i = 2; i < results.size(); i += 2)
-            QVERIFY2(results.at(i) == QJsonValue(QJsonArray()),
-                     qPrintable(expressions[i - 1] + ": " + results.at(i).toVariant().toStringList().join(", ")));
+            checks << Checks{{QString("size ") + size, {}}, {kUnusable, QJsonArray()}};
+        checks << Checks{{"size 360x640", {}}, {kDefineTap, QJsonObject()}} << nextAndBack();
+        QStringList expressions;
+        for (const auto& check : checks) expressions << check.first;
+        const QJsonObject response = test::browse(pagePath(), expressions);
+        for (qsizetype i = 0; i < checks.size(); ++i) {
+            if (response["results"][i] != checks[i].second) qWarning() << expressions.mid(i - 1, 2);
+            QCOMPARE(response["results"][i], checks[i].second);
+        }
+        QCOMPARE(response["problems"].toArray(), QJsonArray());
+        QCOMPARE(response["requests"].toArray(), QJsonArray());
     }
 
 private:
+    using Checks = QList<std::pair<QString, QJsonValue>>;  // expressions and their expected values
+
+    // The first two captions are 10 ms apart, with no event between them.
+    static Checks nextAndBack() {
+        return {{"['#back', '#back', '#next', '#next'].map(tap)",
+                 QJsonArray{"</svg></", "Three no", "</svg></", "A client"}},
+                {"tap('#next')", "It is un"},  // skips the question
+                {"reload", {}},
+                {kDefineTap, QJsonObject()},
+                {"['#next', '#next', '#choices button'].map(tap)", QJsonArray{"</svg></", "A client", "It is un"}},
+                {"raftarium.at", 9e9},
+                {"['#back', '#next'].map(tap)", QJsonArray{"</svg></", "It is un"}}};
+    }
+
     QString pagePath() const { return m_folder.filePath("page.html"); }
     QString exportPage(const QStringList& options) const {
         QProcess process;

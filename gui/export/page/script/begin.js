@@ -14,14 +14,14 @@ function listenToKeys(page) {
     const onButton = event.target instanceof HTMLButtonElement || event.target instanceof HTMLLIElement
     /** @type {Record<string, () => void>} */
     const acts = {
-      ArrowRight: () => event.shiftKey ? page.goSentence(1) : page.step(1),
-      ArrowLeft: () => event.shiftKey ? page.goSentence(-1) : page.step(-1),
-      PageDown: () => page.goSentence(1),
-      PageUp: () => page.goSentence(-1),
+      ArrowRight: () => event.shiftKey ? page.stepEvent(1) : page.stepCaption(1),
+      ArrowLeft: () => event.shiftKey ? page.stepEvent(-1) : page.stepCaption(-1),
+      PageDown: () => page.stepCaption(1),
+      PageUp: () => page.stepCaption(-1),
       Home: () => page.go(0),
       End: () => page.go(page.timeline.lasts),
     }
-    const act = event.key === " " && !onButton ? () => page.play(!page.playing) : acts[event.key]
+    const act = event.key === " " && !onButton ? () => page.togglePlay() : acts[event.key]
     if (!act) return
     event.preventDefault()
     act()
@@ -40,7 +40,7 @@ function listenToHands(page) {
   canvas.addEventListener("pointerdown", event => { from = { x: event.clientX, y: event.clientY } })
   canvas.addEventListener("pointerup", event => {
     const x = event.clientX - from.x, y = event.clientY - from.y, box = canvas.getBoundingClientRect()
-    if (Math.abs(x) > SWIPE && Math.abs(x) > 2 * Math.abs(y)) return page.goSentence(x < 0 ? 1 : -1)
+    if (Math.abs(x) > SWIPE && Math.abs(x) > 2 * Math.abs(y)) return page.stepCaption(x < 0 ? 1 : -1)
     if (Math.hypot(x, y) > SWIPE) return
     page.click(event.clientX - box.left, event.clientY - box.top)
     updateTooltip(event)
@@ -59,9 +59,9 @@ function listenToHands(page) {
       page.details.kind = kind
       page.refresh()
     }
-  part("back", HTMLElement).onclick = () => page.step(-1)
-  part("next", HTMLElement).onclick = () => page.step(1)
-  part("play", HTMLElement).onclick = () => page.play(!page.playing)
+  part("back", HTMLElement).onclick = () => page.stepCaption(-1)
+  part("next", HTMLElement).onclick = () => page.stepCaption(1)
+  part("play", HTMLElement).onclick = () => page.togglePlay()
   part("language", HTMLElement).onclick = () => page.speakOther()
 }
 

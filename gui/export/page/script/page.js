@@ -33,6 +33,8 @@ class Page {
     this.isReady = false  // enough has been loaded to draw
     this.pacer = new Pacer(session.captions.length > 0 || session.marks.length > 0)
     this.playing = false
+    this.playsUntil = Infinity
+    this.isStepping = true  // unless the reader has pressed Play, playback after an answer stops at its explanation
     this.speed = 1
     // Without captions of its own, a recording is described as in the app, and Auto speed gives time to read.
     this.freePlay = session.captions.length === 0
@@ -82,22 +84,36 @@ class Page {
     this.show()
   }
   /** @param {number} direction */
-  step(direction) {
+  stepEvent(direction) {
     this.play(false)
     this.go(this.timeline.stepFrom(this.at, direction))
   }
-  /** @param {number} direction */
-  goSentence(direction) {
-    const place = this.timeline.partAt(this.at), from = this.timeline.begins[place]
-    const back = direction < 0 && this.at > from + 1e9 ? 0 : direction
-    this.go(this.timeline.begins[Math.min(this.timeline.begins.length - 1, Math.max(0, place + back))])
+  /** Goes to the next or previous caption or open question. Going on from an open question skips it.
+   * @param {number} direction */
+  stepCaption(direction) {
+    if (!this.isReady) return
+    const { timeline } = this, open = this.openQuiz(), caption = timeline.captionAt(this.at)
+    this.play(false)
+    this.isStepping = true
+    if (open && direction > 0) {
+      this.answers.give(open.question, SKIPPED)
+      this.list()
+      return this.go(timeline.pictureTime(timeline.sentences[open.first]))
+    }
+    const shown = open ? open.from : caption ? timeline.pictureTime(caption) : this.at
+    const stops = timeline.stops(timeline.quizzes.filter(quiz => this.isOpen(quiz)))
+    this.go(direction > 0 ? stops.find(stop => stop > shown) ?? timeline.lasts : stops.filter(stop => stop < shown).pop() ?? 0)
   }
-  /** @param {boolean} on */
-  play(on) {
-    if (on === this.playing) return
-    if (on && !this.isReady) return
-    if (on && this.openQuiz()) return this.answer(-1)
-    if (on && this.at >= this.timeline.lasts) this.at = this.start
+  togglePlay() {
+    this.isStepping = false
+    if (this.openQuiz()) return this.answer(SKIPPED)
+    if (!this.playing && this.at >= this.timeline.lasts) this.at = this.start
+    this.play(!this.playing)
+  }
+  /** @param {boolean} on @param {number} [until] */
+  play(on, until = Infinity) {
+    this.playsUntil = until
+    if (on === this.playing || (on && !this.isReady)) return
     this.playing = on
     cancelAnimationFrame(this.frameRequest)
     this.lastFrame = 0
@@ -105,17 +121,20 @@ class Page {
     if (on) this.frameRequest = requestAnimationFrame(now => this.frame(now))
     else this.show()
   }
+  /** @param {Quiz} quiz */
+  isOpen(quiz) { return this.answers.of(quiz.question) === undefined }
   /** Returns the current question if the reader has not answered it yet. */
   openQuiz() {
     const quiz = this.timeline.quizAt(this.at)
-    return quiz && this.answers.of(quiz.question) === undefined ? quiz : undefined
+    return quiz && this.isOpen(quiz) ? quiz : undefined
   }
   /** @param {number} passedMs real time since the last frame */
   advance(passedMs) {
     this.slowdown = this.auto ? this.recording?.player._autoSpeedAt(this.at) ?? 1 : 1
     if (!this.openQuiz())
       this.at = this.pacer.advance(this.timeline, this.at, passedMs, this.speed * this.slowdown, this.recording?.isMoving() ?? false)
-    if (this.openQuiz() || this.at >= this.timeline.lasts) this.play(false)
+    this.at = Math.min(this.at, this.playsUntil)
+    if (this.openQuiz() || this.at >= Math.min(this.playsUntil, this.timeline.lasts)) this.play(false)
   }
   /** @param {number} now */
   frame(now) {
@@ -214,7 +233,7 @@ class Page {
     this.at = quiz.from
     this.list()
     this.refresh()
-    this.play(true)
+    this.play(true, this.isStepping ? this.timeline.pictureTime(quiz.answer) : Infinity)
     part("play", HTMLElement).focus({ preventScroll: true })  // the button that had the focus is gone
   }
   /** @param {Recording} recording @param {number} at */
@@ -252,8 +271,7 @@ class Page {
     part("sentences", HTMLElement).replaceChildren(...sentences.map((sentence, place) => {
       const row = made("li"), button = made("button"), at = begins[place]
       button.type = "button"
-      const isOpen = this.timeline.quizzes.some(({ question, first, last }) =>
-        first <= place && place <= last && this.answers.of(question) === undefined)
+      const isOpen = this.timeline.quizzes.some(quiz => quiz.first <= place && place <= quiz.last && this.isOpen(quiz))
       button.append(made("code", clockText(at, 0)), made("span", isOpen ? say("question") : said(sentence.text)))
       button.onclick = () => this.go(at)
       row.append(button)

@@ -4,12 +4,14 @@
 
 // This script shows a caption's question and the panels that open on demand: keys, causes and the path of a write.
 
+const SKIPPED = -1
+
 /** The reader's answers, which stay in this browser. */
 class Answers {
   /** @param {SessionData} session */
   constructor(session) {
     this.name = `raftarium-${session.beginNs}-${session.lasts}`
-    /** @type {Record<number, number>} by the question's time; -1: skipped */
+    /** @type {Record<number, number>} by the question's time */
     this.given = {}
     try {
       this.given = JSON.parse(localStorage.getItem(this.name) ?? "{}")
@@ -46,7 +48,7 @@ function showQuestion(question, isInHeadline, answers, answered) {
   const skip = part("skip", HTMLButtonElement)
   skip.hidden = !open
   skip.textContent = say("skip")
-  skip.onclick = () => answered(-1)
+  skip.onclick = () => answered(SKIPPED)
   part("choices", HTMLElement).replaceChildren(...question.choices.map((choice, place) => {
     const right = !open && place === question.right, wrong = !open && place === given && !right
     const button = made("button", "", right ? "right" : wrong ? "wrong" : open ? "" : "other")

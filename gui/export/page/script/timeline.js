@@ -68,6 +68,16 @@ class Timeline {
    * @param {number} at */
   cueAfter(at) { return this.cues.find(cue => cue > at) ?? this.lasts }
 
+  /** Returns the time of the picture that a caption describes. A sheet's caption describes what is about to happen.
+   * @param {Caption} caption */
+  pictureTime(caption) { return isSheet(caption) ? Math.max(caption.at, this.cueAfter(caption.at) - JUST_BEFORE_NS) : caption.at }
+  /** Returns the times at which Next and Back stop. An open question takes the place of the captions that it hides.
+   * @param {Quiz[]} open */
+  stops(open) {
+    const visible = this.sentences.filter((_, place) => !open.some(({ first, last }) => first <= place && place <= last))
+    return [...open.map(({ from }) => from), ...visible.map(caption => this.pictureTime(caption))].sort((a, b) => a - b)
+  }
+
   /** How many steps there are up to `at`.
    * @param {number} at */
   stepsUntil(at) {

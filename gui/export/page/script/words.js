@@ -9,7 +9,7 @@
 const WORDS = {
   en: {
     language: "中文", madeWith: "made with", origin: "recorded from real processes", of: "of", play: "Play", pause: "Pause",
-    back: "Back one event", next: "Forward one event", link: "Copy link to this moment", copied: "Copied", save: "Save recording",
+    back: "Previous caption", next: "Next caption", link: "Copy link to this moment", copied: "Copied", save: "Save recording",
     scrub: "Time", speed: "Speed", auto: "Auto", keys: "All keys", why: "Why?", way: "Trace", you: "your answer", right: "correct",
     skip: "Skip", from: "leader", none: "No keys are stored yet.", noValues: "Values were omitted from this page.",
     hint: "Click a node to see why it has its current role, or click a log entry to trace its path.",
@@ -22,7 +22,7 @@ const WORDS = {
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",
-    back: "后退一个事件", next: "前进一个事件", link: "复制此刻的链接", copied: "已复制", save: "保存录像",
+    back: "上一条字幕", next: "下一条字幕", link: "复制此刻的链接", copied: "已复制", save: "保存录像",
     scrub: "时间", speed: "速度", auto: "自动", keys: "所有键", why: "为什么？", way: "追踪", you: "你选的", right: "正确",
     skip: "跳过", from: "领导者", none: "还没有存储任何键。", noValues: "制作本页面时没有保留键的值。",
     hint: "点击节点查看它为什么是这个角色，或点击日志条目追踪它的路径。",
