@@ -92,6 +92,13 @@ HttpResponse tooManyRequests() {
     return response;
 }
 
+// A tunnel that is reconnecting responds with 404 too, so only this header tells a phone that the class is over.
+HttpResponse noClass(int status, std::string_view text) {
+    HttpResponse response = HttpResponse::error(status, text);
+    response.headers.emplace_back("x-class-ended", "1");
+    return response;
+}
+
 std::optional<std::uint64_t> numberParameter(const rpc::HttpRequest& request, std::string_view name) {
     const std::vector<std::string> values = request.parameter(name);
     return values.empty() ? std::nullopt : base::parseNumber<std::uint64_t>(values.front());
@@ -115,7 +122,7 @@ std::optional<HttpResponse> ClassRoutes::checkAccess(const rpc::HttpRequest& req
         return tooManyRequests();
     if (absl::AsciiStrToUpper(std::string(code)) == m_code) return std::nullopt;
     if (code.size() == kCodeLength) m_wrongCodes.spend(address, now);
-    return HttpResponse::error(404,
+    return noClass(404,
                                "There is no class at this address. Scan the QR code, or type the address with its "
                                "six-character code.\n这个地址没有课堂。请扫描二维码，或输入包含六位课堂码的完整地址。");
 }
@@ -217,7 +224,7 @@ void ClassRoutes::tick(base::Nanoseconds now) {
 
 void ClassRoutes::end() {
     for (const Poll& waiting : std::exchange(m_waiting, {}))
-        waiting.exchange->respond(HttpResponse::error(410, "the class has ended"));
+        waiting.exchange->respond(noClass(410, "the class has ended"));
 }
 
 }  // namespace raftarium::classroom

@@ -87,6 +87,8 @@ private slots:
             QCOMPARE(client.request("POST", "/vote", body).status, 400);
         for (const char* route : {"/../cluster.json", "/player/", "/metrics", "/v3/kv/put"})
             QCOMPARE(client.request("GET", route).status, 404);
+        const test::HttpStudent ofEarlierClass(QStringLiteral("http://127.0.0.1:%1/000000").arg(m_port));
+        QVERIFY(ofEarlierClass.request("GET", "/poll?after=0").head.toLower().contains("x-class-ended"));
         client.host = "other.example";
         QCOMPARE(client.request("GET", "/").status, 421);
         const test::LoopbackSocket http2(m_port);

@@ -62,11 +62,15 @@ class TestLiveClass : public QObject, LessonFixture {
         english.run("open " + m_live->url());
         QVERIFY(english.confirms(0));
         QVERIFY(chinese.shows("number", QStringLiteral("第 %1 题").arg(question.number())));
-        chinese.run("offline");
+        // This is how a tunnel responds while it reconnects.
+        if (question.number() == 1)
+            chinese.run("realFetch = fetch, fetch = async () => new Response('', {status: 404})");
+        else
+            chinese.run("offline");
         chinese.tap(1);
         QVERIFY(chinese.shows("status", "正在重连") && chinese.shows("receipt", "正在提交"));
         QTRY_COMPARE(shown("turnout"), "1 of 2 voted");
-        chinese.run("online");
+        chinese.run(question.number() == 1 ? "fetch = realFetch" : "online");
         QVERIFY(chinese.confirms(1));
 
         click("voteAgain");

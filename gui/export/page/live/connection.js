@@ -4,6 +4,7 @@
 // Connection joins the class, polls for updates and sends votes. It recovers from lost connections by itself.
 
 const RESPONSE_MS = 5000, DOWNLOAD_MS = 120000, RETRY_MS = 1000
+const ENDED = -1  // takes the place of an HTTP status
 
 const retryPause = () => new Promise(resolve => setTimeout(resolve, RETRY_MS * (0.5 + Math.random())))
 
@@ -28,7 +29,7 @@ class Connection {
     this.polling = new AbortController()
   }
 
-  /** Returns status 0 if there is no complete response.
+  /** Returns status 0 if there is no complete response, and ENDED if the teacher's computer says that the class is over.
    * @param {string} route @param {{body?: object, control?: AbortController, withinMs?: number}} options */
   async request(route, { body, control = new AbortController(), withinMs = RESPONSE_MS } = {}) {
     const timer = setTimeout(() => control.abort(), withinMs)
@@ -37,6 +38,7 @@ class Connection {
         method: body ? "POST" : "GET", body: body && JSON.stringify(body), headers: { "X-Class-Token": this.token },
         signal: control.signal, credentials: "omit",
       })
+      if (response.headers.has("X-Class-Ended")) return { status: ENDED }
       const text = await response.text()
       return { status: response.status, data: response.ok && route !== "player" ? JSON.parse(text) : text }
     } catch {
@@ -58,10 +60,10 @@ class Connection {
 
   /** @param {() => LiveStage | undefined} currentStage */
   async run(currentStage) {
-    for (let status = this.token ? 200 : 401; status !== 404 && status !== 410;) {
+    for (let status = this.token ? 200 : 401; status !== ENDED;) {
       status = status === 401 || status === 409 ? await this.join() : await this.poll(currentStage())
       if (status === 401 || status === 200) continue
-      this.status = status === 404 || status === 410 ? "ended" : status === 409 ? "full" : "offline"
+      this.status = status === ENDED ? "ended" : status === 409 ? "full" : "offline"
       this.changed()
       await retryPause()
     }
