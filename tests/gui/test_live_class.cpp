@@ -4,6 +4,7 @@
 // These tests share lessons from the real window, on loopback. RAFTARIUM_LONG adds whole built-in lessons in Chromium.
 #include "cluster/page/document_html.h"
 #include "gui/app/startup/options.h"
+#include "gui/teaching/lessons/live/qr_code_item.h"
 #include "tests/classroom/gunzip.h"
 #include "tests/classroom/http_student.h"
 #include "tests/gui/lesson_fixture.h"
@@ -11,6 +12,7 @@
 #include "tests/ports/free_ports.h"
 #include "tests/runner/test_class.h"
 
+#include <QPainter>
 #include <QStandardPaths>
 
 namespace raftarium::gui {
@@ -108,6 +110,17 @@ private slots:
         for (const char* url : {"class.example", "ftp://a", "https://", "https://a?b", "https://user@a"})
             QCOMPARE(parsed(url), QString());
         QVERIFY(!parseOptions({"raftarium", "--share-port", "65537"}).ok());
+    }
+
+    void theQrCodeHasAMarginOfFourModules() {
+        constexpr int kSide = 21 + 2 * 4;  // the smallest code, at one pixel per module
+        QrCodeItem code;
+        code.setUrl("http://a");
+        code.setSize({kSide, kSide});
+        QImage image(kSide, kSide, QImage::Format_RGB32);
+        QPainter painter(&image);
+        code.paint(&painter);
+        for (int i = 0; i <= 4; ++i) QCOMPARE(image.pixelColor(i, i), QColor(i < 4 ? Qt::white : Qt::black));
     }
 
     void nothingGivesTheAnswerAway() {

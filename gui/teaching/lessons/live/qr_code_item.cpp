@@ -9,7 +9,7 @@
 namespace raftarium::gui {
 
 void QrCodeItem::setUrl(const QString& url) {
-    constexpr int kQuietZone = 3;
+    constexpr int kQuietZone = 4;  // modules, as the standard requires
     const auto code = qrcodegen::QrCode::encodeText(url.toUtf8().constData(), qrcodegen::QrCode::Ecc::LOW);
     const int side = code.getSize() + 2 * kQuietZone;
     m_modules = QImage(side, side, QImage::Format_RGB32);
