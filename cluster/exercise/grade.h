@@ -22,7 +22,7 @@ struct Grade {
     std::vector<std::string> processIds;
 
     // The remaining fields are set by gradeSubmissions().
-    std::string copyOf;                    // an earlier file with the same events
+    std::string copyOf;                    // another file with the same events; either may be the original
     std::vector<std::string> attachments;  // other files in the same folder that have no row of their own
     bool skipped = false;                  // an unrelated file among recordings, which does not count as a failure
 

@@ -64,10 +64,10 @@ std::string resultsText(std::span<const Grade> grades, Language language) {
     for (const Grade& grade : grades) {
         absl::StrAppend(&out, printable(grade.file), "  ", printable(grade.seal.student), "  ",
                         printable(grade.exercise), "  ", grade.points(), "/", grade.pointsMax(), "\n");
-        if (const std::string original = printable(grade.copyOf); !original.empty())
+        if (const std::string other = printable(grade.copyOf); !other.empty())
             absl::StrAppend(
                 &out, "  ! ",
-                base::localize(RAFTARIUM_TEXT("Course", "Same recorded events as {0}"), {original}).in(language), "\n");
+                base::localize(RAFTARIUM_TEXT("Course", "Same recorded events as {0}"), {other}).in(language), "\n");
         if (!grade.attachments.empty())
             absl::StrAppend(&out, "  - ", base::localize(RAFTARIUM_TEXT("Course", "Other files: ")).in(language),
                             attachmentList(grade.attachments), "\n");

@@ -72,13 +72,16 @@ void addRows(const SubmissionNode& node, bool isTop, const GradeOptions& options
     rows.back().attachments.insert(rows.back().attachments.end(), attachments.begin(), attachments.end());
 }
 
+// Nothing tells which of two such files is the original, so each names the other.
 void markCopies(std::vector<Grade>& rows) {
     std::map<std::string, std::size_t> firstRows;
     for (std::size_t row = 0; row < rows.size(); ++row) {
-        std::size_t original = row;
-        for (const std::string& id : rows[row].processIds)
-            original = std::min(original, firstRows.try_emplace(id, row).first->second);
-        if (original != row) rows[row].copyOf = rows[original].file;
+        for (const std::string& id : rows[row].processIds) {
+            const std::size_t first = firstRows.try_emplace(id, row).first->second;
+            if (first == row) continue;
+            if (rows[row].copyOf.empty()) rows[row].copyOf = rows[first].file;
+            if (rows[first].copyOf.empty()) rows[first].copyOf = rows[row].file;
+        }
     }
 }
 

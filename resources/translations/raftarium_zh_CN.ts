@@ -1395,7 +1395,7 @@
         <translation>无效</translation>
     </message>
     <message>
-        <source>Copies</source>
+        <source>Duplicates</source>
         <translation>雷同</translation>
     </message>
     <message>
@@ -5187,7 +5187,7 @@
         <translation>结果</translation>
     </message>
     <message>
-        <source>Copy of</source>
+        <source>Same as</source>
         <translation>雷同文件</translation>
     </message>
     <message>

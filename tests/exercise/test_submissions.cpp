@@ -148,7 +148,8 @@ private slots:
         QVERIFY(fixtures::reseal("week1-students", "in/b", seal));
         add("in/c", fixtures::load(fixtures::pathOf("restore")));
         const std::vector<Grade> rows = grades();
-        QVERIFY(rows[1].passed() && rows[0].copyOf.empty() && rows[2].copyOf.empty());
+        QVERIFY(rows[1].passed() && rows[2].copyOf.empty());
+        QCOMPARE(rows[0].copyOf, "in/b");
         QCOMPARE(rows[1].copyOf, "in/a");
         QVERIFY(resultsCsv(rows, "en").find("\"'＝Bob\"") != std::string::npos);
     }

@@ -244,7 +244,7 @@ void TestExercises::aClassIsGradedAndExported() {
     book.grade(path("class"), "restore");
     QTRY_COMPARE_WITH_TIMEOUT(book.state(), GradeBook::Graded, kWithinMs);
     const ClassSummary expected{
-        .submissions = 4, .passed = 2, .rejected = 2, .copies = 1, .averagePercent = 50, .goalsMax = 3};
+        .submissions = 4, .passed = 2, .rejected = 2, .copies = 2, .averagePercent = 50, .goalsMax = 3};
     QVERIFY(table.summary() == expected);
     book.table()->sortBy(GradeTable::CopyOf);
     QCOMPARE(table.sortedRows().front().student, "=1+1 <b>Eve</b>");

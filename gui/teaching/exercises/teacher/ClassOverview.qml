@@ -62,7 +62,7 @@ Card {
         }
         Total {
             value: root.summary.copies
-            label: qsTr("Copies")
+            label: qsTr("Duplicates")
             ink: root.summary.copies > 0 ? Theme.color.warning : Theme.color.text
         }
         Total {

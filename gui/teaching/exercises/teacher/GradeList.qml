@@ -33,7 +33,7 @@ Card {
             {title: qsTr("Points"), width: 64},
             {title: qsTr("Goals"), width: Math.max(64, 28 * table.summary.goalsMax + 8)},
             {title: qsTr("Result")},
-            {title: qsTr("Copy of"), width: table.summary.copies > 0 ? share(0.14) : 80}]
+            {title: qsTr("Same as"), width: table.summary.copies > 0 ? share(0.14) : 80}]
         all[table.sortColumn].title += table.descending ? " ▾" : " ▴"
         return all
     }
