@@ -215,7 +215,7 @@
     </message>
     <message>
         <source>%1 of %2 correct</source>
-        <translation>共 %2 题，答对 %1 题</translation>
+        <translation>作答 %2 题，答对 %1 题</translation>
     </message>
     <message>
         <source>cannot write {0}: {1}</source>
@@ -226,8 +226,8 @@
         <translation>（未作答）</translation>
     </message>
     <message>
-        <source>Not answered: %1</source>
-        <translation>未作答：%1 题</translation>
+        <source>%1 · %2 not answered</source>
+        <translation>%1，%2 题未作答</translation>
     </message>
     <message>
         <source>1st vote: %1</source>
@@ -240,6 +240,10 @@
     <message>
         <source>(tied vote)</source>
         <translation>（平票）</translation>
+    </message>
+    <message>
+        <source>(not revealed)</source>
+        <translation>（未揭晓）</translation>
     </message>
 </context>
 <context>
@@ -7498,10 +7502,6 @@
     <message>
         <source>Lesson %1</source>
         <translation>第&#xa0;%1&#xa0;课</translation>
-    </message>
-    <message>
-        <source>%1 of %2 correct</source>
-        <translation>共 %2 题，答对 %1 题</translation>
     </message>
     <message>
         <source>Review questions</source>

@@ -3,6 +3,7 @@
 
 // These tests play lessons in the window on real processes: by keyboard alone, resumed after leaving, with class votes,
 // and after a failed step.
+#include "gui/teaching/lessons/answer_sheet.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 
@@ -170,11 +171,15 @@ void TestLessonPlayer::byKeyboardAlone() {
     QFile sheet(m_lessons->question()->saveResults(QStringLiteral(" Li Lei ")));
     QVERIFY(sheet.open(QIODevice::ReadOnly));
     const QString text = QString::fromUtf8(sheet.readAll());
-    QVERIFY2(text.contains(QStringLiteral("Name: Li Lei\n")) &&
+    QVERIFY2(text.contains(QStringLiteral("Name: Li Lei\n")) && text.contains(QStringLiteral("\n1 of 2 correct\n")) &&
                  text.contains(QStringLiteral("B  Nothing  [predicted]")) &&
                  text.contains(QStringLiteral("A  5  [correct]")),
              qPrintable(text));
     QVERIFY2(m_lessons->question()->saveResults({}) != sheet.fileName(), "a second sheet does not replace the first");
+    std::vector<lesson::Answer> answers(4);  // right, wrong, skipped, and not revealed yet
+    answers[0].actual = answers[1].actual = answers[2].actual = answers[0].chosen = answers[3].chosen = 0;
+    answers[1].chosen = 1;
+    QCOMPARE(scoreText(answers), QStringLiteral("1 of 2 correct · 1 not answered"));
 
     m_lessons->leave();
     QTRY_COMPARE_WITH_TIMEOUT(m_session->clusterName(), QStringLiteral("home"), kWithinMs);

@@ -15,8 +15,6 @@ Card {
     property string savedPath
 
     readonly property var results: Array.from(lessons.question.results)
-    readonly property int correctCount: results.filter(result => result.correct).length
-    readonly property int answeredCount: results.filter(result => result.chosenLetter.length > 0).length
     readonly property var misconceptions: Array.from(lessons.lesson.misconceptions)
     readonly property lessonRow nextLesson: lessons.catalog.lessonAfter(lessons.name)
 
@@ -36,14 +34,13 @@ Card {
 
             WrappedLabel {
                 objectName: "lessonEnd"
-                text: root.answeredCount === 0 ? qsTr("Lesson complete")
-                    : qsTr("%1 of %2 correct").arg(root.correctCount).arg(root.answeredCount)
+                text: root.lessons.question.score || qsTr("Lesson complete")
                 font.pixelSize: Theme.headingSize
                 font.weight: Font.DemiBold
             }
             WrappedLabel {
-                visible: root.answeredCount > 0
-                text: root.correctCount < root.results.length
+                visible: root.lessons.question.score.length > 0
+                text: root.results.some(result => !result.correct)
                       ? qsTr("The questions you missed or skipped are worth a second look. Press ← to go back to them.")
                       : qsTr("You predicted every outcome correctly.")
                 quiet: true

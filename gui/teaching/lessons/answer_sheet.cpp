@@ -31,6 +31,7 @@ QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_v
 }
 
 QString verdictOf(const lesson::Answer& mark) {
+    if (!mark.actual) return AnswerSheet::tr("(not revealed)");
     if (mark.right()) return QStringLiteral("✓");
     if (!mark.chosen && hasVotes(mark)) return AnswerSheet::tr("(tied vote)");
     return mark.chosen ? QStringLiteral("✗") : AnswerSheet::tr("(not answered)");
@@ -46,21 +47,28 @@ QString letterOf(const std::optional<std::size_t>& choice) {
     return choice ? QString(QChar(static_cast<char16_t>(u'A' + *choice))) : QString();
 }
 
+QString scoreText(std::span<const lesson::Answer> answers) {
+    int correct = 0, answered = 0, unanswered = 0;
+    for (const lesson::Answer& answer : answers) {
+        if (!answer.actual) continue;  // not revealed yet
+        ++(answer.chosen ? answered : unanswered);
+        correct += answer.right() ? 1 : 0;
+    }
+    if (answered == 0) return {};
+    const QString score = AnswerSheet::tr("%1 of %2 correct").arg(correct).arg(answered);
+    return unanswered == 0 ? score : AnswerSheet::tr("%1 · %2 not answered").arg(score).arg(unanswered);
+}
+
 QString answerSheetText(const lesson::Run& run, std::string_view language, const QString& student,
                         const QDateTime& when) {
     const auto said = [language](const base::LocalizedText& words) {
         return QString::fromStdString(words.in(language));
     };
     const std::vector<lesson::Answer>& marks = run.answers();
-    const auto right =
-        std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return mark.right(); });
-    const auto skipped = std::count_if(marks.begin(), marks.end(),
-                                       [](const lesson::Answer& mark) { return !mark.chosen && !hasVotes(mark); });
     QStringList lines{said(run.lesson().title)};
     if (!student.isEmpty()) lines.append(AnswerSheet::tr("Name: %1").arg(student));
     lines.append(when.toString(QStringLiteral("yyyy-MM-dd HH:mm")));
-    lines.append(AnswerSheet::tr("%1 of %2 correct").arg(right).arg(marks.size()));
-    if (skipped > 0) lines.append(AnswerSheet::tr("Not answered: %1").arg(skipped));
+    if (const QString score = scoreText(marks); !score.isEmpty()) lines.append(score);
     int number = 0;
     for (const lesson::Answer& mark : marks) {
         lines.append(QString());

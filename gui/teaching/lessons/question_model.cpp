@@ -132,6 +132,7 @@ QList<ResultRow> QuestionModel::readResults() const {
 void QuestionModel::publish() {
     const Question question = std::exchange(m_question, readQuestion());
     const QList<ResultRow> results = std::exchange(m_results, readResults());
+    m_score = m_run ? scoreText(m_run->answers()) : QString();
     if (std::vector<ChoiceRow> rows = readChoices(); rows != choices()) {
         m_choices.show(std::move(rows));
         emit choicesChanged();

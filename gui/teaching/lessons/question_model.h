@@ -34,6 +34,7 @@ class QuestionModel : public QObject {
     Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)  // "A 9 → 4 · B 3 → 8", or empty
     Q_PROPERTY(bool revealed READ revealed NOTIFY choicesChanged)
     Q_PROPERTY(QList<raftarium::gui::ResultRow> results READ results NOTIFY resultsChanged)
+    Q_PROPERTY(QString score READ score NOTIFY resultsChanged)  // see scoreText()
 
 public:
     using QObject::QObject;
@@ -53,6 +54,7 @@ public:
     QString voteSummary() const;
     bool revealed() const;
     QList<ResultRow> results() const { return m_results; }
+    QString score() const { return m_score; }
 
     Q_INVOKABLE void choose(int choice);
     Q_INVOKABLE void setVotes(int choice, bool afterDiscussion, int votes);
@@ -91,6 +93,7 @@ private:
     Question m_question;
     RowModel<ChoiceRow> m_choices;
     QList<ResultRow> m_results;
+    QString m_score;
 };
 
 }  // namespace raftarium::gui
