@@ -150,6 +150,7 @@ void Run::showCaption() {
     enter(Phase::caption);
     if (current().say.empty()) return next();
     if (!isSheet(m_lesson)) setText(current().say, false);
+    if (currentAnswer() != nullptr) m_answers.back().explanation = m_text;
     m_announcing = false;
 }
 

@@ -40,6 +40,7 @@ struct Answer {
     std::vector<int> before, after;
     std::optional<std::size_t> chosen;  // an index into `choices`
     std::optional<std::size_t> actual;  // the correct choice, once it is known
+    LocalizedText explanation{};        // the step's caption, from the same moment
     bool right() const { return chosen && chosen == actual; }
 };
 
