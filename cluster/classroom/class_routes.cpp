@@ -123,8 +123,8 @@ std::optional<HttpResponse> ClassRoutes::checkAccess(const rpc::HttpRequest& req
     if (absl::AsciiStrToUpper(std::string(code)) == m_code) return std::nullopt;
     if (code.size() == kCodeLength) m_wrongCodes.spend(address, now);
     return noClass(404,
-                               "There is no class at this address. Scan the QR code, or type the address with its "
-                               "six-character code.\n这个地址没有课堂。请扫描二维码，或输入包含六位课堂码的完整地址。");
+                   "There is no class at this address. Scan the QR code, or type the address with its "
+                   "six-character code.\n这个地址没有课堂。请扫描二维码，或输入包含六位课堂码的完整地址。");
 }
 
 void ClassRoutes::serve(const rpc::HttpExchangePtr& exchange, base::Nanoseconds now) {
@@ -189,8 +189,9 @@ void ClassRoutes::respond(const Poll& waiting, const BallotBox::Tally& tally) co
     std::deque<SharedBytes> parts{shared(absl::StrCat(
         "{\"tick\":", m_tick, ",\"round\":", tally.round, ",\"students\":", tally.students, ",\"voted\":", tally.voted,
         ",\"receipt\":", receiptJson(waiting.token, m_screen.question ? m_screen.question->id : 0)))};
-    if (waiting.after < m_screenTick || waiting.after > m_tick)
-        parts.insert(parts.end(), {shared(",\"screen\":"), m_screenJson});
+    const auto isNew = [&](std::uint64_t changedTick) { return waiting.after < changedTick || waiting.after > m_tick; };
+    if (isNew(m_screenTick)) parts.insert(parts.end(), {shared(",\"screen\":"), m_screenJson});
+    if (m_revealedJson && isNew(m_revealedTick)) parts.insert(parts.end(), {shared(",\"revealed\":"), m_revealedJson});
     if (waiting.chunk && !m_feed.empty()) {
         parts.push_back(shared(absl::StrCat(",\"stage\":{\"at\":", m_playhead.atNs, ",\"speed\":", m_playhead.speed,
                                             ",\"begin\":", m_feed.beginNs(), ",\"next\":", m_feed.nextChunk(),
@@ -212,6 +213,11 @@ void ClassRoutes::show(Screen screen, Playhead playhead) {
     m_screen = std::move(screen);
     m_screenJson = shared(screenJson(m_screen));
     m_screenTick = m_tick + 1;
+}
+
+void ClassRoutes::reveal(const RevealedLesson& lesson) {
+    m_revealedJson = shared(revealedJson(lesson));
+    m_revealedTick = m_tick + 1;
 }
 
 void ClassRoutes::tick(base::Nanoseconds now) {

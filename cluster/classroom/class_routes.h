@@ -24,6 +24,7 @@ public:
     void end();                        // tells them that the class is over
 
     void show(Screen screen, Playhead playhead);
+    void reveal(const RevealedLesson& lesson);
     StageFeed& feed() { return m_feed; }
 
 private:
@@ -45,9 +46,9 @@ private:
     BallotBox& m_ballots;
     StageFeed m_feed;
     Screen m_screen;
-    SharedBytes m_screenJson;
+    SharedBytes m_screenJson, m_revealedJson;  // the second is null until the first reveal
     Playhead m_playhead;
-    std::uint64_t m_tick = 1, m_screenTick = 1;
+    std::uint64_t m_tick = 1, m_screenTick = 1, m_revealedTick = 1;
     std::vector<Poll> m_waiting;
     // The first two are by address, which a whole class shares behind NAT or a proxy. The third is by token.
     RateLimiter m_wrongCodes{30, 1}, m_visits{6 * kMaxStudents, 50}, m_requests{60, 10};

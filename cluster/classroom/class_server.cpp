@@ -102,6 +102,10 @@ void ClassServer::show(Screen screen, Playhead playhead) {
         [this, screen = std::move(screen), playhead]() mutable { m_parts->routes->show(std::move(screen), playhead); });
 }
 
+void ClassServer::reveal(RevealedLesson lesson) {
+    m_parts->edge.post([this, lesson = std::move(lesson)] { m_parts->routes->reveal(lesson); });
+}
+
 void ClassServer::restartStage(std::vector<observe::Event> history) {
     m_parts->edge.post(
         [this, history = std::move(history)]() mutable { m_parts->routes->feed().restart(std::move(history)); });

@@ -31,6 +31,7 @@ public:
     const std::string& url() const { return m_url; }  // "http://192.168.1.20:8379/K7M4QX"
 
     void show(Screen screen, Playhead playhead);
+    void reveal(RevealedLesson lesson);  // stays available until the next call, even between lessons
     void restartStage(std::vector<observe::Event> history);  // see StageFeed
     void appendEvents(std::vector<observe::Event> events);
 

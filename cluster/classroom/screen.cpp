@@ -24,4 +24,18 @@ std::string screenJson(const Screen& screen) {
     return out.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
 }
 
+std::string revealedJson(const RevealedLesson& lesson) {
+    using nlohmann::ordered_json;
+    ordered_json out{{"id", lesson.id}, {"title", page::textJson(lesson.title)}, {"questions", ordered_json::array()}};
+    for (const RevealedQuestion& question : lesson.questions) {
+        ordered_json& added =
+            out["questions"].emplace_back(ordered_json{{"number", question.number},
+                                                       {"text", page::textJson(question.text)},
+                                                       {"right", question.right},
+                                                       {"explanation", page::textJson(question.explanation)}});
+        for (const base::LocalizedText& choice : question.choices) added["choices"].push_back(page::textJson(choice));
+    }
+    return out.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
+}
+
 }  // namespace raftarium::classroom

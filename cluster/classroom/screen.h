@@ -37,11 +37,30 @@ struct Screen {
     friend bool operator==(const Screen&, const Screen&) = default;
 };
 
+struct RevealedQuestion {
+    std::size_t number = 0;
+    base::LocalizedText text{};
+    std::vector<base::LocalizedText> choices{};
+    std::size_t right = 0;
+    base::LocalizedText explanation{};
+    friend bool operator==(const RevealedQuestion&, const RevealedQuestion&) = default;
+};
+
+// A RevealedLesson lists the questions whose answers the projector has shown. A phone that slept through a reveal
+// still needs them for the student's results.
+struct RevealedLesson {
+    std::uint64_t id = 0;  // a question's ID is the sum of this and its number
+    base::LocalizedText title{};
+    std::vector<RevealedQuestion> questions{};
+    friend bool operator==(const RevealedLesson&, const RevealedLesson&) = default;
+};
+
 struct Playhead {
     base::Nanoseconds atNs = 0;
     double speed = 0;  // 0 while it is paused
 };
 
 std::string screenJson(const Screen& screen);
+std::string revealedJson(const RevealedLesson& lesson);
 
 }  // namespace raftarium::classroom

@@ -138,8 +138,11 @@ private slots:
             QTRY_COMPARE(m_live->voted(), 1);
             QTRY_VERIFY_WITH_TIMEOUT(everythingIn(student.poll()).contains("visible"), kWithinMs);
             const QJsonValue before = student.poll();
-            QVERIFY(!everythingIn(before).contains(value) && !everythingIn(before).contains("Because"));
-            QCOMPARE(before.toObject().keys().join(' '), "receipt round screen stage students tick voted");
+            QVERIFY(!everythingIn(before).contains(value) && everythingIn(before).count("Because") == variant);
+            QJsonObject fields = before.toObject();
+            // The second lesson still lists the answer of the first.
+            QCOMPARE(fields.take("revealed").toObject().value("questions").toArray().size(), variant);
+            QCOMPARE(fields.keys().join(' '), "receipt round screen stage students tick voted");
             QJsonObject screen = before["screen"].toObject(), question = screen["question"].toObject();
             question.remove("id");
             screen["question"] = question;
@@ -150,6 +153,7 @@ private slots:
             const QJsonValue after = student.poll();
             QVERIFY(everythingIn(after).contains("Because of " + value));
             QCOMPARE(after["screen"]["question"]["totals"][0][variant].toInt(), 8);
+            QCOMPARE(after["revealed"]["questions"][0]["explanation"]["en"], QString("Because of " + value));
             rightChoices << after["screen"]["question"]["right"].toInt(-1);
         }
         QCOMPARE(screens[0], screens[1]);
@@ -204,11 +208,18 @@ private slots:
                 m_lessons->advance();
             }
         }
-        QVERIFY(chinese.shows("caption", "本课已结束") && chinese.drawsStage());
+        QVERIFY(chinese.shows("caption", "本课已结束"));
+        const QString score = m_lessons->question()->score();  // both phones voted as the class did
+        QVERIFY(!score.isEmpty() && chinese.shows("resultList", "你选了 B"));
+        english.run("open " + m_live->url());
+        QVERIFY(english.shows("resultList", score) && english.shows("resultList", m_lessons->caption()));
+        QVERIFY(english.reaches("document.getElementById('results').offsetHeight > 0"));
         m_lessons->goBack();
         QVERIFY(english.shows("status", "Looking back") && english.shows("caption", m_lessons->caption()));
         const std::string handout = page::sectionsHtml(page::sectionsOf(m_session->views()->captions(), {}), 0, "en");
         QCOMPARE(QString::fromStdString(handout).count("2nd vote: A 0 · B 2"), m_lessons->lessonRow().questions);
+        m_live->stop();
+        QVERIFY(english.reaches("document.getElementById('results').offsetHeight > 0"));
         for (PhoneBrowser* phone : {&english, &chinese}) QCOMPARE(phone->run("errors"), QJsonValue(""));
     }
 };

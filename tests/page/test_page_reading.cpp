@@ -172,7 +172,8 @@ private slots:
         Checks checks{{"raftarium.go(5e9), document.querySelectorAll('#choices button').length", 3}};
         for (const char* size : {"360x640", "390x844", "640x360", "844x390", "844x340"})
             checks << Checks{{QString("size ") + size, {}}, {kUnusable, QJsonArray()}};
-        checks << Checks{{"size 360x640", {}}, {kDefineTap, QJsonObject()}} << nextAndBack();
+        checks << Checks{{"size 360x640", {}}, {kDefineTap, QJsonObject()}} << nextAndBack() << results()
+              ;
         QStringList expressions;
         for (const auto& check : checks) expressions << check.first;
         const QJsonObject response = test::browse(pagePath(), expressions);
@@ -197,6 +198,30 @@ private:
                 {"['#next', '#next', '#choices button'].map(tap)", QJsonArray{"</svg></", "A client", "It is un"}},
                 {"raftarium.at", 9e9},
                 {"['#back', '#next'].map(tap)", QJsonArray{"</svg></", "It is un"}}};
+    }
+
+    static Checks results() {
+        const QString lines = "[...document.querySelectorAll('#resultList p')].map(line => line.innerText)";
+        const QJsonArray wrong{"0 of 1 correct", "✗ You chose A: The synced group, because it is new",
+                               "The answer is B: The unsynced group, because it needs the past changes first",
+                               "It is unsynced."};
+        return {{"tap('#next')", "The less"},
+                {lines, wrong},
+                {"tap('#back')", "It is un"},
+                {"reload", {}},
+                {kDefineTap, QJsonObject()},
+                {"raftarium.go(Infinity), " + lines, wrong},
+                {"Storage.prototype.getItem = Storage.prototype.setItem = () => { throw new Error('blocked') }, "
+                 "['#clearResults', '#next', '#next', '#choices > :nth-child(2)', '#next'].map(tap), " +
+                     lines + "[0]",
+                 "1 of 1 correct"},
+                {"['#clearResults', '#next', '#next', '#next', '#next'].map(tap), " + lines + ".slice(0, 2)",
+                 QJsonArray{"No questions answered", "– Not answered"}},
+                {"scoreText([0, 1, -1].map(chosen => ({chosen, right: 0, choices: ['A', 'B']})))",
+                 "1 of 2 correct · 1 not answered"},
+                {"(text => resultRow({text, explanation: text, choices: [text, text], right: 0, chosen: 1}))"
+                 "({en: '<img>'}).querySelectorAll('img').length",
+                 0}};
     }
 
     QString pagePath() const { return m_folder.filePath("page.html"); }

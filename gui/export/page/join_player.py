@@ -19,7 +19,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 PLAYER = ROOT / "resources/player/player.html"
 LIVE = PLAYER.with_name("live.html")
-SCRIPTS = ("words", "painter", "recording", "timeline", "pacing", "panels", "views", "page", "begin")
+SCRIPTS = ("words", "storage", "results", "painter", "recording", "timeline", "pacing", "panels", "views", "page", "begin")
 
 
 def allowed(text: str) -> str:
@@ -35,7 +35,7 @@ def script(*paths: Path) -> str:
 
 
 def document(name: str, scripts: list[str], extra_policy: str = "") -> str:
-    style = (HERE / "theme.css").read_text("utf-8") + (HERE / f"{name}.css").read_text("utf-8")
+    style = "".join((HERE / f"{part}.css").read_text("utf-8") for part in ("theme", "results", name))
     assert not any("</script" in code for code in scripts) and "</style" not in style
     policy = (f"default-src 'none'; script-src {' '.join(map(allowed, scripts))} 'wasm-unsafe-eval'; style-src {allowed(style)}; "
               f"img-src data: blob:; base-uri 'none'; form-action 'none'{extra_policy}")
@@ -56,7 +56,8 @@ def document(name: str, scripts: list[str], extra_policy: str = "") -> str:
 def live_page(build: Path) -> str:
     """The stage has its own script, so that voting works in a browser that cannot run it."""
     stage = script(build / "player.js", HERE / "script/painter.js", HERE / "script/recording.js", HERE / "live/stage.js")
-    voting = script(HERE / "script/words.js", *(HERE / f"live/{name}.js" for name in ("strings", "connection", "ballot", "main")))
+    voting = script(*(HERE / f"script/{name}.js" for name in ("words", "storage", "results")),
+                    *(HERE / f"live/{name}.js" for name in ("strings", "answers", "connection", "ballot", "main")))
     return document("live/live", [stage, voting], "; connect-src 'self'")
 
 

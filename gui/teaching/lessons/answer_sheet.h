@@ -16,8 +16,8 @@ namespace raftarium::gui {
 
 QString letterOf(const std::optional<std::size_t>& choice);  // "A"; empty for none
 
-// Returns "2 of 3 correct · 2 not answered", or an empty string if no question was answered. A question that was skipped
-// or tied does not count as wrong. The web pages count in the same way (gui/export/page/script/results.js).
+// Returns "2 of 3 correct · 2 not answered", or an empty string if no question was answered. A question that was
+// skipped or tied does not count as wrong. The web pages count in the same way (gui/export/page/script/results.js).
 QString scoreText(std::span<const lesson::Answer> answers);
 
 // Returns the sheet as plain text. `student` may be empty.

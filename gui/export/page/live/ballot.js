@@ -3,9 +3,6 @@
 "use strict"
 // This script shows the question, the student's vote, and the results after the reveal.
 
-/** @param {number} choice */
-const letter = choice => String.fromCharCode(65 + choice)
-
 /** @param {number[]} votes */
 const sum = votes => votes.reduce((total, count) => total + count, 0)
 

@@ -26,6 +26,7 @@ class Connection {
     this.pending = undefined
     /** @type {Vote | undefined} */
     this.rejected = undefined
+    this.answers = new ClassAnswers()
     this.polling = new AbortController()
   }
 
@@ -84,6 +85,7 @@ class Connection {
     this.update = data
     this.screen = data.screen ?? this.screen
     this.takeReceipt(data.receipt)
+    if (data.revealed) this.answers.takeLesson(data.revealed)
     this.changed()
     if (chunk !== undefined) await stage?.take(data.stage)
     return status
@@ -91,7 +93,9 @@ class Connection {
 
   /** @param {Receipt} receipt */
   takeReceipt(receipt) {
-    if (receipt.serial >= (this.receipt?.serial ?? 0)) this.receipt = receipt
+    if (receipt.serial < (this.receipt?.serial ?? 0)) return
+    this.receipt = receipt
+    this.answers.takeReceipt(receipt)
   }
 
   /** Sends one vote at a time, so that the last tap wins.

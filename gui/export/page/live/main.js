@@ -44,7 +44,8 @@ class ClassPage {
     const title = screen && said(screen.title), hasStage = Boolean(screen?.view.view)
     if (status === "live" && !this.stageNotice) this.loadStage()
     document.documentElement.lang = language === "zh" ? "zh-CN" : "en"
-    document.body.className = `${status} ${!question ? "" : question.open ? "voting" : question.earlier ? "earlier" : "results"}`
+    document.body.className = `${status} ${!question ? "" : question.open ? "voting" : question.earlier ? "earlier" : "revealed"}`
+    this.showAnswers(screen)
     setText("title", document.title = title || say("className"))
     const playback = screen?.reviewing ? "reviewing" : hasStage && this.stage?.update?.speed === 0 ? "paused" : "live"
     setText("status", say(status === "live" ? playback : status))
@@ -62,6 +63,18 @@ class ClassPage {
     const openRound = question?.open ? `${question.id} ${update?.round}` : ""
     if (openRound !== this.openRound) part(openRound ? "question" : "top", HTMLElement).scrollIntoView({ block: "nearest" })
     this.openRound = openRound
+  }
+
+  /** The answers replace the stage after a lesson. They also appear while the page is offline, because a phone that
+   * was asleep when sharing stopped never learns that the class is over.
+   * @param {ClassScreen | undefined} screen */
+  showAnswers(screen) {
+    const { status, answers } = this.connection, lessons = answers.results()
+    const isOver = lessons.length > 0 && status !== "connecting" && (!screen?.view.view || screen.finished)
+    const visible = isOver || (lessons.length > 0 && status === "offline")
+    document.body.classList.toggle("finished", isOver)
+    part("results", HTMLElement).hidden = !visible
+    if (visible) showResults(lessons)
   }
 }
 

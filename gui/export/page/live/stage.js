@@ -92,6 +92,7 @@ class LiveStage {
     if (!update || notice) return
 
     const { width, height } = this.canvas.getBoundingClientRect()
+    if (width === 0) return  // the student's answers are shown instead
     this.recording.chooseView(choice)
     this.recording.draw(this.canvas, this.at, {
       width, height, corner: { width: 0, height: 0 }, sharpness: devicePixelRatio, speed: update.speed || 1,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
-// This script holds the strings of the students' page, and the helpers that show and remember them.
+// This script holds the strings of the students' page, and the helper that shows them.
 
 Object.assign(WORDS.en, {
   className: "Raftarium live class", connecting: "Connecting…", live: "Live", offline: "Reconnecting…", ended: "Ended", full: "Full",
@@ -9,7 +9,7 @@ Object.assign(WORDS.en, {
   endedHelp: "The teacher has stopped sharing. To join another class, scan its QR code.",
   fullHelp: "This class is full. You will join as soon as a place is free.",
   offlineHelp: "Cannot reach the teacher’s computer. Your Wi-Fi may be down, or sharing may have stopped.",
-  finished: "The lesson is complete.", projector: "Look at the projector.", loading: "Loading the cluster…",
+  projector: "Look at the projector.", loading: "Loading the cluster…",
   round1: "1st vote", round2: "2nd vote · discuss first", closed: "Voting closed", correct: "✓ You were right",
   answer: "The answer is {0}", number: "Question {0} of {1}", turnout: "{0} of {1} voted", voters: "{0} voted",
   choose: "Tap an answer to vote.", sending: "Sending your vote…", received: "Vote received. You can still change it.",
@@ -25,7 +25,7 @@ Object.assign(WORDS.zh, {
   endedHelp: "老师已停止共享。要加入其他课堂，请扫描它的二维码。",
   fullHelp: "课堂人数已满，有空位时会自动加入。",
   offlineHelp: "连不上老师的电脑。可能是 Wi-Fi 断了，也可能是共享已经停止。",
-  finished: "本课已结束。", projector: "请看投影。", loading: "正在加载集群…",
+  projector: "请看投影。", loading: "正在加载集群…",
   round1: "第一轮", round2: "第二轮 · 先讨论", closed: "投票已结束", correct: "✓ 你答对了",
   answer: "答案是 {0}", number: "第 {0} 题，共 {1} 题", turnout: "已投 {0}/{1} 人", voters: "{0} 人投票",
   choose: "点击一个答案来投票。", sending: "正在提交…", received: "已收到你的投票，仍可修改。",
@@ -36,23 +36,9 @@ Object.assign(WORDS.zh, {
   nextQuestion: "下一题会自动显示在这里。", short1: "一轮", short2: "二轮",
 })
 
-/** @param {string} name @param {(string | number)[]} values */
-const format = (name, ...values) => say(name).replace(/\{(\d)\}/g, (_, place) => String(values[place]))
-
 /** Leaves an unchanged text alone, so that screen readers do not repeat it.
  * @param {string} id @param {string} text */
 function setText(id, text) {
   const element = part(id, HTMLElement)
   if (element.textContent !== text) element.textContent = text
-}
-
-/** Reads a value from localStorage, after writing it if one is given. A browser may deny both.
- * @param {string} name @param {string} [value] */
-function remembered(name, value) {
-  try {
-    if (value !== undefined) localStorage.setItem(`raftarium-${name}`, value)
-    return localStorage.getItem(`raftarium-${name}`) ?? ""
-  } catch {
-    return value ?? ""
-  }
 }

@@ -26,6 +26,13 @@ interface ClassScreen {
   question?: ClassQuestion
 }
 
+/** A question's ID is the sum of its lesson's ID and its number. */
+interface RevealedLesson {
+  id: number
+  title: Said
+  questions: RevealedQuestion[]
+}
+
 /** The ballot has the student's choice in each round, or -1. */
 interface Receipt {
   question: number
@@ -49,6 +56,7 @@ interface ClassUpdate {
   voted: number
   receipt: Receipt
   screen?: ClassScreen
+  revealed?: RevealedLesson
   stage?: StageUpdate
 }
 

@@ -62,6 +62,7 @@ function listenToHands(page) {
   part("back", HTMLElement).onclick = () => page.stepCaption(-1)
   part("next", HTMLElement).onclick = () => page.stepCaption(1)
   part("play", HTMLElement).onclick = () => page.togglePlay()
+  part("clearResults", HTMLElement).onclick = () => page.clearAnswers()
   part("language", HTMLElement).onclick = () => page.speakOther()
 }
 
@@ -95,11 +96,8 @@ function offerLinks(page) {
     page.go(at)
   })
   part("save", HTMLElement).onclick = async () => {
-    const address = URL.createObjectURL(new Blob([await unpacked("recording")])), anchor = made("a")
-    anchor.href = address
-    anchor.download = `${page.session.title.en.replace(/[^\p{L}\p{N}]+/gu, "-").toLowerCase()}.raftrace`
-    anchor.click()
-    setTimeout(() => URL.revokeObjectURL(address), 10_000)
+    const name = page.session.title.en.replace(/[^\p{L}\p{N}]+/gu, "-").toLowerCase()
+    download(new Blob([await unpacked("recording")]), `${name}.raftrace`)
   }
 }
 

@@ -100,7 +100,7 @@ class Page {
       this.list()
       return this.go(timeline.pictureTime(timeline.sentences[open.first]))
     }
-    const shown = open ? open.from : caption ? timeline.pictureTime(caption) : this.at
+    const shown = open ? open.from : caption && !this.showsResults() ? timeline.pictureTime(caption) : this.at
     const stops = timeline.stops(timeline.quizzes.filter(quiz => this.isOpen(quiz)))
     this.go(direction > 0 ? stops.find(stop => stop > shown) ?? timeline.lasts : stops.filter(stop => stop < shown).pop() ?? 0)
   }
@@ -128,6 +128,8 @@ class Page {
     const quiz = this.timeline.quizAt(this.at)
     return quiz && this.isOpen(quiz) ? quiz : undefined
   }
+  /** The reader's answers take the place of the picture at the very end. */
+  showsResults() { return this.at >= this.timeline.lasts && this.timeline.quizzes.length > 0 && this.isReady && !this.openQuiz() }
   /** @param {number} passedMs real time since the last frame */
   advance(passedMs) {
     this.slowdown = this.auto ? this.recording?.player._autoSpeedAt(this.at) ?? 1 : 1
@@ -184,6 +186,10 @@ class Page {
       const filled = Math.min(1, Math.max(0, share * this.timeline.begins.length - number))
       if (bar.firstElementChild instanceof HTMLElement) bar.firstElementChild.style.width = `${100 * filled}%`
     })
+    const atEnd = this.showsResults()
+    part("results", HTMLElement).hidden = !atEnd
+    part("playback", HTMLElement).classList.toggle("finished", atEnd)
+    if (atEnd) return showResults([{ heading: say("yourAnswers"), results: this.answers.results(this.timeline.quizzes) }])
     const recording = this.recording
     if (!recording || !this.isReady || (!recording.whole && recording.lasts() < this.at)) return
     // Until a question is answered, the picture and the panels stay at the moment when it was asked.
@@ -202,7 +208,8 @@ class Page {
     const question = this.timeline.quizAt(this.at)?.question, caption = open ? undefined : this.timeline.captionAt(this.at)
     const words = caption?.text ?? question?.text
     const describesFrame = this.freePlay && this.session.marks.length === 0
-    const shown = !this.isReady ? "" : describesFrame ? this.recording?.captionAt(this.at) ?? "" : words ? said(words) : say("start")
+    const shown = !this.isReady ? "" : this.showsResults() ? say("finished")
+      : describesFrame ? this.recording?.captionAt(this.at) ?? "" : words ? said(words) : say("start")
     showQuestion(this.isReady ? question : undefined, !caption, this.answers, choice => this.answer(choice))
     if (element.textContent !== shown) {
       element.textContent = shown
@@ -235,6 +242,12 @@ class Page {
     this.refresh()
     this.play(true, this.isStepping ? this.timeline.pictureTime(quiz.answer) : Infinity)
     part("play", HTMLElement).focus({ preventScroll: true })  // the button that had the focus is gone
+  }
+  clearAnswers() {
+    this.answers.clear()
+    this.list()
+    this.go(this.start)
+    part("play", HTMLElement).focus({ preventScroll: true })
   }
   /** @param {Recording} recording @param {number} at */
   tell(recording, at) {
@@ -309,7 +322,7 @@ class Page {
     document.title = said(this.session.title)
     part("title", HTMLElement).textContent = said(this.session.title)
     part("made", HTMLElement).replaceChildren(`${say("madeWith")} `, made("b", "Raftarium"))
-    for (const id of ["origin", "language", "link", "save"]) part(id, HTMLElement).textContent = say(id)
+    for (const id of ["origin", "language", "link", "save", "clearResults"]) part(id, HTMLElement).textContent = say(id)
     for (const [id, word] of [["showKeys", "keys"], ["showWhy", "why"], ["showWay", "way"]]) part(id, HTMLElement).textContent = say(word)
     for (const [id, word] of [["back", "back"], ["next", "next"], ["scrub", "scrub"], ["speeds", "speed"], ["viewButtons", "view"], ["viewMenu", "view"]])
       part(id, HTMLElement).setAttribute("aria-label", say(word))

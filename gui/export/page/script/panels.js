@@ -4,33 +4,32 @@
 
 // This script shows a caption's question and the panels that open on demand: keys, causes and the path of a write.
 
-const SKIPPED = -1
-
 /** The reader's answers, which stay in this browser. */
 class Answers {
   /** @param {SessionData} session */
   constructor(session) {
-    this.name = `raftarium-${session.beginNs}-${session.lasts}`
+    this.name = `${session.beginNs}-${session.lasts}`
     /** @type {Record<number, number>} by the question's time */
-    this.given = {}
-    try {
-      this.given = JSON.parse(localStorage.getItem(this.name) ?? "{}")
-    } catch {
-      // A browser may not offer storage to file: URLs.
-    }
+    this.given = rememberedObject(this.name)
   }
   /** @param {Question} question @param {number} choice */
   give(question, choice) {
     this.given[question.at] = choice
-    if (choice < 0) return  // a skipped question is asked again next time
-    try {
-      localStorage.setItem(this.name, JSON.stringify(this.given))
-    } catch {
-      // See above.
-    }
+    this.save()
   }
+  clear() {
+    this.given = {}
+    this.save()
+  }
+  /** A skipped question is asked again next time. */
+  save() { remembered(this.name, JSON.stringify(this.given, (_, value) => value === SKIPPED ? undefined : value)) }
   /** @param {Question} question @returns {number | undefined} */
   of(question) { return this.given[question.at] }
+  /** @param {Quiz[]} quizzes @returns {Result[]} */
+  results(quizzes) {
+    return quizzes.map(({ question, answer }, place) =>
+      ({ ...question, number: place + 1, explanation: answer.text, chosen: this.of(question) ?? SKIPPED }))
+  }
 }
 
 /** The headline shows the question until a caption replaces it. Only then does the card repeat it.
@@ -54,7 +53,7 @@ function showQuestion(question, isInHeadline, answers, answered) {
     const button = made("button", "", right ? "right" : wrong ? "wrong" : open ? "" : "other")
     button.type = "button"
     button.disabled = !open
-    button.append(made("i", String.fromCharCode(65 + place)), made("span", said(choice)))
+    button.append(made("i", letter(place)), made("span", said(choice)))
     const votes = open ? [] : (question.totals ?? []).filter(round => round.length > 0).map(round => round[place])
     if (votes.length > 0) button.append(made("small", `${say("votes")} ${votes.join(" → ")}`))
     if (right) button.append(made("b", given === place ? `✓ ${say("you")}` : "✓"))

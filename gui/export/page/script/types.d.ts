@@ -80,6 +80,18 @@ interface Quiz {
   first: number
   last: number
 }
+/** A question whose answer has been revealed. */
+interface RevealedQuestion {
+  number: number
+  text: Said
+  choices: Said[]
+  right: number
+  explanation: Said
+}
+interface Result extends RevealedQuestion {
+  /** The student's choice, or -1. */
+  chosen: number
+}
 /** See cluster/observe/view_names.h. Keys are escaped as the app displays them. */
 interface ViewChoice {
   view: string

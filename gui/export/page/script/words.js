@@ -19,6 +19,10 @@ const WORDS = {
     question: "Question", incomplete: "the file is incomplete.", manyKeys: "The 500 most recently changed keys",
     unknownKeys: "Only observed changes are listed. The other keys are unknown.",
     start: "The recording begins.", view: "View", follow: "Follow lesson", lesson: "Lesson", votes: "Votes:",
+    finished: "The lesson is complete.", yourAnswers: "Your answers", noAnswers: "No questions answered",
+    score: "{0} of {1} correct", scoreAndUnanswered: "{0} · {1} not answered", unanswered: "Not answered",
+    yourAnswer: "You chose {0}: {1}", rightAnswer: "The answer is {0}: {1}",
+    resultsNote: "This list is kept only in your browser.", saveResults: "Save answers", clearResults: "Clear answers",
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",
@@ -31,6 +35,10 @@ const WORDS = {
     question: "问题", incomplete: "文件不完整。", manyKeys: "最近变更的 500 个键",
     unknownKeys: "这里只列出观察到的变更，其他键未知。",
     start: "录像开始。", view: "视图", follow: "跟随课程", lesson: "课程", votes: "票数：",
+    finished: "本课已结束。", yourAnswers: "你的答案", noAnswers: "没有作答的题目",
+    score: "作答 {1} 题，答对 {0} 题", scoreAndUnanswered: "{0}，{1} 题未作答", unanswered: "未作答",
+    yourAnswer: "你选了 {0}：{1}", rightAnswer: "答案是 {0}：{1}",
+    resultsNote: "这份记录只保存在你的浏览器里。", saveResults: "保存答案", clearResults: "清除答案",
   },
 }
 
@@ -39,6 +47,8 @@ let language = [navigator.language, document.documentElement.lang].some(code => 
 
 /** @param {string} word */
 const say = word => WORDS[language][word]
+/** @param {string} name @param {(string | number)[]} values */
+const format = (name, ...values) => say(name).replace(/\{(\d)\}/g, (_, place) => String(values[place]))
 /** @param {Said} words */
 const said = words => (words[language] || words.en).replace(/ = /g, "\u00a0=\u00a0")
 
@@ -56,6 +66,15 @@ function made(tag, text = "", style = "") {
   element.textContent = text
   if (style) element.className = style
   return element
+}
+
+/** @param {Blob} content @param {string} fileName */
+function download(content, fileName) {
+  const address = URL.createObjectURL(content), anchor = made("a")
+  anchor.href = address
+  anchor.download = fileName
+  anchor.click()
+  setTimeout(() => URL.revokeObjectURL(address), 10_000)
 }
 
 /** 0:39.3

@@ -32,6 +32,17 @@ std::optional<classroom::Question> sharedQuestion(const lesson::Run& run, std::s
                                .right = answer.actual};
 }
 
+classroom::RevealedLesson revealedLesson(const lesson::Run& run, std::uint64_t idBase) {
+    classroom::RevealedLesson revealed{idBase, run.lesson().title};
+    std::size_t number = 0;
+    for (const lesson::Answer& answer : run.answers()) {
+        ++number;
+        if (answer.actual)
+            revealed.questions.push_back({number, answer.question, answer.choices, *answer.actual, answer.explanation});
+    }
+    return revealed;
+}
+
 std::vector<observe::Event> eventsSoFar(const observe::History& history) {
     constexpr std::size_t kMaxEvents = 150'000;  // older ones would have to be read from a file
     const std::size_t first = history.size() - std::min(history.size(), kMaxEvents);
@@ -102,6 +113,7 @@ QString LiveClass::start(const QString& address) {
 void LiveClass::stop() {
     m_server.reset();
     m_cluster.clear();
+    m_revealed = {};
     for (QTimer* timer : {&m_tallyTimer, &m_networkTimer, &m_joinTimer}) timer->stop();
     m_nobodyJoined = m_addressLost = false;
     setJoinScreenShown(false);
@@ -153,6 +165,8 @@ void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::Lo
         m_ballots->open(screen.question->id, screen.question->choices.size());
         if (round() == 0) readTally();
     }
+    if (auto revealed = revealedLesson(*run, m_idBase); !revealed.questions.empty() && revealed != m_revealed)
+        m_server->reveal(m_revealed = std::move(revealed));
     const Player& player = *m_session.player();
     m_server->show(std::move(screen), {player.atNs(), player.moving() ? player.shownSpeed() : 0});
 }

@@ -79,6 +79,7 @@ private:
     std::string m_cluster;  // whose events are shared, or empty
     std::vector<observe::Event> m_events;
     std::uint64_t m_idBase = 0, m_lastId = 0;  // a question's ID is the base plus its number
+    classroom::RevealedLesson m_revealed;      // as last sent
     QTimer m_tallyTimer, m_networkTimer, m_joinTimer;
     bool m_joinScreenShown = false, m_nobodyJoined = false, m_addressLost = false;
 };
