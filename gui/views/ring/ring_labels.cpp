@@ -106,12 +106,14 @@ void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         RingLabel label = ringLabel(*frame.state, frame.ids[place], *frame.layout, palette, frame.looks);
         drawRingDiscText(shapes, frame, place, names[place], label);
-        // A small disc, as on a phone, has no room for the term. Its outline and crown still show the role.
+        // A small disc, as on a phone, has no room for the term, so the term follows the role.
         const bool movesTerm = !frame.looks.discValue && !discHasSecondLine(frame) && !label.dim && !label.alarmed &&
                                !isUnreachable(frame.node(place)) && !isLeaderless(frame.node(place));
         if (movesTerm && !label.termText.isEmpty() && !label.status.isEmpty())
-            label.status = fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText, label.termText},
-                                             *frame.layout);
+            label.status =
+                fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText,
+                                   label.status + QStringLiteral(" · T%1").arg(frame.node(place)->term), label.status},
+                                  *frame.layout);
         const QRectF box = nodeLabelRect(frame, place);
         if (box.width() <= 0) continue;
         Lettering look = ringStatusLettering(*frame.layout);
