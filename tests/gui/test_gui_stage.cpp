@@ -10,6 +10,7 @@
 #include "gui/session/models/node_process.h"
 #include "gui/views/ring/flight_path.h"
 #include "gui/views/ring/glide.h"
+#include "gui/views/ring/layout_clients.h"
 #include "gui/views/ring/layout_plan.h"
 #include "gui/views/ring/layout_search.h"
 #include "gui/views/ring/link_state.h"
@@ -57,6 +58,7 @@ private slots:
     void nothingCoversAnything_data();
     void nothingCoversAnything();
     void aLargerScaleEnlarges();
+    void aPhoneUsesItsWholeStage();
     void nodesMakeRoom();
     void strokeSplitsTheRing();
     void groupsFollowTheCuts();
@@ -144,6 +146,29 @@ void TestStage::aLargerScaleEnlarges() {
         }
     }
     QVERIFY(layOut({1568, 704}, 1, {}).discRadius > 1.6 * layOut({1568, 704}, 5, {}).discRadius);
+}
+
+void TestStage::aPhoneUsesItsWholeStage() {
+    const StageMetrics metrics{.unit = 0.62, .text = 13, .values = true};  // as the page passes them
+    // The last two are scaled-down stages above a question.
+    for (const QSizeF size : {QSizeF(390, 640), {390, 583}, {390, 540}, {360, 420}, {439, 300}, {439, 219}})
+        for (const int nodes : {3, 5}) {
+            const StageLayout layout = layOut(size, nodes, metrics);
+            const QByteArray where = QStringLiteral("%1 nodes, %2 high").arg(nodes).arg(size.height()).toUtf8();
+            QVERIFY2(layout.columns >= 3 && !layout.meterRow.isNull(), where);
+            QRectF used;
+            for (const NodePlace& place : layout.places) {
+                QVERIFY2(!place.words.isNull() && !place.block.intersects(layout.meterRow), where);
+                const QPointF reach(layout.ringRadius, layout.ringRadius);
+                used |= place.block | QRectF(place.centre - reach, place.centre + reach);
+            }
+            QVERIFY2(used.width() > 0.75 * size.width() && used.height() > 0.75 * size.height(), where);
+            if (size.width() > size.height()) continue;
+            // The top node's client is above it, so that its line does not run through the ring.
+            const ClientNeeds client{.fullWidth = 12.5, .briefWidth = 12.5, .mayShrinkRing = true};
+            const StageLayout withClient = ClientLayout(size, nodes, metrics).arrange({&client, 1});
+            QVERIFY2(withClient.clients.front().card.top() < withClient.places.front().centre.y(), where);
+        }
 }
 
 void TestStage::nodesMakeRoom() {

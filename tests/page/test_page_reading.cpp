@@ -173,7 +173,7 @@ private slots:
         for (const char* size : {"360x640", "390x844", "640x360", "844x390", "844x340"})
             checks << Checks{{QString("size ") + size, {}}, {kUnusable, QJsonArray()}};
         checks << Checks{{"size 360x640", {}}, {kDefineTap, QJsonObject()}} << nextAndBack() << results()
-              ;
+               << ringOnAPhone();
         QStringList expressions;
         for (const auto& check : checks) expressions << check.first;
         const QJsonObject response = test::browse(pagePath(), expressions);
@@ -222,6 +222,19 @@ private:
                 {"(text => resultRow({text, explanation: text, choices: [text, text], right: 0, chosen: 1}))"
                  "({en: '<img>'}).querySelectorAll('img').length",
                  0}};
+    }
+
+    static Checks ringOnAPhone() {
+        const QString missing =
+            "raftarium.go(4e9), [%1].filter(wanted => !raftarium.recording.drawnTexts().some(({text}) => "
+            "wanted.test(text))).map(String)";
+        Checks checks;
+        for (const char* words : {"/^Leader/, /^Follower/, / · \\d of \\d/", "/^领导者/, /^跟随者/, / · \\d.\\d/"}) {
+            for (const char* size : {"size 360x640", "size 390x844"})
+                checks << Checks{{size, {}}, {missing.arg(words), QJsonArray()}};
+            checks << Checks{{"raftarium.speakOther()", {}}};
+        }
+        return checks;
     }
 
     QString pagePath() const { return m_folder.filePath("page.html"); }

@@ -4,6 +4,7 @@
 // A leader and a candidate have a meter with one box per voter. A stroke marks how many boxes make a quorum.
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/ring/log_window.h"
+#include "gui/views/ring/ring_labels.h"
 #include "gui/views/ring/stage_frame.h"
 
 #include <QCoreApplication>
@@ -43,7 +44,8 @@ void drawBoxes(ShapeList& shapes, const StageFrame& frame, QPointF start, qreal 
 }
 
 // The text keeps its size. If room is scarce, the boxes shrink and then disappear.
-void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& place, const Quorum& quorum) {
+void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& place, const Quorum& quorum,
+               const QString& prefix = {}) {
     const bool lost = quorum.counts == Quorum::Counts::reachable && quorum.agreed < quorum.needed;
     const Lettering look{.color = lost ? frame.palette->danger : frame.palette->text,
                          .pixels = frame.bodySize,
@@ -53,7 +55,8 @@ void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& plac
     const auto pitchBeside = [&](const QString& label) {
         return std::min(em, (place.meter.width() - textWidth(label, look)) / pitches);
     };
-    const std::vector<QString> labels = labelsOf(quorum, frame.looks.values);
+    std::vector<QString> labels = labelsOf(quorum, frame.looks.values);
+    for (QString& label : labels) label = prefix + label;
     const auto roomy = std::find_if(labels.begin(), labels.end(),
                                     [&](const QString& label) { return pitchBeside(label) >= 0.55 * em; });
     const QString& label = roomy == labels.end() ? labels.back() : *roomy;
@@ -63,6 +66,42 @@ void drawMeter(ShapeList& shapes, const StageFrame& frame, const NodePlace& plac
         drawBoxes(shapes, frame, {rect.left(), rect.center().y()}, pitch, quorum,
                   lost ? frame.palette->danger : frame.palette->accent);
     shapes.text(rect.adjusted(pitches * pitch, 0, 0, 0), label, look);
+}
+
+// Returns the count that this node shows, if any.
+std::optional<Quorum> shownQuorum(const StageFrame& frame, const observe::NodeState* node) {
+    if (!node) return std::nullopt;
+    // Next to ballots, a leader's count of acknowledgments would be read as a count of votes.
+    if (frame.looks.ballots && (node->role == observe::Role::leader || frame.firstVotes.contains(node->id)))
+        return std::nullopt;
+    if (frame.looks.ballots && !frame.looks.ballotsHideLogs() && !node->tally) return std::nullopt;  // it has a ballot
+    return quorumOf(*node, *frame.state);
+}
+
+// The row has room for two meters. Leaders come first, and then the candidates with the most votes.
+void drawMeterRow(ShapeList& shapes, const StageFrame& frame) {
+    constexpr std::size_t kMaxMeters = 2;
+    std::vector<std::pair<std::size_t, Quorum>> meters;
+    for (std::size_t place = 0; place < frame.ids.size(); ++place)
+        if (const auto quorum = shownQuorum(frame, frame.node(place))) meters.emplace_back(place, *quorum);
+    const auto rank = [&frame](const auto& meter) {
+        return std::pair(frame.node(meter.first)->role == observe::Role::leader, meter.second.agreed);
+    };
+    std::stable_sort(meters.begin(), meters.end(), [&](const auto& a, const auto& b) { return rank(a) > rank(b); });
+    meters.resize(std::min(meters.size(), kMaxMeters));
+    std::ranges::sort(meters, {}, [](const auto& meter) { return meter.first; });
+
+    const std::vector<QString> names = ringDiscNames({frame.names.begin(), frame.names.end()}, *frame.layout);
+    const QRectF& row = frame.layout->meterRow;
+    const qreal margin = frame.bodySize / 2.0;
+    for (std::size_t i = 0; i < meters.size(); ++i) {
+        const qreal width = row.width() / static_cast<qreal>(meters.size());
+        NodePlace slot;
+        slot.meter = {static_cast<qreal>(i) * width + margin, row.top() + margin / 2, width - 2 * margin,
+                      row.height() - margin / 2};
+        slot.centre = slot.meter.center();
+        drawMeter(shapes, frame, slot, meters[i].second, names[meters[i].first] + QStringLiteral(" · "));
+    }
 }
 
 }  // namespace draw_quorums
@@ -86,15 +125,12 @@ qreal drawBoardMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& r
 }
 
 void drawQuorums(ShapeList& shapes, const StageFrame& frame) {
+    if (!frame.layout->meterRow.isNull()) return draw_quorums::drawMeterRow(shapes, frame);
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
-        const observe::NodeState* node = frame.node(place);
         const NodePlace& at = frame.layout->places[place];
-        if (!node || at.meter.isNull()) continue;
-        // Next to ballots, a leader's count of acknowledgments would be read as a count of votes.
-        if (frame.looks.ballots && (node->role == observe::Role::leader || frame.firstVotes.contains(node->id)))
-            continue;
-        if (frame.looks.ballots && !frame.looks.ballotsHideLogs() && !node->tally) continue;  // its ballot is here
-        if (const auto quorum = quorumOf(*node, *frame.state)) draw_quorums::drawMeter(shapes, frame, at, *quorum);
+        if (at.meter.isNull()) continue;
+        if (const auto quorum = draw_quorums::shownQuorum(frame, frame.node(place)))
+            draw_quorums::drawMeter(shapes, frame, at, *quorum);
     }
 }
 

@@ -184,6 +184,7 @@ const StageLayout& ClientLayout::ring(const Margins& margins) {
     metrics.left += std::get<0>(margins);
     metrics.right += std::get<1>(margins);
     metrics.below += std::get<2>(margins);
+    metrics.above += std::get<3>(margins);
     StageLayout& layout = found->second = layOut(m_size, m_nodes, metrics);
     layout.size = m_size;
     if (m_nodes == 0) layout.places.clear();
@@ -205,18 +206,18 @@ StageLayout ClientLayout::arrange(std::span<const ClientNeeds> clients) {
         ++cards;
     }
     const qreal rows = std::ceil(cards / std::max(1.0, std::floor(m_size.width() / column)));
-    const std::vector<Margins> choices = m_size.width() > m_size.height()
-                                             ? std::vector<Margins>{{0, column / 2, 0},
-                                                                    {column / 2, 0, 0},
-                                                                    {0, column, 0},
-                                                                    {column, 0, 0},
-                                                                    {column, column, 0}}
-                                             : std::vector<Margins>{{0, 0, rows * (3 * kCardLine + 2) * whole.text},
-                                                                    {0, 0, cards * (2 * kCardLine + 2) * whole.text}};
+    const qreal full = rows * (3 * kCardLine + 2) * whole.text, brief = cards * (2 * kCardLine + 2) * whole.text;
+    std::vector<Margins> choices{{0, 0, full, 0}, {0, 0, brief, 0}};
+    if (m_size.width() > m_size.height())
+        choices = {
+            {0, column / 2, 0, 0}, {column / 2, 0, 0, 0}, {0, column, 0, 0}, {column, 0, 0, 0}, {column, column, 0, 0}};
+    else if (isPhoneStage(m_size, m_metrics))
+        choices = {{0, 0, 0, full / 2}, {0, 0, 0, full}, {0, 0, full, 0}, {0, 0, brief, 0}};
+    const qreal minDisc = isPhoneStage(m_size, m_metrics) ? 18 : 18 * m_metrics.unit;
     for (const Margins& margins : choices) {
         StageLayout layout = ring(margins);
-        const bool collapses = m_size.width() > m_size.height() &&
-                               layout.discRadius < std::min(0.7 * whole.discRadius, 18 * m_metrics.unit);
+        const bool collapses =
+            m_size.width() > m_size.height() && layout.discRadius < std::min(0.7 * whole.discRadius, minDisc);
         if (layout.places.empty() || collapses) continue;
         layout_clients::Rating other = layout_clients::placeCards(layout, clients);
         other.cost += kShrinkCost * (1 + std::max(0, std::min(whole.columns, 5) - layout.columns) * 2);

@@ -36,7 +36,7 @@ public:
     StageLayout arrange(std::span<const ClientNeeds> clients);
 
 private:
-    using Margins = std::tuple<qreal, qreal, qreal>;  // left, right and below
+    using Margins = std::tuple<qreal, qreal, qreal, qreal>;  // left, right, below and above
     const StageLayout& ring(const Margins& margins);
 
     QSizeF m_size;

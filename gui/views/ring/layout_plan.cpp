@@ -14,7 +14,8 @@ namespace raftarium::gui {
 namespace {
 
 constexpr qreal kFar = std::numeric_limits<qreal>::max();
-constexpr qreal kRoomMost = 30;  // what room between the nodes counts at most
+constexpr qreal kRoomMost = 30;         // what room between the nodes counts at most
+constexpr qreal kFullRingShare = 0.15;  // the product of the radii of a ring that fills a phone, as a share of its area
 
 // Seen from the disc's centre; `out` is 1 for nodes on the right, -1 on the left.
 QRectF blockAt(BlockSide side, qreal out, const QSizeF& block, qreal reach, qreal crown, qreal inset) {
@@ -33,6 +34,8 @@ QRectF blockAt(BlockSide side, qreal out, const QSizeF& block, qreal reach, qrea
             return {out > 0 ? -inset : inset - w, reach, w, h};
         case BlockSide::above:
             return {-w / 2, -reach - crown - h, w, h};
+        case BlockSide::aboveOut:
+            return {out > 0 ? -inset : inset - w, -reach - crown - h, w, h};
     }
     return {};
 }
@@ -134,11 +137,13 @@ qreal gapOf(const StageLayout& layout) {
 bool blocksAreClear(const StageLayout& layout) {
     const qreal u = layout.unit, lane = layout.laneOffset + layout.messageRadius;
     const auto& places = layout.places;
+    // On a phone, one node's log can end up right above another's, and they must not read as one block.
+    const qreal apart = layout.meterRow.isNull() ? 4 * u : 1.7 * layout.text;
     for (std::size_t a = 0; a < places.size(); ++a) {
         const QRectF& block = places[a].block;
         if (block.isNull()) continue;
         if (block.adjusted(-4 * u, -4 * u, 4 * u, 4 * u).intersects(layout.corner)) return false;
-        const QRectF roomy = block.adjusted(-7 * u, -4 * u, 7 * u, 4 * u);
+        const QRectF roomy = block.adjusted(-7 * u, -apart, 7 * u, apart);
         for (std::size_t b = 0; b < places.size(); ++b) {
             if (b > a && roomy.intersects(places[b].block)) return false;
             if (b != a && discTouches(places[b].centre, layout.ringRadius + 10 * u, block)) return false;
@@ -185,6 +190,11 @@ std::vector<NodeDirection> nodeDirections(int nodes) {
     return all;
 }
 
+bool isPhoneStage(const QSizeF& size, const StageMetrics& metrics) {
+    constexpr qreal kNarrowWidth = 560;  // as in isNarrow()
+    return size.width() < kNarrowWidth && metrics.corner.isEmpty() && !metrics.withoutLogs;
+}
+
 qreal LayoutPlan::scoreMost(qreal unit) const {
     return disc / unit + 4.5 * std::min(columns, 6) + 1.2 * std::max(0, columns - 6) + kRoomMost;
 }
@@ -211,9 +221,11 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     layout.clientRadius = std::clamp(layout.discRadius * 0.36, 15 * u, 21 * u);
     layout.corner = {QPointF(0, 0), m.corner};
     layout.legend = {0, size.height() - m.bottom, size.width(), m.bottom};
+    const bool phone = isPhoneStage(size, m);
+    if (phone) layout.corner = layout.meterRow = {0, 0, size.width(), std::ceil(1.25 * m.line())};
 
     const qreal crown = layout.discRadius * 0.5, reach = layout.ringRadius + 9 * u, edge = 12 * u;
-    const qreal top = plan.underSwitches ? m.corner.height() : edge * 0.75,
+    const qreal top = m.above + (plan.underSwitches || phone ? layout.corner.height() : edge * 0.75),
                 bottom = size.height() - m.bottom - m.below - edge * 0.75;
     const QSizeF block = blockSize(layout, m);
     std::vector<QRectF> blocks;
@@ -236,7 +248,7 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     // Many need a flatter ellipse, so that those at its sides stand apart.
     const qreal flat = nodes == 2 ? kFar : nodes < 7 ? 1.9 : 2.6;
     radiusX = std::min({radiusX, radiusY * flat, layout.ringRadius * (nodes == 2 ? 3.6 : nodes < 7 ? 7 : 10)});
-    radiusY = std::min(radiusY, radiusX * 1.1);
+    radiusY = std::min(radiusY, radiusX * plan.maxStretch);
     layout.middle = {shiftFor(across, radiusX, left, right), shiftFor(down, radiusY, top, bottom)};
     for (std::size_t i = 0; i < ways.size(); ++i) {
         NodePlace place;
@@ -249,8 +261,8 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     const qreal gap = gapOf(layout);
     const qreal gapLeast = plan.detail == NodeDetail::full ? 5 : plan.detail == NodeDetail::discOnly ? 0 : 2.6;
     if (gap < gapLeast * layout.messageRadius || !blocksAreClear(layout)) return std::nullopt;
-    const qreal room =
-        nodes == 1 ? 0 : std::min(gap / u, 150.0) * 0.12 + std::min(12.0, (radiusX + radiusY) / u * 0.02);
+    qreal room = nodes == 1 ? 0 : std::min(gap / u, 150.0) * 0.12 + std::min(12.0, (radiusX + radiusY) / u * 0.02);
+    if (phone) room = kRoomMost * std::min(1.0, radiusX * radiusY / (kFullRingShare * size.width() * size.height()));
     return PlannedLayout{std::move(layout), plan.scoreMost(u) - kRoomMost + room};
 }
 

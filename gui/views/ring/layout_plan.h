@@ -12,7 +12,7 @@
 namespace raftarium::gui {
 
 // Where a node's block stands, seen from its disc. "Out" is away from the middle of the stage.
-enum class BlockSide { beside, besideHigh, besideLow, below, belowOut, above };
+enum class BlockSide { beside, besideHigh, besideLow, below, belowOut, above, aboveOut };
 
 struct LayoutPlan {
     NodeDetail detail = NodeDetail::full;
@@ -22,6 +22,7 @@ struct LayoutPlan {
     std::array<BlockSide, 4> sides{};
     bool underSwitches = false;  // nothing stands beside the switches at the top left
     qreal aside = 0;             // so much of their width stays free at the left, down to the foot
+    qreal maxStretch = 1.1;      // the ellipse's height divided by its width
     // No score of such a plan is higher.
     qreal scoreMost(qreal unit) const;
 };
@@ -32,6 +33,9 @@ struct NodeDirection {
     std::size_t group = 0;
 };
 std::vector<NodeDirection> nodeDirections(int nodes);
+
+// Returns whether this is a page's stage on a phone. The app's stage has switches in its corner.
+bool isPhoneStage(const QSizeF& size, const StageMetrics& metrics);
 
 // Nothing if something would cover something else. `score`: how well it uses the stage.
 struct PlannedLayout {

@@ -6,6 +6,7 @@
 #include "gui/views/ring/layout_plan.h"
 
 #include <algorithm>
+#include <span>
 
 namespace raftarium::gui {
 
@@ -19,6 +20,11 @@ struct Limits {
 constexpr Limits kLimits[] = {{NodeDetail::full, 36, 5},    {NodeDetail::shortWords, 24, 3},
                               {NodeDetail::noRuler, 20, 3}, {NodeDetail::logOnly, 20, 3},
                               {NodeDetail::logOnly, 16, 3}, {NodeDetail::noLog, 20, 0}};
+// A phone gives up the logs before the roles, unless only the logs fit.
+constexpr Limits kPhoneLimits[] = {{NodeDetail::shortWords, 24, 3},
+                                   {NodeDetail::noRuler, 20, 3},
+                                   {NodeDetail::noLog, 20, 0},
+                                   {NodeDetail::logOnly, 16, 3}};
 
 constexpr qreal kEnlarged[] = {1.65, 1.45, 1.3, 1.15};
 constexpr double kProbes[] = {1, 0.75, 0.5, 0.25};  // shares of the way from the largest disc to the smallest
@@ -28,16 +34,19 @@ const std::vector<Side> kSides[] = {{Side::besideHigh, Side::beside, Side::above
                                     {Side::besideHigh, Side::beside, Side::above, Side::belowOut},
                                     {Side::belowOut, Side::beside},
                                     {Side::below, Side::belowOut, Side::beside, Side::besideLow}};
+// A phone has height to spare, and a block above its disc leaves the width to the ring.
+const std::vector<Side> kPhoneSides[] = {
+    kSides[0], kSides[1], {Side::above, Side::aboveOut, Side::belowOut, Side::beside}, kSides[3]};
 
 // All ways to put the blocks that differ for these nodes.
-std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirection>& ways) {
+std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirection>& ways, bool phone) {
     std::vector<LayoutPlan> plans(1);
     plans.front().detail = detail;
     for (std::size_t group = 0; group < std::size(kSides); ++group) {
         if (std::none_of(ways.begin(), ways.end(), [&](const auto& way) { return way.group == group; })) continue;
         std::vector<LayoutPlan> more;
         for (LayoutPlan plan : plans)
-            for (const Side side : kSides[group]) {
+            for (const Side side : (phone ? kPhoneSides : kSides)[group]) {
                 plan.sides[group] = side;
                 more.push_back(plan);
             }
@@ -45,6 +54,15 @@ std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirect
     }
     const std::size_t count = plans.size();
     for (std::size_t i = 0; i < count; ++i) {
+        if (phone) {
+            // The tallest ring may not hold, because its links are steep and cross the blocks above the discs.
+            plans[i].maxStretch = 1.4;
+            for (const qreal stretch : {1.8, 2.2}) {
+                plans.push_back(plans[i]);
+                plans.back().maxStretch = stretch;
+            }
+            continue;
+        }
         plans.push_back(plans[i]);
         plans.back().underSwitches = true;
         // Rather out of the middle than without logs.
@@ -68,7 +86,10 @@ std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const Q
     for (int less = 0; most - less * m.unit > discLeast; less += 4) discs.push_back(most - less * m.unit);
     discs.push_back(discLeast);
     std::optional<PlannedLayout> found;
-    std::vector<LayoutPlan> plans = plansFor(limits.detail, ways);
+    std::vector<LayoutPlan> plans = plansFor(limits.detail, ways, isPhoneStage(size, m));
+    // If there is height to spare, no block comes between the top node and the clients above it.
+    if (m.above > 0 && size.height() > 1.4 * size.width())
+        std::erase_if(plans, [](const LayoutPlan& plan) { return plan.sides[0] == Side::above; });
     for (const int columns : {12, 10, 8, 7, 6, 5, 4, 3, 0}) {
         const int least = m.values ? std::min(limits.columnsLeast, 4) : limits.columnsLeast;
         if (limits.columnsLeast == 0 ? columns > 0 : columns < least) continue;
@@ -98,8 +119,11 @@ std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const Q
 
 StageLayout search(const QSizeF& size, int nodes, const StageMetrics& m, qreal discLeast,
                    NodeDetail detailLeast = NodeDetail::discOnly) {
-    const std::vector<NodeDirection> ways = nodeDirections(nodes);
-    for (const Limits& limits : kLimits)
+    std::vector<NodeDirection> ways = nodeDirections(nodes);
+    // On a phone, the nodes at the sides move down, so that a block above one is not taken for the top node's.
+    for (NodeDirection& way : ways)
+        if (way.group == 2 && isPhoneStage(size, m)) way.y = std::max(way.y, -0.16);
+    for (const Limits& limits : isPhoneStage(size, m) ? std::span<const Limits>(kPhoneLimits) : kLimits)
         if (limits.detail > detailLeast)
             return {};
         else if (m.withoutLogs && limits.detail != NodeDetail::noLog)

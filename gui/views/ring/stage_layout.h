@@ -65,6 +65,7 @@ struct StageMetrics {
     bool cellNotes = false;                // there is a line of text below the log
     qreal left = 0, right = 0, below = 0;  // kept free for clients
     bool withoutLogs = false;              // the board shows them
+    qreal above = 0;                       // kept free for clients on a phone
     qreal line() const { return text * 1.3; }
     friend bool operator==(const StageMetrics&, const StageMetrics&) = default;
 };
@@ -90,6 +91,7 @@ struct StageLayout {
     // What must stay free of anything else: discs, blocks, the switches, the legend.
     std::vector<QRectF> taken() const;
     QRectF corner, legend;
+    QRectF meterRow;  // on a phone, the quorum meters share this row at the top, because no block has room for one
 };
 
 }  // namespace raftarium::gui
