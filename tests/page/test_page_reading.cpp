@@ -173,7 +173,7 @@ private slots:
         for (const char* size : {"360x640", "390x844", "640x360", "844x390", "844x340"})
             checks << Checks{{QString("size ") + size, {}}, {kUnusable, QJsonArray()}};
         checks << Checks{{"size 360x640", {}}, {kDefineTap, QJsonObject()}} << nextAndBack() << results()
-               << ringOnAPhone();
+               << rolesAndQuorum();
         QStringList expressions;
         for (const auto& check : checks) expressions << check.first;
         const QJsonObject response = test::browse(pagePath(), expressions);
@@ -224,7 +224,7 @@ private:
                  0}};
     }
 
-    static Checks ringOnAPhone() {
+    static Checks rolesAndQuorum() {
         const QString missing =
             "raftarium.go(4e9), [%1].filter(wanted => !raftarium.recording.drawnTexts().some(({text}) => "
             "wanted.test(text))).map(String)";
@@ -234,6 +234,7 @@ private:
                 checks << Checks{{size, {}}, {missing.arg(words), QJsonArray()}};
             checks << Checks{{"raftarium.speakOther()", {}}};
         }
+        checks << Checks{{"raftarium.views.choose('logs'), " + missing.arg("/^Leader/, /^Follower/"), QJsonArray()}};
         return checks;
     }
 

@@ -5,8 +5,9 @@
 // This script loads the embedded recording and wraps the WebAssembly player.
 
 const EVENTS_AT_ONCE = 6000
-// In a lower picture, the views start to leave things out, so the drawing is scaled down a little instead.
-const FULL_HEIGHT = 360, MIN_SCALE = 0.82
+// In a smaller picture, the views start to leave things out, such as the roles beside the logs, so the drawing is scaled
+// down a little instead.
+const FULL_WIDTH = 392, FULL_HEIGHT = 360, MIN_SCALE = 0.81
 const WIDE_WIDTH = 600, WIDE_HEIGHT = 400
 const MAX_NARROW_WIDTH = 559  // scaling must not switch a view to its wide layout; see isNarrow() in gui/kit/canvas
 
@@ -111,7 +112,7 @@ class Recording {
   draw(canvas, at, view) {
     const minScale = view.width > MAX_NARROW_WIDTH ? 1 : Math.max(MIN_SCALE, view.width / MAX_NARROW_WIDTH)
     this.scale = view.wide ? Math.min(1, view.width / WIDE_WIDTH, view.height / WIDE_HEIGHT)
-      : Math.min(1, Math.max(minScale, view.height / FULL_HEIGHT))
+      : Math.min(1, Math.max(minScale, Math.min(view.width / FULL_WIDTH, view.height / FULL_HEIGHT)))
     const width = view.width / this.scale, height = view.height / this.scale
     const unit = Math.min(1.25, Math.max(0.62, Math.min(width / 940, height / 552))), letters = Math.round(Math.max(13, 16 * unit))
     const first = this.player._draw(at, width, height, view.corner.width, view.corner.height, unit, letters, view.speed,
