@@ -22,6 +22,7 @@
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/facet_set.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -44,6 +45,7 @@ public:
     std::string answers(const observe::ClusterState& state, const Names& names) const;
     // The remembered names that it uses.
     std::vector<std::string> names() const;
+    bool usesFacts() const { return hasFact(m_root); }  // otherwise its value does not depend on the cluster
     // The facets that its facts need.
     observe::FacetSet facets() const { return facetsOf(m_root); }
 
@@ -59,6 +61,9 @@ private:
     };
     static std::optional<Value> evaluate(const Part& part, const observe::ClusterState& state, const Names& names);
     static observe::FacetSet facetsOf(const Part& part);
+    static bool hasFact(const Part& part) {
+        return part.kind == Kind::fact || std::ranges::any_of(part.parts, hasFact);
+    }
     static std::string written(const Part& part);
     static void answer(const Part& part, const observe::ClusterState& state, const Names& names, std::string& out);
     static void collect(const Part& part, std::vector<std::string>& names);
