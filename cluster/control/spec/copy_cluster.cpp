@@ -24,12 +24,6 @@ namespace fs = std::filesystem;
 
 base::Status checkCopy(const ClusterSpec& from, const std::string& name) {
     if (auto checked = checkClusterName(name); !checked) return checked;
-    if (!from.missingRule.empty())
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control",
-                            "{0} was created with a Raft rule disabled, so its data cannot be used elsewhere"),
-             {from.name}});
     for (const NodeSpec& node : from.nodes) {
         if (capabilitiesOf(node.engine).localProcess) continue;
         return base::sayError(
@@ -74,6 +68,17 @@ base::Status relocateCopy(const ClusterSpec& from, ClusterSpec& copy) {
 
 base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name,
                                       const std::function<base::Status(const ClusterSpec&)>& finish) {
+    if (!from.missingRule.empty())
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Control",
+                            "{0} was created with a Raft rule disabled, so its data cannot be used elsewhere"),
+             {from.name}});
+    return copyAnyCluster(from, name, finish);
+}
+
+base::Result<ClusterSpec> copyAnyCluster(const ClusterSpec& from, const std::string& name,
+                                         const std::function<base::Status(const ClusterSpec&)>& finish) {
     if (auto checked = checkCopy(from, name); !checked) return checked.error();
     std::uint64_t random = 0;
     if (::getrandom(&random, sizeof random, 0) != sizeof random)

@@ -23,6 +23,9 @@ namespace raftarium::control {
 // `finish` may add files to the new directory before it gets its name.
 base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name,
                                       const std::function<base::Status(const ClusterSpec&)>& finish = {});
+// This also copies a cluster that has a Raft rule disabled, so use it only for a copy that is not kept.
+base::Result<ClusterSpec> copyAnyCluster(const ClusterSpec& from, const std::string& name,
+                                         const std::function<base::Status(const ClusterSpec&)>& finish);
 
 // The instance of an opened situation, and of its copies, starts with this. Its nodes then connect only to 127.0.0.1.
 inline constexpr const char* kSituationInstance = "situation-";

@@ -194,6 +194,14 @@ base::Status LocalCluster::saveSituation(const std::string& path) {
     return m_clock.whilePaused([&](const ClockDriver::Advance&) { return save(run); });
 }
 
+base::Status LocalCluster::whileIdle(
+    const std::function<base::Status(const ClusterStatus&, std::vector<Action>)>& read) {
+    return m_clock.whilePaused([&](const ClockDriver::Advance& advance) {
+        if (base::Status idle = advance(0); !idle) return idle;
+        return read(m_table.status(), restartActionsOf(m_table, m_settings));
+    });
+}
+
 // What a replay reports is already in the recording and in the observers' histories.
 void LocalCluster::report(observe::Event event) {
     if (m_rewinder) m_rewinder->record(event);

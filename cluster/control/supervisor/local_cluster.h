@@ -49,6 +49,10 @@ public:
     base::Status deleteBranch(int number) override;
     base::Status saveSituation(const std::string& path) override;
 
+    // Calls `read` while the clock is paused and the nodes are idle, with the actions that bring back the faults and
+    // start the nodes that are up. Unlike a checkpoint, this leaves no trace in the cluster's history.
+    base::Status whileIdle(const std::function<base::Status(const ClusterStatus&, std::vector<Action>)>& read);
+
     // These let a test continue a run with the inputs of another.
     ClockDriver& clockDriver() { return m_clock; }
     RunDriver& runDriver() { return m_rewinder->driver(); }

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ScratchCopy is a copy of a running cluster to experiment on, which is deleted with the object. It has the original's
+// disks and faults, and the same nodes are up. Whatever the nodes had only in memory is lost, as after a restart.
+#pragma once
+
+#include "cluster/control/controller.h"
+#include "cluster/control/fd.h"
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace raftarium::control {
+
+class ScratchCopy {
+public:
+    struct Options {
+        std::string name;
+        std::string leader;  // this node starts the first election, so that it usually leads again; may be empty
+        // A schedule holds every message and slows the timers down, so the copy gets this pace and no held links.
+        std::optional<PacePreset> paceAfterSchedule;
+    };
+
+    // This process must supervise `original`, which must have a cluster clock. No node is started.
+    static base::Result<std::unique_ptr<ScratchCopy>> create(Cluster& original, const Options& options);
+    ~ScratchCopy();  // kills the nodes
+    ScratchCopy(const ScratchCopy&) = delete;
+    ScratchCopy& operator=(const ScratchCopy&) = delete;
+
+    // Injects the faults and starts the nodes. `copy` is the cluster opened under the name in the options.
+    base::Status start(Cluster& copy) const;
+
+    // Deletes the copies of programs that crashed.
+    static void deleteAbandoned();
+
+private:
+    ScratchCopy() = default;
+
+    std::string m_name;  // empty until the directory exists
+    Fd m_marker;         // a file in that directory, locked for as long as its owner lives
+    std::vector<Action> m_startActions, m_laterActions;  // the later ones need nodes that are serving
+};
+
+}  // namespace raftarium::control
