@@ -13,7 +13,7 @@ import Raftarium.Theme
 import Raftarium.Timeline
 import Raftarium.Widgets
 
-Window {
+ZoomedWindow {
     id: window
 
     required property Session session
@@ -73,13 +73,15 @@ Window {
     onClosing: left()
 
     // All is laid out as in a window of 1180 by 664 units, and made larger: it is read from further away.
+    zoom: magnification * Math.min(width / 1180, height / 664) / Theme.u
+
     Item {
         id: sheet
-        readonly property real zoom: window.magnification * Math.min(window.width / 1180, window.height / 664) / Theme.u
-        readonly property real stageWidth: width - question.width - 2 * Theme.gapLarge - broken.before - broken.after
-        width: window.width / zoom
-        height: window.height / zoom
-        scale: zoom
+        readonly property real stageWidth: width - question.takenWidth - 2 * Theme.gapLarge
+                                           - broken.before - broken.after
+        width: window.width / window.zoom
+        height: window.height / window.zoom
+        scale: window.zoom
         transformOrigin: Item.TopLeft
 
         Pictures {

@@ -69,7 +69,7 @@ Item {
                    && root.session.summary.revision <= 1
     }
     // qmllint disable unqualified
-    Rectangle {
+    SmoothRectangle {
         anchors.fill: parent
         visible: root.name !== "ring"
         color: Theme.color.stage

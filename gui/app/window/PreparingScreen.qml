@@ -7,7 +7,7 @@ import Raftarium.App
 import Raftarium.Lessons
 import Raftarium.Theme
 
-Rectangle {
+SmoothRectangle {
     id: root
 
     required property LessonPlayer lessons  // may be null

@@ -5,7 +5,7 @@
 import QtQuick
 import Raftarium.Theme
 
-Rectangle {
+SmoothRectangle {
     color: Theme.color.panel
     border.color: Theme.color.line
     border.width: 1

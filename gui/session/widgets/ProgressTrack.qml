@@ -5,7 +5,7 @@
 import QtQuick
 import Raftarium.Theme
 
-Rectangle {
+SmoothRectangle {
     id: root
 
     property real fraction: 0  // from 0 to 1
@@ -15,7 +15,7 @@ Rectangle {
     color: Theme.color.track
     Accessible.role: Accessible.ProgressBar
 
-    Rectangle {
+    SmoothRectangle {
         width: Math.max(height, root.width * root.fraction)
         height: root.height
         radius: root.radius

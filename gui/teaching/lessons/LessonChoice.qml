@@ -7,7 +7,7 @@ import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme
 
-Rectangle {
+SmoothRectangle {
     id: root
 
     required property choiceRow choice
@@ -62,7 +62,7 @@ Rectangle {
         hoverEnabled: true
         onClicked: root.picked()
     }
-    Rectangle {
+    SmoothRectangle {
         id: badge
         x: Math.max(root.padding, Theme.gap)
         y: root.padding

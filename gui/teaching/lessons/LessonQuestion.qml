@@ -48,8 +48,9 @@ Card {
         function onQuestionChanged() { refit.ask() }
         function onChoicesChanged() { refit.ask() }
     }
-    Rectangle {
+    SmoothRectangle {
         id: badge
+        objectName: "lessonQuestionKind"
         x: Theme.gapLarge
         y: 1.5 * Theme.gap
         width: kind.implicitWidth + 3 * Theme.gap

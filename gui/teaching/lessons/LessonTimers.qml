@@ -69,7 +69,7 @@ Card {
                     height: waited.height
                     color: Theme.color.dim
                 }
-                Rectangle {
+                SmoothRectangle {
                     id: waited
                     x: name.width
                     anchors.verticalCenter: parent.verticalCenter

@@ -129,7 +129,10 @@ private:
     // Returns true if the item is a button or a visible rectangle, and thus a container for its children.
     bool addPlate(const QQuickItem& item, const Bounds& bounds) {
         const bool isButton = item.inherits("QQuickAbstractButton");
-        if (!isButton && !item.inherits("QQuickRectangle")) return false;
+        // A SmoothRectangle is drawn by its first child.
+        const auto isSmooth = [](const QQuickItem* one) { return one && one->property("painted").isValid(); };
+        if (isSmooth(item.parentItem()) && item.parentItem()->childItems().first() == &item) return false;
+        if (!isButton && !item.inherits("QQuickRectangle") && !isSmooth(&item)) return false;
         const QRectF rect = sceneRect(item);
         const bool opaque = item.opacity() == 1 && item.property("color").value<QColor>().alpha() == 255;
         const QString name = isButton ? "the button \"" + item.property("text").toString() + '"'
