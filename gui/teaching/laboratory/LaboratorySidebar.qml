@@ -19,7 +19,7 @@ ScrollPane {
 
     contentHeight: page.height
 
-    component Sign: Rectangle {
+    component Sign: SmoothRectangle {
         id: badge
         property string text
         property color ink

@@ -10,7 +10,7 @@ import Raftarium.Models
 import Raftarium.Stage
 import Raftarium.Theme
 
-Rectangle {
+SmoothRectangle {
     id: root
 
     required property Session session
