@@ -4,6 +4,7 @@
 // This file holds LessonPlayer's state machine, and derives the player's properties from it.
 #include "gui/teaching/lessons/lesson_player.h"
 #include "gui/teaching/lessons/lesson_text.h"
+#include "gui/teaching/lessons/upcoming_text.h"
 
 #include <algorithm>
 #include <utility>
@@ -116,7 +117,7 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     out.lesson = {true, run.lesson().looks == "sheet", !run.lesson().cluster.missingRule.empty(), m_playback.row};
     out.state = now;
     out.step = static_cast<int>(now == Reviewing ? captions.shown()->step : m_runner->step()) + 1;
-    if (now != Resuming) out.upcoming = upcomingTextOf(run, m_catalog.language());
+    if (now != Resuming) out.upcoming = upcomingTextOf(run, m_session.history().live(), m_catalog.language());
     out.caption = currentCaption();
     out.display.looks = m_view.looks(run);
     if (now != Resuming) out.display.mentionedValues = captions.mentionedValues();

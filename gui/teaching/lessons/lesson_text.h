@@ -5,7 +5,6 @@
 #pragma once
 
 #include "cluster/lesson/run.h"
-#include "gui/teaching/lessons/lesson_rows.h"
 
 #include <QString>
 
@@ -21,7 +20,5 @@ int captionColumns(const QString& text);
 
 // Returns how long a class needs to read a caption.
 observe::TimeNs captionReadingNs(const QString& caption);
-
-UpcomingText upcomingTextOf(const lesson::Run& run, std::string_view language);
 
 }  // namespace raftarium::gui
