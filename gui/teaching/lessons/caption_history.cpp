@@ -36,9 +36,11 @@ bool fitsCaptionBand(const base::LocalizedText& caption) {
 
 }  // namespace
 
-void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs) {
+void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs,
+                         const std::string& disc) {
     Entry entry{run.text(), {}, startNs, endNs, run.viewChoice(), run.step()};
     if (!run.isAnnouncing() && !run.current().term.empty()) entry.terms.push_back(run.current().term);
+    m_moments[run.step()] = {entry, run.view(), disc};
     const std::vector<lesson::Step>& steps = run.lesson().steps;
     const bool showsAll = std::ranges::none_of(steps, [](const lesson::Step& step) { return step.header.has_value(); });
     m_mentioned.clear();
@@ -60,6 +62,11 @@ void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observ
     m_entries.push_back(std::move(entry));
     if (reviewing()) ++m_stepsBack;  // the earlier caption stays on screen
     m_leftPrompt = false;
+}
+
+const CaptionHistory::Moment* CaptionHistory::momentOf(std::size_t step) const {
+    const auto found = m_moments.find(step);
+    return found == m_moments.end() ? nullptr : &found->second;
 }
 
 void CaptionHistory::goBack(bool atPrompt) {

@@ -8,6 +8,7 @@
 
 #include <QStringList>
 
+#include <map>
 #include <vector>
 
 namespace raftarium::gui {
@@ -23,8 +24,15 @@ public:
         std::size_t step = 0;
     };
 
+    // A Moment is what the stage showed for the caption of one step. A review question can replay it.
+    struct Moment : Entry {
+        lesson::View selection{};
+        std::string disc{};
+    };
+
     // Adds the caption or announcement that the run has just reached.
-    void add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs);
+    void add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs, const std::string& disc);
+    const Moment* momentOf(std::size_t step) const;
     // Arranges for the next caption to be appended to the latest one, if both are plain captions and fit together.
     bool mergeWithNext(const lesson::Run& run);
     bool merging() const { return m_merging; }
@@ -41,6 +49,7 @@ public:
 
 private:
     std::vector<Entry> m_entries;
+    std::map<std::size_t, Moment> m_moments;  // by step; they are never merged
     std::size_t m_stepsBack = 0;
     bool m_leftPrompt = false;  // going forward from the latest caption returns to a prompt
     bool m_merging = false;

@@ -111,6 +111,32 @@ void LessonPlayer::drop() {
     publish();
 }
 
+void LessonPlayer::suspend() {
+    if (!m_runner || std::exchange(m_playback.suspended, true)) return;
+    m_playback.settled = false;
+    m_playback.queue.clear();
+    m_playback.skipPromptNs.reset();
+    if (m_session.player()->mode() == Player::Playing) {
+        m_session.player()->pause();
+        if (const CaptionHistory::Entry* const period = describedPeriod()) m_session.player()->seek(period->endNs);
+    }
+    publish();
+    pollSuspended();
+}
+
+void LessonPlayer::resume() {
+    if (std::exchange(m_playback.suspended, false)) publish();
+}
+
+// No window advances the session now, but a live class still follows it.
+void LessonPlayer::pollSuspended() {
+    m_session.advance(kLessonPollMs / 1000.0);
+    publish();
+    // On a paused cluster, a command in flight would never finish.
+    if (m_runner->busy() && !m_session.time()->clusterPaused()) return;
+    if (!std::exchange(m_playback.settled, true)) emit settled();
+}
+
 void LessonPlayer::saveProgress() {
     const std::string& lessonName = m_runner->run().lesson().name;
     LessonProgress::Place place{.done = true, .step = 0, .marks = {}};
@@ -125,6 +151,9 @@ void LessonPlayer::saveProgress() {
 
 void LessonPlayer::poll() {
     if (!m_runner || !m_runner->connected()) return;
+    if (m_playback.suspended) return pollSuspended();
+    const bool paused = m_session.time()->clusterPaused();
+    m_runner->setClusterPaused(paused, m_session.time()->clock()->timerNow());
     m_runner->run().setStopsAtAnnouncements(m_stopsAtAnnouncements && !m_catalog.fewerStops());
     m_runner->update(m_session.history().live(), {m_clock(), m_session.clusterNow()},
                      m_playback.beside ? &m_playback.beside->history().live() : nullptr);
@@ -132,7 +161,7 @@ void LessonPlayer::poll() {
     publish();
     if (!m_runner) return;  // a receiver closed the lesson
     m_runner->replayStep();
-    if (m_playback.queue.due(m_clock())) advance();
+    if (!paused && m_playback.queue.due(m_clock())) advance();
 }
 
 // Brings the session up to date with the run.
@@ -159,7 +188,7 @@ void LessonPlayer::followRun() {
     if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();
     if (run.phase() == Phase::caption) addCaption();
     if (run.isStoppedAtAnnouncement()) {
-        m_playback.captions.add(run, 0, edgeNs);
+        m_playback.captions.add(run, 0, edgeNs, m_view.disc());
         m_playback.queue.clear();
     }
 }
@@ -173,14 +202,14 @@ void LessonPlayer::beginStep() {
         emit viewRequested(QString::fromStdString(view.picture), QString::fromStdString(view.tab), task);
     else if (task)
         emit viewRequested(QStringLiteral("ring"), {}, task);  // the ring has nodes to click
-    m_view.beginStep(view);
+    if (!m_runner->run().current().replay) m_view.beginStep(view);
 }
 
 void LessonPlayer::addCaption() {
     lesson::Run& run = m_runner->run();
     const observe::TimeNs edgeNs = m_session.player()->edgeNs();
-    m_playback.captions.add(run, m_playback.stepStartNs, edgeNs);
-    m_view.select(run.view());
+    m_playback.captions.add(run, m_playback.stepStartNs, edgeNs, m_view.disc());
+    if (!run.current().replay) m_view.select(run.view());
     if (m_runner->resuming()) return;
     if (m_catalog.fewerStops() && m_playback.captions.mergeWithNext(run)) {
         run.next();
@@ -208,7 +237,7 @@ void LessonPlayer::next() {
 
 void LessonPlayer::startAnnouncedStep() {
     m_session.time()->resume();
-    m_session.player()->follow();
+    if (replayedCaption() == nullptr) m_session.player()->follow();
     m_playback.stepStartNs = m_session.player()->edgeNs();
     m_runner->run().skipReadingTime();
     poll();
@@ -237,6 +266,7 @@ void LessonPlayer::advance() {
         m_runner->run().next();
     }
     m_playback.captions.goForward();
+    m_playback.pictureMoved = true;
     if (m_playback.captions.reviewing())
         m_session.player()->seek(m_playback.captions.shown()->endNs);
     else
@@ -251,6 +281,7 @@ void LessonPlayer::goBack() {
         m_playback.queue.clear();
     } else {
         m_playback.captions.goBack(isPrompt(state()));
+        m_playback.pictureMoved = true;
         m_session.player()->pause();
         m_session.player()->seek(m_playback.captions.shown()->endNs);
     }
@@ -264,7 +295,7 @@ void LessonPlayer::reveal() {
         publish();
         return;
     }
-    m_session.player()->follow();
+    if (replayedCaption() == nullptr) m_session.player()->follow();
     m_session.time()->resume();
     m_live.closeVoting(m_runner->run());
     m_question.settleAnswer();
@@ -293,13 +324,9 @@ void LessonPlayer::restartStep() {
     open(source, step(), m_runner->run().lesson().usesEtcd());
 }
 
-double LessonPlayer::replayStart() const {
-    return canReplay() ? static_cast<double>(m_playback.captions.shown()->startNs) : 0;
-}
+double LessonPlayer::replayStart() const { return canReplay() ? static_cast<double>(describedPeriod()->startNs) : 0; }
 
-double LessonPlayer::replayEnd() const {
-    return canReplay() ? static_cast<double>(m_playback.captions.shown()->endNs) : 0;
-}
+double LessonPlayer::replayEnd() const { return canReplay() ? static_cast<double>(describedPeriod()->endNs) : 0; }
 
 // An action during a question could give the answer away or change it.
 QString LessonPlayer::whyNoAction() const {

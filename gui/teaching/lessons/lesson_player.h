@@ -43,6 +43,7 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(raftarium::gui::LiveClass* live READ live CONSTANT)
 
     Q_PROPERTY(bool active READ active NOTIFY lessonChanged)
+    Q_PROPERTY(bool suspended READ suspended NOTIFY lessonChanged)  // open, but not active; see suspend()
     Q_PROPERTY(QString name READ name NOTIFY lessonChanged)
     Q_PROPERTY(raftarium::gui::LessonRow lesson READ lessonRow NOTIFY lessonChanged)
     Q_PROPERTY(bool sheet READ sheet NOTIFY lessonChanged)  // show only the caption, the stage and the step buttons
@@ -65,6 +66,9 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(int looks READ looks NOTIFY displayChanged)                              // see StageItem::looks
     Q_PROPERTY(QStringList mentionedValues READ mentionedValues NOTIFY displayChanged)  // see CaptionHistory
     Q_PROPERTY(bool timersShown READ timersShown NOTIFY displayChanged)
+    Q_PROPERTY(QString stageTerm READ stageTerm NOTIFY displayChanged)    // the new term that the stage illustrates
+    Q_PROPERTY(int replayedStep READ replayedStep NOTIFY displayChanged)  // for a review question, from 1; or 0
+    Q_PROPERTY(bool stageHidden READ stageHidden NOTIFY displayChanged)   // for a review question without a picture
 
     Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY navigationChanged)
     Q_PROPERTY(bool canGoNext READ canGoNext NOTIFY navigationChanged)
@@ -87,6 +91,8 @@ public:
 
     // If set, an announcement waits for Next, except in quick mode. Otherwise it stays only long enough to be read.
     void setStopsAtAnnouncements(bool on) { m_stopsAtAnnouncements = on; }
+    // If set, a review question plays the step that it asks about. Otherwise it shows only the last frame.
+    void setPlaysReplays(bool on) { m_playsReplays = on; }
     bool stoppedAtAnnouncement() const { return state() == Running && m_runner->run().isStoppedAtAnnouncement(); }
 
     // Opens a lesson by name, number or path, and replays it up to `step`. open() shows errors as a notice.
@@ -98,6 +104,9 @@ public:
     void start(Session* beside = nullptr);
     Q_INVOKABLE void leave();
     void drop();  // like leave(), but without left(), because another cluster is taking over
+    // Takes the lesson off the screen and stops it where it is. A live class goes on. settled() follows.
+    void suspend();
+    void resume();
 
     // Handles the Next key. Depending on the state, it advances, queues the press, reveals the answer or shows the
     // solution. Skipping a question or a task takes a second press.
@@ -116,6 +125,8 @@ public:
     QuestionModel* question() { return &m_question; }
     LiveClass* live() { return &m_live; }
     bool active() const { return m_shown.lesson.active; }
+    bool suspended() const { return m_shown.lesson.suspended; }
+    const lesson::Run* run() const { return m_runner ? &m_runner->run() : nullptr; }
     QString name() const { return m_shown.lesson.row.name; }
     LessonRow lessonRow() const { return m_shown.lesson.row; }
     bool sheet() const { return m_shown.lesson.sheet; }
@@ -134,6 +145,9 @@ public:
     Looks looks() const { return m_shown.display.looks; }
     QStringList mentionedValues() const { return m_shown.display.mentionedValues; }
     bool timersShown() const { return m_shown.display.timersShown; }
+    QString stageTerm() const { return m_shown.display.stageTerm; }
+    int replayedStep() const { return m_shown.display.replayedStep; }
+    bool stageHidden() const { return m_shown.display.stageHidden; }
     bool canGoBack() const { return m_shown.navigation.canGoBack; }
     bool canGoNext() const { return m_shown.navigation.canGoNext; }
     bool canReplay() const { return m_shown.navigation.canReplay; }
@@ -155,6 +169,8 @@ signals:
     void ready();  // the first caption, question or task since open() is shown
     // A step names a view (as --view does), an inspector tab, or both. `task` is true if the student has to act.
     void viewRequested(const QString& view, const QString& tab, bool task);
+    void replayRequested();  // play from replayStart() to replayEnd() at normal speed
+    void settled();          // a suspended lesson has no command in flight, so its cluster can be paused
     void handoutRequested();
     void left();  // the lesson's cluster can be deleted
 
@@ -166,7 +182,7 @@ private:
     // The property values, grouped by their change signals.
     struct Snapshot {
         struct Lesson {
-            bool active = false, sheet = false, ruleDisabled = false;
+            bool active = false, suspended = false, sheet = false, ruleDisabled = false;
             LessonRow row;
             bool operator==(const Lesson&) const = default;
         } lesson;
@@ -183,7 +199,9 @@ private:
         struct Display {
             Looks looks = 0;
             QStringList mentionedValues;
-            bool timersShown = false;
+            QString stageTerm;
+            int replayedStep = 0;
+            bool timersShown = false, stageHidden = false;
             bool operator==(const Display&) const = default;
         } display;
         struct Navigation {
@@ -207,11 +225,16 @@ private:
         std::pair<std::size_t, Phase> position{};  // the step and phase that were handled last
         observe::TimeNs stepStartNs = 0;           // when the step began to act on the cluster
         std::optional<observe::TimeNs> skipPromptNs;
+        std::optional<std::size_t> replayingFor;  // the review step whose replay is on the stage
+        std::optional<std::size_t> playedFor;     // the latest review step that has played its replay by itself
+        bool pictureMoved = false;                // by Back or Next, since the last showPicture()
+        bool suspended = false, settled = false;
         bool afterWait = false;  // the caption appeared after a noticeable wait
         bool solving = false, setupEnded = false, ready = false;
     };
 
     void poll();
+    void pollSuspended();
     void followRun();
     void beginStep();
     void addCaption();
@@ -224,6 +247,10 @@ private:
     // These are in lesson_player_state.cpp.
     State currentState() const;
     void enter(State entered);
+    std::size_t shownStep() const;
+    const CaptionHistory::Moment* replayedCaption() const;  // null unless the step on screen replays another one
+    const CaptionHistory::Entry* describedPeriod() const;   // null if "Replay slowly" has nothing to play
+    void showPicture();
     void publish();
     Snapshot snapshot() const;
     Snapshot::Caption currentCaption() const;
@@ -235,7 +262,7 @@ private:
     LessonView m_view;
     LiveClass m_live{m_session, this};
     QString m_etcdProgram;
-    bool m_stopsAtAnnouncements = false;
+    bool m_stopsAtAnnouncements = false, m_playsReplays = false;
     QTimer m_timer;
     QThreadPool m_worker;
     std::unique_ptr<LessonRunner> m_runner;  // null if no lesson is open

@@ -114,43 +114,91 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     const State now = m_playback.state;
     const CaptionHistory& captions = m_playback.captions;
     const bool atCaption = now == Reading || now == Reviewing;
-    out.lesson = {true, run.lesson().looks == "sheet", !run.lesson().cluster.missingRule.empty(), m_playback.row};
+    const CaptionHistory::Moment* const replayed = replayedCaption();
+    out.lesson = {!m_playback.suspended, m_playback.suspended, run.lesson().looks == "sheet",
+                  !run.lesson().cluster.missingRule.empty(), m_playback.row};
     out.state = now;
-    out.step = static_cast<int>(now == Reviewing ? captions.shown()->step : m_runner->step()) + 1;
+    out.step = static_cast<int>(shownStep()) + 1;
     if (now != Resuming) out.upcoming = upcomingTextOf(run, m_session.history().live(), m_catalog.language());
     out.caption = currentCaption();
-    out.display.looks = m_view.looks(run);
+    out.display.looks = m_view.looks(run, replayed ? replayed->disc : m_view.disc());
     if (now != Resuming) out.display.mentionedValues = captions.mentionedValues();
     out.display.timersShown = now == Reading && run.view().timers;
+    out.display.stageTerm = !replayed                 ? out.caption.terms.value(0)
+                            : replayed->terms.empty() ? QString()
+                                                      : lessonText(replayed->terms.front(), m_catalog.language());
+    // The user can move the playhead away from the replayed step.
+    const observe::TimeNs atNs = m_session.player()->atNs();
+    if (replayed && atNs >= replayed->startNs && atNs <= std::max(replayed->endNs, m_session.player()->beginNs()))
+        out.display.replayedStep = static_cast<int>(replayed->step) + 1;
+    const lesson::Step& step = run.lesson().steps[shownStep()];
+    out.display.stageHidden =
+        step.hasNoPicture() && !step.ask.empty() && now != Resuming && now != Failed && now != Finished;
+    if (m_playback.suspended) return out;
     out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack(isPrompt(now)));
     out.navigation.canGoNext = atCaption || now == Running || now == Asking || now == Task;
-    out.navigation.canReplay = atCaption && captions.shown() && captions.shown()->startNs > 0;
+    out.navigation.canReplay = describedPeriod() != nullptr;
     out.navigation.confirmingSkip = m_playback.skipPromptNs.has_value();
     out.navigation.nextQueued = m_playback.queue.queued();
     out.queueProgress = m_playback.queue.progress(m_clock());
     return out;
 }
 
+std::size_t LessonPlayer::shownStep() const {
+    return m_playback.state == Reviewing ? m_playback.captions.shown()->step : m_runner->step();
+}
+
+const CaptionHistory::Moment* LessonPlayer::replayedCaption() const {
+    if (m_playback.state == Resuming || m_playback.state == Finished) return nullptr;
+    const std::optional<std::size_t>& step = m_runner->run().lesson().steps[shownStep()].replay;
+    return step ? m_playback.captions.momentOf(*step) : nullptr;
+}
+
+const CaptionHistory::Entry* LessonPlayer::describedPeriod() const {
+    const CaptionHistory::Entry* entry = replayedCaption();
+    const bool atCaption = m_playback.state == Reading || m_playback.state == Reviewing;
+    if (entry == nullptr && atCaption && !m_runner->run().lesson().steps[shownStep()].hasNoPicture())
+        entry = m_playback.captions.shown();
+    return entry != nullptr && entry->startNs > 0 ? entry : nullptr;
+}
+
+// Gives the stage the view and the options of the step on screen, or of the step that it replays.
+void LessonPlayer::showPicture() {
+    const lesson::Run& run = m_runner->run();
+    const State now = m_playback.state;
+    const CaptionHistory::Entry* const entry = m_playback.captions.shown();
+    const CaptionHistory::Moment* const replayed = replayedCaption();
+    observe::ViewChoice options = replayed                    ? replayed->view
+                                  : entry && now == Reviewing ? entry->view
+                                                              : run.viewChoice();
+    if (now != Asking || replayed) options.pendingRequest.clear();
+    // A caption that stays above a question keeps its targets.
+    if (entry && now == Asking && !questionHidesCaption(run, entry)) options.targets = entry->view.targets;
+    if (m_playback.beside) {
+        observe::ViewChoice beside = options;
+        // Files and settings are read from the first cluster only.
+        std::erase_if(beside.targets, [](const auto& target) { return observe::targetKind(target.kind)->hasFacts; });
+        m_playback.beside->views()->setOptions(beside);
+    }
+    const auto replayingFor = replayed ? std::optional(shownStep()) : std::nullopt;
+    const bool changed = std::exchange(m_playback.replayingFor, replayingFor) != replayingFor;
+    const bool moved = std::exchange(m_playback.pictureMoved, false);
+    if (replayed && (changed || moved)) {
+        m_session.player()->pause();
+        m_session.player()->seek(replayed->endNs);
+        m_view.restore(std::move(options), replayed->selection);
+    } else if (changed) {
+        m_view.restore(std::move(options), now == Reviewing ? lesson::View() : run.view());
+    } else {
+        m_view.showOptions(std::move(options));
+    }
+}
+
 // Enters the state that the run is in, and signals the properties that have changed.
 void LessonPlayer::publish() {
     const State now = currentState();
     if (now != m_playback.state) enter(now);
-    if (m_runner) {
-        const CaptionHistory::Entry* const entry = m_playback.captions.shown();
-        observe::ViewChoice options = entry && now == Reviewing ? entry->view : m_runner->run().viewChoice();
-        if (now != Asking) options.pendingRequest.clear();
-        // A caption that stays above a question keeps its targets.
-        if (entry && now == Asking && !questionHidesCaption(m_runner->run(), entry))
-            options.targets = entry->view.targets;
-        if (m_playback.beside) {
-            observe::ViewChoice beside = options;
-            // Files and settings are read from the first cluster only.
-            std::erase_if(beside.targets,
-                          [](const auto& target) { return observe::targetKind(target.kind)->hasFacts; });
-            m_playback.beside->views()->setOptions(beside);
-        }
-        m_view.showOptions(std::move(options));
-    }
+    if (m_runner) showPicture();
     const Snapshot previous = std::exchange(m_shown, snapshot());
     if (previous.caption.text != caption()) m_playback.captionSinceNs = m_clock();
     const bool questionVisible = m_runner && now != Resuming && now != Finished;
@@ -168,6 +216,9 @@ void LessonPlayer::publish() {
     if (previous.navigation != m_shown.navigation) emit navigationChanged();
     if (previous.queueProgress != m_shown.queueProgress) emit queueProgressChanged();
     if (previous.state != m_shown.state) emit stateChanged();
+    if (m_runner && now == Asking && m_playback.replayingFor && canReplay() && m_playsReplays &&
+        std::exchange(m_playback.playedFor, m_playback.replayingFor) != m_playback.replayingFor)
+        emit replayRequested();
     const bool stopped = now == Asking || now == Task || now == Reading || now == Failed || stoppedAtAnnouncement();
     if (stopped && !std::exchange(m_playback.ready, true)) emit ready();
 }

@@ -79,8 +79,18 @@ void LessonRunner::update(const observe::ClusterState& state, lesson::RunTime no
         m_run.setFastForward(false);
         if (canChangePace(m_run.lesson())) setPace(m_run.lesson().cluster.pace);
     }
-    if (auto command = m_run.takeCommand())
-        perform(std::move(*command), [this](const lesson::CommandResult& outcome) { m_run.finishCommand(outcome); });
+    auto command = m_mayStartCommand ? m_run.takeCommand() : std::nullopt;
+    if (!command) return;
+    if (command->action<control::StopClock>() || command->action<control::StepClock>()) m_stoppedClock = true;
+    if (command->action<control::RunClock>()) m_stoppedClock = false;
+    perform(std::move(*command), [this](const lesson::CommandResult& outcome) { m_run.finishCommand(outcome); });
+}
+
+void LessonRunner::setClusterPaused(bool paused, observe::TimeNs timerNs) {
+    const bool stepped = m_pausedAtNs && *m_pausedAtNs != timerNs;
+    m_pausedAtNs = paused ? std::optional(timerNs) : std::nullopt;
+    // A student may complete a task during a pause, and its caption may need a command to read its targets.
+    m_mayStartCommand = !paused || stepped || m_stoppedClock || m_run.phase() != lesson::Run::Phase::executing;
 }
 
 void LessonRunner::replayStep() {
@@ -145,6 +155,7 @@ void LessonRunner::setPace(control::PacePreset pace) {
 }
 
 void LessonRunner::perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished) {
+    ++m_commandsRunning;
     // The result is delivered through the pool object, which lives on this thread and outlasts the runner.
     m_worker.start([pool = &m_worker, runner = QPointer(this), performer = m_performer, beside = m_besidePerformer,
                     command = std::move(command), onFinished = std::move(onFinished)]() mutable {
@@ -153,6 +164,7 @@ void LessonRunner::perform(lesson::Command command, std::function<void(const les
         beside.reset();
         const auto deliver = [runner, onFinished, outcome] {
             if (!runner) return;
+            --runner->m_commandsRunning;
             onFinished(outcome);
             emit runner->commandFinished();
         };

@@ -12,6 +12,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace raftarium::gui {
@@ -32,6 +33,9 @@ public:
 
     // Shows the current state to the run (see Run::update), and starts the next command if one is due.
     void update(const observe::ClusterState& state, lesson::RunTime now, const observe::ClusterState* beside);
+    // No command starts while the cluster is paused, unless the lesson has paused it or the user steps it.
+    void setClusterPaused(bool paused, observe::TimeNs timerNs);
+    bool busy() const { return m_commandsRunning > 0; }
     // While resuming, does what the student did at the current step.
     void replayStep();
 
@@ -64,7 +68,9 @@ private:
     Startup m_startup = Startup::done;
     observe::TimeNs m_startedNs = 0;
     observe::TimeNs m_settledNs = 0;  // the first step waits until then
-    bool m_settingUp = true;
+    std::optional<observe::TimeNs> m_pausedAtNs;
+    int m_commandsRunning = 0;
+    bool m_settingUp = true, m_mayStartCommand = true, m_stoppedClock = false;
 };
 
 }  // namespace raftarium::gui

@@ -26,12 +26,24 @@ void LessonView::beginStep(const lesson::View& view) {
     select(view);
 }
 
-void LessonView::select(const lesson::View& view) {
+void LessonView::select(const lesson::View& view) { selectIn(m_session.history().live(), view); }
+
+void LessonView::restore(observe::ViewChoice choice, const lesson::View& selection) {
+    m_options = choice;
+    if (choice.view.empty()) choice.view = observe::kViewNames.front();
+    m_session.selection()->clear();
+    m_session.roster()->select({});
+    m_session.views()->show(choice);
+    m_selected = {};
+    selectIn(m_session.view(), selection);
+}
+
+void LessonView::selectIn(const observe::ClusterState& state, const lesson::View& view) {
     if (!view.select.empty() && view.select != m_selected.select)
         m_session.roster()->select(QString::fromStdString(view.select));
     if (view.entry != 0 && view.entry != m_selected.entry) {
         std::uint64_t term = 0;
-        for (const auto& [id, node] : m_session.history().live().nodes)
+        for (const auto& [id, node] : state.nodes)
             if (const auto* entry = node.log.find(static_cast<std::uint64_t>(view.entry)))
                 term = std::max(term, entry->term);
         m_session.selection()->selectEntry(view.entry, static_cast<qint64>(term));
@@ -51,13 +63,13 @@ void LessonView::showOptions(observe::ViewChoice choice) {
     m_session.views()->show(choice);
 }
 
-Looks LessonView::looks(const lesson::Run& run) const {
+Looks LessonView::looks(const lesson::Run& run, const std::string& disc) const {
     if (const schedule::Schedule* played = schedule::builtInSchedule(run.lesson().played))
         return looksForSchedule(*played);
     if (run.lesson().looks.empty()) return {};
     Looks looks{look::Values};
     if (run.lesson().looks == "sheet") looks |= look::Sheet;
-    if (m_disc != "term") looks |= look::DiscValue;
+    if (disc != "term") looks |= look::DiscValue;
     if (run.phase() != lesson::Run::Phase::task) looks |= look::Arranged;
     return looks;
 }

@@ -23,11 +23,16 @@ public:
     // Selects the step's node and log entry. Call it again with the caption, because the entry may be new by then.
     void select(const lesson::View& view);
     void showOptions(observe::ViewChoice choice);
+    // Shows this view and selection, whatever the user has chosen. The playhead must be at their moment already.
+    void restore(observe::ViewChoice choice, const lesson::View& selection);
+    const std::string& disc() const { return m_disc; }
 
     // Returns the stage's display options (StageItem::looks).
-    Looks looks(const lesson::Run& run) const;
+    Looks looks(const lesson::Run& run, const std::string& disc) const;
 
 private:
+    void selectIn(const observe::ClusterState& state, const lesson::View& view);
+
     Session& m_session;
     lesson::View m_selected;
     observe::ViewChoice m_options;
