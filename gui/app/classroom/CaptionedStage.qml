@@ -46,9 +46,9 @@ Rectangle {
         anchors.bottom: why.top
         anchors.bottomMargin: root.spacing
         width: beside.active ? (root.width - root.spacing) / 2
-                             : root.width - sidePanel.width - breakRaft.before - breakRaft.after
+                             : root.width - sidePanel.takenWidth - breakRaft.before - breakRaft.after
         session: root.session
-        visible: !root.empty && !root.preparing
+        visible: !root.empty && !root.preparing && !sidePanel.alone
         bare: root.bare
         second: breakRaft.before > 0
         titleWidth: title.visible && name !== "ring" ? title.nameWidth + Theme.gapLarge : 0
@@ -61,6 +61,10 @@ Rectangle {
         freePlay: root.mode.current === WindowMode.Free
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)
+    }
+    StageLabel {
+        stage: stage
+        lessons: root.lessons
     }
     ClusterTitle {
         id: title
@@ -109,11 +113,12 @@ Rectangle {
         lessons: root.lessons
         session: root.session
         // The results of a side-by-side lesson take the place of the second cluster.
+        fullWidth: root.width
         panelWidth: beside.active ? (root.width - root.spacing) / 2
                                   : Math.min(Math.max(440 * Theme.u, 0.28 * root.width), 0.5 * root.width)
         spacing: root.spacing
         showsResults: root.mode.current === WindowMode.Lesson
-        showsSteps: showsResults && !beside.active && root.width >= 1180 * Theme.u
+        showsSteps: showsResults && (alone || (!beside.active && root.width >= 1180 * Theme.u))
     }
     Loader {
         id: breakRaft

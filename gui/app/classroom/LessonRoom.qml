@@ -19,7 +19,7 @@ Item {
 
     readonly property bool guided: mode.guided
     // Heartbeats are drawn only in the steps that introduce them.
-    readonly property string newTerm: mode.inLesson ? lessons.terms[0] ?? "" : ""
+    readonly property string newTerm: mode.inLesson ? lessons.stageTerm : ""
     readonly property bool heartbeatsShown: newTerm === qsTr("heartbeats") || newTerm === qsTr("election timeout")
     property int savedView: 0
     property int savedTab: 0

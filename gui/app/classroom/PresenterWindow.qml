@@ -87,7 +87,7 @@ ZoomedWindow {
         Pictures {
             id: picture
             anchors { left: parent.left; top: caption.bottom; bottom: time.top; leftMargin: Theme.gapLarge + broken.before; topMargin: Theme.gapSmall; bottomMargin: Theme.gap }
-            visible: !window.preparing
+            visible: !window.preparing && !question.alone
             width: beside.active ? (sheet.stageWidth - Theme.gap) / 2 : sheet.stageWidth
             session: window.session
             current: window.mirrored.current
@@ -95,6 +95,11 @@ ZoomedWindow {
             looks: window.mirrored.looks
             teaching: window.mirrored.teaching
             bare: true
+        }
+        StageLabel {
+            stage: picture
+            lessons: window.lessons
+            namesCopy: true
         }
         ClusterTitle {
             x: picture.x + Theme.gapLarge
@@ -143,9 +148,10 @@ ZoomedWindow {
             anchors.right: parent.right
             anchors.rightMargin: Theme.gapLarge
             anchors.top: picture.top
-            anchors.bottom: joinCard.visible ? time.bottom : picture.bottom  // two rounds of votes need the room
+            anchors.bottom: joinCard.visible || alone ? time.bottom : picture.bottom  // votes need the room
             lessons: window.lessons
             session: window.session
+            fullWidth: sheet.width - 2 * Theme.gapLarge
             panelWidth: (beside.active ? 300 : 400) * Theme.u
             spacing: Theme.gapLarge
             showsResults: false
@@ -202,9 +208,9 @@ ZoomedWindow {
         }
         Card {
             id: time
-            visible: !window.preparing
+            visible: !window.preparing && !question.alone
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
-            anchors.rightMargin: Theme.gapLarge + (joinCard.visible ? question.width : 0)
+            anchors.rightMargin: Theme.gapLarge + (joinCard.visible ? question.takenWidth : 0)
             height: 31 * Theme.u + 1.7 * Theme.smallSize + 3 * Theme.gap
             TextLabel {
                 id: clock

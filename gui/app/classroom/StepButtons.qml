@@ -46,7 +46,7 @@ Row {
             session.time.step(false)
         else if (!mode.inLesson)
             caption.goOn()
-        else if (caption.slowly && lessons.state === LessonPlayer.Reading)
+        else if (caption.slowly && lessons.state === LessonPlayer.Reading && lessons.replayedStep === 0)
             session.player.follow()
         else
             lessons.next()
@@ -126,6 +126,10 @@ Row {
             visible: nextButton.queued
             fraction: root.lessons?.queueProgress ?? 0
         }
+    }
+    Connections {
+        target: root.lessons
+        function onReplayRequested() { root.caption.replay(root.lessons.replayStart(), root.lessons.replayEnd()) }
     }
     LessonKeys {
         lessons: root.lessons

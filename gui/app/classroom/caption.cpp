@@ -70,6 +70,10 @@ void Caption::tell(double fromNs, double toNs) {
     m_replay.start(static_cast<observe::TimeNs>(fromNs), static_cast<observe::TimeNs>(toNs), kSlowly);
 }
 
+void Caption::replay(double fromNs, double toNs) {
+    m_replay.start(static_cast<observe::TimeNs>(fromNs), static_cast<observe::TimeNs>(toNs), 1);
+}
+
 void Caption::goBack() {
     if (!session()) return;
     const observe::TimeNs timeNs = session()->neighborCaption(-1).value_or(session()->player()->beginNs());

@@ -37,10 +37,11 @@ public:
     QString leader() const { return m_leader; }
     bool leaderKnown() const { return m_leaderKnown; }
     double term() const { return static_cast<double>(m_term); }
-    Q_INVOKABLE void goBack();                          // to the sentence before, and the cluster as it was then
-    Q_INVOKABLE void goOn();                            // to the next sentence, or to the present after the last one
-    Q_INVOKABLE void again();                           // shows slowly what the sentence tells of
-    Q_INVOKABLE void tell(double fromNs, double toNs);  // the same with a stretch of time
+    Q_INVOKABLE void goBack();                            // to the sentence before, and the cluster as it was then
+    Q_INVOKABLE void goOn();                              // to the next sentence, or to the present after the last one
+    Q_INVOKABLE void again();                             // shows slowly what the sentence tells of
+    Q_INVOKABLE void tell(double fromNs, double toNs);    // the same with a stretch of time
+    Q_INVOKABLE void replay(double fromNs, double toNs);  // the same at normal speed
     bool slowly() const { return m_replay.slowly(); }
 
 signals:

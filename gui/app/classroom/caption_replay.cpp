@@ -17,6 +17,7 @@ CaptionReplay::CaptionReplay(QObject* parent) : SessionModel(parent) {
 }
 
 void CaptionReplay::followSession() {
+    stop();
     if (!session()) return;
     connect(session(), &Session::frameAdvanced, this, &CaptionReplay::followPlayhead);
     connect(session(), &Session::phaseChanged, this, &CaptionReplay::stop);
@@ -68,11 +69,24 @@ void CaptionReplay::play() {
     followPlayhead();
 }
 
+// A task's period includes the student's thinking. An election timeout is short enough to be shown in full.
+bool CaptionReplay::skipLongWait(observe::TimeNs atNs) {
+    constexpr observe::TimeNs kMaxWaitNs = 7'000'000'000, kLeadNs = 1'000'000'000;
+    const auto next = std::ranges::upper_bound(m_busy, atNs, {}, &Period::toNs);
+    const observe::TimeNs nextNs = next == m_busy.end() ? m_toNs : next->fromNs;
+    if (m_moving || nextNs - atNs <= kMaxWaitNs) return false;
+    m_moving = true;
+    session()->player()->seek(nextNs - kLeadNs);
+    m_moving = false;
+    return true;
+}
+
 void CaptionReplay::followPlayhead() {
     if (!running() || m_reading.isActive()) return;
     Player* player = session()->player();
     const observe::TimeNs at = player->atNs();
     if (at < m_toNs) {
+        if (skipLongWait(at)) return;
         const bool busy = std::any_of(m_busy.begin(), m_busy.end(),
                                       [at](const Period& part) { return part.fromNs <= at && at < part.toNs; });
         const double speed = busy ? m_speed : 1;

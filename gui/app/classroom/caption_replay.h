@@ -36,6 +36,7 @@ private:
     };
     void findBusyPeriods(observe::TimeNs fromNs, observe::TimeNs toNs);
     void play();
+    bool skipLongWait(observe::TimeNs atNs);
     void followPlayhead();
     void stop();
 

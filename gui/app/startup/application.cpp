@@ -178,6 +178,7 @@ base::Status Application::openExercises() {
 base::Status Application::open() {
     m_exercises.runner().setStudent(m_options.student);
     m_lessons.setStopsAtAnnouncements(!m_picture);  // nobody presses Next for a screenshot
+    m_lessons.setPlaysReplays(!m_picture);
     if (!m_picture) m_exercises.runner().findUnsavedAttempt();
     if (!m_options.exercise.isEmpty() || !m_options.submissions.isEmpty()) return openExercises();
     if (!m_options.offlinePaths.isEmpty()) {

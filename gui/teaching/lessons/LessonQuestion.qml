@@ -12,21 +12,30 @@ Card {
 
     required property LessonPlayer lessons
     property bool buttonsShown: true  // the audience window has none
+    property bool large: false        // there is no stage beside it
 
     readonly property QuestionModel question: lessons.question
     readonly property bool asking: lessons.state === LessonPlayer.Asking
     readonly property var questionSizes: [
+        2 * Theme.headingSize,
         1.5 * Theme.headingSize, 1.18 * Theme.headingSize, Theme.headingSize, Theme.titleSize, Theme.bodySize
     ]
     readonly property var choiceSizes: [
+        1.9 * Theme.titleSize,
         1.5 * Theme.titleSize, 1.2 * Theme.titleSize, Theme.titleSize, Theme.bodySize, Theme.smallSize
     ]
-    readonly property var paddings: [Theme.gapLarge, 1.5 * Theme.gap, Theme.gap, 0.75 * Theme.gap, Theme.gapSmall]
-    property int density: 1  // an index into the three lists above
+    readonly property var paddings: [
+        Theme.gapLarge, Theme.gapLarge, 1.5 * Theme.gap, Theme.gap, 0.75 * Theme.gap, Theme.gapSmall
+    ]
+    property int density: 2  // an index into the three lists above
+    property int askedDensity: 0  // a large question must not grow when its buttons disappear
 
     function fit() {
-        for (let candidate = width > 500 * Theme.u ? 0 : 1; candidate < paddings.length; ++candidate) {
+        const first = !large ? (width > 500 * Theme.u ? 1 : 2) : asking ? 0 : askedDensity
+        for (let candidate = first; candidate < paddings.length; ++candidate) {
             density = candidate
+            if (large && asking)
+                askedDensity = candidate
             choices.forceLayout()
             page.forceLayout()
             if (page.height <= scroll.height)

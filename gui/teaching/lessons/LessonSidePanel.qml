@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // LessonSidePanel slides in next to the stage with a lesson's question, election timers or results. Its width is the
-// room that the stage has to leave, and changes smoothly so that the stage never jumps.
+// room that the stage has to leave, and changes smoothly so that the stage never jumps. A question without a picture
+// takes the place of the stage.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Models
@@ -14,6 +15,7 @@ Item {
     required property LessonPlayer lessons  // may be null
     required property Session session
     property real panelWidth: 418 * Theme.u
+    property real fullWidth: panelWidth  // of the stage and the panel together
     property real spacing: Theme.gap  // between the stage and the panel
     property bool showsSteps: true    // questions and timers
     property bool showsResults: true
@@ -30,10 +32,12 @@ Item {
     }
     readonly property bool open: content !== null
     readonly property bool moving: openness !== (open ? 1 : 0)
+    readonly property bool alone: (lessons?.active ?? false) && lessons.stageHidden
+    readonly property real takenWidth: Math.round(openness * (panelWidth + spacing))  // from a stage that is shown
     property real openness: open ? 1 : 0
 
-    width: Math.round(openness * (panelWidth + spacing))
-    clip: moving
+    width: alone ? fullWidth : takenWidth
+    clip: moving && !alone
 
     Behavior on openness {
         NumberAnimation {
@@ -48,8 +52,8 @@ Item {
     }
     Loader {
         id: loader
-        x: root.spacing
-        width: root.panelWidth
+        x: root.alone ? 0 : root.spacing
+        width: root.alone ? root.fullWidth : root.panelWidth
         height: root.height
         sourceComponent: root.content
     }
@@ -61,6 +65,7 @@ Item {
         LessonQuestion {
             lessons: root.lessons
             buttonsShown: root.buttonsShown
+            large: root.alone
         }
     }
     Component {
