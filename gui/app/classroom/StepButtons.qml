@@ -33,12 +33,15 @@ Row {
 
     onLargeChanged: paused = false
     function togglePlay() {
-        if (laboratory)
+        if (laboratory) {
             laboratory.togglePlayback()
-        else if (mode.sheet)
+        } else if (mode.sheet) {
             paused = !paused
-        else
+            if (session.time.controlsCluster && session.time.paused !== paused)
+                session.time.togglePause()
+        } else {
             session.time.togglePause()
+        }
     }
     function goBack() { mode.inLesson ? lessons.goBack() : caption.goBack() }
     function goOn() {

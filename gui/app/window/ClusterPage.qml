@@ -187,9 +187,11 @@ Item {
     Binding {
         target: root.session.time
         property: "viewOnly"
-        value: root.mode.breakRaft || root.mode.sheet
+        restoreMode: Binding.RestoreNone
+        value: root.mode.breakRaft
                || ((root.second?.session ?? null) !== null && root.second.branch === 0)
-               || (root.mode.inLesson && root.lessons.playsSchedule)
+               || (root.mode.inLesson && root.lessons.playsSchedule
+                   && (root.preparing || root.lessons.state === LessonPlayer.Running))
     }
     Binding {
         target: root.session.time
