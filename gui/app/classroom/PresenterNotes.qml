@@ -17,6 +17,7 @@ Card {
 
     required property Session session
     required property LessonPlayer lessons  // may be null
+    property bool presenting: false   // also while another workspace hides these notes
     property bool otherScreen: false  // a second screen is connected
     required property WindowMode mode
     readonly property var plan: Array.from(lessons?.lesson.plan ?? [])
@@ -25,8 +26,8 @@ Card {
     signal moved()
 
     property int seconds: 0
-    Timer { running: root.visible; interval: 1000; repeat: true; onTriggered: root.seconds += 1 }
-    onVisibleChanged: seconds = 0
+    Timer { running: root.presenting; interval: 1000; repeat: true; onTriggered: root.seconds += 1 }
+    onPresentingChanged: seconds = 0
 
     Item {
         id: head

@@ -33,6 +33,7 @@ T.SplitView {
 
     PresenterNotes {
         visible: root.presenting
+        presenting: root.presenting
         T.SplitView.fillHeight: !root.panes.inspectorShown
         T.SplitView.preferredHeight: root.height * 0.4
         T.SplitView.minimumHeight: 120 * Theme.u
