@@ -16,10 +16,14 @@ import Raftarium.Theme
 T.ApplicationWindow {
     id: window
 
-    required property Session session
+    required property Session mainSession
     required property ClusterOpener opener
-    property SecondCluster second: null  // a copy that runs beside it
+    property SecondCluster mainSecond: null  // a copy that runs beside it
     property LessonPlayer lessons: null
+    property LessonCopy lessonCopy: null
+    // During "Try it yourself", the whole window works on the copy of the lesson's cluster.
+    readonly property Session session: lessonCopy?.session ?? mainSession
+    readonly property SecondCluster second: lessonCopy?.second ?? mainSecond
     property BrowserState browserState: null
     property ClusterVisit visit: null
     property Laboratory laboratory: null
@@ -101,6 +105,7 @@ T.ApplicationWindow {
         caption: page.scene.caption.story
         comparesEngines: page.scene.comparesEngines
         lessons: window.lessons
+        lessonCopy: window.lessonCopy
         laboratory: window.laboratory
         controlsShown: panes.controlsShown
         inspectorShown: panes.inspectorShown
@@ -122,6 +127,15 @@ T.ApplicationWindow {
             lessons: window.lessons  // qmllint disable unqualified
             session: window.session  // qmllint disable unqualified
         }
+    }
+
+    CopyBanner {
+        id: copyBanner
+        anchors { left: header.left; right: header.right; top: header.bottom }
+        height: visible ? implicitHeight : 0
+        visible: window.mode.onCopy
+        copy: window.lessonCopy
+        ruleDisabled: window.lessons?.ruleDisabled ?? false
     }
 
     ExerciseSidebar {
@@ -154,7 +168,7 @@ T.ApplicationWindow {
         panes: panes
         color: window.color
         spacing: window.space
-        headerHeight: header.height
+        headerHeight: header.height + copyBanner.height
         sidebarWidth: sidebar.visible ? sidebar.reservedWidth : 0
         low: window.low
         bare: window.bare || exportDialog.working
@@ -171,7 +185,7 @@ T.ApplicationWindow {
     Workspaces {
         id: workspaces
         anchors.fill: parent
-        anchors.topMargin: header.height
+        anchors.topMargin: header.height + copyBanner.height
         anchors.leftMargin: sidebar.visible ? sidebar.x + sidebar.reservedWidth : 1.5 * Theme.gap
         anchors.rightMargin: 1.5 * Theme.gap
         session: window.session
@@ -205,6 +219,7 @@ T.ApplicationWindow {
         opener: window.opener
         rights: openHost.rights
         freePlay: window.mode.current === WindowMode.Free
+        temporary: window.mode.onCopy
         onOpenAsked: dialogPage => openHost.show(dialogPage)
         onSnapshotAsked: openHost.saveSnapshot()
         onSituationRequested: openHost.saveSituation()
@@ -220,7 +235,7 @@ T.ApplicationWindow {
     }
     ExportDialog {
         id: exportDialog
-        lessons: window.lessons
+        lessons: window.mode.onCopy ? null : window.lessons
         session: window.session
         picture: page.pictures
         scene: page.scene
@@ -251,6 +266,7 @@ T.ApplicationWindow {
     Binding {
         target: window.session.invariants
         property: "expected"
+        restoreMode: Binding.RestoreNone
         value: window.mode.breakRaft || (window.lessons?.violationExpected ?? false)
     }
     GuidedLists {
@@ -298,6 +314,7 @@ T.ApplicationWindow {
         header: header
         caption: page.scene.caption
         lessons: window.lessons
+        lessonCopy: window.lessonCopy
         onSheetAsked: sheet.open()
         onAboutRequested: about.open()
         onOpenAsked: dialogPage => openHost.show(dialogPage)

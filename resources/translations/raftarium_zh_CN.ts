@@ -2759,6 +2759,33 @@
     </message>
 </context>
 <context>
+    <name>CopyBanner</name>
+    <message>
+        <source>This is a temporary copy of the lesson’s cluster at step %1.</source>
+        <translation>这是课程集群在第 %1 步的临时副本。</translation>
+    </message>
+    <message>
+        <source>Earlier moments can’t be copied.</source>
+        <translation>更早的时刻无法复制。</translation>
+    </message>
+    <message>
+        <source>The nodes restarted from their disks, so there is a new election. Clients, watches, stalls and messages in flight were not copied.</source>
+        <translation>节点从磁盘重新启动，因此会重新选举。客户端、监听、后台任务的暂停状态和传输中的消息都没有复制。</translation>
+    </message>
+    <message>
+        <source>The Raft rule is still disabled.</source>
+        <translation>那条 Raft 规则仍然是关掉的。</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>返回课程</translation>
+    </message>
+    <message>
+        <source>Delete this copy, and continue the lesson where you left it</source>
+        <translation>删除这个副本，从离开的地方继续上课</translation>
+    </message>
+</context>
+<context>
     <name>CopyMenuButton</name>
     <message>
         <source>Copy as</source>
@@ -5391,6 +5418,18 @@
     <message>
         <source>Open the inspector (I), or expand it to two tabs (X)</source>
         <translation>打开检查器（I），或展开为两个标签页（X）</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>动手</translation>
+    </message>
+    <message>
+        <source>Try it yourself</source>
+        <translation>自己动手</translation>
+    </message>
+    <message>
+        <source>Experiment on a copy of this cluster, and then return to this step</source>
+        <translation>在这个集群的副本上做实验，之后回到这一步</translation>
     </message>
 </context>
 <context>
@@ -10058,6 +10097,26 @@
     <message>
         <source>Keys</source>
         <translation>键</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>返回课程</translation>
+    </message>
+    <message>
+        <source>return close copy</source>
+        <translation>回到 关闭 副本</translation>
+    </message>
+    <message>
+        <source>Try it yourself</source>
+        <translation>自己动手</translation>
+    </message>
+    <message>
+        <source>free play experiment copy what if</source>
+        <translation>自由操作 实验 副本 如果</translation>
     </message>
 </context>
 <context>
@@ -15292,6 +15351,17 @@
     </message>
 </context>
 <context>
+    <name>StageLabel</name>
+    <message>
+        <source>A copy of the lesson’s cluster, restarted from its disks</source>
+        <translation>课程集群的副本，已从磁盘重新启动</translation>
+    </message>
+    <message>
+        <source>Replay of step %1</source>
+        <translation>重放第 %1 步</translation>
+    </message>
+</context>
+<context>
     <name>StageLink</name>
     <message>
         <source>%1 cut</source>
@@ -20452,6 +20522,33 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::LessonCopy</name>
+    <message>
+        <source>No lesson is open.</source>
+        <translation>没有打开课程。</translation>
+    </message>
+    <message>
+        <source>You can’t try this lesson on a copy, because real etcd can’t be paused until you return.</source>
+        <translation>真实的 etcd 无法暂停下来等你返回，因此这一课不能在副本上动手。</translation>
+    </message>
+    <message>
+        <source>The lesson’s cluster could not be opened.</source>
+        <translation>无法打开课程的集群。</translation>
+    </message>
+    <message>
+        <source>The lesson is still preparing the cluster.</source>
+        <translation>课程还在准备集群。</translation>
+    </message>
+    <message>
+        <source>Copying the lesson’s cluster</source>
+        <translation>正在复制课程的集群</translation>
+    </message>
+    <message>
+        <source>The lesson’s cluster could not be copied: %1</source>
+        <translation>无法复制课程的集群：%1</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::LessonPlayer</name>
     <message>
         <source>The lesson is still replaying up to the step where you left off.</source>
@@ -21441,6 +21538,10 @@
     <message>
         <source>view slowed</source>
         <translation>画面已放慢</translation>
+    </message>
+    <message>
+        <source>Only the view is paused. The cluster has to keep pace with a schedule or a second cluster.</source>
+        <translation>只有画面暂停了。这个集群要与剧本或另一个集群保持同步，不会停下。</translation>
     </message>
 </context>
 <context>

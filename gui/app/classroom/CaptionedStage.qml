@@ -185,6 +185,7 @@ Rectangle {
     Binding {
         target: root.session.views
         property: "view"
+        restoreMode: Binding.RestoreNone
         value: stage.name
     }
     Connections {

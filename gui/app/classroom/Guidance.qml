@@ -29,6 +29,7 @@ Item {
     required property Item header
     required property Item caption
     required property LessonPlayer lessons  // may be null
+    required property LessonCopy lessonCopy  // may be null
     signal sheetAsked()
     signal aboutRequested()
     signal openAsked(int page)
@@ -88,6 +89,7 @@ Item {
         timeline: root.timeline
         stepButtons: root.stepButtons
         inspector: root.inspector
+        lessonCopy: root.lessonCopy
         onResetRequested: root.resetRequested()
         onDeleteRequested: root.deleteRequested()
         onSheetAsked: root.sheetAsked()

@@ -17,12 +17,15 @@ Item {
     required property Pictures pictures
     required property Inspector inspector
 
-    readonly property bool guided: mode.guided
+    // The arrangement also lasts while the lesson is suspended.
+    readonly property bool guided: mode.breakRaft || (lessons !== null && (lessons.active || lessons.suspended))
+    readonly property bool onCopy: mode.onCopy
     // Heartbeats are drawn only in the steps that introduce them.
     readonly property string newTerm: mode.inLesson ? lessons.stageTerm : ""
     readonly property bool heartbeatsShown: newTerm === qsTr("heartbeats") || newTerm === qsTr("election timeout")
     property int savedView: 0
     property int savedTab: 0
+    property var beforeCopy: null  // the lesson's view and inspector tab
     property int savedMessageFocus: 0
     // The tab for which the lesson opened the inspector. It is empty if the student opened the inspector.
     property string lessonTab
@@ -56,6 +59,20 @@ Item {
             pictures.current = savedView
             pictures.messageFocus = savedMessageFocus
             inspector.current = savedTab
+        }
+    }
+    onOnCopyChanged: {
+        if (onCopy) {
+            beforeCopy = {view: pictures.current, tab: inspector.current, shown: panes.inspectorShown, lessonTab}
+        } else if (lessons.active) {
+            panes.clear()
+            pictures.partitionTool = false
+            pictures.current = beforeCopy.view
+            pictures.messageFocus = heartbeatsShown ? 2 : 0
+            inspector.current = beforeCopy.tab
+            panes.inspectorShown = beforeCopy.shown
+            lessonTab = beforeCopy.lessonTab
+            pictures.forceActiveFocus()  // a text field would take the arrow keys
         }
     }
     onHeartbeatsShownChanged: {

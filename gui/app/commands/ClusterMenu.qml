@@ -18,6 +18,7 @@ PopupMenu {
     required property ClusterOpener opener
     required property RemoteAccess rights
     property bool freePlay: true  // an exercise's cluster cannot be reset or deleted
+    property bool temporary: false  // nor can the copy of a lesson's cluster
     readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
     readonly property BranchMenu branchMenu: BranchMenu { parent: root.parent; rewind: root.session.rewind }
     readonly property bool isLocal: session.controllable && !can.remote
@@ -32,7 +33,7 @@ PopupMenu {
     signal deleteRequested()
 
     MenuEntry {
-        offered: root.isLocal && root.freePlay
+        offered: root.isLocal && root.freePlay && !root.temporary
         text: qsTr("Reset")
         hint: qsTr("Start again with empty nodes, under the same name")
         onChosen: root.resetRequested()
@@ -134,7 +135,7 @@ PopupMenu {
         onTriggered: root.rights.writes ? root.rights.writes = false : root.writingAsked()
     }
     MenuEntry {
-        offered: root.isLocal && root.freePlay
+        offered: root.isLocal && root.freePlay && !root.temporary
         text: qsTr("Delete…")
         danger: true
         onChosen: root.deleteRequested()

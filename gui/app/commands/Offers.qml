@@ -24,6 +24,8 @@ QtObject {
     required property Timeline timeline
     required property StepButtons stepButtons
     required property Inspector inspector
+    required property LessonCopy lessonCopy  // may be null
+    readonly property bool onCopy: (lessonCopy?.session ?? null) !== null
     signal sheetAsked()
     signal aboutRequested()
     signal openAsked(int page)
@@ -51,7 +53,8 @@ QtObject {
     readonly property Glossary glossary: Glossary { language: Qt.uiLanguage }
 
     function list(): var {
-        return [...onStage(stageOffers()), ...workspaceOffers(), ...keyOffers(), ...windowOffers(), ...onStage(exportOffers()),
+        return [...lessonOffers(), ...onStage(stageOffers()), ...workspaceOffers(), ...keyOffers(),
+                ...windowOffers(), ...onStage(exportOffers()),
                 ...clusterOffers(), ...onStage(barOffers()), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...courseOffers(),
                 ...nodeOffers(), ...wordOffers()]
     }
@@ -62,6 +65,16 @@ QtObject {
                 workspaces.show("cluster")
             one.run()
         }}))
+    }
+    function lessonOffers(): var {
+        const kind = qsTr("Lesson")
+        if (onCopy)
+            return [{kind, title: qsTr("Back to the lesson"), words: qsTr("return close copy"),
+                     run: () => lessonCopy.close()}]
+        if (lessonCopy && stepButtons.mode.inLesson)
+            return [{kind, title: qsTr("Try it yourself"), words: qsTr("free play experiment copy what if"),
+                     run: () => lessonCopy.open()}]
+        return []
     }
     function workspaceOffers(): var {
         const titles = [qsTr("Cluster workspace"), qsTr("Keys workspace"), qsTr("WAL workspace")]
@@ -123,8 +136,8 @@ QtObject {
             isFree && offer(qsTr("Cluster"), qsTr("Heal all, and start the nodes that are down"), () => session.actions.healEverything(true), ""),
             !can.remote && !isOff && offer(qsTr("Cluster"), qsTr("Power off"), () => session.actions.powerOff(), ""),
             !can.remote && isOff && offer(qsTr("Cluster"), qsTr("Power on"), () => session.actions.powerOn(), ""),
-            isFree && offer(qsTr("Cluster"), qsTr("Reset the cluster"), () => resetRequested(), ""),
-            isFree && offer(qsTr("Cluster"), qsTr("Delete the cluster…"), () => deleteRequested(), "")
+            isFree && !onCopy && offer(qsTr("Cluster"), qsTr("Reset the cluster"), () => resetRequested(), ""),
+            isFree && !onCopy && offer(qsTr("Cluster"), qsTr("Delete the cluster…"), () => deleteRequested(), "")
         ].filter(one => one)
     }
     function openOffers(): var {

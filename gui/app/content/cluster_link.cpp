@@ -99,6 +99,11 @@ base::Status wipeCluster(const std::string& name) {
     return wiped ? base::Status() : base::Status(wiped.error());
 }
 
+base::Status startAllNodes(control::Cluster& cluster) {
+    const auto started = cluster.apply(control::StartAll{});
+    return started ? base::Status() : base::Status(started.error());
+}
+
 bool suitsRewinding(const std::string& name) {
     const auto spec = control::readSpec(control::clusterDirectory(name));
     return spec && spec->timing == control::paceOf(control::PacePreset::classroom) && !control::whyNotRewindable(*spec);
@@ -346,7 +351,8 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     // This must finish before opened() is emitted, because Break Raft then kills and wipes the nodes at once.
     QString startError;
     if (startsNodes)
-        if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok())
+        if (const base::Status started = request.start ? request.start(*m_cluster) : startAllNodes(*m_cluster);
+            !started)
             startError = gui::say(started.error());
     for (const control::NodeStatus& node : m_cluster->status().nodes)
         if (const auto warning = control::untestedEtcdWarning(node.version); warning && startError.isEmpty())

@@ -14,6 +14,7 @@
 
 #include <atomic>
 #include <condition_variable>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -35,6 +36,7 @@ struct OpenRequest {
     std::string snapshot;           // a file with whose keys a new cluster begins
     // If set, the cluster is a running one to connect to as a client, and `name` is only its title.
     std::optional<control::ConnectRequest> remote;
+    std::function<base::Status(control::Cluster&)> start;  // if set, it is called instead of starting all nodes
 };
 
 class ClusterLink : public QObject {
@@ -49,6 +51,7 @@ public:
     void open(const OpenRequest& request, std::shared_ptr<control::Cluster> connected = nullptr);
     void close();
     const OpenRequest& request() const { return m_request; }
+    const std::shared_ptr<control::Cluster>& cluster() const { return m_cluster; }  // valid after opened()
     void setKeyPrefix(const std::string& prefix);  // changes request(), if it names a remote cluster
     // What is open belongs to others: a learner of ours is in it, and leaves when it is closed.
     bool visiting() const { return m_visiting; }

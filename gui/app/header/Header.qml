@@ -16,6 +16,7 @@ Item {
     required property Session session
     required property Caption caption  // knows the leader
     property LessonPlayer lessons: null
+    property LessonCopy lessonCopy: null
     property Laboratory laboratory: null
     property string workspace: "cluster"
     property bool hasPostMortem: false
@@ -256,6 +257,19 @@ Item {
             session: root.session
             maxTextWidth: (root.room > 1150 && !root.mode.guided ? 14 : 3) * Theme.bodySize
             onSaveAsked: root.saveAsked()
+        }
+        PushButton {
+            readonly property string whyNot: root.lessonCopy?.whyNot ?? ""
+
+            objectName: "tryItYourself"
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.mode.inLesson && root.lessonCopy !== null
+            opacity: whyNot.length > 0 ? 0.45 : 1  // a click then says why
+            small: true
+            letters: Theme.bodySize
+            text: root.room < 1100 ? qsTr("Try it") : qsTr("Try it yourself")
+            hint: whyNot || qsTr("Experiment on a copy of this cluster, and then return to this step")
+            onClicked: root.lessonCopy.open()
         }
         ShareButton {
             anchors.verticalCenter: parent.verticalCenter

@@ -83,7 +83,8 @@ Application::Application(Options options, Language& language)
       m_second(m_session, machineNow, m_historyFolder),
       m_lessons(m_session, machineNow, store()),
       m_laboratory(m_session, machineNow),
-      m_lessonCluster(m_lessons, m_laboratory, m_content, m_session) {
+      m_lessonCluster(m_lessons, m_laboratory, m_content, m_session),
+      m_lessonCopy(m_lessons, m_session, m_link, machineNow, m_historyFolder) {
     useLanguage(m_options.language.isEmpty() ? m_settings.language() : m_options.language);
     connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
     bindTheme(m_options, m_settings);
@@ -124,8 +125,9 @@ void Application::useLanguage(const QString& name) {
 }
 
 Application::Properties Application::windowProperties() {
-    Properties all{{"second", QVariant::fromValue(&m_second)},
+    Properties all{{"mainSecond", QVariant::fromValue(&m_second)},
                    {"lessons", QVariant::fromValue(&m_lessons)},
+                   {"lessonCopy", QVariant::fromValue(&m_lessonCopy)},
                    {"laboratory", QVariant::fromValue(&m_laboratory)},
                    {"exercises", QVariant::fromValue(&m_exercises.runner())},
                    {"grades", QVariant::fromValue(&m_exercises.grades())},

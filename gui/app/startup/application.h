@@ -9,6 +9,7 @@
 #include "gui/app/content/cluster_visit.h"
 #include "gui/app/content/exercise_host.h"
 #include "gui/app/content/lesson_cluster.h"
+#include "gui/app/content/lesson_copy.h"
 #include "gui/app/content/second_cluster.h"
 #include "gui/app/opening/opening.h"
 #include "gui/app/startup/options.h"
@@ -58,6 +59,7 @@ private:
     LessonPlayer m_lessons;
     Laboratory m_laboratory;
     LessonCluster m_lessonCluster;
+    LessonCopy m_lessonCopy;
     ClusterVisit m_visit;
     BrowserState m_browserState{startScreen(), store()};
     ExerciseHost m_exercises{m_session, m_content, store()};

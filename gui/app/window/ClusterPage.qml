@@ -58,7 +58,7 @@ Item {
         anchors.fill: parent
         anchors.leftMargin: root.sidebarWidth > 0 ? Theme.gapLarge + root.sidebarWidth : root.margin
         anchors.rightMargin: root.margin
-        anchors.topMargin: root.panes.stageAlone ? Theme.gap : root.headerHeight
+        anchors.topMargin: Math.max(Theme.gap, root.headerHeight)
         anchors.bottomMargin: root.spread ? root.margin + timelineBar.height + root.spacing : root.bottomMargin
         orientation: Qt.Horizontal
         handle: SplitHandle { upright: true }
@@ -196,6 +196,7 @@ Item {
     Binding {
         target: root.session.time
         property: "freePlay"
+        restoreMode: Binding.RestoreNone
         value: root.mode.current === WindowMode.Free
     }
     StepButtons {

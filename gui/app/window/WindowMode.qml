@@ -30,6 +30,8 @@ QtObject {
         return exerciseActive ? WindowMode.Exercise : WindowMode.Free
     }
     readonly property bool inLesson: current === WindowMode.Lesson || current === WindowMode.Sheet
+    // Free play on a copy of a lesson's cluster, while the lesson waits.
+    readonly property bool onCopy: lessons?.suspended ?? false
     readonly property bool sheet: current === WindowMode.Sheet
     readonly property bool breakRaft: current === WindowMode.BreakRaft
     // In these modes a script decides what is shown, and the arrow keys step through it.

@@ -100,7 +100,7 @@ MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& siz
     Clip::setRunnable(&Actions::runnable);
     if (forcesReducedMotion()) Theme::instance()->setReducedMotion(true);
     m_engine.addImportPath(QStringLiteral("qrc:/qt/qml"));
-    QVariantMap properties{{QStringLiteral("session"), QVariant::fromValue(session)},
+    QVariantMap properties{{QStringLiteral("mainSession"), QVariant::fromValue(session)},
                            {QStringLiteral("opener"), QVariant::fromValue(opener)}};
     const auto set = [&properties](const char* name, int value) {
         properties.insert(QString::fromLatin1(name), value);
@@ -127,6 +127,8 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
         m_engine.setUiLanguage(Language::current());
         m_engine.retranslate();
         m_session->retranslate();
+        Session* const shown = m_window ? m_window->property("session").value<Session*>() : nullptr;
+        if (shown != nullptr && shown != m_session) shown->retranslate();
     }
     if (event->type() == QEvent::MouseButtonPress && m_window && object == m_window)
         leaveTextField(*m_window, static_cast<QMouseEvent*>(event)->position());

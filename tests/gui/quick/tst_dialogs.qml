@@ -16,7 +16,7 @@ Item {
 
     Component {
         id: windowComponent
-        Main { width: 1280; height: 800; session: bench.session; opener: bench.opener }
+        Main { width: 1280; height: 800; mainSession: bench.session; opener: bench.opener }
     }
 
     TestCase {

@@ -16,7 +16,7 @@ Item {
 
     Component {
         id: windowComponent
-        Main { width: 1280; height: 720; session: bench.session; opener: bench.opener }
+        Main { width: 1280; height: 720; mainSession: bench.session; opener: bench.opener }
     }
     SignalSpy { id: made; target: bench.opener; signalName: "makeAsked" }
     SignalSpy { id: connected; target: bench.opener; signalName: "connectRequested" }

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// CopyBanner says how the copy of a lesson's cluster differs from the original, and leads back to the lesson.
+import QtQuick
+import Raftarium.App
+import Raftarium.Theme
+
+Item {
+    id: root
+
+    required property LessonCopy copy  // may be null
+    property bool ruleDisabled: false
+
+    implicitHeight: frame.height + Theme.gap
+
+    Rectangle {
+        id: frame
+        width: root.width
+        height: Math.ceil(Math.max(note.height, back.height) + Theme.gap)
+        radius: Theme.radius
+        color: Theme.color.selection
+
+        WrappedLabel {
+            id: note
+            objectName: "copyNote"
+            x: Theme.gapLarge
+            anchors.verticalCenter: parent.verticalCenter
+            width: back.x - x - Theme.gap
+            font.pixelSize: Theme.smallSize
+            text: [
+                qsTr("This is a temporary copy of the lesson’s cluster at step %1.").arg(root.copy?.step ?? 0),
+                root.copy?.showedPast ? qsTr("Earlier moments can’t be copied.") : "",
+                qsTr("The nodes restarted from their disks, so there is a new election. Clients, watches, stalls and "
+                     + "messages in flight were not copied."),
+                root.ruleDisabled ? qsTr("The Raft rule is still disabled.") : ""
+            ].filter(sentence => sentence.length > 0).join(HanLine.chinese ? "" : " ")
+        }
+        PushButton {
+            id: back
+            objectName: "backToLesson"
+            x: frame.width - width - Theme.gapSmall
+            anchors.verticalCenter: parent.verticalCenter
+            primary: true
+            text: qsTr("Back to the lesson")
+            hint: qsTr("Delete this copy, and continue the lesson where you left it")
+            onClicked: root.copy.close()
+        }
+    }
+}

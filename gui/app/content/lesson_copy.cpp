@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/content/lesson_copy.h"
+
+#include "cluster/control/spec/paths.h"
+#include "gui/session/models/text/say.h"
+
+#include <utility>
+
+namespace raftarium::gui {
+
+LessonCopy::LessonCopy(LessonPlayer& lessons, Session& lessonSession, ClusterLink& link, const Session::Clock& clock,
+                       const std::string& historyFolder)
+    : m_lessons(lessons),
+      m_lessonSession(lessonSession),
+      m_lessonLink(link),
+      m_session(clock, lessonSession.settings()),
+      m_second(m_session, clock, historyFolder) {
+    control::ScratchCopy::deleteAbandoned();
+    m_session.setHistoryFolder(historyFolder);
+    m_session.time()->allowAutoSpeed();
+    connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
+    connect(&m_link, &ClusterLink::failed, this, &LessonCopy::fail, Qt::QueuedConnection);
+    connect(&m_lessons, &LessonPlayer::settled, this, &LessonCopy::copyCluster);
+    connect(&m_lessons, &LessonPlayer::lessonChanged, this, [this] {
+        if (!m_lessons.active() && !m_lessons.suspended()) deleteCopy();  // something else has been opened
+    });
+    connect(&m_lessons, &LessonPlayer::stateChanged, this, &LessonCopy::whyNotChanged);
+    connect(&m_lessonSession, &Session::phaseChanged, this, &LessonCopy::whyNotChanged);
+}
+
+LessonCopy::~LessonCopy() { deleteCopy(); }
+
+QString LessonCopy::whyNot() const {
+    const lesson::Run* const run = m_lessons.run();
+    if (run == nullptr) return tr("No lesson is open.");
+    if (run->lesson().usesEtcd())
+        return tr("You can’t try this lesson on a copy, because real etcd can’t be paused until you return.");
+    if (m_lessonSession.phase() == Session::Failed) return tr("The lesson’s cluster could not be opened.");
+    if (m_lessons.preparing()) return tr("The lesson is still preparing the cluster.");
+    return {};
+}
+
+void LessonCopy::open() {
+    if (m_open) return;
+    if (const QString reason = whyNot(); !reason.isEmpty()) return m_lessonSession.actions()->say(reason, {}, true);
+    constexpr std::size_t kMaxStemLength = 30;  // a cluster's name has at most 40 characters
+    const std::string stem = m_lessonSession.clusterName().toStdString().substr(0, kMaxStemLength);
+    m_session.opening(QString::fromStdString(control::unusedClusterName(stem + "-copy")),
+                      tr("Copying the lesson’s cluster"));
+    m_step = static_cast<int>(m_lessons.run()->step()) + 1;
+    m_showedPast = m_lessonSession.player()->past();
+    m_wasPaused = m_lessonSession.time()->clusterPaused();
+    // The window changes its session before it changes its layout, so that the lesson's session keeps its view.
+    m_open = true;
+    emit changed();
+    emit m_session.frameAdvanced();  // no frames come while it opens, so this one clears the views
+    m_lessons.suspend();
+}
+
+void LessonCopy::copyCluster() {
+    const lesson::Lesson& lesson = m_lessons.run()->lesson();
+    const observe::ClusterState& state = m_lessonSession.history().live();
+    control::ScratchCopy::Options options;
+    options.name = m_session.clusterName().toStdString();
+    if (state.leader != 0) options.leader = state.nameOf(state.leader);
+    if (!lesson.played.empty()) options.paceAfterSchedule = lesson.cluster.pace;
+    // deleteCopy() waits for this thread, before the lesson's session releases the cluster.
+    m_copying = std::async(std::launch::async, [this, options, closed = m_closed, &from = *m_lessonLink.cluster()] {
+        const auto paused = from.apply(control::StopClock{});
+        auto copy = paused ? control::ScratchCopy::create(from, options) : paused.error();
+        const auto deliver = [this, closed] {
+            if (closed == m_closed) startCopy();
+        };
+        QMetaObject::invokeMethod(this, deliver, Qt::QueuedConnection);
+        return copy;
+    });
+}
+
+void LessonCopy::startCopy() {
+    auto copy = m_copying.get();
+    if (!copy) return fail(say(copy.error()));
+    m_copy = std::move(*copy);
+    OpenRequest request;
+    request.name = m_session.clusterName().toStdString();
+    request.mustExist = request.rewindable = true;
+    request.start = [this](control::Cluster& cluster) { return m_copy->start(cluster); };
+    m_link.open(request);
+}
+
+void LessonCopy::fail(const QString& reason) {
+    close();
+    m_lessonSession.actions()->say(tr("The lesson’s cluster could not be copied: %1").arg(reason), {}, true);
+}
+
+void LessonCopy::close() {
+    if (!m_open) return;
+    if (m_copying.valid()) m_copying.wait();
+    m_lessonSession.advance(0);  // it has to know that its cluster is paused
+    if (!m_wasPaused) m_lessonSession.time()->resume();
+    m_lessons.resume();
+    deleteCopy();
+    m_lessonSession.keepMoving(0);
+}
+
+void LessonCopy::deleteCopy() {
+    if (!std::exchange(m_open, false)) return;
+    ++m_closed;
+    emit changed();
+    m_copying = {};
+    m_second.close();
+    m_link.close();
+    m_copy.reset();
+    m_session.close();
+}
+
+}  // namespace raftarium::gui
