@@ -6,12 +6,14 @@
 
 #include "cluster/base/clock.h"
 #include "gui/app/content/lesson_cluster.h"
+#include "gui/app/content/lesson_copy.h"
 #include "gui/app/window/window.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/shown_item.h"
 
 #include <QFile>
 #include <QFileInfo>
+#include <QGuiApplication>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
@@ -58,12 +60,15 @@ protected:
         m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
         m_content = std::make_unique<WindowContent>(*m_link, home);
         m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_content, *m_session);
+        m_copy = std::make_unique<LessonCopy>(*m_lessons, *m_session, *m_link, clock);
         m_window->window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
+        m_window->window()->setProperty("lessonCopy", QVariant::fromValue(m_copy.get()));
         QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
     }
     void closeWindow() {
         m_content->replace(WindowContent::Kind::none);
         m_window.reset();
+        m_copy.reset();
         m_clusters.reset();
         m_content.reset();
         m_laboratory.reset();
@@ -72,6 +77,21 @@ protected:
         m_session.reset();
         qInstallMessageHandler(nullptr);
         QVERIFY2(qmlWarnings.isEmpty(), qPrintable(qmlWarnings.join(QLatin1Char('\n'))));
+    }
+
+    // `yaml` is a lesson file without its title and description.
+    void openLesson(const QByteArray& yaml, int step = 1) {
+        const QByteArray whole = "title: Test\nabout: About\n" + yaml;
+        const base::Status opened = m_lessons->tryOpen(writeLesson("test.yaml", whole.constData()), step);
+        if (!opened) QFAIL(opened.error().text.c_str());
+    }
+    // Turns presenter mode on, and returns the audience window.
+    QQuickWindow* audience() const {
+        m_window->window()->setProperty("presenting", true);
+        for (QWindow* one : QGuiApplication::topLevelWindows())
+            if (one != m_window->window() && one->isVisible() && QTest::qWaitForWindowExposed(one))
+                return qobject_cast<QQuickWindow*>(one);
+        return nullptr;
     }
 
     void press(Qt::Key key) { QTest::keyClick(m_window->window(), key); }
@@ -104,6 +124,7 @@ protected:
     std::unique_ptr<Laboratory> m_laboratory;
     std::unique_ptr<WindowContent> m_content;
     std::unique_ptr<LessonCluster> m_clusters;
+    std::unique_ptr<LessonCopy> m_copy;
 };
 
 }  // namespace raftarium::gui

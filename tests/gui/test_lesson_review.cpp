@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check the picture of a review question, and what presenter mode shows.
+#include "tests/gui/lesson_fixture.h"
+#include "tests/runner/test_class.h"
+
+#include <QSignalSpy>
+
+namespace raftarium::gui {
+
+class TestLessonReview : public QObject, LessonFixture {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() {
+        RAFTARIUM_SKIP_WITHOUT(nodeIsBuilt(), "raftarium-node is not built");
+        useTemporaryHome();
+    }
+    void init() { openWindow(); }
+    void cleanup() { closeWindow(); }
+
+    void aReviewQuestionReplaysItsStep_data() {
+        QTest::addColumn<int>("firstStep");
+        QTest::addColumn<bool>("quick");
+        QTest::newRow("played") << 1 << false;
+        QTest::newRow("quick mode") << 1 << true;
+        QTest::newRow("resumed") << 5 << false;
+    }
+    void aReviewQuestionReplaysItsStep() {
+        QFETCH(int, firstStep);
+        QFETCH(bool, quick);
+        m_lessons->catalog()->setProperty("fewerStops", quick);
+        m_lessons->setPlaysReplays(true);
+        const QSignalSpy replays(m_lessons.get(), &LessonPlayer::replayRequested);
+        openLesson(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n"
+            "  - {do: [put x 1], wait: revision == 2, say: Two, show: {picture: logs}, point: [entry put x = 1]}\n"
+            "  - {do: [put x 2], wait: revision == 3, say: Three}\n"
+            "  - {say: Four, show: {picture: store}}\nreview:\n" +
+                question(", replay: 2") + question(""),
+            firstStep);
+        QVERIFY(QTest::qWaitFor(
+            [&] {
+                m_lessons->advance();
+                return m_lessons->state() == LessonPlayer::Asking;
+            },
+            kWithinMs));
+        QCOMPARE(replays.size(), 1);
+        QTRY_VERIFY_WITH_TIMEOUT(showsStepTwo(), kWithinMs);
+        QVERIFY(m_lessons->canReplay() && shownItem(audience()->contentItem(), "stageLabel"));
+        m_lessons->goBack();
+        QVERIFY(m_session->views()->view() == "store" && m_session->view().revision == 3 && !item("stageLabel"));
+        m_lessons->advance();
+        QVERIFY(showsStepTwo());
+        m_lessons->question()->choose(0);
+        m_lessons->reveal();
+        QVERIFY(reaches(LessonPlayer::Reading) && showsStepTwo());
+
+        m_lessons->advance();
+        QVERIFY(m_lessons->state() == LessonPlayer::Asking && !item("viewSwitch") && !m_lessons->canReplay());
+        for (QQuickWindow* window : {m_window->window(), audience()}) {
+            const QQuickItem* const panel = shownItem(window->contentItem(), "lessonQuestionPanel");
+            QVERIFY(panel && panel->mapRectToScene(panel->boundingRect()).width() > 0.6 * window->width());
+        }
+        m_lessons->goBack();
+        QVERIFY(showsStepTwo() && replays.size() == 1);
+        m_lessons->catalog()->setProperty("fewerStops", false);
+    }
+
+    void thePreviewNamesWhatIsCertain() {
+        openLesson(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n  - {remember: {old: revision}, say: One}\n"
+            "  - {remember: {boss: leader}, do: [put x 1, 'at n1 get x as old'], say: '{boss} {old} {revision}'}\n"
+            "  - {do: [put x 2]}\n  - {remember: {boss: leader}, say: '{boss} {old + 1}'}\n"
+            "  - {say: '{leader} {revision}'}\n");
+        for (const char* preview : {"n1 … …", "… 3", "n1 3"}) {
+            QVERIFY(reaches(LessonPlayer::Reading));
+            QTRY_COMPARE(m_lessons->upcoming().text, QString(preview));
+            m_lessons->advance();
+        }
+    }
+
+    void theAudienceWindowHasNoSeams() {
+        openLesson("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n" + question(""));
+        QVERIFY(reaches(LessonPlayer::Asking));
+        QQuickWindow* const window = audience();
+        for (const QSize size : {QSize(1440, 900), QSize(1366, 768), QSize(1024, 768), QSize(1600, 900)}) {
+            window->resize(size);
+            QTRY_COMPARE(window->contentItem()->size(), QSizeF(size));
+            const QImage image = window->grabWindow();
+            // These lines cross each item inside its padding, so they must have one color.
+            for (const char* name : {"lessonQuestionPanel", "lessonChoiceA", "lessonChoiceB", "lessonQuestionKind"}) {
+                const QQuickItem* const one = shownItem(window->contentItem(), name);
+                QVERIFY2(one, name);
+                const QRect rect = one->mapRectToScene(one->boundingRect()).toRect();
+                const int x = rect.right() - 4, top = rect.top() + rect.height() / 3;
+                for (int y = top; y < top + rect.height() / 3; ++y)
+                    QVERIFY2(image.pixel(x, y) == image.pixel(x, top), name);
+                for (int left = rect.left() + 16; left < rect.right() - 16; ++left)
+                    QVERIFY2(image.pixel(left, rect.top() + 3) == image.pixel(rect.center().x(), rect.top() + 3), name);
+            }
+        }
+    }
+
+private:
+    static QByteArray question(const QByteArray& more) {
+        return "  - {ask: Which, choices: [{en: This, right: true}, {en: That}], say: This one" + more + "}\n";
+    }
+    bool showsStepTwo() const {
+        const observe::ViewChoice view = m_session->views()->shownChoice();
+        return view.view == "logs" && view.targets.size() == 1 && m_session->view().revision == 2 &&
+               m_session->player()->mode() == Player::Paused && shown("stageLabel") == "Replay of step 2" &&
+               m_session->player()->time() == m_lessons->replayEnd();
+    }
+};
+
+}  // namespace raftarium::gui
+
+using raftarium::gui::TestLessonReview;
+RAFTARIUM_TEST_CLASS(TestLessonReview)
+#include "test_lesson_review.moc"
