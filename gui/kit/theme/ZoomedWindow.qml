@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A window that scales its content as a whole says so here, for SmoothRectangle.
+// A window that scales its content as a whole says so here, for SmoothRectangle and ShapeItem.
 import QtQuick
 
 Window {

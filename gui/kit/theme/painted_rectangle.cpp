@@ -22,7 +22,9 @@ PaintedRectangle::PaintedRectangle(QQuickItem* parent) : QQuickItem(parent) {
 }
 
 QImage PaintedRectangle::paint(qreal ratio) const {
-    QImage image((size() * ratio).toSize(), QImage::Format_ARGB32_Premultiplied);
+    // The renderer rounds a clipping item's size before and after it scales it, and must not cut off the border.
+    const auto pixels = [ratio](qreal length) { return static_cast<int>(std::floor(length) * ratio); };
+    QImage image(pixels(width()), pixels(height()), QImage::Format_ARGB32_Premultiplied);
     if (image.isNull()) return image;
     image.fill(Qt::transparent);
     const qreal radius = std::min({m_radius * ratio, image.width() / 2.0, image.height() / 2.0});

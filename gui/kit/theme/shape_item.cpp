@@ -13,7 +13,14 @@
 
 namespace raftarium::gui {
 
-ShapeItem::ShapeItem(QQuickItem* parent) : QQuickItem(parent) { setFlag(ItemHasContents); }
+ShapeItem::ShapeItem(QQuickItem* parent) : QQuickItem(parent) {
+    setFlag(ItemHasContents);
+    // In a ZoomedWindow, an item's size stays the same when its resolution changes.
+    connect(this, &QQuickItem::windowChanged, this, [this](const QQuickWindow* window) {
+        if (window != nullptr && window->metaObject()->indexOfSignal("zoomChanged()") >= 0)
+            connect(window, SIGNAL(zoomChanged()), this, SLOT(update()), Qt::UniqueConnection);
+    });
+}
 
 void ShapeItem::updatePolish() {
     std::swap(m_shapes, m_before);
