@@ -135,7 +135,6 @@ T.ApplicationWindow {
         height: visible ? implicitHeight : 0
         visible: window.mode.onCopy
         copy: window.lessonCopy
-        ruleDisabled: window.lessons?.ruleDisabled ?? false
     }
 
     ExerciseSidebar {

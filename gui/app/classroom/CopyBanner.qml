@@ -10,7 +10,6 @@ Item {
     id: root
 
     required property LessonCopy copy  // may be null
-    property bool ruleDisabled: false
 
     implicitHeight: frame.height + Theme.gap
 
@@ -33,7 +32,7 @@ Item {
                 root.copy?.showedPast ? qsTr("Earlier moments can’t be copied.") : "",
                 qsTr("The nodes restarted from their disks, so there is a new election. Clients, watches, stalls and "
                      + "messages in flight were not copied."),
-                root.ruleDisabled ? qsTr("The Raft rule is still disabled.") : ""
+                root.copy?.ruleDisabled ? qsTr("The Raft rule is still disabled.") : ""
             ].filter(sentence => sentence.length > 0).join(HanLine.chinese ? "" : " ")
         }
         PushButton {

@@ -14,6 +14,7 @@ import Raftarium.Theme
 
 Card {
     id: root
+    objectName: "presenterNotes"
 
     required property Session session
     required property LessonPlayer lessons  // may be null

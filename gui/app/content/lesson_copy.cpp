@@ -51,6 +51,7 @@ void LessonCopy::open() {
                       tr("Copying the lesson’s cluster"));
     m_step = static_cast<int>(m_lessons.run()->step()) + 1;
     m_showedPast = m_lessonSession.player()->past();
+    m_ruleDisabled = false;
     m_wasPaused = m_lessonSession.time()->clusterPaused();
     // The window changes its session before it changes its layout, so that the lesson's session keeps its view.
     m_open = true;
@@ -82,6 +83,8 @@ void LessonCopy::startCopy() {
     auto copy = m_copying.get();
     if (!copy) return fail(say(copy.error()));
     m_copy = std::move(*copy);
+    m_ruleDisabled = m_lessonLink.cluster()->status().spec.lacksRule();
+    emit changed();
     OpenRequest request;
     request.name = m_session.clusterName().toStdString();
     request.mustExist = request.rewindable = true;

@@ -27,7 +27,8 @@ class LessonCopy : public QObject {
     Q_PROPERTY(int step MEMBER m_step NOTIFY changed)                             // of the lesson's cluster, from 1
     // The stage showed an earlier moment than the one that was copied.
     Q_PROPERTY(bool showedPast MEMBER m_showedPast NOTIFY changed)
-    Q_PROPERTY(QString whyNot READ whyNot NOTIFY whyNotChanged)  // empty if open() can work
+    Q_PROPERTY(bool ruleDisabled MEMBER m_ruleDisabled NOTIFY changed)  // a lesson may have restored its rule by now
+    Q_PROPERTY(QString whyNot READ whyNot NOTIFY whyNotChanged)         // empty if open() can work
 
 public:
     // `link` connects `lessonSession` to the lesson's cluster. All references must outlive this object.
@@ -63,7 +64,7 @@ private:
     std::unique_ptr<control::ScratchCopy> m_copy;
     int m_step = 0;
     int m_closed = 0;  // counts the calls of deleteCopy(), so that a late result is ignored
-    bool m_open = false, m_showedPast = false, m_wasPaused = false;
+    bool m_open = false, m_showedPast = false, m_ruleDisabled = false, m_wasPaused = false;
 };
 
 }  // namespace raftarium::gui

@@ -227,7 +227,7 @@ Item {
         session: root.session
         caption: root.caption
         named: root.comparesEngines ? [] : root.named
-        ruleOff: root.lessons?.ruleDisabled ?? false
+        ruleOff: root.mode.inLesson && root.lessons.ruleDisabled
         maxWidth: buttons.x - guide.x - guide.implicitWidth - 2 * Theme.gapLarge
     }
     StatusPill {
@@ -301,6 +301,7 @@ Item {
             onClicked: root.inspectorAsked()
         }
         IconButton {
+            visible: !root.mode.inLesson  // a lesson's values need the room, and the menu has this too
             text: "?"
             hint: qsTr("Keyboard shortcuts (?)")
             onClicked: root.sheetAsked()

@@ -116,9 +116,10 @@ void LessonPlayer::suspend() {
     m_playback.settled = false;
     m_playback.queue.clear();
     m_playback.skipPromptNs.reset();
-    if (m_session.player()->mode() == Player::Playing) {
+    m_playback.pictureMoved = true;  // a review question's replay goes to its last frame
+    if (m_session.player()->past()) {
         m_session.player()->pause();
-        if (const CaptionHistory::Entry* const period = describedPeriod()) m_session.player()->seek(period->endNs);
+        m_session.player()->setSpeed(1);
     }
     publish();
     pollSuspended();

@@ -227,7 +227,7 @@ private:
         std::optional<observe::TimeNs> skipPromptNs;
         std::optional<std::size_t> replayingFor;  // the review step whose replay is on the stage
         std::optional<std::size_t> playedFor;     // the latest review step that has played its replay by itself
-        bool pictureMoved = false;                // by Back or Next, since the last showPicture()
+        bool pictureMoved = false;                // showPicture() has to restore a replayed step
         bool suspended = false, settled = false;
         bool afterWait = false;  // the caption appeared after a noticeable wait
         bool solving = false, setupEnded = false, ready = false;
