@@ -113,8 +113,19 @@ private slots:
         Session& copy = *m_copy->session();
         QTRY_VERIFY_WITH_TIMEOUT(copy.controllable() && holds(copy, "leader != ''"), kWithinMs);
         QVERIFY(copy.actions()->cluster()->status().spec.lacksRule() && shown("copyNote").contains("still disabled"));
+
+        QVERIFY(shownItem(audience()->contentItem(), "stageLabel"));
+        item("presenterNotes")->setProperty("seconds", 600);
+        m_window->window()->setProperty("workspace", "keys");
         m_copy->close();
+        QVERIFY(item("presenterNotes")->property("seconds").toInt() >= 600);
         QVERIFY2(m_session->time()->clusterPaused(), "it was paused before");
+
+        m_lessons->advance();
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_copy->open();
+        QTRY_VERIFY_WITH_TIMEOUT(copy.controllable(), kWithinMs);
+        QVERIFY(!shown("copyNote").contains("still disabled"));
     }
 
     void theCopyIsAlwaysDeleted() {
@@ -144,7 +155,7 @@ private slots:
 private:
     static QByteArray schedule() {
         return "cluster: {nodes: 3, pace: etcd, without: one-vote-a-term}\nsteps:\n"
-               "  - {do: [play two-leaders 1], say: One}\n";
+               "  - {do: [play two-leaders 1], say: One}\n  - {do: [play two-leaders 1 --with-rule], say: Two}\n";
     }
     static bool holds(Session& session, const char* condition) {
         return lesson::Expression::parse(condition)->holds(session.history().live(), {});

@@ -5,6 +5,7 @@
 #include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 
+#include <QQmlComponent>
 #include <QSignalSpy>
 
 namespace raftarium::gui {
@@ -68,13 +69,37 @@ private slots:
         m_lessons->catalog()->setProperty("fewerStops", false);
     }
 
+    void aReplaySkipsTheStudentsThinking() {
+        m_lessons->setPlaysReplays(true);
+        openLesson(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n"
+            "  - {task: Write twice, hints: [Write], solution: [put y 1], wait: revision == 3, say: Two}\nreview:\n" +
+            question(", replay: 2"));
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        m_session->actions()->put("x", "1");
+        QTRY_COMPARE_WITH_TIMEOUT(m_session->history().live().revision, 2, kWithinMs);
+        const observe::TimeNs middleNs = m_session->clusterNow() + 5 * base::kSecond;
+        while (m_session->clusterNow() < middleNs + 5 * base::kSecond)
+            QVERIFY(m_session->actions()->cluster()->apply(control::StepClock{}).ok());
+        QTRY_VERIFY(m_session->time()->clusterPaused());
+        m_lessons->showSolution();
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        const Player& player = *m_session->player();
+        QVERIFY(player.atNs() < middleNs);
+        QTRY_VERIFY_WITH_TIMEOUT(player.atNs() > middleNs, kWithinMs);
+        QVERIFY(player.atNs() > middleNs + 2 * base::kSecond);
+    }
+
     void thePreviewNamesWhatIsCertain() {
         openLesson(
-            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n  - {remember: {old: revision}, say: One}\n"
-            "  - {remember: {boss: leader}, do: [put x 1, 'at n1 get x as old'], say: '{boss} {old} {revision}'}\n"
-            "  - {do: [put x 2]}\n  - {remember: {boss: leader}, say: '{boss} {old + 1}'}\n"
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n  - {remember: {old: revision, rev: revision}, "
+            "say: One}\n"
+            "  - {remember: {boss: leader}, do: [put x 7, 'at n1 get x as old'], say: '{boss} {old} {revision}'}\n"
+            "  - {do: [put x 2]}\n  - {remember: {boss: leader}, say: '{boss} {old} {rev + 1}'}\n"
             "  - {say: '{leader} {revision}'}\n");
-        for (const char* preview : {"n1 … …", "… 3", "n1 3"}) {
+        for (const char* preview : {"n1 … …", "… 7 2", "n1 3"}) {
             QVERIFY(reaches(LessonPlayer::Reading));
             QTRY_COMPARE(m_lessons->upcoming().text, QString(preview));
             m_lessons->advance();
@@ -101,6 +126,23 @@ private slots:
                     QVERIFY2(image.pixel(left, rect.top() + 3) == image.pixel(rect.center().x(), rect.top() + 3), name);
             }
         }
+    }
+
+    void aDrawingFollowsTheZoom() {
+        QQmlComponent component(qmlEngine(m_window->window()));
+        component.setData(
+            "import QtQuick\nimport Raftarium.Theme\nZoomedWindow { id: window; width: 200; height: 200; visible: "
+            "true\n"
+            "DashedFrame { width: 90; height: 90; color: 'black'; radius: 20\n"
+            "scale: window.zoom; transformOrigin: Item.TopLeft } }",
+            {});
+        const std::unique_ptr<QQuickWindow> changed(qobject_cast<QQuickWindow*>(component.create()));
+        const std::unique_ptr<QQuickWindow> fresh(
+            qobject_cast<QQuickWindow*>(component.createWithInitialProperties({{"zoom", 1.7}})));
+        QVERIFY(changed && fresh && QTest::qWaitForWindowExposed(changed.get()) && !changed->grabWindow().isNull());
+        changed->setProperty("zoom", 1.7);
+        QVERIFY(QTest::qWaitForWindowExposed(fresh.get()));
+        QCOMPARE(changed->grabWindow(), fresh->grabWindow());
     }
 
 private:
