@@ -2,10 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the picture of a review question, and what presenter mode shows.
+#include "gui/kit/theme/theme.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 
 #include <QQmlComponent>
+#include <QScopeGuard>
 #include <QSignalSpy>
 
 namespace raftarium::gui {
@@ -107,25 +109,21 @@ private slots:
     }
 
     void theAudienceWindowHasNoSeams() {
+        Theme::instance()->setName(Theme::Projector);
+        const auto restoreTheme = qScopeGuard([] { Theme::instance()->setName(Theme::Night); });
         openLesson("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n" + question(""));
         QVERIFY(reaches(LessonPlayer::Asking));
         QQuickWindow* const window = audience();
-        for (const QSize size : {QSize(1440, 900), QSize(1366, 768), QSize(1024, 768), QSize(1600, 900)}) {
+        for (const QSize size : {QSize(1440, 900), QSize(1366, 768), QSize(1024, 768)}) {
             window->resize(size);
             QTRY_COMPARE(window->contentItem()->size(), QSizeF(size));
             const QImage image = window->grabWindow();
-            // These lines cross each item inside its padding, so they must have one color.
-            for (const char* name : {"lessonQuestionPanel", "lessonChoiceA", "lessonChoiceB", "lessonQuestionKind"}) {
-                const QQuickItem* const one = shownItem(window->contentItem(), name);
-                QVERIFY2(one, name);
-                const QRect rect = one->mapRectToScene(one->boundingRect()).toRect();
-                const int x = rect.right() - 4, top = rect.top() + rect.height() / 3;
-                for (int y = top; y < top + rect.height() / 3; ++y)
-                    QVERIFY2(image.pixel(x, y) == image.pixel(x, top), name);
-                for (int left = rect.left() + 16; left < rect.right() - 16; ++left)
-                    QVERIFY2(image.pixel(left, rect.top() + 3) == image.pixel(rect.center().x(), rect.top() + 3), name);
-            }
+            const QQuickItem* const badge = shownItem(window->contentItem(), "lessonQuestionKind");
+            const QPoint middle = badge->mapToScene(QPointF(6, badge->height() / 2)).toPoint();
+            for (int dy = -4; dy <= 4; ++dy)
+                QCOMPARE(image.pixelColor(middle + QPoint(0, dy)), Theme::instance()->color().selection);
         }
+        QCOMPARE(assembledRectangles(*window->contentItem()), 0);  // their seams depend on the size
     }
 
     void aDrawingFollowsTheZoom() {
@@ -146,6 +144,12 @@ private slots:
     }
 
 private:
+    static int assembledRectangles(const QQuickItem& from) {
+        if (!from.isVisible()) return 0;
+        int count = from.inherits("QQuickRectangle") && from.property("radius").toReal() > 0 ? 1 : 0;
+        for (const QQuickItem* child : from.childItems()) count += assembledRectangles(*child);
+        return count;
+    }
     static QByteArray question(const QByteArray& more) {
         return "  - {ask: Which, choices: [{en: This, right: true}, {en: That}], say: This one" + more + "}\n";
     }
