@@ -26,6 +26,8 @@ enum class Property : std::uint8_t {
     linearizability,     // each call seems to happen at one instant between its question and its answer
 };
 inline constexpr std::size_t kPropertyCount = 6;
+base::Text propertyTitle(Property property);
+base::Text propertyMeaning(Property property);  // a whole sentence
 
 // Something that was reported: the event that says so, and a sentence about it.
 struct Fact {

@@ -86,29 +86,8 @@ QVariant Invariants::data(const QModelIndex& index, int role) const {
     const auto property = static_cast<Property>(row);
     if (role == StateRole) return static_cast<int>(m_lights[row].state);
     if (role == DetailRole) return say(m_lights[row].text);
-    const auto text = [role](const QString& name, const QString& meaning) {
-        return role == NameRole ? name : role == MeaningRole ? meaning : QString();
-    };
-    switch (property) {
-        case Property::electionSafety:
-            return text(tr("Election safety"), tr("A term has at most one leader."));
-        case Property::leaderAppendOnly:
-            return text(tr("Leader append-only"),
-                        tr("A leader only appends to its log. It never removes or replaces an entry."));
-        case Property::logMatching:
-            return text(
-                tr("Log matching"),
-                tr("If two logs have an entry with the same index and term, the logs are identical up to that entry."));
-        case Property::leaderCompleteness:
-            return text(tr("Leader completeness"),
-                        tr("Once an entry is committed, every later leader has that entry in its log."));
-        case Property::stateMachineSafety:
-            return text(tr("State machine safety"), tr("All nodes apply the same entry at each index."));
-        case Property::linearizability:
-            return text(tr("Linearizability"), tr("To clients, the cluster behaves like a single store: each request "
-                                                  "sees the effects of all requests that completed before it began."));
-    }
-    return {};
+    if (role == NameRole) return say(observe::propertyTitle(property));
+    return role == MeaningRole ? say(observe::propertyMeaning(property)) : QString();
 }
 
 bool Invariants::allKept() const {

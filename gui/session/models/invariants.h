@@ -62,6 +62,7 @@ public:
     QHash<int, QByteArray> roleNames() const override;
 
     const observe::MaybeViolation& violation() const { return m_checker.violation(); }
+    const observe::Checker& checker() const { return m_checker; }
     bool broken() const { return m_stopped; }
     bool isBroken() const;
     bool allKept() const;
