@@ -3,6 +3,7 @@
 
 #include "cluster/observe/timeline_view.h"
 
+#include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/process_after.h"
 
 #include <algorithm>
@@ -67,7 +68,8 @@ void TimelineView::term(TimeNs at, std::uint64_t term, NodeId leader) {
     if (term == 0) return;
     if (!m_terms.empty()) {
         TermSpan& last = m_terms.back();
-        if (term < last.term || (term == last.term && (leader == 0 || leader == last.leader))) return;
+        const bool restarts = std::exchange(m_termsRestart, false);
+        if ((term < last.term && !restarts) || (term == last.term && (leader == 0 || leader == last.leader))) return;
         at = std::max(at, last.fromNs);
         if (at == last.fromNs) {
             last.term = term;
@@ -187,6 +189,11 @@ void TimelineView::add(const Event& event) {
     m_transfers.add(event);
     if (const auto* taken = std::get_if<ActionTaken>(&event.kind)) {
         action(at, *taken);
+        if (isClusterReset(event)) {
+            if (m_termsRestart && !m_resets.empty()) m_resets.pop_back();  // no cluster ran in between
+            m_resets.push_back(at);
+            m_termsRestart = !m_terms.empty();
+        }
         return;
     }
     if (const auto* request = std::get_if<ClientRequest>(&event.kind)) m_clients.add(at, *request);

@@ -62,6 +62,7 @@ public:
     const ClientLane& clients() const { return m_clients; }
     const Activity& activity() const { return m_activity; }
     const std::vector<ActionMark>& actions() const { return m_actions; }  // in the order of time
+    const std::vector<TimeNs>& resets() const { return m_resets; }        // when a new cluster replaced the old one
     const Transfers& transfers() const { return m_transfers; }
 
 private:
@@ -82,6 +83,8 @@ private:
     std::vector<Tick> m_signs;
     std::vector<TermSpan> m_faults;
     std::vector<ActionMark> m_actions;
+    std::vector<TimeNs> m_resets;
+    bool m_termsRestart = false;          // the next term belongs to a new cluster, so it may be lower
     std::map<NodeId, std::size_t> m_cut;  // links cut, by the node that says so; only those with some
     std::vector<TermSpan> m_troubles;
     std::set<std::pair<NodeId, bool>> m_troubled;  // true: the process, false: links

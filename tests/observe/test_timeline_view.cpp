@@ -19,6 +19,7 @@ class TestTimelineView : public QObject {
     Q_OBJECT
 private slots:
     void termsAndLeaders();
+    void aRestoredClusterStartsItsTermsAgain();
     void lanesFollowTheNode();
     void faultSpans();
     void actionsAreMarks();
@@ -45,6 +46,18 @@ void TestTimelineView::termsAndLeaders() {
         QCOMPARE(terms[i].term, expected[i].term);
         QCOMPARE(terms[i].leader, expected[i].leader);
     }
+}
+
+void TestTimelineView::aRestoredClusterStartsItsTermsAgain() {
+    TimelineView view;
+    view.add({10, 1, 1, RoleChanged{Role::leader, 7, 1}});
+    view.add({20, 1, 0, ProcessChanged{ProcessState::stopped, "n1", 0, 9, ""}});
+    view.add({30, 0, 0, ActionTaken{"wipe *", R"({"action":"wipeNode","node":"*"})", "app", ActionOutcome::done, ""}});
+    view.add({40, 0, 0, ActionTaken{"restore", R"({"action":"restoreCluster"})", "app", ActionOutcome::done, ""}});
+    view.add({50, 2, 1, RoleChanged{Role::leader, 2, 2}});
+    QCOMPARE(view.resets(), std::vector<TimeNs>{40});
+    QCOMPARE(view.terms().back().term, 2U);
+    QCOMPARE(view.terms().back().leader, 2U);
 }
 
 void TestTimelineView::lanesFollowTheNode() {

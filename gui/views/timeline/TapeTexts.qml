@@ -62,7 +62,8 @@ Item {
     }
     Repeater {
         model: root.tape.notes
-        TextLabel {
+        Rectangle {
+            id: note
             required property real place
             required property real room
             required property string label
@@ -71,11 +72,18 @@ Item {
             x: place
             y: root.tape.notesTop
             width: room
-            text: label
-            horizontalAlignment: Text.AlignHCenter
-            color: kind === "behind" ? Theme.color.danger : kind === "cutoff" ? Theme.color.warning : Theme.color.dim
-            font.pixelSize: Theme.smallSize
-            elide: Text.ElideNone
+            height: noteText.implicitHeight
+            color: kind === "reset" ? Theme.color.panel : "transparent"  // it covers the first election's icon
+            TextLabel {
+                id: noteText
+                width: note.room
+                text: note.label
+                horizontalAlignment: Text.AlignHCenter
+                color: note.kind === "behind" ? Theme.color.danger
+                     : note.kind === "cutoff" ? Theme.color.warning : Theme.color.dim
+                font.pixelSize: Theme.smallSize
+                elide: Text.ElideNone
+            }
         }
     }
 }

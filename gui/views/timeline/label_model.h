@@ -24,7 +24,7 @@ public:
     qreal room = 0;   // width it may take, 0 = as it needs
     QString text;     // of a term: the leader's name, if it has one
     double term = 0;
-    QString kind = {};  // of a note: "mark", "branch", "cutoff", "behind", "fold"
+    QString kind = {};  // of a note: "mark", "branch", "cutoff", "reset", "behind", "fold"
     qint64 atNs = 0;    // of a mark, or where a branch begins
     int branch = 0;
     friend bool operator==(const TapeLabel&, const TapeLabel&) = default;

@@ -130,6 +130,9 @@ void TimelineItem::refreshNotes() {
                     if (put(left, text, kind, atNs, branch)) return;
         }
     };
+    for (const TimeNs atNs : session()->timeline().resets())
+        if (atNs > player.beginNs() && xOf(atNs) >= 0 && xOf(atNs) < width())
+            putNear(atNs, {tr("New cluster")}, QStringLiteral("reset"), 0);
     const RewindControl& rewind = *session()->rewind();
     if (const auto& cutoff = rewind.past().cutoff; cutoff && xOf(cutoff->atNs) < width())
         putNear(cutoff->atNs, {rewind.cutoffText(), tr("Can’t go back to here")}, QStringLiteral("cutoff"), 0);
