@@ -12,7 +12,7 @@ std::string screenJson(const Screen& screen) {
     ordered_json out{{"title", page::textJson(screen.title)}, {"caption", page::textJson(screen.caption)},
                      {"view", page::viewJson(screen.view)},   {"finished", screen.finished},
                      {"reviewing", screen.reviewing},         {"task", screen.task},
-                     {"besideEtcd", screen.besideEtcd}};
+                     {"besideEtcd", screen.besideEtcd},       {"noPicture", screen.noPicture}};
     if (const auto& question = screen.question) {
         ordered_json& asked = out["question"] = {{"id", question->id},       {"number", question->number},
                                                  {"count", question->count}, {"text", page::textJson(question->text)},

@@ -33,7 +33,7 @@ struct Screen {
     base::LocalizedText title{}, caption{};  // both are empty between lessons
     std::optional<Question> question{};
     observe::ViewChoice view{};
-    bool finished = false, reviewing = false, task = false, besideEtcd = false;
+    bool finished = false, reviewing = false, task = false, besideEtcd = false, noPicture = false;
     friend bool operator==(const Screen&, const Screen&) = default;
 };
 

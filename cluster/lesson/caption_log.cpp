@@ -56,6 +56,14 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
         caption.votesAfter = mark->after;
         caption.right = mark->actual ? static_cast<std::uint32_t>(*mark->actual) + 1 : 0;
     }
+    const Step& step = run.current();
+    caption.hasNoPicture = step.hasNoPicture();
+    if (step.replay) {
+        const auto replayed = m_shown.find(*step.replay);
+        caption.hasNoPicture = replayed == m_shown.end();  // a resumed lesson has not recorded that step
+        if (!caption.hasNoPicture) std::tie(caption.replayNs, caption.view) = replayed->second;
+    }
+    if (told) m_shown[m_step] = {caption.atNs, caption.view};
     return caption;
 }
 

@@ -7,6 +7,7 @@
 #include "cluster/lesson/run.h"
 #include "cluster/observe/trace/caption.h"
 
+#include <map>
 #include <optional>
 
 namespace raftarium::lesson {
@@ -23,6 +24,7 @@ private:
     std::size_t m_step = 0;
     LocalizedText m_text;  // the latest caption of this step
     observe::TimeNs m_askedNs = 0;
+    std::map<std::size_t, std::pair<observe::TimeNs, observe::ViewChoice>> m_shown;  // each step's caption, for replays
 };
 
 }  // namespace raftarium::lesson

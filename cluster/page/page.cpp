@@ -20,6 +20,8 @@ using nlohmann::ordered_json;
 ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginNs) {
     ordered_json out{{"at", caption.atNs - beginNs}, {"text", textJson(caption.text)}};
     out["view"] = viewJson(viewOf(caption));
+    if (caption.hasNoPicture) out["noPicture"] = true;
+    if (caption.replayNs != 0) out["replayAt"] = caption.replayNs - beginNs;
     if (!hasQuestion(caption)) return out;
     auto choices = ordered_json::array();
     for (const observe::Said& choice : caption.choices) choices.push_back(textJson(choice));

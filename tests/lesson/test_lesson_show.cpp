@@ -64,6 +64,28 @@ private slots:
         }
     }
 
+    void aReviewCaptionRecordsTheMomentThatItReplays() {
+        const std::string question = "ask: Q, choices: [{en: a, right: true}, {en: b}], say: S";
+        auto lesson = parse(
+            "- {say: a, show: {picture: store}, point: [key x]}\n- {say: b, show: {picture: logs}}\n"
+            "review:\n- {" +
+            question + ", replay: 1}\n- {" + question + "}");
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        Run run(std::move(*lesson));
+        CaptionLog log;
+        std::vector<observe::Caption> captions;
+        for (observe::TimeNs now = 1; now < 20; ++now) {
+            run.update(modelCluster(), now);
+            if (auto caption = log.look(run, now)) captions.push_back(*caption);
+            run.next();
+            run.revealAnyway();
+        }
+        QCOMPARE(captions.size(), 4U);
+        QCOMPARE(captions[2].replayNs, captions[0].atNs);
+        QCOMPARE(captions[2].view, captions[0].view);
+        QVERIFY(!captions[2].hasNoPicture && captions[3].hasNoPicture && captions[3].replayNs == 0);
+    }
+
     void captionsRecordTheView() {
         auto lesson = parse(R"(
 - ask: Q

@@ -187,6 +187,39 @@ private slots:
         QCOMPARE(results.at(9).toInt(), 1 + static_cast<int>(kViewNames.size()));
     }
 
+    void aReviewQuestionReplaysACaptionOrHasNoPicture() {
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
+        std::vector<Caption> captions{m_captions[1], m_captions[2], m_captions[2]};
+        captions[1].view = captions[0].view;
+        captions[1].replayNs = captions[0].atNs;
+        captions[2].askedNs = m_beginNs + 7'500'000'000;
+        captions[2].atNs = m_beginNs + 7'800'000'000;
+        captions[2].hasNoPicture = true;
+        const QString path = m_folder.filePath("review.raftrace"), html = m_folder.filePath("review.html");
+        auto writer = TraceWriter::create(path.toStdString(), "review");
+        QVERIFY(writer.ok());
+        for (const Caption& caption : captions) QVERIFY(addCaption(**writer, caption).ok());
+        EventWriter events(std::move(*writer));
+        for (const Event& event : m_events) QVERIFY(events.write(event).ok());
+        QVERIFY(events.finish().ok());
+        QVERIFY(*readCaptions(path.toStdString()) == captions);
+        const auto page = page::pageOfFile(path.toStdString(), {});
+        QVERIFY(page.ok() && test::saveFile(html, *page));
+
+        const QString drawnAt = "raftarium.go(%1e9), JSON.stringify(raftarium.recording.drawnTexts().map(t => t.text))";
+        const QString shownAt =
+            "raftarium.go(%1e9), ['picture', 'question'].map(id => "
+            "document.getElementById(id).offsetWidth > 0)";
+        const QJsonArray results =
+            test::browse(html, {drawnAt.arg(4), drawnAt.arg(5.9), drawnAt.arg(6.5), shownAt.arg(6.5), shownAt.arg(7.6)})
+                .value("results")
+                .toArray();
+        QVERIFY(results.at(1) != results.at(0));
+        QCOMPARE(results.at(2), results.at(0));
+        QCOMPARE(results.at(3).toArray(), QJsonArray({true, true}));
+        QCOMPARE(results.at(4).toArray(), QJsonArray({false, true}));
+    }
+
     void phoneHasAMenuAndTapsExplain() {
         RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
         const QJsonObject response =

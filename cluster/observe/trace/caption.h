@@ -30,6 +30,8 @@ struct Caption {
     ViewChoice view{};
     bool announces = false;                        // the text describes what happens between this caption and the next
     std::vector<int> votesBefore{}, votesAfter{};  // of a class, for each choice; empty for a round without votes
+    TimeNs replayNs = 0;  // the time of an earlier caption whose picture this one shows; 0 for its own picture
+    bool hasNoPicture = false;
     friend bool operator==(const Caption&, const Caption&) = default;
 };
 

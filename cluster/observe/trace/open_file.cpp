@@ -36,6 +36,8 @@ ViewChoice viewChoiceOf(const pb::ViewChoice& in) {
 
 Caption captionOf(const pb::Caption& in) {
     Caption out;
+    out.replayNs = in.replay_ns();
+    out.hasNoPicture = in.no_picture();
     out.atNs = in.at_ns();
     out.text = saidOf(in.text());
     out.lesson = in.lesson();

@@ -26,9 +26,14 @@ base::Status writeMarksAndCaptions(const TraceReader& from, const std::vector<Ca
     for (const auto& [at, text] : from.marks())
         if (isInside(at))
             if (auto written = to.addMark(at, text); !written) return written;
-    for (const Caption& caption : captions)
-        if (isInside(caption.atNs))
-            if (auto written = addCaption(to, caption); !written) return written;
+    for (Caption caption : captions) {
+        if (!isInside(caption.atNs)) continue;
+        if (caption.replayNs != 0 && !isInside(caption.replayNs)) {
+            caption.replayNs = 0;
+            caption.hasNoPicture = true;
+        }
+        if (auto written = addCaption(to, caption); !written) return written;
+    }
     return {};
 }
 

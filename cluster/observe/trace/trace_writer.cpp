@@ -82,6 +82,8 @@ public:
         for (const int votes : caption.votesBefore) out.add_votes_before(static_cast<std::uint32_t>(votes));
         for (const int votes : caption.votesAfter) out.add_votes_after(static_cast<std::uint32_t>(votes));
         out.set_announces(caption.announces);
+        out.set_replay_ns(caption.replayNs);
+        out.set_no_picture(caption.hasNoPicture);
         if (caption.view != ViewChoice()) encodeViewChoice(caption.view, *out.mutable_view());
         return add(record);
     }

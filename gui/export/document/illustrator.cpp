@@ -95,6 +95,7 @@ std::vector<page::Section> Illustrator::sections() {
 observe::TimeNs Illustrator::settledTime(const page::Section& section) {
     const observe::History& history = m_session.history();
     const observe::ViewChoice& view = section.caption.view;
+    if (section.caption.replayNs != 0) return std::min(section.caption.replayNs, history.endNs());
     const observe::TimeNs atNs = std::min(section.caption.atNs, history.endNs());
     const observe::TimeNs endNs =
         section.endNs == 0 ? history.endNs() : std::clamp(section.endNs - kJustBeforeNs, atNs, history.endNs());
@@ -129,7 +130,7 @@ std::string Illustrator::svg(const page::Section& section, QSizeF size) {
     return svgOf(shapes, size, m_scene.output().description);
 }
 
-// A review question, for example, leaves the cluster and the view as they were. The opener's picture also changes with
+// A caption can leave the cluster and the view as they were. The opener's picture also changes with
 // time alone: after an election, the nodes go back from their terms to their values.
 bool Illustrator::repeats(const page::Section& section, const page::Section& previous) {
     if (page::hasRingLook(section.caption.view, observe::kLookSheet)) return false;
@@ -145,7 +146,7 @@ std::string Illustrator::sectionsHtml() {
     std::size_t bytes = 0;
     for (const std::size_t index : page::evenlySpaced(all.size(), kMaxPictures)) {
         page::Section& section = all[index];
-        if (previous != nullptr && repeats(section, *previous)) continue;
+        if (section.caption.hasNoPicture || (previous != nullptr && repeats(section, *previous))) continue;
         const bool isRing = section.caption.view.view == observe::kViewNames.front();
         section.wideSvg = svg(section, kWideSize);
         section.narrowSvg = svg(section, isRing ? kNarrowRingSize : kNarrowSize);

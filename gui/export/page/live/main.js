@@ -55,7 +55,7 @@ class ClassPage {
     setText("caption", !screen ? "" : screen.finished ? say("finished") : hasStage ? said(screen.caption) : say("waiting"))
     setText("next", question?.earlier && !screen?.reviewing && question.number < question.count ? say("nextQuestion") : "")
     if (!this.stage) setText("notice", this.stageNotice && say(this.stageNotice))
-    part("picture", HTMLElement).hidden = !hasStage
+    part("picture", HTMLElement).hidden = !hasStage || Boolean(screen?.noPicture)
     part("question", HTMLElement).hidden = !question
     if (question && update) showBallot(this.connection, question, update)
 

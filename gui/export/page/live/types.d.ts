@@ -23,6 +23,7 @@ interface ClassScreen {
   reviewing: boolean
   task: boolean
   besideEtcd: boolean
+  noPicture: boolean
   question?: ClassQuestion
 }
 

@@ -193,8 +193,12 @@ class Page {
     const recording = this.recording
     if (!recording || !this.isReady || (!recording.whole && recording.lasts() < this.at)) return
     // Until a question is answered, the picture and the panels stay at the moment when it was asked.
-    const at = open ? open.from : this.at, { captions } = this.session
-    const choice = this.views.select(open ? questionView(captions, open) : captionView(captions, at))
+    const { captions } = this.session, caption = open?.answer ?? currentCaption(captions, this.at)
+    const at = caption?.replayAt ?? (open ? open.from : this.at)
+    part("playback", HTMLElement).classList.toggle("no-picture", caption?.noPicture ?? false)
+    if (caption?.noPicture) return
+    const choice = this.views.select(caption?.replayAt !== undefined ? { view: DEFAULT_VIEW, ...caption.view, pendingRequest: "" }
+      : open ? questionView(captions, open) : captionView(captions, at))
     recording.chooseView(choice)
     recording.draw(this.canvas, at, this.viewport(choice))
     if (this.playing && performance.now() < this.tellsAt) return

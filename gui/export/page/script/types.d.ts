@@ -71,6 +71,8 @@ interface Caption {
   text: Said
   question?: Question
   view?: ViewChoice
+  replayAt?: number  // a review question shows this earlier moment
+  noPicture?: boolean
 }
 /** A question on the timeline. It spans the parts from `first` to `last`, which is the part of `answer`. */
 interface Quiz {

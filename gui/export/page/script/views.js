@@ -15,11 +15,15 @@ const hasRingLook = (choice, look) => choice?.view === DEFAULT_VIEW && (choice.l
 /** @param {Caption} caption */
 const isSheet = caption => hasRingLook(caption.view, "sheet")
 
-/** Returns the view of the caption that is current at this time. A caption with a question becomes current when the
- * question is asked.
- * @param {Caption[]} captions @param {number} at @returns {ViewChoice} */
+/** Returns the caption that is current at this time. A caption with a question becomes current when the question is asked.
+ * @param {Caption[]} captions @param {number} at @returns {Caption | undefined} */
+function currentCaption(captions, at) {
+  return captions.filter(({ question, at: shownAt }) => (question?.at ?? shownAt) <= at).pop() ?? captions[0]
+}
+
+/** @param {Caption[]} captions @param {number} at @returns {ViewChoice} */
 function captionView(captions, at) {
-  const caption = captions.filter(({ question, at: shownAt }) => (question?.at ?? shownAt) <= at).pop() ?? captions[0]
+  const caption = currentCaption(captions, at)
   return { view: DEFAULT_VIEW, ...caption?.view, pendingRequest: "", ...(caption && at < caption.at ? { targets: [] } : {}) }
 }
 

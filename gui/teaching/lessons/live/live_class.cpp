@@ -152,14 +152,16 @@ void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::Lo
     shareCluster(run && showsCluster(run->lesson().cluster.name) ? run->lesson().cluster.name : std::string());
     if (!run) return m_server->show({}, {});
 
-    classroom::Screen screen{.title = run->lesson().title,
-                             .caption = caption,
-                             .question = sharedQuestion(*run, step, m_idBase),
-                             .view = lesson::viewWithLook(m_session.views()->shownChoice(), *run),
-                             .finished = !reviewing && run->phase() == lesson::Run::Phase::ended,
-                             .reviewing = reviewing,
-                             .task = !reviewing && run->phase() == lesson::Run::Phase::task,
-                             .besideEtcd = run->lesson().besideEtcd};
+    classroom::Screen screen{
+        .title = run->lesson().title,
+        .caption = caption,
+        .question = sharedQuestion(*run, step, m_idBase),
+        .view = lesson::viewWithLook(m_session.views()->shownChoice(), *run),
+        .finished = !reviewing && run->phase() == lesson::Run::Phase::ended,
+        .reviewing = reviewing,
+        .task = !reviewing && run->phase() == lesson::Run::Phase::task,
+        .besideEtcd = run->lesson().besideEtcd,
+        .noPicture = step < run->lesson().steps.size() && run->lesson().steps[step].hasNoPicture()};
     m_lastId = m_idBase + run->answers().size();
     if (screen.question && screen.question->open) {
         m_ballots->open(screen.question->id, screen.question->choices.size());
