@@ -45,6 +45,7 @@ base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Opti
 const observe::ClusterState& ObservedCluster::poll(const std::function<void(const observe::Event&)>& each) {
     for (const observe::Event& event : m_order.take(kPollInterval)) {
         observe::reduce(m_state, event);
+        m_checker.add(event);
         if (each) each(event);
     }
     return m_state;

@@ -10,6 +10,7 @@
 #include "cluster/control/temporary_cluster.h"
 #include "cluster/lesson/run.h"
 #include "cluster/lesson/run_time.h"
+#include "cluster/observe/checks/checker.h"
 
 #include <atomic>
 #include <functional>
@@ -34,6 +35,7 @@ public:
     // Processes new events, or waits briefly if there are none. `each` is called after each event has been applied.
     const observe::ClusterState& poll(const std::function<void(const observe::Event&)>& each = {});
     const observe::ClusterState& state() const { return m_state; }
+    const observe::Checker& checker() const { return m_checker; }
     const clock::ClockPtr& clock() const { return m_clock; }
     RunTime now() const { return {m_clock->realNow(), m_clock->latest()}; }
     bool stopped() const { return m_stopped; }  // stopped externally
@@ -63,6 +65,7 @@ private:
     std::optional<control::LiveFeed> m_feed;
     std::optional<CommandExecutor> m_executor;
     observe::ClusterState m_state;
+    observe::Checker m_checker;
 };
 
 }  // namespace raftarium::lesson

@@ -29,6 +29,10 @@
 #include <string>
 #include <vector>
 
+namespace raftarium::observe {
+class Checker;
+}
+
 namespace raftarium::lesson {
 
 // An Answer records a question as it was shown, and how the student or the class answered it.
@@ -52,6 +56,8 @@ public:
 
     // `beside` is the state of the etcd cluster in a side-by-side lesson.
     void update(const observe::ClusterState& state, RunTime now, const observe::ClusterState* beside = nullptr);
+    // Call this before update(), so that a caption can point at the safety checks. The checker must outlive the run.
+    void setChecker(const observe::Checker& checker) { m_checker = &checker; }
 
     // Returns the next command with its placeholders resolved; finishCommand() must follow. Returns nothing if no
     // command is due, one is still running, or a placeholder has no value yet ("kill {leader}" during an election).
@@ -137,6 +143,7 @@ private:
 
     observe::ClusterState m_state;
     std::optional<observe::ClusterState> m_besideState;
+    const observe::Checker* m_checker = nullptr;
     StateFreshness m_freshness;
     Names m_names;
     RunTime m_now;

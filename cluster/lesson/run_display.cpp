@@ -4,6 +4,7 @@
 // This file holds the part of Run that the student sees: texts, the view, hints, and questions with their answers.
 #include "cluster/lesson/placeholders.h"
 #include "cluster/lesson/run.h"
+#include "cluster/observe/checks/light_history.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,6 +14,15 @@ namespace {
 
 constexpr observe::TimeNs kHintIntervalNs = 25 * base::kSecond;
 constexpr int kMaxVotes = 9999;
+
+std::vector<std::string> checkResults(const observe::Checker& checker) {
+    std::vector<std::string> results;
+    for (const observe::Light& light : observe::lightsOf(checker))
+        results.emplace_back(light.state == observe::LightState::broken ? "failed"
+                             : light.state == observe::LightState::kept ? "passed"
+                                                                        : "unknown");
+    return results;
+}
 
 }  // namespace
 
@@ -58,8 +68,9 @@ void Run::dismissClients() {
         const auto isThisClient = [&](const observe::Target& target) {
             return target.kind == "client" && target.name == client.name;
         };
-        if (isDone && client.verb != observe::ClientVerb::watch &&
-            std::ranges::none_of(current().targets, isThisClient))
+        const bool isWatching =
+            client.verb == observe::ClientVerb::watch && client.phase != observe::ClientPhase::rejected;
+        if (isDone && !isWatching && std::ranges::none_of(current().targets, isThisClient))
             m_dismissed.push_back(client.name);
     }
 }
@@ -71,6 +82,7 @@ bool Run::prepareTargets() {
     bool hasFacts = false;
     for (const observe::Target& target : current().targets) {
         targets.push_back({target.kind, fillIn(target.node, m_state, m_names), fillIn(target.name, m_state, m_names)});
+        if (target.kind == "checks" && m_checker != nullptr) targets.back().facts = checkResults(*m_checker);
         hasFacts |= observe::targetKind(target.kind)->hasFacts;
     }
     if (hasFacts)

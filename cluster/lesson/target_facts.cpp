@@ -4,7 +4,9 @@
 #include "cluster/lesson/target_facts.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/base/url.h"
 #include "cluster/client/etcd_client.h"
+#include "cluster/client/tls_sample.h"
 #include "cluster/client/users_client.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/tls_report.h"
@@ -12,6 +14,7 @@
 #include "cluster/telemetry/operation.h"
 #include "cluster/telemetry/secret_key.h"
 
+#include <absl/strings/escaping.h>
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
@@ -67,6 +70,25 @@ Facts ofFlags(const control::ClusterSpec& cluster, const control::NodeSpec& node
             if (argument.starts_with(start)) facts.push_back(absl::StrReplaceAll(argument, {{cluster.directory, "."}}));
     }
     return facts;
+}
+
+// The flags must be the same on every node.
+Facts ofCommonFlags(const control::ClusterStatus& cluster, const std::string& names) {
+    const Facts first = ofFlags(cluster.spec, cluster.nodes.front().spec, names);
+    const auto isSame = [&](const auto& node) { return ofFlags(cluster.spec, node.spec, names) == first; };
+    return std::ranges::all_of(cluster.nodes, isSame) ? first : Facts();
+}
+
+Facts ofConnection(const control::ClusterSpec& cluster, const control::NodeSpec& node) {
+    constexpr std::size_t kRecordHeaderBytes = 5, kShownBytes = 16;
+    const auto url = base::Url::parseEndpoint(node.clientUrl());
+    if (!url) return {};
+    if (!url->isTls()) return {"none"};
+    const auto sample = client::sampleTls(url->address(), cluster.credentials(), "/etcdserverpb.KV/Range");
+    if (!sample || sample->record.size() < kRecordHeaderBytes + kShownBytes) return {};
+    const std::string hex = absl::BytesToHexString(sample->record.substr(kRecordHeaderBytes, kShownBytes));
+    return {absl::StrReplaceAll(sample->protocol, {{"v", " "}}),
+            absl::StrJoin(absl::StrSplit(hex, absl::ByLength(2)), " ")};
 }
 
 Facts ofCertificate(const control::ClusterSpec& cluster, const std::string& owner) {
@@ -134,15 +156,18 @@ client::ClientOptions anonymousClient(const control::ClusterStatus& cluster) {
 std::vector<std::string> readTargetFacts(const observe::Target& target, const control::ClusterStatus& cluster,
                                          const std::string& rootPassword) {
     using namespace target_facts;
+    if (target.kind == "checks") return target.facts;
     if (cluster.nodes.empty()) return {};
     if (target.kind == "file") return ofFile(cluster.spec, target.name);
     if (target.kind == "certificate") return ofCertificate(cluster.spec, target.name);
     if (target.kind == "private-key") return ofPrivateKey(cluster.spec.credentials().keyFile);
     if (target.kind == "auth") return ofAuth(anonymousClient(cluster));
     if (target.kind == "user") return ofUser(anonymousClient(cluster), target.name, rootPassword);
+    if (target.kind == "flags" && target.node.empty()) return ofCommonFlags(cluster, target.name);
     const auto node = std::ranges::find(cluster.nodes, target.node, [](const auto& one) { return one.spec.name; });
     if (node == cluster.nodes.end()) return {};
     if (target.kind == "stored") return ofStoredKey(node->spec, target.name);
+    if (target.kind == "connection") return ofConnection(cluster.spec, node->spec);
     return target.kind == "flags" ? ofFlags(cluster.spec, node->spec, target.name) : Facts();
 }
 

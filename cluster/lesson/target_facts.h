@@ -10,6 +10,8 @@
 //     private-key   the file's name and its permissions, as ls prints them
 //     user          the roles, and then one "read notes/*" for each permission
 //     auth          "on" or "off"
+//     connection    "none" without TLS; otherwise the protocol, and in hex, the start of a sample that it encrypted
+//     checks        "passed", "failed" or "unknown" for each observe::Property; Run fills these in
 #pragma once
 
 #include "cluster/control/cluster_status.h"

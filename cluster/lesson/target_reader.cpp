@@ -36,10 +36,10 @@ observe::Target parseTarget(std::string text) {
     }
     // Accept "x=5" for "x = 5", and an entry as its log cell shows it, without "put".
     if (const std::size_t at = text.find('=');
-        at != std::string::npos && (target.kind == "entry" || target.kind == "key")) {
+        at != std::string::npos && (target.kind == "entry" || target.kind == "trail" || target.kind == "key")) {
         if (!absl::StrContains(text, " = ")) text.replace(at, 1, " = ");
         absl::RemoveExtraAsciiWhitespace(&text);
-        if (target.kind == "entry" && !text.starts_with("put ")) text.insert(0, "put ");
+        if (target.kind != "key" && !text.starts_with("put ")) text.insert(0, "put ");
     }
     target.name = std::move(text);
     return target;
@@ -64,13 +64,13 @@ std::string targetProblem(const observe::Target& target, const std::string& view
         !(target.node[0] == 'n' && absl::ascii_isdigit(static_cast<unsigned char>(target.node.back()))))
         return "name the node as n1, or with a placeholder such as {leader}";
     for (const char* name : control::kClientNames)
-        if (target.kind == "client" && target.name != name && absl::EqualsIgnoreCase(target.name, name))
+        if ((target.kind == "client" || target.kind == "connection") && target.name != name &&
+            absl::EqualsIgnoreCase(target.name, name))
             return std::string("the client's name is spelled ") + name;
     const auto layers = observe::layersOfView(view);
     const bool needsStorage = target.kind == "layer" || target.kind == "key";
-    const bool needsLog = target.kind == "entry" || target.kind == "log";
     if (view == "space-time" || (needsStorage && layers.empty()) ||
-        (needsLog && (view == "store" || view == "watch")) || (target.kind == "votes" && view != "ring"))
+        (target.kind == "log" && (view == "store" || view == "watch")))
         return "the " + view + " view cannot show it, so choose another \"picture\"";
     if (target.kind == "layer") return mustBeOneOf(target.name, layers);
     if (target.kind != "message") return {};

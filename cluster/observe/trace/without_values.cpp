@@ -88,6 +88,8 @@ void stripTarget(Target& target) {
     const std::string hidden = " = " + std::string(telemetry::kRedactedText);
     if (targetKind(target.kind) == nullptr) {  // a kind from a newer version
         target = {target.kind, target.node};
+    } else if (target.kind == "action") {
+        target.name.resize(std::min(target.name.size(), target.name.find(' ')));  // an argument can be a value
     } else if (target.kind == "stored") {
         // The fact is "KEY = VALUE", or empty if the node's database lacks the key.
         for (std::string& fact : target.facts)

@@ -73,6 +73,7 @@ base::Status LessonPlayer::tryOpen(const QString& source, int step, bool onEtcd)
     const auto resumeStep = static_cast<std::size_t>(std::clamp(step, 1, m_playback.row.steps) - 1);
     std::vector<lesson::Answer> answers = lesson::inShownOrder(*found, m_catalog.progressOf(found->name).marks);
     m_runner = std::make_unique<LessonRunner>(std::move(*found), resumeStep, std::move(answers), m_worker);
+    m_runner->run().setChecker(m_session.invariants()->checker());
     connect(m_runner.get(), &LessonRunner::commandFinished, this, &LessonPlayer::poll);
     m_catalog.declineOffer();
     publish();
