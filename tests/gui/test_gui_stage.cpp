@@ -66,6 +66,7 @@ private slots:
     void linksSayWhatIsDoneToThem();
     void notesStandAtTheirOwnLink_data();
     void notesStandAtTheirOwnLink();
+    void aNoteNeverCoversItsCut();
     void flightsAreWhereTheirTimesSay();
     void heldMessagesWaitAtTheirLink();
     void deadClientsGo();
@@ -326,6 +327,24 @@ void TestStage::notesStandAtTheirOwnLink() {
         }
         if (nearest == nullptr) QFAIL("every link is plain");
         QCOMPARE(said, nearest->words.first());
+    }
+}
+
+void TestStage::aNoteNeverCoversItsCut() {
+    observe::ClusterState state = cutBetween({1}, {3});
+    for (const observe::NodeId id : {1U, 2U, 3U}) state.nodes[id].process = observe::ProcessState::running;
+    for (qreal width = 700; width <= 1400; width += 50) {
+        const StageLayout layout = layOut({width, 560}, 3, {1.2, 20, {0, 0}, 44, true});
+        StageFrame frame;
+        frame.state = &state;
+        frame.ids = {1, 2, 3};
+        frame.names = {"n1", "n2", "n3"};
+        frame.layout = &layout;
+        frame.links = stageLinks(state, frame.ids, frame.names);
+        StageNotes notes;
+        notes.refresh(frame, {{0, 1, 2}}, frame.names);
+        QCOMPARE(notes.places().size(), 1U);
+        for (const QRectF& gate : gatePlaces(frame, frame.links[1])) QVERIFY(!gate.intersects(notes.places().front()));
     }
 }
 

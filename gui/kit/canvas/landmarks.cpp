@@ -16,16 +16,6 @@ bool matchesName(const observe::Target& target, const std::string& name) {
     return target.name.empty() || name == target.name || name.starts_with(target.name + " ");
 }
 
-// This is the summary, but without a value's padding, and with a member's name in place of its ID.
-std::string entryName(const observe::ClusterState& state, const observe::Operation& operation) {
-    if (operation.kind == observe::OperationKind::put) return "put " + assignmentText(operation);
-    std::string name = summaryOf(operation);
-    const std::string id = base::hexId(operation.member);
-    if (const std::size_t at = name.find(id); operation.member != 0 && at != std::string::npos)
-        name.replace(at, id.size(), state.nameOf(operation.member));
-    return name;
-}
-
 bool matchesTarget(const ViewInput& input, const observe::Target& target, const Landmark& landmark) {
     return landmark.kind == target.kind && (target.node.empty() || input.state->nameOf(landmark.node) == target.node) &&
            matchesName(target, landmark.name) && QRectF(QPointF(), input.size).contains(landmark.rect.center());
@@ -44,6 +34,15 @@ void drawCornerMarks(const ViewInput& input, const QRectF& around, ShapeList& sh
 
 }  // namespace
 
+std::string entryName(const observe::ClusterState& state, const observe::Operation& operation) {
+    if (operation.kind == observe::OperationKind::put) return "put " + assignmentText(operation);
+    std::string name = summaryOf(operation);
+    const std::string id = base::hexId(operation.member);
+    if (const std::size_t at = name.find(id); operation.member != 0 && at != std::string::npos)
+        name.replace(at, id.size(), state.nameOf(operation.member));
+    return name;
+}
+
 void addLandmark(const ViewOptions& options, ViewOutput& output, Landmark landmark) {
     if (options.pointsAt(landmark.kind) && !landmark.rect.isEmpty()) output.landmarks.push_back(std::move(landmark));
 }
@@ -55,18 +54,20 @@ void addEntryLandmark(const ViewInput& input, ViewOutput& output, const QRectF& 
                     {"entry", rect, node, entryName(*input.state, *entry->operation), entry->index});
 }
 
-std::uint64_t targetIndex(const ViewInput& input, const observe::Target& target) {
+const observe::LogEntry* targetEntry(const ViewInput& input, const observe::Target& target) {
     constexpr std::uint64_t kMaxEntriesScanned = 50;
-    std::uint64_t newest = 0;
+    const observe::LogEntry *newest = nullptr, *overwritten = nullptr;
+    const auto matches = [&](const observe::LogEntry* entry) {
+        return entry && matchesName(target, entryName(*input.state, *entry->operation));
+    };
     for (const auto& [id, node] : input.state->nodes) {
-        if (target.kind != "entry" || (!target.node.empty() && node.name != target.node)) continue;
+        if (!target.node.empty() && node.name != target.node) continue;
         for (std::uint64_t index = node.log.lastIndex;
-             index > newest && node.log.lastIndex - index < kMaxEntriesScanned; --index)
-            if (const auto* entry = node.log.find(index);
-                entry && matchesName(target, entryName(*input.state, *entry->operation)))
-                newest = index;
+             index > (newest ? newest->index : 0) && node.log.lastIndex - index < kMaxEntriesScanned; --index)
+            if (matches(node.log.find(index))) newest = node.log.find(index);
+        if (node.overwrittenNs != 0 && matches(&node.overwritten)) overwritten = &node.overwritten;
     }
-    return newest;
+    return newest ? newest : overwritten;
 }
 
 bool markTarget(const ViewInput& input, const observe::Target& target, const ViewOutput& output, ShapeList& shapes) {

@@ -14,8 +14,10 @@ void addLandmark(const ViewOptions& options, ViewOutput& output, Landmark landma
 void addEntryLandmark(const ViewInput& input, ViewOutput& output, const QRectF& rect, observe::NodeId node,
                       const observe::LogEntry* entry);
 
-// Returns the index of the newest entry that matches the target, or 0 if there is none.
-std::uint64_t targetIndex(const ViewInput& input, const observe::Target& target);
+// Returns the entry's summary, but without a value's padding, and with a member's name in place of its ID.
+std::string entryName(const observe::ClusterState& state, const observe::Operation& operation);
+// Returns the newest entry that the target names, or else such an entry that was overwritten, or else null.
+const observe::LogEntry* targetEntry(const ViewInput& input, const observe::Target& target);
 // Returns false if no landmark matches the target.
 bool markTarget(const ViewInput& input, const observe::Target& target, const ViewOutput& output, ShapeList& shapes);
 

@@ -81,8 +81,8 @@ struct ViewInput {
     std::optional<ViewHost> host;  // nullopt in a document and in the HTML player
 
     QSizeF size{0, 0};
-    qreal objectsHeight = 0;  // the part of the stage below `size`, which holds the cards of targets
-    QSizeF corner{0, 0};      // at the top left, kept free for the view switch
+    qreal objectsWidth = 0, objectsHeight = 0;  // the parts of the stage beyond `size`, for the cards of targets
+    QSizeF corner{0, 0};                        // at the top left, kept free for the view switch
     const Palette* palette = nullptr;
     qreal unit = 1;       // the scale of lines and gaps, like Theme::u
     int textPixels = 15;  // the theme's body size

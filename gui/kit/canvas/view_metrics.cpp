@@ -43,7 +43,7 @@ QString shortenedLabel(std::string_view bytes, const Lettering& look, qreal maxW
 int minTextPixels(const ViewInput& input) {
     if (isNarrow(input)) return 14;
     // The lines pass through 18 px at 1200×440 and 22 px at 1840×720.
-    const qreal byWidth = 10.5 + input.size.width() / 160;
+    const qreal byWidth = 10.5 + (input.size.width() + input.objectsWidth) / 160;
     const qreal byHeight = 18 + (input.size.height() + input.objectsHeight - 440) / 70;
     return std::max(13, static_cast<int>(std::floor(std::min(byWidth, byHeight))));
 }
@@ -83,6 +83,30 @@ QString elidedLabel(std::string text, const Lettering& look, qreal width) {
         label = QString::fromStdString(text + "…");
     }
     return label;
+}
+
+std::vector<QString> wrappedLines(const QString& text, const Lettering& look, qreal width) {
+    std::string rest = text.toStdString();
+    // A line can break after a space or before a Han character, but not before full-width punctuation.
+    const auto mayBreakBefore = [&rest](std::size_t at) {
+        const auto byte = static_cast<unsigned char>(rest[at]);
+        return rest[at - 1] == ' ' || (byte >= 0xe4 && byte <= 0xe9);
+    };
+    const auto firstBytes = [&rest](std::size_t size) {
+        return QString::fromStdString(rest.substr(0, rest[size - 1] == ' ' ? size - 1 : size));
+    };
+    std::vector<QString> lines;
+    while (!rest.empty()) {
+        std::size_t end = rest.size();
+        for (std::size_t at = end - 1; at > 0; --at) {
+            if (!mayBreakBefore(at)) continue;
+            if (textWidth(firstBytes(end), look) <= width) break;
+            end = at;
+        }
+        lines.push_back(firstBytes(end));
+        rest.erase(0, end);
+    }
+    return lines;
 }
 
 QString keyLabel(std::string_view key, const Lettering& look, qreal maxWidth) {

@@ -21,6 +21,8 @@ qreal textWidthInEm(const QString& text, bool fixed = false);
 
 // Ends `text` with an ellipsis if it is wider than `width`.
 QString elidedLabel(std::string text, const Lettering& look, qreal width);
+// Breaks `text` into lines of at most `width`. A word that is wider gets a line of its own.
+std::vector<QString> wrappedLines(const QString& text, const Lettering& look, qreal width);
 // A key or value as display text of at most about `maxWidth`. A key loses its middle, and a value loses its end.
 QString keyLabel(std::string_view key, const Lettering& look, qreal maxWidth);
 QString valueLabel(std::string_view value, const Lettering& look, qreal maxWidth);

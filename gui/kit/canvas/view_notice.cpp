@@ -11,31 +11,6 @@
 
 namespace raftarium::gui {
 
-namespace view_notice {
-
-// A line can break after a space or before a Han character, but not before full-width punctuation.
-bool mayBreakBefore(const std::string& text, std::size_t at) {
-    const auto byte = static_cast<unsigned char>(text[at]);
-    return text[at - 1] == ' ' || (byte >= 0xe4 && byte <= 0xe9);
-}
-
-std::vector<QString> wrappedLines(std::string rest, const Lettering& look, qreal width) {
-    std::vector<QString> lines;
-    const auto fits = [&](std::size_t size) {
-        return textWidth(QString::fromStdString(rest.substr(0, size)), look) <= width;
-    };
-    while (!rest.empty()) {
-        std::size_t end = rest.size();
-        for (std::size_t at = end - 1; at > 0 && !fits(end); --at)
-            if (mayBreakBefore(rest, at)) end = at;
-        lines.push_back(QString::fromStdString(rest.substr(0, rest[end - 1] == ' ' ? end - 1 : end)));
-        rest.erase(0, end);
-    }
-    return lines;
-}
-
-}  // namespace view_notice
-
 QString nameInSentence(const ViewInput& input, observe::NodeId id) {
     constexpr qreal kMaxEm = 12;
     const Lettering look{.color = {}};
@@ -56,7 +31,7 @@ QString silenceNotice(const ViewInput& input, const observe::NodeState& node) {
 void drawViewNotice(const ViewInput& input, const QRectF& area, const QString& sentence, ShapeList& shapes,
                     ViewOutput& output) {
     const Lettering look{.color = input.palette->dim, .pixels = minTextPixels(input) * 6 / 5, .isData = false};
-    const std::vector<QString> lines = view_notice::wrappedLines(sentence.toStdString(), look, area.width());
+    const std::vector<QString> lines = wrappedLines(sentence, look, area.width());
     const qreal height = 1.5 * look.pixels;
     QRectF row(area.left(), area.center().y() - height * static_cast<qreal>(lines.size()) / 2, area.width(), height);
     for (const QString& line : lines) {

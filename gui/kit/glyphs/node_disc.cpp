@@ -67,6 +67,18 @@ void drawAlarm(ShapeList& shapes, QPointF centre, const DiscSize& size, const Pa
     shapes.disc(at + QPointF(0, radius * 0.5), radius * 0.16, palette.onDanger);
 }
 
+bool hasDeadline(const observe::NodeState* node) {
+    return !isDown(node) && isCurrent(node) && node->has(observe::Facet::timer) &&
+           node->role != observe::Role::leader && node->role != observe::Role::learner;
+}
+
+qreal timerShare(const observe::NodeState& node, observe::TimeNs now) {
+    // A negative deadline is the time that a frozen timer has left.
+    const observe::TimeNs leftNs =
+        node.deadline.deadlineNs < 0 ? -node.deadline.deadlineNs : node.deadline.deadlineNs - now;
+    return std::clamp(static_cast<qreal>(leftNs) / static_cast<qreal>(node.deadline.timeoutNs), 0.0, 1.0);
+}
+
 void drawNodeDisc(ShapeList& shapes, const NodeState* node, QPointF centre, const DiscSize& size, const Palette& p) {
     const qreal r = size.body;
     const qreal u = size.unit;

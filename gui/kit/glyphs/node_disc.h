@@ -23,7 +23,10 @@ struct DiscSize {
 
 // The node is not known to be down, and yet nothing has ever been learned about it.
 bool isSilent(const observe::NodeState& node);
-bool isDown(const observe::NodeState* node);  // stopped, starting, or not known at all (null)
+bool isDown(const observe::NodeState* node);       // stopped, starting, or not known at all (null)
+bool hasDeadline(const observe::NodeState* node);  // it has an election timer, and reports it
+// Returns the part of the node's election timeout that is left, from 0 to 1. The timer must be set.
+qreal timerShare(const observe::NodeState& node, observe::TimeNs now);
 
 void drawNodeDisc(ShapeList& shapes, const observe::NodeState* node, QPointF centre, const DiscSize& size,
                   const Palette& palette);

@@ -24,22 +24,25 @@ namespace {
 // This adds the caption's targets to a view. The ring does that itself.
 class ViewWithTargets final : public StageView {
 public:
-    explicit ViewWithTargets(std::unique_ptr<StageView> view) : m_view(std::move(view)) {}
+    ViewWithTargets(std::unique_ptr<StageView> view, TargetOverlay::Host host)
+        : m_view(std::move(view)), m_host(host) {}
 
     ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
         if (input.options.targets.empty()) return m_view->draw(input, shapes);
-        const TargetOverlay overlay(input, false);
+        const qreal footer = input.host ? input.host->footerHeight : 0;
+        const TargetOverlay overlay(input, m_host, footer);
         ViewInput inner = input;
+        inner.objectsWidth = overlay.width();
         inner.objectsHeight = overlay.height();
-        inner.size = {input.size.width(), input.size.height() - overlay.height()};
-        ViewOutput output = m_view->draw(inner, shapes);
-        const qreal footer = input.host && !output.legend.isEmpty() ? input.host->footerHeight : 0;
-        overlay.draw(input, input.size.height() - footer, output, shapes);
+        inner.size = input.size - QSizeF(overlay.width(), overlay.height());
+        ViewOutput output = overlay.hidesView() ? ViewOutput() : m_view->draw(inner, shapes);
+        overlay.draw(input, output.legend.isEmpty() ? footer : 0, output, shapes);
         return output;
     }
 
 private:
     std::unique_ptr<StageView> m_view;
+    TargetOverlay::Host m_host;
 };
 
 // In free play, this lists the clients beside a view if both fit.
@@ -66,20 +69,22 @@ std::unique_ptr<StageView> withClients() {
     return std::make_unique<ViewWithClients>(makeView());
 }
 
-template <auto makeView>
+template <auto makeView, TargetOverlay::Host host = TargetOverlay::Host::store>
 std::unique_ptr<StageView> withTargets() {
-    return std::make_unique<ViewWithTargets>(makeView());
+    return std::make_unique<ViewWithTargets>(makeView(), host);
 }
 
 constexpr std::array<ViewEntry, observe::kViewNames.size()> kRegisteredViews{{
     {"ring", [] { return QCoreApplication::translate("Views", "Ring"); }, makeRingView},
-    {"logs", [] { return QCoreApplication::translate("Views", "Logs"); }, withTargets<makeLogsView>},
+    {"logs", [] { return QCoreApplication::translate("Views", "Logs"); },
+     withTargets<makeLogsView, TargetOverlay::Host::logs>},
     {"space-time", [] { return QCoreApplication::translate("Views", "Space-time"); }, makeSpaceTimeView},
     {"store", [] { return QCoreApplication::translate("Views", "Store"); }, withTargets<withClients<makeStoreView>>,
      true},
     {"watch", [] { return QCoreApplication::translate("Views", "Watch"); }, withTargets<withClients<makeWatchView>>,
      true},
-    {"disk", [] { return QCoreApplication::translate("Views", "Disk"); }, withTargets<withClients<makeDiskView>>, true},
+    {"disk", [] { return QCoreApplication::translate("Views", "Disk"); },
+     withTargets<withClients<makeDiskView>, TargetOverlay::Host::disk>, true},
 }};
 static_assert(std::equal(kRegisteredViews.begin(), kRegisteredViews.end(), observe::kViewNames.begin(),
                          [](const ViewEntry& entry, std::string_view name) { return entry.name == name; }));

@@ -36,11 +36,11 @@ void drawLine(ShapeList& shapes, const StageFrame& frame, const ShownClient& cli
 
 void drawCard(ShapeList& shapes, const StageFrame& frame, const ShownClient& client, const ClientPlace& place) {
     const Palette& palette = *frame.palette;
-    const qreal em = frame.layout->text;
+    const qreal em = std::floor(place.scale * frame.layout->text);
     const QColor ink = toneColor(client.outcome.tone, palette);
     const bool waiting = client.outcome.tone == ClientTone::waiting;
     drawBox(shapes, place.card,
-            {palette.stage, ink, 1.6 * frame.layout->unit,
+            {palette.stage, ink, 1.6 * place.scale * frame.layout->unit,
              place.detail == CardDetail::token ? place.card.height() / 2 : 0.45 * em, waiting});
     if (place.detail == CardDetail::icon)
         return drawClientIcon(shapes, client, place.card.center(), kCardIcon * em / 2, palette);
@@ -49,7 +49,7 @@ void drawCard(ShapeList& shapes, const StageFrame& frame, const ShownClient& cli
     const auto write = [&](int row, qreal indent, const QString& text, const QColor& color, int weight) {
         const QRectF box(inner.x() + indent * em, inner.y() + row * kCardLine * em, inner.width() - indent * em,
                          kCardLine * em);
-        const Lettering look{.color = color, .pixels = frame.layout->text, .weight = weight, .across = Qt::AlignLeft};
+        const Lettering look{.color = color, .pixels = static_cast<int>(em), .weight = weight, .across = Qt::AlignLeft};
         if (!text.isEmpty() && box.width() > em)
             shapes.text(box, elidedLabel(text.toStdString(), look, box.width() + 1), look);
     };

@@ -2,10 +2,29 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The links between the nodes, by what is done to them; the walls between groups.
+#include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/ring/flight_path.h"
 #include "gui/views/ring/stage_frame.h"
 
 namespace raftarium::gui {
+
+namespace {
+
+std::array<FlightPath, 2> lanesOf(const StageLayout& layout, const StageLink& link) {
+    const QPointF from = layout.places[link.a].centre, to = layout.places[link.b].centre;
+    const qreal edge = layout.ringRadius + 8 * layout.unit, lane = layout.laneOffset * 1.25;
+    return {FlightPath::between(from, to, edge, lane), FlightPath::between(to, from, edge, lane)};
+}
+
+}  // namespace
+
+std::vector<QRectF> gatePlaces(const StageFrame& frame, const StageLink& link) {
+    const qreal side = 24 * frame.layout->unit;
+    std::vector<QRectF> places;
+    for (const FlightPath& lane : lanesOf(*frame.layout, link))
+        places.push_back(centeredRect(lane.from + (lane.to - lane.from) * kGateShare, side, side));
+    return places;
+}
 
 void drawLinks(ShapeList& shapes, const StageFrame& frame) {
     const Palette& p = *frame.palette;
@@ -21,9 +40,7 @@ void drawLinks(ShapeList& shapes, const StageFrame& frame) {
             continue;
         }
         if (!link.isPlain()) {
-            const qreal edge = layout.ringRadius + 8 * u, lane = layout.laneOffset * 1.25;
-            const FlightPath forth = FlightPath::between(from, to, edge, lane),
-                             back = FlightPath::between(to, from, edge, lane);
+            const auto [forth, back] = lanesOf(layout, link);
             drawLane(shapes, link.forth, forth.from, forth.to, u, p);
             drawLane(shapes, link.back, back.from, back.to, u, p);
             continue;

@@ -15,20 +15,11 @@ namespace {
 using observe::NodeState;
 using observe::Role;
 
-bool hasDeadline(const NodeState* node) {
-    return !isDown(node) && isCurrent(node) && node->has(observe::Facet::timer) && node->role != Role::leader &&
-           node->role != Role::learner;
-}
-
 void drawDeadline(ShapeList& shapes, const StageFrame& frame, const NodeState& node, QPointF centre) {
     if (node.deadline.deadlineNs == 0 || node.deadline.timeoutNs <= 0) return;
     const Palette& p = *frame.palette;
     const qreal u = frame.layout->unit;
-    // Below 0: the timer stands, with so much left.
-    const observe::TimeNs leftNs =
-        node.deadline.deadlineNs < 0 ? -node.deadline.deadlineNs : node.deadline.deadlineNs - frame.now;
-    const double left = static_cast<double>(leftNs) / static_cast<double>(node.deadline.timeoutNs);
-    const qreal share = std::clamp(left, 0.0, 1.0);
+    const qreal share = timerShare(node, frame.now);
     // A new draw is a longer or shorter time, not just a fresh start: the ring swells for a moment.
     const double sinceS = static_cast<double>(frame.now - node.deadlineSetNs) / 1e9;
     const double swellS = 0.35 * frame.speed;
@@ -51,7 +42,9 @@ void drawValue(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
         shapes.roundFrame(plate, r * 0.1, 1.6 * frame.layout->unit, p.termEdge(node.term));
     }
     const QColor ink = node.role == Role::learner ? p.text : p.termText(node.term);
-    drawFirstFittingText(shapes, plate, {said, QStringLiteral("…")},
+    const qsizetype equals = said.indexOf(QLatin1String(" = "));
+    const QString valueOnly = equals < 0 ? said : said.mid(equals + 3);
+    drawFirstFittingText(shapes, plate, {said, valueOnly, QStringLiteral("…")},
                          {.color = fresh ? QColor(0x10, 0x18, 0x18) : ink,
                           .pixels = std::max(frame.bodySize, static_cast<int>(r * 0.5)),
                           .weight = QFont::Bold},

@@ -5,118 +5,95 @@
 
 #include "gui/kit/canvas/landmarks.h"
 #include "gui/kit/canvas/view_metrics.h"
-#include "gui/kit/canvas/view_shapes.h"
-#include "gui/views/ring/draw_clients.h"
 
-#include <array>
+#include <cmath>
 
 namespace raftarium::gui {
-namespace object_cards {
-namespace {
+namespace target_overlay {
 
-constexpr qreal kIndent = 2, kMargin = 0.5;  // multiples of the text size
-constexpr qreal kMinViewHeight = 13;
+constexpr qreal kMinViewHeight = 13;  // in multiples of the smallest text size, like the next one
+constexpr qreal kMinColumnWidth = 13;
+constexpr qreal kSubjectScale = 2.2, kDetailScale = 1.4;  // the largest text, relative to the smallest
+constexpr qreal kMaxColumnShare = 0.44, kSubjectRowsShare = 0.42;
 
-Lettering lettering(int pixels, bool isTitle, const QColor& color = {}) {
-    return {
-        .color = color, .pixels = pixels, .weight = isTitle ? QFont::DemiBold : QFont::Normal, .across = Qt::AlignLeft};
+}  // namespace target_overlay
+
+// Returns true if the view itself draws targets of this kind.
+bool TargetOverlay::hasLandmark(const observe::Target& target) const {
+    if (target.kind == "client" || target.kind == "votes") return m_host == Host::ring || m_host == Host::sheet;
+    return target.kind == "entry" && m_host != Host::store;
 }
 
-QSizeF sizeOf(const ShownObject& object, int pixels) {
-    qreal width = textWidth(object.title, lettering(pixels, true));
-    for (const QString& line : object.lines) width = std::max(width, textWidth(line, lettering(pixels, false)));
-    return {width + (kIndent + kMargin) * pixels + 2,
-            (static_cast<qreal>(object.lines.size() + 1) * kCardLine + 2 * kCardPadding) * pixels};
-}
-
-void drawIcon(ShapeList& shapes, ShownObject::Icon icon, QPointF center, qreal radius, const QColor& ink) {
-    const qreal pen = radius / 5;
-    const auto at = [&](qreal x, qreal y) { return center + QPointF(x, y) * radius; };
-    switch (icon) {
-        case ShownObject::Icon::person:
-            return drawPerson(shapes, center, radius, ink);
-        case ShownObject::Icon::file:
-            return shapes.polyline(std::array{at(0.2, -1), at(-0.75, -1), at(-0.75, 1), at(0.75, 1), at(0.75, -0.45),
-                                              at(0.2, -1), at(0.2, -0.45), at(0.75, -0.45)},
-                                   pen, ink);
-        case ShownObject::Icon::certificate:
-            shapes.disc(at(0, -0.35), 0.65 * radius, ink);
-            return shapes.polyline(std::array{at(-0.4, 0), at(-0.5, 1), at(0, 0.65), at(0.5, 1), at(0.4, 0)}, pen, ink);
-        case ShownObject::Icon::lock:
-            shapes.roundFrame({at(-0.5, -1), at(0.5, 0.5)}, radius / 2, pen, ink);
-            return shapes.roundRect({at(-0.8, -0.2), at(0.8, 1)}, pen, ink);
-        case ShownObject::Icon::message:
-            shapes.roundFrame({at(-1, -0.7), at(1, 0.7)}, pen, pen, ink);
-            return shapes.polyline(std::array{at(-0.9, -0.6), at(0, 0.15), at(0.9, -0.6)}, pen, ink);
-        case ShownObject::Icon::settings:
-            for (const qreal side : {-0.45, 0.45}) {
-                shapes.line(at(-1, side), at(1, side), pen, ink);
-                shapes.disc(at(side, side), 0.33 * radius, ink);
-            }
-    }
-}
-
-void draw(const ViewInput& input, const ShownObject& object, const QRectF& rect, int pixels, ShapeList& shapes) {
-    const Palette& palette = *input.palette;
-    const QColor ink = object.tone == ClientTone::waiting ? palette.text : toneColor(object.tone, palette);
-    drawBox(shapes, rect, {palette.stage, ink, 2 * input.unit, 0.45 * pixels});
-    QRectF line(rect.left() + kIndent * pixels, rect.top() + kCardPadding * pixels,
-                rect.width() - (kIndent + kMargin) * pixels, kCardLine * pixels);
-    drawIcon(shapes, object.icon, {rect.left() + 1.05 * pixels, line.center().y()}, 0.54 * pixels, ink);
-    const auto write = [&](const QString& text, const Lettering& look) {
-        shapes.text(line, elidedLabel(text.toStdString(), look, line.width()), look);
-        line.translate(0, line.height());
-    };
-    write(object.title, lettering(pixels, true, palette.text));
-    for (const QString& text : object.lines) write(text, lettering(pixels, false, ink));
-}
-
-}  // namespace
-}  // namespace object_cards
-
-TargetOverlay::TargetOverlay(const ViewInput& input, bool viewDrawsClients)
-    : m_pixels(std::max(minTextPixels(input), isNarrow(input) ? 0 : input.textPixels)) {
+TargetOverlay::TargetOverlay(const ViewInput& input, Host host, qreal footer)
+    : m_host(host), m_pixels(std::max(minTextPixels(input), isNarrow(input) ? 0 : input.textPixels)) {
     const std::vector<observe::Target>& targets = input.options.targets;
-    for (std::size_t i = 0; i < targets.size(); ++i) {
-        if (viewDrawsClients && targets[i].kind == "client") continue;
-        if (const auto object = shownObject(input, targets[i]))
-            m_cards.push_back({i, *object, {QPointF(), object_cards::sizeOf(*object, m_pixels)}});
+    if (targets.empty()) return;
+    // The ring's log cells are small, so a card repeats an entry that is the subject, if there is room beside the ring.
+    const bool repeatsEntries = host == Host::ring && targets.front().kind == "entry";
+    for (std::size_t i = 0; i < targets.size(); ++i)
+        if (!hasLandmark(targets[i]) || (repeatsEntries && targets[i].kind == "entry"))
+            if (auto object = shownObject(input, targets[i])) m_objects.push_back({i, std::move(*object)});
+    const qreal margin = 0.5 * m_pixels;
+    const QRectF area(margin, margin, input.size.width() - 2 * margin, input.size.height() - footer - 1.5 * margin);
+    const auto isSubject = [this] { return !m_objects.empty() && m_objects.front().target == 0; };
+    if (isSubject() && targets.front().kind == "connection") {
+        m_diagram.emplace(input, m_objects.front(), std::span(m_objects).subspan(1),
+                          area.adjusted(margin, input.corner.height(), -margin, 0), m_pixels);
+        m_cards = m_diagram->cards();
+        return;
     }
-    placeCards(input.size);
+    if (m_objects.empty() || placeBeside(input, area, isSubject())) return;
+    if (std::erase_if(m_objects, [&](const TargetObject& one) { return hasLandmark(targets[one.target]); }) > 0 &&
+        (m_objects.empty() || placeBeside(input, area, false)))
+        return;
+    placeBelow(input, area, isSubject());
 }
 
-// The cards form centered rows. Rows that would leave too little of the view are dropped.
-void TargetOverlay::placeCards(QSizeF stage) {
-    const qreal gap = object_cards::kMargin * m_pixels;
-    for (auto first = m_cards.begin(), end = first; first != m_cards.end(); first = end) {
-        qreal right = gap, height = 0;
-        for (; end != m_cards.end() && (end == first || right + end->rect.width() + gap <= stage.width()); ++end) {
-            end->rect = {right, m_height + gap / 2, std::min(end->rect.width(), stage.width() - 2 * gap),
-                         end->rect.height()};
-            right = end->rect.right() + gap;
-            height = std::max(height, end->rect.height());
-        }
-        if (stage.height() - (m_height + height + gap) < object_cards::kMinViewHeight * m_pixels) {
-            m_cards.erase(first, m_cards.end());
-            return;
-        }
-        for (auto card = first; card != end; ++card) card->rect.translate((stage.width() - right) / 2, 0);
-        m_height += height + gap;
-    }
+// Only the ring and the logs have width to spare. They keep more of it if the caption points at something in them.
+bool TargetOverlay::placeBeside(const ViewInput& input, const QRectF& area, bool isSubject) {
+    using namespace target_overlay;
+    if (m_host == Host::store || m_host == Host::disk) return false;
+    const ViewOptions& options = input.options;
+    const bool needsDetail = !isSubject || m_host == Host::sheet || options.pointsAt("entry") ||
+                             options.pointsAt("log") || options.pointsAt("client") || options.pointsAt("votes");
+    const qreal viewWidth = m_host == Host::logs
+                                ? 780 * input.unit
+                                : (needsDetail ? 1.75 : 1.15) * std::min(input.size.height(), 26.0 * m_pixels);
+    const qreal width = std::floor(std::min(kMaxColumnShare * area.width(), area.width() - viewWidth));
+    if (width < kMinColumnWidth * m_pixels) return false;
+    QRectF column(area.right() - width, area.top(), width, area.height());
+    if (column.left() < input.corner.width()) column.setTop(input.corner.height());
+    const auto maxPixels = static_cast<int>((isSubject ? kSubjectScale : kDetailScale) * m_pixels);
+    m_cards = cardsInColumn(m_objects, column, {m_pixels, maxPixels});
+    if (!m_cards.empty()) m_width = input.size.width() - column.left() + area.left();
+    return !m_cards.empty();
 }
 
-void TargetOverlay::draw(const ViewInput& input, qreal bottom, ViewOutput& output, ShapeList& shapes) const {
+void TargetOverlay::placeBelow(const ViewInput& input, const QRectF& area, bool isSubject) {
+    using namespace target_overlay;
+    const qreal room = input.size.height() - (kMinViewHeight + 0.5) * m_pixels;
+    const bool isRing = m_host == Host::ring || m_host == Host::sheet;
+    // A ring loses its logs sooner than another view loses anything.
+    const qreal preferredHeight = (isRing ? 0.5 : 1) * kSubjectRowsShare * input.size.height();
+    const auto maxPixels = static_cast<int>((isSubject ? kSubjectScale : 1) * m_pixels);
+    m_cards = cardsInRows(m_objects, {area.left(), area.bottom() - room, area.width(), room}, {m_pixels, maxPixels},
+                          preferredHeight);
+    if (!m_cards.empty()) m_height = area.bottom() - m_cards.front().rect.top() + 0.5 * m_pixels;
+}
+
+void TargetOverlay::draw(const ViewInput& input, qreal drop, ViewOutput& output, ShapeList& shapes) const {
     const std::vector<observe::Target>& targets = input.options.targets;
-    if (!targets.empty()) shapes.beginPart();
+    if (targets.empty()) return;
+    shapes.beginPart();
+    const bool hasDiagram = m_diagram && m_diagram->draw(input, shapes);
     for (std::size_t i = 0; i < targets.size(); ++i) {
-        const auto card = std::ranges::find(m_cards, i, &Card::target);
-        if (card != m_cards.end()) {
-            object_cards::draw(input, card->object, card->rect.translated(0, bottom - m_height), m_pixels, shapes);
-            output.description += QStringLiteral("\n") + card->object.title + QStringLiteral(" ") +
-                                  card->object.lines.join(QStringLiteral(", "));
-        }
-        const bool visible = card != m_cards.end() ? card->object.found : markTarget(input, targets[i], output, shapes);
-        if (!visible) output.missingTargets.push_back(targets[i]);
+        const auto object = std::ranges::find(m_objects, i, &TargetObject::target);
+        const auto card = std::ranges::find(m_cards, i, &PlacedCard::target);
+        const bool hasCard = card != m_cards.end(), isDiagram = i == 0 && hasDiagram;
+        if (hasCard) card->card.draw(input, card->rect.translated(0, m_height > 0 ? drop : 0), shapes);
+        if (hasCard || isDiagram) output.description += QStringLiteral("\n") + object->object.description();
+        const bool isMarked = (!hasCard || hasLandmark(targets[i])) && markTarget(input, targets[i], output, shapes);
+        if (!isMarked && !isDiagram && !(hasCard && object->object.found)) output.missingTargets.push_back(targets[i]);
     }
 }
 

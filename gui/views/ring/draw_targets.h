@@ -2,34 +2,41 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // TargetOverlay shows what a caption points at, in any view. It marks the view's landmarks, and draws the other targets
-// as cards in a strip that the view leaves free.
+// as cards beside or below the view. If the caption's first target is a card, the cards are the subject, and get as
+// much room as the view can spare.
 #pragma once
 
-#include "gui/views/ring/shown_objects.h"
+#include "gui/views/ring/draw_connection.h"
 
 namespace raftarium::gui {
 
 class TargetOverlay {
 public:
-    TargetOverlay() = default;
-    TargetOverlay(const ViewInput& input, bool viewDrawsClients);
+    // A sheet is a ring without cards for entries. "store" stands for the watch view too.
+    enum class Host : std::uint8_t { ring, sheet, logs, store, disk };
 
-    qreal height() const { return m_height; }  // of the strip
-    // Draws the strip above `bottom`, and fills `output.missingTargets`.
-    void draw(const ViewInput& input, qreal bottom, ViewOutput& output, ShapeList& shapes) const;
+    TargetOverlay() = default;
+    // `footer` is the height of the legend, which the cards stay above.
+    TargetOverlay(const ViewInput& input, Host host, qreal footer);
+
+    // The room that the view must leave free, at its right and at its bottom.
+    qreal width() const { return m_width; }
+    qreal height() const { return m_height; }
+    bool hidesView() const { return m_diagram.has_value(); }
+    // Fills `output.missingTargets`. Cards below the view move down by `drop`, if the view has no legend after all.
+    void draw(const ViewInput& input, qreal drop, ViewOutput& output, ShapeList& shapes) const;
 
 private:
-    struct Card {
-        std::size_t target = 0;  // an index into ViewOptions::targets
-        ShownObject object;
-        QRectF rect;  // within the strip
-    };
+    bool placeBeside(const ViewInput& input, const QRectF& area, bool isSubject);
+    void placeBelow(const ViewInput& input, const QRectF& area, bool isSubject);
+    bool hasLandmark(const observe::Target& target) const;
 
-    void placeCards(QSizeF stage);
-
-    std::vector<Card> m_cards;
-    int m_pixels = 0;
-    qreal m_height = 0;
+    Host m_host = Host::ring;
+    int m_pixels = 0;  // the smallest text size
+    std::vector<TargetObject> m_objects;
+    std::vector<PlacedCard> m_cards;
+    std::optional<ConnectionDiagram> m_diagram;
+    qreal m_width = 0, m_height = 0;
 };
 
 }  // namespace raftarium::gui

@@ -138,17 +138,18 @@ struct Rating {
 };
 
 // Earlier clients choose first, so a new card never moves the others.
-Rating placeCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
+Rating placeCards(StageLayout& layout, std::span<const ClientNeeds> clients, qreal subjectScale = 1) {
     Rating rating;
     for (const ClientNeeds& client : clients) {
         const CardSearch search(layout, client.place);
         ClientPlace place;
+        if (client.isSubject) place.scale = subjectScale;
         qreal cost = kNoPlaceCost;
         for (const CardDetail detail : {CardDetail::full, CardDetail::brief, CardDetail::token, CardDetail::icon}) {
             if (detail == CardDetail::token && client.detail != detail) continue;
             if (detail < client.detail || !place.card.isNull()) continue;
             place.detail = detail;
-            cost = search.find(cardSize(client, detail) * layout.text, place);
+            cost = search.find(cardSize(client, detail) * place.scale * layout.text, place);
         }
         if (place.detail != client.detail) cost += (place.detail == CardDetail::icon ? 4 : 1) * kLostDetailCost;
         layout.clients.push_back(std::move(place));
@@ -171,6 +172,15 @@ void favorNewest(StageLayout& layout, std::span<const ClientNeeds> clients) {
     }
 }
 
+// Returns false unless all cards keep their detail and a short line, which is straight for an enlarged card.
+bool enlargeSubjects(StageLayout& layout, std::span<const ClientNeeds> clients, qreal scale) {
+    layout.clients.clear();
+    return !layout.places.empty() && placeCards(layout, clients, scale).satisfies &&
+           std::ranges::equal(layout.clients, clients, {}, &ClientPlace::detail, &ClientNeeds::detail) &&
+           std::ranges::all_of(layout.clients,
+                               [](const auto& card) { return card.scale == 1 || card.line.size() == 2; });
+}
+
 }  // namespace layout_clients
 
 void addClientCards(StageLayout& layout, std::span<const ClientNeeds> clients) {
@@ -191,7 +201,23 @@ const StageLayout& ClientLayout::ring(const Margins& margins) {
     return layout;
 }
 
+// The ring gives some of its room to the clients that the caption is about, as long as it loses no detail.
 StageLayout ClientLayout::arrange(std::span<const ClientNeeds> clients) {
+    StageLayout plain = arrangeAtOneSize(clients);
+    const auto subject = std::ranges::find_if(clients, &ClientNeeds::isSubject);
+    if (subject == clients.end()) return plain;
+    const qreal column = layout_clients::cardSize(*subject, subject->detail).width() * ring({}).text;
+    for (const qreal scale : {1.8, 1.5, 1.25})
+        for (const Margins& margins : {Margins{}, Margins{column, 0, 0, 0}, Margins{0, column, 0, 0}}) {
+            StageLayout layout = ring(margins);
+            if (layout.detail <= plain.detail && layout.columns >= std::min(plain.columns, 4) &&
+                scale * layout.text > 1.1 * plain.text && layout_clients::enlargeSubjects(layout, clients, scale))
+                return layout;
+        }
+    return plain;
+}
+
+StageLayout ClientLayout::arrangeAtOneSize(std::span<const ClientNeeds> clients) {
     constexpr qreal kShrinkCost = 12, kLostLogCost = 300;
     const StageLayout& whole = ring({});
     StageLayout best = whole;

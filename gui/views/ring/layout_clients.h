@@ -21,6 +21,7 @@ struct ClientNeeds {
     qreal fullWidth = 0, briefWidth = 0, tokenWidth = 0;
     CardDetail detail = CardDetail::full;  // the most that it has to show
     bool mayShrinkRing = false, isNewest = false;
+    bool isSubject = false;  // of the caption, so its card is enlarged if there is room
     friend bool operator==(const ClientNeeds&, const ClientNeeds&) = default;
 };
 
@@ -38,6 +39,7 @@ public:
 private:
     using Margins = std::tuple<qreal, qreal, qreal, qreal>;  // left, right, below and above
     const StageLayout& ring(const Margins& margins);
+    StageLayout arrangeAtOneSize(std::span<const ClientNeeds> clients);
 
     QSizeF m_size;
     int m_nodes;

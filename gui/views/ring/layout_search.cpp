@@ -79,7 +79,7 @@ std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirect
 std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const QSizeF& size,
                                   const std::vector<NodeDirection>& ways, const StageMetrics& m) {
     const std::size_t nodes = ways.size();
-    const qreal roomy = nodes == 1 ? 130 : nodes == 2 ? 80 : 62;
+    const qreal roomy = nodes <= 2 ? 72 : 62;
     // Half a stage needs its room for the messages, but the term should still fit on the disc.
     const qreal most = m.withoutLogs ? std::max(0.62 * roomy * m.unit, 2 * m.text + 1) : roomy * m.unit;
     std::vector<qreal> discs;

@@ -42,7 +42,7 @@ void drawMessagePath(ShapeList& shapes, const StageFrame& frame, const observe::
         FlightPath::between(layout.places[static_cast<std::size_t>(from)].centre,
                             layout.places[static_cast<std::size_t>(to)].centre, layout.ringRadius, 6 * layout.unit);
     // The arrow stops halfway, because the message may have been held or lost.
-    drawArrow(shapes, std::array{path.from, path.to}, 2.6 * layout.unit, frame.palette->text, 0.55);
+    drawArrow(shapes, std::array{path.from, path.to}, 3.6 * layout.unit, frame.palette->text, 0.55);
 }
 
 }  // namespace
@@ -62,7 +62,7 @@ void RingScene::drawTargets(ViewOutput& output, ShapeList& shapes) const {
             layout.clients[i].detail != CardDetail::icon)
             addLandmark(options, output, {"client", layout.clients[i].card, client.node, client.name});
     for (const observe::Message& message : m_targetMessages) drawMessagePath(shapes, m_frame, message);
-    m_overlay.draw(m_input, m_overlayBottom, output, shapes);
+    m_overlay.draw(m_input, 0, output, shapes);
 }
 
 }  // namespace raftarium::gui

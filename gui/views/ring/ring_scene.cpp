@@ -116,22 +116,25 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
                          std::none_of(input.state->clients.begin(), input.state->clients.end(),
                                       [&client](const auto& other) { return other.sentNs > client.status.sentNs; });
         for (const observe::Target& target : input.options.targets)
-            needs.isNewest |= target.kind == "client" && target.name == client.status.name;
+            if (target.kind == "client" && (client.status.name + " ").starts_with(target.name + " ")) {
+                needs.isNewest = true;
+                needs.isSubject = input.options.targets.front().kind == "client";
+            }
     }
     return all;
 }
 
 RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const RingStyle& style) {
     const StageLooks& looks = style.looks;
-    m_overlay = TargetOverlay(input, true);
-    m_overlayBottom = input.size.height() - style.bottomReserve;
+    m_overlay =
+        TargetOverlay(input, looks.sheet ? TargetOverlay::Host::sheet : TargetOverlay::Host::ring, style.bottomReserve);
     // A sheet is read from the back row, so it is larger.
-    LayoutKey key{input.size,
+    LayoutKey key{m_overlay.hidesView() ? QSizeF(0, 0) : input.size - QSizeF(m_overlay.width(), 0),
                   input.nodes.size(),
                   {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
                    style.bottomReserve + m_overlay.height(), looks.values && !isPolledCluster(*input.state),
                    looks.scripted ? 1.3 : 2, looks.sheet}};
-    if (enlargesWatchers(input)) key.metrics.right = (1 - ring_scene::kWidthBesideWatchers) * input.size.width();
+    if (enlargesWatchers(input)) key.metrics.right = (1 - ring_scene::kWidthBesideWatchers) * key.size.width();
     m_board.reset();
     if (ring_scene::hasRoomForBoard(input, style)) {
         m_board = layOutBoard(input, style.bottomReserve);
@@ -144,6 +147,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
                        .withoutLogs = true};
     }
     const bool isNew = m_layoutKey != key;
+    const bool cardsMoved = m_layoutKey && std::exchange(m_cardsWidth, m_overlay.width()) != m_overlay.width();
     if (isNew || !m_clientLayout) m_clientLayout.emplace(key.size, static_cast<int>(key.nodes), key.metrics);
     m_layoutKey = key;
     orderNodes(input);
@@ -156,7 +160,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     m_layout = m_clientLayout->arrange(watchersFirst ? std::span<const ClientNeeds>() : m_clientNeeds);
     placeWatchSlots(m_layout, m_watchSlotCounts, watchersFirst);
     if (watchersFirst) addClientCards(m_layout, m_clientNeeds);
-    return isNew ? LayoutChange::all : LayoutChange::clients;
+    return isNew && !cardsMoved ? LayoutChange::all : LayoutChange::clients;
 }
 
 void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown) {
@@ -168,6 +172,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_frame.looks = style.looks;
     m_frame.looks.phone = isNarrow(input);
     if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
+    m_frame.hasEntryCard = m_overlay.width() > 0 && input.options.targets.front().kind == "entry";
     m_frame.focus = style.focus;
     m_frame.state = input.state;
     m_frame.now = input.now;

@@ -28,7 +28,7 @@ struct RingStyle {
 
 class RingScene {
 public:
-    enum class LayoutChange { none, clients, all };
+    enum class LayoutChange { none, clients, all };  // "clients" includes making room for cards
 
     LayoutChange updateLayout(const ViewInput& input, const RingStyle& style);
     const StageLayout& layout() const { return m_layout; }
@@ -68,7 +68,7 @@ private:
     StageFrame m_frame;
     ViewInput m_input;  // of the frame
     TargetOverlay m_overlay;
-    qreal m_overlayBottom = 0;
+    qreal m_cardsWidth = 0;  // at the last layout
     std::vector<observe::Message> m_targetMessages;
     std::vector<std::vector<std::size_t>> m_groups;
 };

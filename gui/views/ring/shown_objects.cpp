@@ -1,33 +1,130 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+// This file holds the cards that describe the cluster's state at the playhead.
 #include "gui/views/ring/shown_objects.h"
 
-#include "cluster/observe/cluster_reset.h"
-#include "gui/kit/canvas/size_text.h"
+#include "gui/kit/canvas/landmarks.h"
+#include "gui/kit/glyphs/entry_cell.h"
 #include "gui/kit/glyphs/node_disc.h"
-#include "gui/views/ring/shown_flight.h"
 
 #include <QCoreApplication>
-
-#include <cstdlib>
 
 namespace raftarium::gui {
 namespace shown_objects {
 namespace {
 
 using Icon = ShownObject::Icon;
-using observe::Target;
+using Mark = CardLine::Mark;
 
-QString text(const std::string& bytes) { return QString::fromStdString(bytes); }
-QString fact(const Target& target, std::size_t index) {
-    return index < target.facts.size() ? text(target.facts[index]) : QString();
+std::optional<ShownObject> client(const observe::ClusterState& state, const std::string& name) {
+    const auto found = std::ranges::find(state.clients, name, &observe::ClientStatus::name);
+    if (found == state.clients.end()) return std::nullopt;
+    const ClientOutcome outcome = clientOutcome(*found, state);
+    const std::string node = found->node == 0 ? "" : " → " + state.nameOf(found->node);
+    const QString detail = outcome.detail.isEmpty() ? QString() : QStringLiteral(" · ") + outcome.detail;
+    return ShownObject{Icon::person,
+                       QString::fromStdString(name + node + " · ") + clientRequestText(*found),
+                       {{outcome.text + detail}},
+                       outcome.tone};
 }
 
-QStringList factsFrom(const Target& target, std::size_t first) {
-    QStringList facts;
-    for (std::size_t i = first; i < target.facts.size(); ++i) facts.append(fact(target, i));
-    return facts;
+std::optional<ShownObject> members(const ViewInput& input) {
+    const observe::Configuration& configuration = input.state->configuration;
+    const std::size_t voters = configuration.voters.size();
+    if (voters == 0) return std::nullopt;
+    const QString names = QCoreApplication::translate("Ring", "Voters: %1").arg(nodeList(input, configuration.voters));
+    ShownObject object{Icon::settings, names};
+    if (configuration.votersOutgoing.empty()) {
+        object.title = QCoreApplication::translate("Ring", "Quorum: %1 of %2").arg(voters / 2 + 1).arg(voters);
+        object.lines.push_back({names});
+    } else {
+        object.lines.push_back(
+            {QCoreApplication::translate("Ring", "Old voters: %1").arg(nodeList(input, configuration.votersOutgoing))});
+    }
+    if (!configuration.learners.empty())
+        object.lines.push_back(
+            {QCoreApplication::translate("Ring", "Learners: %1").arg(nodeList(input, configuration.learners))});
+    std::vector<observe::NodeId> down;
+    for (const observe::NodeId id : configuration.voters)
+        if (const auto* node = input.state->node(id); node && node->process == observe::ProcessState::stopped)
+            down.push_back(id);
+    if (!down.empty())
+        object.lines.push_back(
+            {QCoreApplication::translate("Ring", "Down: %1").arg(nodeList(input, down)), Mark::cross});
+    return object;
+}
+
+std::optional<ShownObject> alarms(const observe::ClusterState& state) {
+    const observe::NodeState* leader = state.node(state.leader);
+    if (isDown(leader) || !leader->has(observe::Facet::internals)) return std::nullopt;
+    if (leader->alarms.empty())
+        return ShownObject{Icon::lock, QCoreApplication::translate("Ring", "No alarm is active"), {}, ClientTone::good};
+    const bool corrupt = std::ranges::count(leader->alarms, observe::AlarmType::corrupt, &observe::Alarm::type) > 0;
+    return ShownObject{Icon::lock,
+                       QCoreApplication::translate("Ring", "The %1 alarm is active")
+                           .arg(QString::fromStdString(corrupt ? "CORRUPT" : "NOSPACE")),
+                       {},
+                       ClientTone::bad};
+}
+
+// The nodes are grouped by what they have of one entry.
+struct EntryHolders {
+    std::vector<observe::NodeId> onDisk, inLog, overwritten, missing, unknown;
+    bool committed = false;
+};
+
+EntryHolders holdersOf(const ViewInput& input, const observe::LogEntry& entry) {
+    const auto isSame = [&entry](const observe::LogEntry* other) {
+        return other && other->index == entry.index && other->term == entry.term;
+    };
+    EntryHolders holders;
+    for (const ViewNode& shown : input.nodes) {
+        const observe::NodeState* node = input.state->node(shown.id);
+        if (!hasFacet(node, observe::Facet::log)) {
+            holders.unknown.push_back(shown.id);
+        } else if (const observe::LogEntry* own = node->log.find(entry.index); isSame(own)) {
+            const bool isDurable = node->has(observe::Facet::durableIndex) && entry.index <= node->log.durableIndex;
+            (isDurable ? holders.onDisk : holders.inLog).push_back(shown.id);
+            holders.committed |= isFilled(entryLook(*node, entry.index).state);
+        } else if (!own && entry.index <= node->log.lastIndex) {
+            holders.unknown.push_back(shown.id);  // compacted, or not reported
+        } else {
+            const bool wasReplaced = isSame(&node->overwritten) && !node->lostUnsynced;
+            (wasReplaced ? holders.overwritten : holders.missing).push_back(shown.id);
+        }
+    }
+    return holders;
+}
+
+std::optional<ShownObject> entry(const ViewInput& input, const observe::Target& target) {
+    const observe::LogEntry* found = targetEntry(input, target);
+    if (found == nullptr) return std::nullopt;
+    const EntryHolders holders = holdersOf(input, *found);
+    std::string name = entryName(*input.state, *found->operation);
+    if (name.starts_with("put ")) name.erase(0, 4);
+    if (found->operation->kind == observe::OperationKind::leaseRevoke) name.erase(name.rfind(' '));  // the ID is long
+    ShownObject object{Icon::entry, (holders.committed ? QCoreApplication::translate("Ring", "%1 · committed")
+                                                       : QCoreApplication::translate("Ring", "%1 · not committed"))
+                                        .arg(QString::fromStdString(name))};
+    const auto add = [&](const std::vector<observe::NodeId>& ids, const QString& pattern, Mark mark) {
+        if (!ids.empty()) object.lines.push_back({pattern.arg(nodeList(input, ids)), mark});
+    };
+    add(holders.onDisk, QCoreApplication::translate("Ring", "on disk: %1"), Mark::check);
+    add(holders.inLog, QCoreApplication::translate("Ring", "in the log: %1"), Mark::none);
+    add(holders.overwritten, QCoreApplication::translate("Ring", "overwritten: %1"), Mark::cross);
+    add(holders.missing, QCoreApplication::translate("Ring", "missing: %1"), Mark::cross);
+    add(holders.unknown, QCoreApplication::translate("Ring", "unknown: %1"), Mark::unknown);
+    return object;
+}
+
+}  // namespace
+}  // namespace shown_objects
+
+QString ShownObject::description() const {
+    QStringList texts;
+    for (const CardLine& line : lines) texts.append(line.text);
+    return title + QStringLiteral(" ") + texts.join(QStringLiteral(", "));
 }
 
 QString nodeList(const ViewInput& input, const std::vector<observe::NodeId>& ids) {
@@ -37,170 +134,14 @@ QString nodeList(const ViewInput& input, const std::vector<observe::NodeId>& ids
     return names.join(QStringLiteral(", "));
 }
 
-std::optional<ShownObject> client(const observe::ClusterState& state, const std::string& name) {
-    const auto found = std::ranges::find(state.clients, name, &observe::ClientStatus::name);
-    if (found == state.clients.end()) return std::nullopt;
-    const ClientOutcome outcome = clientOutcome(*found, state);
-    const QString node = found->node == 0 ? QString() : text(" → " + state.nameOf(found->node));
-    const QString detail = outcome.detail.isEmpty() ? QString() : QStringLiteral(" · ") + outcome.detail;
-    return ShownObject{Icon::person,
-                       text(name) + node + QStringLiteral(" · ") + clientRequestText(*found),
-                       {outcome.text + detail},
-                       outcome.tone};
-}
-
-std::optional<ShownObject> message(const ViewInput& input, const Target& target) {
-    const auto sent = targetMessage(input, target);
-    if (!sent) return std::nullopt;
-    // A pre-vote carries a term that has not begun.
-    QString detail =
-        (sent->kind == observe::MessageKind::preVoteRequest ? QCoreApplication::translate("Ring", "for term %1")
-                                                            : QCoreApplication::translate("Ring", "sent in term %1"))
-            .arg(sent->term);
-    if (sent->kind == observe::MessageKind::append)
-        detail = QCoreApplication::translate("Ring", "index %1")
-                     .arg(rangeText(sent->firstEntry, sent->firstEntry + sent->entryCount - 1));
-    else if (sent->confirmsRead)
-        detail = QCoreApplication::translate("Ring", "with a ReadIndex request");
-    ShownObject object{Icon::message,
-                       text(target.node + " → " + input.state->nameOf(sent->to) + " · ") + messageTitle(sent->kind)};
-    if (sent->term != 0) object.title += QStringLiteral(" · ") + detail;
-    return object;
-}
-
-ShownObject members(const ViewInput& input) {
-    const observe::Configuration& configuration = input.state->configuration;
-    QStringList parts{QCoreApplication::translate("Ring", "Voters: %1").arg(nodeList(input, configuration.voters))};
-    if (configuration.votersOutgoing.empty())
-        parts.append(QCoreApplication::translate("Ring", "Quorum: %1 of %2")
-                         .arg(configuration.voters.size() / 2 + 1)
-                         .arg(configuration.voters.size()));
-    else
-        parts.append(
-            QCoreApplication::translate("Ring", "Old voters: %1").arg(nodeList(input, configuration.votersOutgoing)));
-    if (!configuration.learners.empty())
-        parts.append(QCoreApplication::translate("Ring", "Learners: %1").arg(nodeList(input, configuration.learners)));
-    return {Icon::settings, parts.join(QStringLiteral(" · "))};
-}
-
-std::optional<ShownObject> alarms(const observe::ClusterState& state) {
-    const observe::NodeState* leader = state.node(state.leader);
-    if (isDown(leader) || !leader->has(observe::Facet::internals)) return std::nullopt;
-    if (leader->alarms.empty())
-        return ShownObject{Icon::lock, QCoreApplication::translate("Ring", "No alarm is active"), {}, ClientTone::good};
-    const bool corrupt = std::ranges::count(leader->alarms, observe::AlarmType::corrupt, &observe::Alarm::type) > 0;
-    return ShownObject{
-        Icon::lock,
-        QCoreApplication::translate("Ring", "The %1 alarm is active").arg(text(corrupt ? "CORRUPT" : "NOSPACE")),
-        {},
-        ClientTone::bad};
-}
-
-ShownObject file(const Target& target) {
-    const auto number = [&](std::size_t index) {
-        return std::strtoll(fact(target, index).toStdString().c_str(), nullptr, 10);
-    };
-    QStringList keys = factsFrom(target, 2);
-    if (number(1) > keys.size()) keys.append(QStringLiteral("…"));
-    return {
-        Icon::file,
-        QCoreApplication::translate("Ring", "Backup %1 · %2").arg(text(target.name), sizeText(number(0))),
-        {QCoreApplication::translate("Ring", "Keys (%1): %2").arg(fact(target, 1), keys.join(QStringLiteral(", ")))}};
-}
-
-ShownObject certificate(const Target& target) {
-    const QString title = target.name == "client"
-                              ? QCoreApplication::translate("Ring", "Client certificate")
-                              : QCoreApplication::translate("Ring", "%1 certificate").arg(text(target.name));
-    return {Icon::certificate,
-            title,
-            {QCoreApplication::translate("Ring", "Name: %1").arg(fact(target, 0)),
-             QCoreApplication::translate("Ring", "Signed by: %1").arg(fact(target, 1))}};
-}
-
-ShownObject user(const Target& target) {
-    ShownObject object{Icon::person, QCoreApplication::translate("Ring", "User %1").arg(text(target.name))};
-    if (!target.facts.front().empty())
-        object.title += QStringLiteral(" · ") + QCoreApplication::translate("Ring", "role %1").arg(fact(target, 0));
-    for (std::size_t i = 1; i < target.facts.size(); ++i) {
-        const std::string& permission = target.facts[i];
-        const QString pattern =
-            permission.starts_with("read ")    ? QCoreApplication::translate("Ring", "may only read %1")
-            : permission.starts_with("write ") ? QCoreApplication::translate("Ring", "may only write %1")
-                                               : QCoreApplication::translate("Ring", "may read and write %1");
-        object.lines.append(pattern.arg(text(permission.substr(permission.find(' ') + 1))));
-    }
-    if (object.lines.isEmpty()) object.lines.append(QCoreApplication::translate("Ring", "has no permissions"));
-    return object;
-}
-
-ShownObject fromFacts(const Target& target) {
-    if (target.facts.empty())
-        return {Icon::file,
-                text(target.text()),
-                {QCoreApplication::translate("Ring", "could not be read")},
-                ClientTone::doubtful,
-                false};
-    if (target.kind == "file") return file(target);
-    if (target.kind == "certificate") return certificate(target);
-    if (target.kind == "user") return user(target);
-    if (target.kind == "auth")
-        return {target.facts.front() == "on" ? Icon::lock : Icon::settings,
-                QCoreApplication::translate("Ring", "Authentication"),
-                {target.facts.front() == "on" ? QCoreApplication::translate("Ring", "enabled")
-                                              : QCoreApplication::translate("Ring", "disabled")}};
-    if (target.kind == "private-key")
-        return {Icon::lock,
-                QCoreApplication::translate("Ring", "Client’s private key"),
-                {fact(target, 0), target.facts.back().ends_with("------")
-                                      ? QCoreApplication::translate("Ring", "Only its owner can read it")
-                                      : fact(target, 1)}};
-    if (target.kind == "stored")
-        return {
-            Icon::file,
-            QCoreApplication::translate("Ring", "Database of %1").arg(text(target.node)),
-            {target.facts.front().empty() ? QCoreApplication::translate("Ring", "has no key %1").arg(text(target.name))
-                                          : fact(target, 0)}};
-    if (target.facts.size() == 1) return {Icon::settings, text(target.node + " " + target.facts.front())};
-    return {Icon::settings, QCoreApplication::translate("Ring", "Flags of %1").arg(text(target.node)),
-            factsFrom(target, 0)};
-}
-
-}  // namespace
-}  // namespace shown_objects
-
-std::optional<observe::Message> targetMessage(const ViewInput& input, const observe::Target& target) {
-    static_assert(observe::kTargetMessageNames.size() ==
-                  static_cast<std::size_t>(observe::MessageKind::readIndexAnswer) + 1);
-    constexpr std::size_t kMaxEventsVisited = 100'000;  // more than half an hour at the classroom pace
-    const std::size_t space = target.name.find(' ');
-    const std::string receiver = space == std::string::npos ? "" : target.name.substr(target.name.rfind(' ') + 1);
-    const auto& names = observe::kTargetMessageNames;
-    const auto kind =
-        static_cast<observe::MessageKind>(std::ranges::find(names, target.name.substr(0, space)) - names.begin());
-    std::optional<observe::Message> found;
-    const auto kinds = observe::kindSet<observe::MessageSent, observe::ActionTaken>();
-    input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
-        const auto* sent = std::get_if<observe::MessageSent>(&event.kind);
-        if (sent == nullptr) return !observe::isClusterReset(event);
-        const observe::Message& message = sent->message;
-        if (message.kind == kind && (kind != observe::MessageKind::append || message.entryCount > 0) &&
-            input.state->nameOf(message.from) == target.node &&
-            (receiver.empty() || input.state->nameOf(message.to) == receiver))
-            found = message;
-        return !found;
-    });
-    return found;
-}
-
 std::optional<ShownObject> shownObject(const ViewInput& input, const observe::Target& target) {
     if (target.kind == "client") return shown_objects::client(*input.state, target.name);
-    if (target.kind == "message") return shown_objects::message(input, target);
-    if (target.kind == "members" && !input.state->configuration.voters.empty()) return shown_objects::members(input);
+    if (target.kind == "members") return shown_objects::members(input);
     if (target.kind == "alarms") return shown_objects::alarms(*input.state);
+    if (target.kind == "entry") return shown_objects::entry(input, target);
     const observe::TargetKind* kind = observe::targetKind(target.kind);
-    if (kind == nullptr || !kind->hasFacts) return std::nullopt;
-    return shown_objects::fromFacts(target);
+    if (kind != nullptr && kind->hasFacts) return objectFromFacts(target);
+    return objectFromHistory(input, target);
 }
 
 }  // namespace raftarium::gui

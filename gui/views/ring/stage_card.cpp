@@ -174,7 +174,7 @@ bool StageCard::refresh(const StageFrame& frame, Session& session, const std::ve
         subject = {};
     }
     const bool isArranged = frame.looks.arranged && flight && frame.held.contains(flight->message.key);
-    if (frame.looks.sheet || frame.looks.scripted || isArranged) subject = {};
+    if (frame.looks.sheet || frame.looks.scripted || isArranged || (entry && frame.hasEntryCard)) subject = {};
     QVariantMap now;
     if (subject.index() != 0) {
         now = entry ? ofEntry(frame, *entry, session) : ofMessage(frame, *m_flight, session);

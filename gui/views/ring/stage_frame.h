@@ -80,7 +80,8 @@ struct StageFrame {
     std::shared_ptr<const MatrixFrame> matrix;  // the board's logs
     const Palette* palette = nullptr;
     observe::TimeNs typicalFlightNs = 1'000'000;
-    bool crowded = false;  // so many writes are in flight that their labels would pile up
+    bool crowded = false;       // so many writes are in flight that their labels would pile up
+    bool hasEntryCard = false;  // the caption's own card describes an entry
     bool reducedMotion = false;
     bool canAct = true;  // on the cluster; not on a recording
     bool clusterPaused = false;
@@ -116,6 +117,8 @@ struct StageFrame {
 observe::TimeNs typicalFlightAt(const observe::History& history, observe::TimeNs now);
 // Where stores on their way are drawn: lines, signs and numbers.
 std::vector<QRectF> transferPlaces(const StageFrame& frame);
+// Where the bars of a cut or a hold are drawn, one for each direction.
+std::vector<QRectF> gatePlaces(const StageFrame& frame, const StageLink& link);
 
 // Where a node's role is written. It is null if there is no room, or if the node's ballot needs the room.
 QRectF nodeLabelRect(const StageFrame& frame, std::size_t place);

@@ -34,6 +34,7 @@ enum class CardDetail { full, brief, token, icon };
 struct ClientPlace {
     QRectF card;  // null if there is no room at all
     CardDetail detail = CardDetail::full;
+    qreal scale = 1;            // of its text, relative to StageLayout::text
     std::vector<QPointF> line;  // from the card's edge to the center of its first node
 };
 

@@ -120,6 +120,9 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
         for (const QPointF& point : wall) taken.emplace_back(point.x() - r, point.y() - r, 2 * r, 2 * r);
     for (const QRectF& place : transferPlaces(frame)) taken.push_back(place);
     for (const auto& [key, held] : frame.heldPlaces) taken.push_back(held.rect);
+    for (const StageLink& link : frame.links)
+        if (!link.isPlain())
+            for (const QRectF& gate : gatePlaces(frame, link)) taken.push_back(gate);
     for (const Note& note : notes)
         if (note.spot) taken.emplace_back(note.near.x() - r, note.near.y() - r, 2 * r, 2 * r);
     for (const Note& note : notes) {

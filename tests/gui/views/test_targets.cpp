@@ -4,6 +4,7 @@
 // These tests check that the views show what a caption points at, and report what they cannot show.
 #include "cluster/telemetry/operation_text.h"
 #include "gui/views/host/view_registry.h"
+#include "gui/views/ring/shown_objects.h"
 #include "tests/gui/views/synthetic_scene.h"
 #include "tests/runner/test_class.h"
 
@@ -64,6 +65,78 @@ private slots:
                     faults = faults.filter("overlap");  // it has the theme's text size
                 QVERIFY2(faults.isEmpty(), qPrintable(QString("%1, %2: %3").arg(view, name, faults.join('\n'))));
             }
+    }
+
+    void theFirstTargetHasTheLargestText() {
+        const observe::Target user{"user", "", "ada", {"student", "read notes/*"}};
+        const auto pixelsOf = [](const test::DrawnView& drawn, const QString& text) {
+            int pixels = 0;
+            for (const gui::LetteredText& one : drawn.shapes().texts())
+                if (one.text.startsWith(text)) pixels = std::max(pixels, one.look.pixels);
+            return pixels;
+        };
+        for (const char* view : {"ring", "logs", "store"}) {
+            const test::DrawnView subject = draw(view, {user, {"node", "n2"}});
+            QVERIFY2(pixelsOf(subject, "User ada") > 1.3 * pixelsOf(draw(view, {{"node", "n2"}, user}), "User ada"),
+                     view);
+            QVERIFY2(pixelsOf(subject, "User ada") > pixelsOf(subject, "n2"), view);
+            QCOMPARE(subject.output().missingTargets, Targets());
+        }
+    }
+
+    void anEntryIsFollowedUntilItIsOverwritten() {
+        const gui::ViewInput partitioned = m_scene.inputAt(14.5, test::kProjectorStage);
+        const auto stale = std::ranges::find_if(partitioned.state->nodes, [&](const auto& node) {
+            return node.second.role == observe::Role::leader && node.first != partitioned.state->leader;
+        });
+        QVERIFY(stale != partitioned.state->nodes.end());
+        const observe::LogView& log = stale->second.log;
+        const Targets lost{{"entry", stale->second.name, summaryOf(*log.find(log.lastIndex)->operation)}};
+        const auto describedAt = [&](double seconds) {
+            gui::ViewInput input = m_scene.inputAt(seconds, test::kProjectorStage);
+            input.options.targets = lost;
+            return test::DrawnView(*gui::findView("store")->create(), input).output().description.section('\n', -1);
+        };
+        const QString before = describedAt(14.5), after = describedAt(17);
+        QVERIFY2(before.contains("not committed") && before.contains("missing: ") && !before.contains("overwritten"),
+                 qPrintable(before));
+        QVERIFY2(after.contains("overwritten: ") && !after.contains("on disk"), qPrintable(after));
+    }
+
+    void aFailedCheckIsExplainedAndAnUnknownOneIsNotPassed() {
+        const auto card = [](std::vector<std::string> facts) {
+            return gui::objectFromFacts({"checks", "", "", std::move(facts)});
+        };
+        const gui::ShownObject open = card({"passed", "unknown", "passed", "passed", "passed", "passed"});
+        QCOMPARE(open.lines.size(), 5U);
+        QVERIFY(open.lines[0].mark == gui::CardLine::Mark::check && open.lines[1].mark == gui::CardLine::Mark::unknown);
+        QCOMPARE(card({"failed", "passed"}).description(), "Violated: Election safety A term has at most one leader.");
+        QVERIFY(!card({}).found);
+    }
+
+    void aConnectionShowsWhatTheNetworkSees() {
+        for (const auto& [name, size] : test::kNamedStages) {
+            gui::ViewInput input = m_scene.inputAt(5, size);
+            observe::ClusterState state = *input.state;
+            observe::ClientStatus& alice = state.clients.emplace_back();
+            alice.name = "Alice";
+            alice.verb = observe::ClientVerb::read;
+            alice.operation.key = "x";
+            alice.phase = observe::ClientPhase::answered;
+            input.state = &state;
+            const auto drawWith = [&](std::vector<std::string> facts) {
+                input.options.targets = {{"connection", "n1", "Alice", std::move(facts)},
+                                         {"certificate", "", "CA", {"ca", "ca"}},
+                                         {"certificate", "", "n1", {"n1", "ca"}}};
+                return test::DrawnView(*gui::findView("ring")->create(), input);
+            };
+            const test::DrawnView secure = drawWith({"TLS 1.3", "9f 02 c4 7b 11"});
+            QCOMPARE(secure.output().missingTargets, Targets());
+            QVERIFY2(secure.texts().filter("9f 02").size() == 1 && !secure.texts().contains("n2"), name);
+            QVERIFY2(secure.layoutFaults().isEmpty(), qPrintable(secure.layoutFaults().join('\n')));
+            QVERIFY2(drawWith({"none"}).texts().contains("The network sees: read x"), name);
+            QVERIFY2(drawWith({}).texts().filter("ncrypted").isEmpty(), name);
+        }
     }
 
     void aCardNeverDisplacesTheRing() {

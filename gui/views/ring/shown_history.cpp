@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file holds the cards that describe what happened before the playhead.
+#include "cluster/observe/causes/put_trail.h"
+#include "cluster/observe/cluster_reset.h"
+#include "gui/kit/canvas/landmarks.h"
+#include "gui/kit/glyphs/node_disc.h"
+#include "gui/views/ring/shown_flight.h"
+#include "gui/views/ring/shown_objects.h"
+
+#include <QCoreApplication>
+
+namespace raftarium::gui {
+namespace shown_history {
+namespace {
+
+using Icon = ShownObject::Icon;
+using Mark = CardLine::Mark;
+using observe::Target;
+
+// Returns the newest event of this kind that `matches`, back to the start of the cluster, or null.
+template <typename Kind, typename Predicate>
+const observe::Event* newest(const ViewInput& input, const Predicate& matches) {
+    constexpr std::size_t kMaxEventsVisited = 100'000;  // more than half an hour at the classroom pace
+    const observe::Event* found = nullptr;
+    const auto kinds = observe::kindSet<Kind, observe::ActionTaken>();
+    input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
+        if (const auto* kind = std::get_if<Kind>(&event.kind); kind && matches(event, *kind)) found = &event;
+        return !found && !observe::isClusterReset(event);
+    });
+    return found;
+}
+
+QString nameOf(const ViewInput& input, observe::NodeId id) { return QString::fromStdString(input.state->nameOf(id)); }
+
+std::optional<ShownObject> message(const ViewInput& input, const Target& target) {
+    const auto sent = targetMessage(input, target);
+    if (!sent) return std::nullopt;
+    // A pre-vote carries a term that has not begun.
+    QString detail =
+        (sent->kind == observe::MessageKind::preVoteRequest ? QCoreApplication::translate("Ring", "for term %1")
+                                                            : QCoreApplication::translate("Ring", "sent in term %1"))
+            .arg(sent->term);
+    if (sent->kind == observe::MessageKind::append)
+        detail = QCoreApplication::translate("Ring", "index %1")
+                     .arg(rangeText(sent->firstEntry, sent->firstEntry + sent->entryCount - 1));
+    else if (sent->confirmsRead)
+        detail = QCoreApplication::translate("Ring", "with a ReadIndex request");
+    ShownObject object{Icon::message, QString::fromStdString(target.node + " → ") + nameOf(input, sent->to) +
+                                          QStringLiteral(" · ") + messageTitle(sent->kind)};
+    if (sent->term != 0) object.title += QStringLiteral(" · ") + detail;
+    return object;
+}
+
+std::optional<ShownObject> election(const ViewInput& input, const Target& target) {
+    const auto* event = newest<observe::VoteTally>(input, [&](const observe::Event& one, const auto& tally) {
+        return !tally.preVote && tally.result == observe::TallyResult::won &&
+               (target.node.empty() || input.state->nameOf(one.node) == target.node);
+    });
+    if (event == nullptr) return std::nullopt;
+    const auto& tally = std::get<observe::VoteTally>(event->kind);
+    return ShownObject{
+        Icon::person,
+        QCoreApplication::translate("Ring", "%1 won term %2")
+            .arg(nameOf(input, event->node), QString::number(tally.term)),
+        {{QCoreApplication::translate("Ring", "votes: %1").arg(nodeList(input, tally.granted)), Mark::check}}};
+}
+
+std::optional<ShownObject> action(const ViewInput& input, const Target& target) {
+    const auto* event = newest<observe::ActionTaken>(input, [&](const observe::Event&, const auto& taken) {
+        return (" " + taken.line + " ").find(" " + target.name + " ") != std::string::npos;
+    });
+    if (event == nullptr) return std::nullopt;
+    const bool failed = std::get<observe::ActionTaken>(event->kind).outcome == observe::ActionOutcome::failed;
+    // The rest of the command line may contain a path on the teacher's computer.
+    return ShownObject{Icon::settings,
+                       QString::fromStdString(target.name),
+                       {failed ? CardLine{QCoreApplication::translate("Ring", "failed"), Mark::cross}
+                               : CardLine{QCoreApplication::translate("Ring", "done"), Mark::check}},
+                       failed ? ClientTone::bad : ClientTone::waiting};
+}
+
+bool hasTimedOut(const ViewInput& input, const observe::NodeState& node) {
+    if (node.role != observe::Role::candidate && node.role != observe::Role::preCandidate) return false;
+    const auto* event = newest<observe::RoleChanged>(input, [&](const observe::Event& one, const auto& change) {
+        return one.node == node.id && change.cause != observe::RoleCause::preVoteWon;
+    });
+    return event && std::get<observe::RoleChanged>(event->kind).cause == observe::RoleCause::electionTimeout;
+}
+
+std::optional<ShownObject> timers(const ViewInput& input) {
+    ShownObject object{Icon::clock, QCoreApplication::translate("Ring", "Election timers")};
+    for (const ViewNode& shown : input.nodes) {
+        const observe::NodeState* node = input.state->node(shown.id);
+        if (!hasDeadline(node) || node->deadline.deadlineNs == 0 || node->deadline.timeoutNs <= 0) continue;
+        const qreal share = timerShare(*node, input.now);
+        const qreal seconds = share * static_cast<qreal>(node->deadline.timeoutNs) / 1e9;
+        if (hasTimedOut(input, *node))
+            object.lines.push_back(
+                {QCoreApplication::translate("Ring", "%1: ran out").arg(shown.name), Mark::timer, 0});
+        else
+            object.lines.push_back(
+                {QCoreApplication::translate("Ring", "%1: %2 s left").arg(shown.name, QString::number(seconds, 'f', 1)),
+                 Mark::timer, share});
+    }
+    return object.lines.empty() ? std::nullopt : std::optional(object);
+}
+
+QString stagePattern(observe::PutStep step) {
+    switch (step) {
+        case observe::PutStep::proposed:
+            return QCoreApplication::translate("Ring", "%1 appends it");
+        case observe::PutStep::committed:
+            return QCoreApplication::translate("Ring", "%1 commits it");
+        case observe::PutStep::applied:
+            return QCoreApplication::translate("Ring", "%1 applies it");
+        case observe::PutStep::eventSeen:
+            return QCoreApplication::translate("Ring", "%1 sends the event");
+        default:
+            return {};
+    }
+}
+
+std::optional<ShownObject> trail(const ViewInput& input, const Target& target) {
+    const observe::LogEntry* entry = targetEntry(input, target);
+    if (entry == nullptr) return std::nullopt;
+    const auto found = observe::putTrail(*input.history, observe::EntryRef{entry->index, entry->term}, input.now);
+    if (!found) return std::nullopt;
+    ShownObject object{Icon::entry, QString::fromStdString(entryName(*input.state, *entry->operation))};
+    for (const observe::TrailInstant& instant : found->instants)
+        if (const QString pattern = stagePattern(static_cast<observe::PutStep>(instant.step));
+            !pattern.isEmpty() && instant.atNs() <= input.now)
+            object.lines.push_back({pattern.arg(nameOf(input, instant.node)), Mark::number});
+    return object;
+}
+
+}  // namespace
+}  // namespace shown_history
+
+std::optional<observe::Message> targetMessage(const ViewInput& input, const observe::Target& target) {
+    static_assert(observe::kTargetMessageNames.size() ==
+                  static_cast<std::size_t>(observe::MessageKind::readIndexAnswer) + 1);
+    const std::size_t space = target.name.find(' ');
+    const std::string receiver = space == std::string::npos ? "" : target.name.substr(target.name.rfind(' ') + 1);
+    const auto& names = observe::kTargetMessageNames;
+    const auto kind =
+        static_cast<observe::MessageKind>(std::ranges::find(names, target.name.substr(0, space)) - names.begin());
+    const auto* event = shown_history::newest<observe::MessageSent>(input, [&](const auto&, const auto& sent) {
+        const observe::Message& message = sent.message;
+        return message.kind == kind && (kind != observe::MessageKind::append || message.entryCount > 0) &&
+               input.state->nameOf(message.from) == target.node &&
+               (receiver.empty() || input.state->nameOf(message.to) == receiver);
+    });
+    return event ? std::optional(std::get<observe::MessageSent>(event->kind).message) : std::nullopt;
+}
+
+std::optional<ShownObject> objectFromHistory(const ViewInput& input, const observe::Target& target) {
+    if (target.kind == "message") return shown_history::message(input, target);
+    if (target.kind == "votes") return shown_history::election(input, target);
+    if (target.kind == "action") return shown_history::action(input, target);
+    if (target.kind == "timers") return shown_history::timers(input);
+    if (target.kind == "trail") return shown_history::trail(input, target);
+    return std::nullopt;
+}
+
+}  // namespace raftarium::gui
