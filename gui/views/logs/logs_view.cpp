@@ -42,9 +42,31 @@ MatrixMetrics logsMetrics(const ViewInput& input) {
             .compact = isNarrow(input)};
 }
 
+// A lesson's few rows get larger text, as long as enough columns remain.
+MatrixMetrics enlargedMetrics(const ViewInput& input, const MatrixMetrics& plain) {
+    constexpr int kMinColumns = 5;
+    constexpr qreal kMinRowHeight = 3.4;  // in multiples of the text size
+    if (input.options.freePlay || plain.compact) return plain;
+    for (const qreal scale : {1.8, 1.6, 1.45, 1.3, 1.15}) {
+        MatrixMetrics large = plain;
+        for (qreal* size : {&large.body, &large.small, &large.title}) *size = std::round(*size * scale);
+        large.unit *= 1 + (scale - 1) / 2;
+        large.labelWidth = input.options.values ? 4 * large.small : 0;
+        const MatrixLayout layout = layOutMatrix(input.size, input.nodes.size(), 0, large);
+        large.labelWidth = 0;
+        if (layout.count >= kMinColumns && layout.sides > 0 && layout.rowHeight >= kMinRowHeight * large.body)
+            return large;
+    }
+    return plain;
+}
+
 IndexRange visibleIndexes(const MatrixFrame& frame, const std::optional<ViewHost>& host) {
-    if (frame.pointedIndex != 0 && !(host && host->scroll))
-        return frame.visibleFrom(std::clamp(frame.pointedIndex, frame.view.firstIndex, frame.maxFirstIndex()));
+    if (frame.pointedIndex != 0 && !(host && host->scroll)) {
+        // The commit line just before an entry shows that the entry is not committed.
+        const bool showsCommit = frame.view.commitIndex + 1 == frame.pointedIndex && frame.layout.count > 2;
+        const std::uint64_t first = frame.pointedIndex - (showsCommit ? 1 : 0);
+        return frame.visibleFrom(std::clamp(first, frame.view.firstIndex, frame.maxFirstIndex()));
+    }
     if (host) {
         const auto wanted = static_cast<std::uint64_t>(host->scroll.value_or(frame.maxFirstIndex()));
         return frame.visibleFrom(std::clamp(wanted, frame.view.firstIndex, frame.maxFirstIndex()));
@@ -141,6 +163,8 @@ void addRowLandmarks(const ViewInput& input, const MatrixFrame& frame, std::size
     for (const MatrixColumn& column : frame.columns)
         if (column.index != frame.view.foldedIndex && (column.index == frame.atHand || layout.metrics.labelWidth > 0))
             addEntryLandmark(input, output, frame.cell(place, column), row.id, row.node->log.find(column.index));
+    if (const observe::LogEntry* replaced = frame.replacedEntry(row))
+        addEntryLandmark(input, output, frame.cell(place, *frame.column(frame.atHand)), row.id, replaced);
 }
 
 std::uint64_t indexAt(const MatrixFrame& frame, QPointF point) {
@@ -199,7 +223,9 @@ void describeToHost(const MatrixFrame& frame, double position, ViewOutput& outpu
 class LogsView final : public StageView {
 public:
     ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
-        const MatrixMetrics metrics = logsMetrics(input);
+        const MatrixMetrics metrics = input.options.values || !input.options.targets.empty()
+                                          ? enlargedMetrics(input, logsMetrics(input))
+                                          : logsMetrics(input);
         MatrixFrame& frame = m_frame;
         const MatrixView before = std::exchange(frame.view, {});
         const std::uint64_t hovered = input.host ? indexAt(frame, input.host->pointer.value_or(QPointF(-1, -1))) : 0;

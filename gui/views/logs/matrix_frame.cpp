@@ -38,6 +38,22 @@ qreal recentLabelWidth(const MatrixView& view, const MatrixMetrics& metrics) {
     return std::min(std::ceil(width / step + 0.45), 6.0) * step;
 }
 
+// Returns the write that each node had at this index before a leader overwrote it.
+std::map<observe::NodeId, observe::LogEntry> replacedWrites(const ViewInput& input, std::uint64_t index) {
+    std::map<observe::NodeId, observe::LogEntry> writes;
+    for (const auto& [id, node] : input.state->nodes) {
+        const observe::LogEntry* current = node.log.find(index);
+        if (!current || node.overwrittenNs == 0 || node.lostUnsynced || node.overwritten.index < index) continue;
+        const observe::LogEntry* old = &node.overwritten;  // the state keeps only the last one
+        if (old->index != index) {
+            const observe::NodeState* earlier = input.history->seek(node.overwrittenNs - 1).node(id);
+            old = earlier ? earlier->log.find(index) : nullptr;
+        }
+        if (old && old->term != current->term && changesKeys(old->operation->kind)) writes.emplace(id, *old);
+    }
+    return writes;
+}
+
 }  // namespace
 
 void MatrixFrame::read(const ViewInput& input, MatrixMetrics metrics) {
@@ -50,9 +66,13 @@ void MatrixFrame::read(const ViewInput& input, MatrixMetrics metrics) {
         if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) selected = *entry;
     pointedIndex = 0;
     for (const observe::Target& target : input.options.targets)
-        if (const std::uint64_t index = targetIndex(input, target); index != 0)
-            pointedIndex = pointedIndex == 0 ? index : std::min(pointedIndex, index);
-    if (pointedIndex != 0 && selected.index != 0) pointedIndex = std::min(pointedIndex, selected.index);
+        if (const observe::LogEntry* entry = target.kind == "entry" ? targetEntry(input, target) : nullptr)
+            pointedIndex = pointedIndex == 0 ? entry->index : std::min(pointedIndex, entry->index);
+    if (input.options.pointsAt("entry") && selected.index != 0)
+        pointedIndex = pointedIndex == 0 ? selected.index : std::min(pointedIndex, selected.index);
+    replaced.clear();
+    if (!input.options.targets.empty())
+        replaced = replacedWrites(input, selected.index != 0 ? selected.index : pointedIndex);
     // Selecting one of the bootstrap entries unfolds them.
     const std::uint64_t bootstrap = input.options.values ? lastBootstrapIndex(view) : 0;
     if (bootstrap > 1 && (selected.index == 0 || selected.index > bootstrap) &&
@@ -95,6 +115,11 @@ const MatrixColumn* MatrixFrame::column(std::uint64_t index) const {
 
 QRectF MatrixFrame::cell(std::size_t row, const MatrixColumn& at) const {
     return {at.left, rowTops[row] + layout.cellTop, at.width, layout.cellHeight};
+}
+
+const observe::LogEntry* MatrixFrame::replacedEntry(const MatrixRow& row) const {
+    const auto found = replaced.find(row.id);
+    return found != replaced.end() && found->second.index == atHand && column(atHand) ? &found->second : nullptr;
 }
 
 bool MatrixFrame::edgeAfter(std::uint64_t index, qreal& x) const {

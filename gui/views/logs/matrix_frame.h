@@ -20,6 +20,7 @@ struct MatrixFrame {
     observe::EntryRef selected;      // index 0: none
     std::uint64_t pointedIndex = 0;  // the oldest that the caption points at; 0: none
     int selectedRow = -1;
+    std::map<observe::NodeId, observe::LogEntry> replaced;  // see replacedEntry()
     MatrixCuts cuts;
     const Palette* palette = nullptr;
 
@@ -38,6 +39,8 @@ struct MatrixFrame {
     qreal rowMiddle(std::size_t row) const;  // the y of the row's disc and labels
     // Right edge of a column, also of one just before or behind those in view. False: further away.
     bool edgeAfter(std::uint64_t index, qreal& x) const;
+    // Returns the write that was overwritten in the wide column of this row, if a caption is shown, or else null.
+    const observe::LogEntry* replacedEntry(const MatrixRow& row) const;
     bool isFaint(std::uint64_t index, const EntryLook& look) const {
         return layout.metrics.calm && index == view.foldedIndex && isFilled(look.state);
     }

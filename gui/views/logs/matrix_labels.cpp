@@ -24,6 +24,7 @@ struct MatrixLabel {
     QString text;
     Lettering look;
     QColor back = Qt::transparent;
+    bool struck = false;
 };
 
 struct MatrixLabeler {
@@ -171,8 +172,17 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
         if (look.state == EntryState::compacted) text.back = palette.stage;
         return;
     }
-    const QRectF place =
-        cell.adjusted(frame.layout.termWidth * (frame.layout.metrics.compact ? 0.8 : 0.62), 0, -7 * u, 0);
+    QRectF place = cell.adjusted(frame.layout.termWidth * (frame.layout.metrics.compact ? 0.8 : 0.62), 0, -7 * u, 0);
+    if (const observe::LogEntry* replaced = frame.replacedEntry(row)) {
+        const QString old = entryLabel(frame.view, *replaced);
+        const qreal width = std::min(strongWidth(old) + 8 * u, 0.62 * place.width());
+        MatrixLabel& tag = put({place.right() - width, place.top(), width, place.height()}, old, small, palette.danger);
+        tag.look.across = Qt::AlignHCenter;
+        tag.look.weight = QFont::DemiBold;
+        tag.look.shrinks = tag.struck = true;
+        tag.back = palette.stage;
+        place.setRight(place.right() - width);
+    }
     const QString said = entry ? entrySummary(frame.view, *entry)
                                : QCoreApplication::translate("raftarium::gui::MatrixItem", "not reported");
     MatrixLabel& text = put(place, said, body, filled ? palette.termText(look.term) : palette.text);
@@ -325,6 +335,9 @@ void drawLabelList(ShapeList& shapes, const MatrixLabeler& labeler) {
     for (const MatrixLabel& label : labeler.out) {
         if (label.back.alpha() > 0)
             shapes.roundRect(backgroundOf(label, labeler.frame.layout.unit), 4 * labeler.frame.layout.unit, label.back);
+        if (const QRectF& box = label.box; label.struck)
+            shapes.line({box.left(), box.center().y()}, {box.right(), box.center().y()},
+                        1.4 * labeler.frame.layout.unit, label.look.color);
         shapes.text(label.box, label.text, label.look);
     }
 }
