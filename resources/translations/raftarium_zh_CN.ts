@@ -1357,6 +1357,38 @@
         <source>{0} Nodes covered: {1} of {2}.</source>
         <translation>{0} 覆盖 {2} 个节点中的 {1} 个。</translation>
     </message>
+    <message>
+        <source>Election safety</source>
+        <translation>选举安全性</translation>
+    </message>
+    <message>
+        <source>Leader append-only</source>
+        <translation>领导者只追加</translation>
+    </message>
+    <message>
+        <source>Log matching</source>
+        <translation>日志匹配</translation>
+    </message>
+    <message>
+        <source>Leader completeness</source>
+        <translation>领导者完整性</translation>
+    </message>
+    <message>
+        <source>State machine safety</source>
+        <translation>状态机安全性</translation>
+    </message>
+    <message>
+        <source>Linearizability</source>
+        <translation>线性一致性</translation>
+    </message>
+    <message>
+        <source>All nodes apply the same entry at each index.</source>
+        <translation>所有节点在同一索引应用同一个条目。</translation>
+    </message>
+    <message>
+        <source>To clients, the cluster behaves like a single store: each request sees the effects of all requests that completed before it began.</source>
+        <translation>在客户端看来，集群就像单个存储：每个请求都能看到在它开始之前已完成的所有请求的效果。</translation>
+    </message>
 </context>
 <context>
     <name>Chip</name>
@@ -13787,6 +13819,106 @@
         <source>lost</source>
         <translation>已丢失</translation>
     </message>
+    <message>
+        <source>The network sees: %1</source>
+        <translation>网络上看到的是：%1</translation>
+    </message>
+    <message>
+        <source>signed</source>
+        <translation>签发</translation>
+    </message>
+    <message>
+        <source>Flags of every node</source>
+        <translation>每个节点的启动参数</translation>
+    </message>
+    <message>
+        <source>Safety checks</source>
+        <translation>安全检查</translation>
+    </message>
+    <message>
+        <source>Violated: %1</source>
+        <translation>已违反：%1</translation>
+    </message>
+    <message>
+        <source>Not encrypted</source>
+        <translation>没有加密</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1</source>
+        <translation>用 %1 加密</translation>
+    </message>
+    <message>
+        <source>%1 won term %2</source>
+        <translation>%1 在任期 %2 当选</translation>
+    </message>
+    <message>
+        <source>votes: %1</source>
+        <translation>投票者：%1</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Election timers</source>
+        <translation>选举计时器</translation>
+    </message>
+    <message>
+        <source>%1: ran out</source>
+        <translation>%1：已超时</translation>
+    </message>
+    <message>
+        <source>%1: %2 s left</source>
+        <translation>%1：还剩 %2 秒</translation>
+    </message>
+    <message>
+        <source>%1 appends it</source>
+        <translation>%1 追加条目</translation>
+    </message>
+    <message>
+        <source>%1 commits it</source>
+        <translation>%1 提交条目</translation>
+    </message>
+    <message>
+        <source>%1 applies it</source>
+        <translation>%1 应用条目</translation>
+    </message>
+    <message>
+        <source>%1 sends the event</source>
+        <translation>%1 发出事件</translation>
+    </message>
+    <message>
+        <source>Down: %1</source>
+        <translation>已宕机：%1</translation>
+    </message>
+    <message>
+        <source>%1 · committed</source>
+        <translation>%1 · 已提交</translation>
+    </message>
+    <message>
+        <source>%1 · not committed</source>
+        <translation>%1 · 未提交</translation>
+    </message>
+    <message>
+        <source>on disk: %1</source>
+        <translation>已落盘：%1</translation>
+    </message>
+    <message>
+        <source>in the log: %1</source>
+        <translation>在日志里：%1</translation>
+    </message>
+    <message>
+        <source>overwritten: %1</source>
+        <translation>被覆盖：%1</translation>
+    </message>
+    <message>
+        <source>missing: %1</source>
+        <translation>缺少：%1</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -16377,6 +16509,10 @@
         <source>rebuilt from these rows at startup</source>
         <translation>启动时由这些行重建</translation>
     </message>
+    <message>
+        <source>renewed: %1 s → %2 s</source>
+        <translation>已续约：%1 秒 → %2 秒</translation>
+    </message>
 </context>
 <context>
     <name>StudentDialogs</name>
@@ -18703,6 +18839,10 @@
         <source>etcd does not report its watchers, so they cannot be shown.</source>
         <translation>etcd 不报告它的监听者，因此无法显示。</translation>
     </message>
+    <message>
+        <source>last batch</source>
+        <translation>最后一批</translation>
+    </message>
 </context>
 <context>
     <name>WatchStreams</name>
@@ -20280,56 +20420,8 @@
 <context>
     <name>raftarium::gui::Invariants</name>
     <message>
-        <source>Election safety</source>
-        <translation>选举安全性</translation>
-    </message>
-    <message>
-        <source>A term has at most one leader.</source>
-        <translation>一个任期最多有一个领导者。</translation>
-    </message>
-    <message>
-        <source>Leader append-only</source>
-        <translation>领导者只追加</translation>
-    </message>
-    <message>
-        <source>Log matching</source>
-        <translation>日志匹配</translation>
-    </message>
-    <message>
-        <source>Leader completeness</source>
-        <translation>领导者完整性</translation>
-    </message>
-    <message>
-        <source>State machine safety</source>
-        <translation>状态机安全性</translation>
-    </message>
-    <message>
-        <source>Linearizability</source>
-        <translation>线性一致性</translation>
-    </message>
-    <message>
         <source>%1 is violated</source>
         <translation>已被破坏：%1</translation>
-    </message>
-    <message>
-        <source>A leader only appends to its log. It never removes or replaces an entry.</source>
-        <translation>领导者只向日志中追加，从不删除或替换条目。</translation>
-    </message>
-    <message>
-        <source>All nodes apply the same entry at each index.</source>
-        <translation>所有节点在同一索引应用同一个条目。</translation>
-    </message>
-    <message>
-        <source>If two logs have an entry with the same index and term, the logs are identical up to that entry.</source>
-        <translation>两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。</translation>
-    </message>
-    <message>
-        <source>Once an entry is committed, every later leader has that entry in its log.</source>
-        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
-    </message>
-    <message>
-        <source>To clients, the cluster behaves like a single store: each request sees the effects of all requests that completed before it began.</source>
-        <translation>在客户端看来，集群就像单个存储：每个请求都能看到在它开始之前已完成的所有请求的效果。</translation>
     </message>
     <message>
         <source>Violated: %1</source>
@@ -21605,6 +21697,10 @@
     <message>
         <source>Can’t go back to here</source>
         <translation>无法回退到这里</translation>
+    </message>
+    <message>
+        <source>New cluster</source>
+        <translation>新集群</translation>
     </message>
 </context>
 <context>

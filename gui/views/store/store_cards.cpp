@@ -69,6 +69,23 @@ Card transactionCard(const observe::StoreRequest& request) {
     return card;
 }
 
+// A long countdown hardly changes with a renewal, so this says where it was.
+QString renewalText(const ViewInput& input, const Scene& scene, const observe::LeaseUpdate& renewal) {
+    constexpr std::size_t kMaxEventsVisited = 5000;
+    observe::TimeNs deadlineNs = 0;
+    const auto kinds = observe::kindSet<observe::LeaseChanged>();
+    input.history->visitBack(renewal.atNs - 1, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
+        const observe::Lease& lease = std::get<observe::LeaseChanged>(event.kind).lease;
+        if (event.node != scene.node.id || lease.id != renewal.change.lease.id) return true;
+        deadlineNs = lease.deadlineNs;
+        return false;
+    });
+    if (deadlineNs <= renewal.atNs) return QCoreApplication::translate("StoreView", "renewed by a keepalive");
+    return QCoreApplication::translate("StoreView", "renewed: %1 s → %2 s")
+        .arg((deadlineNs - renewal.atNs + base::kSecond - 1) / base::kSecond)
+        .arg(renewal.change.lease.ttlSeconds);
+}
+
 Card leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease& lease) {
     const LeaseTime time = leaseTime(input, scene.node, lease);
     Card card{.icon = Card::Icon::countdown,
@@ -95,7 +112,7 @@ Card leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease&
         sawGrant = update.change.kind == observe::LeaseChange::granted &&
                    update.revision + 1 >= scene.model.store.completeFrom;
         if (note.isEmpty() && update.change.kind == observe::LeaseChange::renewed)
-            note = QCoreApplication::translate("StoreView", "renewed by a keepalive");
+            note = renewalText(input, scene, update);
         if (note.isEmpty() && update.change.cause == observe::LeaseCause::newLeader)
             note = QCoreApplication::translate("StoreView", "restarted by the new leader");
     }
@@ -103,7 +120,7 @@ Card leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease&
         {!keys.isEmpty() ? QCoreApplication::translate("StoreView", "keys: %1").arg(keys.join(QStringLiteral(", ")))
          : complete || sawGrant ? QCoreApplication::translate("StoreView", "no keys attached")
                                 : QCoreApplication::translate("StoreView", "keys not recorded")});
-    if (!note.isEmpty()) card.lines.push_back({note, true});
+    if (!note.isEmpty()) card.lines.push_back({note, scene.node.role != observe::Role::leader});
     return card;
 }
 
