@@ -49,7 +49,7 @@ steps:
     say:
       en: "A quorum is up. Members recognize each other as one cluster if they have the same member list and --initial-cluster-token."
       zh_CN: "多数派在运行了。只要成员名单和 --initial-cluster-token 相同，各成员就会认定彼此属于同一个集群。"
-    point: ["members", "at {leader} flags initial-cluster-token"]
+    point: ["at {leader} flags initial-cluster-token", "members"]
   - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "现在所有成员都运行起来，一个客户端写入 x = 1。"}
     do: ["heal", "start", {until: "running == members and calm"}, "put x 1"]
     wait: "running == members and calm"
@@ -69,7 +69,7 @@ steps:
       en: "The new member uses --initial-cluster-state existing, so it joins the cluster and gets its log from the leader."
       zh_CN: "新成员用的是 --initial-cluster-state existing：它不建立集群，日志从领导者那里来。"
     header: [leader]
-    point: ["node {newest}", "at {newest} flags initial-cluster-state"]
+    point: ["at {newest} flags initial-cluster-state", "node {newest}"]
 review:
   - ask: {en: "You change --initial-cluster and restart a member that already has data. What happens?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}
     choices:
@@ -95,6 +95,7 @@ review:
     say:
       en: "That member computes a different cluster ID, so the others treat it as part of another cluster."
       zh_CN: "它算出的集群 ID 不同，其他成员会认为它属于另一个集群。"
+    replay: 6
 plan:
   - {minutes: 10, en: "What do three machines need to know in order to find each other?", zh_CN: "三台机器要知道什么，才能找到彼此？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

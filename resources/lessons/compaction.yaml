@@ -101,6 +101,7 @@ review:
       - {en: "Yes, if it is older than the boundary.", zh_CN: "会，如果它早于压缩的边界。"}
       - {en: "Yes, if no one has read it recently.", zh_CN: "会，如果最近没有人读过它。"}
     say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "压缩只清除旧版本，在压缩点及之后仍能读到的值都会保留。"}
+    replay: 2
   - ask: {en: "Does defragmenting one node defragment them all?", zh_CN: "整理一次碎片，是不是所有节点都整理好了？"}
     choices:
       - {en: "Yes, it is replicated through the log.", zh_CN: "是，它会通过日志复制过去。"}

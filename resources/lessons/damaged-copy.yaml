@@ -77,7 +77,7 @@ steps:
       en: "The write succeeded. The leader is still comparing hashes, and no alarm is active."
       zh_CN: "写入成功。领导者继续比较哈希，没有告警。"
     show: {tab: "keys"}
-    point: ["entry put", "alarms", "at {leader} flags experimental-corrupt-check-time"]
+    point: ["alarms", "entry put"]
 review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:
@@ -87,6 +87,7 @@ review:
     say:
       en: "Healthy stores have the same hash, as long as they are at the same revision and compacted to the same point."
       zh_CN: "修订版本和压缩位置都相同时，完好的存储哈希也相同。"
+    replay: 3
   - ask: {en: "Is disarming the alarm enough?", zh_CN: "只解除告警够不够？"}
     choices:
       - {en: "Yes, disarming it also repairs the store.", zh_CN: "够，解除告警时会修好存储。"}
@@ -95,6 +96,7 @@ review:
     say:
       en: "The next hash check will raise the alarm again."
       zh_CN: "下一次比较又会发出告警。"
+    replay: 6
   - ask: {en: "Can the corrupted node become the leader?", zh_CN: "损坏的节点能当选领导者吗？"}
     choices:
       - {en: "Yes, elections look only at logs and terms.", zh_CN: "能，选举只看日志和任期。", right: true}
@@ -103,6 +105,7 @@ review:
     say:
       en: "If the corrupted node becomes the leader, its snapshots can spread the corruption to other nodes."
       zh_CN: "损坏的节点当上领导者后，它的快照还可能把损坏传给其他节点。"
+    replay: 4
 plan:
   - {minutes: 10, en: "Which kinds of faults can Raft tolerate, and which can’t it?", zh_CN: "Raft 能容忍哪些故障，不能容忍哪些？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

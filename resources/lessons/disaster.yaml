@@ -45,14 +45,14 @@ steps:
       - {en: "Yes, it has a full copy of the data.", zh_CN: "可以，它仍然有全部的数据。", right: "roles('leader') == 1"}
       - {en: "No, it is only one node out of three.", zh_CN: "不可以，三个里只剩一个不够多数派。", right: "roles('leader') == 0", expected: true}
       - {en: "No, it holds just a third of the keys.", zh_CN: "不可以，它只存了三分之一的键。", position: 2}
-    do: ["kill {a}", "kill {b}"]
+    do: ["kill {a}", "kill {b}", {refused: "remove {a}"}]
     wait: "stopped == 2 and roles('leader') == 0"
     hold: timers
     show: {picture: "ring", select: "{boss}"}
     say:
       en: "{boss} can’t even remove the failed members, because that needs a quorum too."
       zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
-    point: ["node {a}", "node {b}", "members"]
+    point: ["action remove {a}", "members"]
   - first: {en: "A client sends {boss} a serializable read.", zh_CN: "一个客户端向 {boss} 发出可串行化读。"}
     do: ["at {boss} get course/students --serializable as left_over"]
     wait: "left_over == '40'"
@@ -77,7 +77,8 @@ steps:
       en: "The new cluster has course/room, but course/exam is missing. Every write made after the snapshot is lost."
       zh_CN: "新集群里有 course/room，却没有 course/exam。快照之后的写入全都丢失了。"
     term: {en: "new cluster", zh_CN: "新集群"}
-    point: ["client Alice", "client Bob", "file course.db"]
+    point: ["client Bob", "client Alice", "file course.db"]
+    show: {picture: store, layers: [chart], select: "{leader}"}
   - task:
       en: "Only the clients can replace what was lost. Write course/exam = May again in the “Keys” tab."
       zh_CN: "丢失的数据只能靠客户端补回。请在“键”标签页中重新写入 course/exam = May。"
@@ -107,12 +108,14 @@ review:
       - {en: "So that clients have to log in once again.", zh_CN: "让客户端全部重新登录一次。"}
       - {en: "So that the revisions start again at 1.", zh_CN: "让修订版本从 1 重新开始。"}
     say: {en: "With the same token and peer URLs, the cluster ID stays the same, so an old member with a different log could rejoin.", zh_CN: "token 和 peer URL 都不变，集群 ID 就不变。这样旧成员就可能混进来，而它的日志和新集群的对不上。"}
+    replay: 7
   - ask: {en: "What do you know about a backup that no one has ever tried restoring?", zh_CN: "一份从未试过恢复的备份，可靠性如何？"}
     choices:
       - {en: "It is reliable if the file has a plausible size.", zh_CN: "只要文件大小正常就是可靠的。"}
       - {en: "It is unproven until you have restored it.", zh_CN: "如果没有恢复过就无法确定。", right: true}
       - {en: "It is reliable if saving reported no error.", zh_CN: "只要保存时没报错就是可靠的。", position: 2}
     say: {en: "A backup is only useful if you can actually restore it.", zh_CN: "真能恢复出来，备份才有用。"}
+    replay: 2
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

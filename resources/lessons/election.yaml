@@ -13,7 +13,7 @@ steps:
       en: "The ring around each follower shows its election timeout. It drains steadily, and every heartbeat from {leader} refills it."
       zh_CN: "跟随者外面的圆环就是它的选举超时，会一点点走空；{leader} 每来一次心跳，圆环就重新填满。"
     term: {en: "election timeout", zh_CN: "选举超时"}
-    point: ["node {follower(1)}", "node {follower(2)}", "at {leader} message heartbeat"]
+    point: ["timers", "at {leader} message heartbeat"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", old: "term"}
     ask: {en: "We pause {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
     choices:
@@ -70,12 +70,14 @@ review:
       - {en: "So that one node usually starts before the rest.", zh_CN: "让某个节点比别人先发起选举。", right: true}
       - {en: "So that the nodes take turns as leader.", zh_CN: "让各节点轮流当领导者。"}
     say: {en: "With identical timeouts, several nodes would often become candidates at once and split the vote.", zh_CN: "如果超时都一样，常会有几个节点同时成为候选人，选票就被瓜分了。"}
+    replay: 1
   - ask: {en: "How many times can a node vote in one term?", zh_CN: "一个节点在一个任期里可以投几次票？"}
     choices:
       - {en: "Once in the whole term", zh_CN: "整个任期只能投一次", right: true}
       - {en: "Once for each candidate", zh_CN: "给每个候选人各投一次"}
       - {en: "Once after each restart", zh_CN: "每次重启之后可以投一次", position: 1}
     say: {en: "Only once, so a term never has two leaders. The vote is saved to disk, so the node remembers it after a restart.", zh_CN: "一次。所以一个任期不会有两个领导者。选票记在磁盘上，重启也不会忘。"}
+    replay: 2
   - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if messages are sometimes delayed by 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果消息有时延迟 3 秒呢？"}
     choices:
       - {en: "A leader can be replaced although it is healthy.", zh_CN: "正常的领导者也会被换掉。", right: true}

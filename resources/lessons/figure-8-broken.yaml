@@ -1,5 +1,5 @@
 place: 7.3
-title: {en: "Figure 8 without the commit rule", zh_CN: "没有提交规则的图 8"}
+title: {en: "Figure 8 without its rule", zh_CN: "没有提交规则的图 8"}
 about:
   en: "A leader commits an entry from an earlier term because a majority has it. That sounds reasonable. Is it safe?"
   zh_CN: "多数派有了旧任期的条目，领导者就提交它。听起来没错，但安全吗？"
@@ -45,7 +45,7 @@ steps:
       en: "n1 commits x = 1 and tells the client that the write succeeded. The new leader doesn’t have it, so a safety check turns red."
       zh_CN: "n1 提交了 x = 1，告诉客户端写入成功。新领导者却没有它，于是一项安全检查变红了。"
     header: [checks]
-    point: ["client Alice", "log n3"]
+    point: ["client Alice", "log n3", "checks"]
   - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Can n3 still be elected?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。n3 还能当选吗？"}
     choices:
       - {en: "Yes, the rule doesn’t affect the voting.", zh_CN: "能，这条规则并不影响投票。", right: "role(n3) == 'leader'", expected: true}
@@ -66,6 +66,7 @@ review:
     say:
       en: "The voting node may not know which entries are committed."
       zh_CN: "投票的节点未必知道哪些条目已经提交。"
+    replay: 4
   - ask: {en: "If n2 had received the entry from term 4, could n3 have won?", zh_CN: "如果 n2 收到了任期 4 的条目，n3 还能当选吗？"}
     choices:
       - {en: "No, both other logs would be more up to date.", zh_CN: "不能，另外两份日志都比它的新。", right: true}
@@ -74,6 +75,7 @@ review:
     say:
       en: "That’s why committing an entry from the current term makes all the earlier entries safe."
       zh_CN: "所以，自己任期的条目能保住它前面的所有条目。"
+    replay: 3
   - ask: {en: "Why does a new leader append an empty entry?", zh_CN: "新领导者为什么要写一个空条目？"}
     choices:
       - {en: "To check that its own disk still works", zh_CN: "为了检查自己的磁盘是否正常"}
@@ -82,6 +84,7 @@ review:
     say:
       en: "The empty entry belongs to the leader’s own term, so committing it also commits all the earlier entries."
       zh_CN: "空条目属于领导者自己的任期，它一提交，前面的条目也就都提交了。"
+    replay: 2
 plan:
   - {minutes: 10, en: "Recap lesson 2.8. Ask who would be willing to drop the commit rule to save a round trip.", zh_CN: "回顾第 2.8 课。谁愿意为了省一次往返而去掉这条规则？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -40,7 +40,7 @@ steps:
       zh_CN: "{d} 得到三票当选，把自己任期的第一个条目写进自己的磁盘，还没发出去就宕机了。"
     header: [term]
     show: {picture: "logs", entry: "place"}
-    point: ["at {d} entry noop"]
+    point: ["at {d} entry noop", "at {d} votes"]
   - ask: {en: "{boss} is reelected and replicates x = old to {b}, so three of five disks have it. Is it committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}：五块磁盘里有了三块。它会提交吗？"}
     choices:
       - {en: "Yes, a majority now has it on disk.", zh_CN: "会，多数派已经存下了它。", right: "commit(boss) >= entry(boss, 'put x = old')"}
@@ -71,7 +71,7 @@ steps:
       en: "{b} and {c} voted for {d} because its last entry has a higher term than theirs. Its log then overwrote x = old."
       zh_CN: "{d} 的最后一个条目比 {b} 和 {c} 的都新，所以它们投票给 {d}。x = old 被它的日志覆盖了。"
     show: {picture: "logs", entry: "place"}
-    point: ["at {b} entry noop", "node {d}"]
+    point: ["at {b} entry put x = old", "at {d} votes"]
   - task:
       en: "{boss} and {a} still have x = old. In the “Node” tab, use “Actions ▾” to bring them both back, and watch their logs."
       zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"
@@ -97,18 +97,21 @@ review:
       - {en: "The next election would have had no winner.", zh_CN: "下一次选举会选不出领导者。", position: 1}
       - {en: "Two leaders would have shared the same term.", zh_CN: "同一任期会出现两个领导者。", position: 1}
     say: {en: "A committed entry must never change, so committing it at that point would have been wrong.", zh_CN: "已提交的内容绝不能再变。所以那时提交就错了。"}
+    replay: 4
   - ask: {en: "So how does an entry from an earlier term ever get committed?", zh_CN: "那么，旧任期的条目到底怎样才会提交？"}
     choices:
       - {en: "A later entry from the current term is committed.", zh_CN: "它后面有当前任期的条目提交了。", right: true}
       - {en: "It stays on a majority for an election timeout.", zh_CN: "它在多数派上保存满一个选举超时。"}
       - {en: "The leader rewrites it with the current term.", zh_CN: "领导者把它的任期改成当前任期。", position: 1}
     say: {en: "Once a majority has that later entry, no node without it can win an election.", zh_CN: "多数派有了后面那个条目，缺少它的节点就不可能当选。"}
+    replay: 4
   - ask: {en: "{b} had x = old and {d} didn’t. Why did {b} still vote for {d}?", zh_CN: "{b} 有 x = old，{d} 没有。{b} 为什么还投票给 {d}？"}
     choices:
       - {en: "{d}’s last entry had a higher term.", zh_CN: "{d} 的最后一个条目任期更高。", right: true}
       - {en: "{d}’s request was the first to arrive.", zh_CN: "{d} 的投票请求最先到达。"}
       - {en: "{d}’s commit index was higher.", zh_CN: "{d} 的提交索引比它的更高。", position: 2}
     say: {en: "{d}’s last entry has a higher term, so its log counts as more up to date.", zh_CN: "{d} 的最后一个条目任期更高，所以它的日志算是比较新的。"}
+    replay: 5
 plan:
   - {minutes: 10, en: "Draw Figure 8 of the paper on the board, up to panel (c). What could happen next?", zh_CN: "在黑板上画出论文的图 8，画到 (c) 为止。接下来可能发生什么？"}
   - {minutes: 20, en: "Run the lesson. Write each node’s term next to its name, since the terms decide every vote. The large values are only there to make x = old travel separately from the entries after it.", zh_CN: "上这一课。把任期写在名字旁边：每次投票都由它决定。两个很大的值只有一个用处：让 x = old 先到，后面的条目留在下一条消息里。"}

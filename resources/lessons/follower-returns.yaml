@@ -75,12 +75,14 @@ review:
       - {en: "It downloads and compares the follower’s log.", zh_CN: "下载跟随者的整份日志，再逐条比较。"}
       - {en: "It inherits the old leader’s match indexes.", zh_CN: "向旧领导者询问，沿用它记下的匹配索引。", position: 2}
     say: {en: "Each AppendEntries gives the index and term of the preceding entry. A follower without that entry rejects the message.", zh_CN: "每条 AppendEntries 都带着前一个条目的索引和任期；跟随者没有那个条目就会拒绝。"}
+    replay: 3
   - ask: {en: "In a three-node cluster, one follower is down. Which clients notice?", zh_CN: "三个节点里有一个跟随者宕机了。哪些客户端会察觉？"}
     choices:
       - {en: "Those that were connected to that node", zh_CN: "正好连着那个节点的客户端", right: true}
       - {en: "Those that try to write while it is down", zh_CN: "在此期间写入的客户端"}
       - {en: "Those whose keys were stored on that node", zh_CN: "键正好存在那个节点上的客户端"}
     say: {en: "A majority is still up, so the cluster keeps serving requests.", zh_CN: "多数派还在，集群照常服务。"}
+    replay: 3
   - ask: {en: "A follower has an entry that conflicts with the leader’s log. Can it keep that entry?", zh_CN: "跟随者有一个条目与领导者的日志冲突。它可以保留这个条目吗？"}
     choices:
       - {en: "Yes, if it has already saved the entry to disk.", zh_CN: "可以，只要这个条目已经落盘。"}

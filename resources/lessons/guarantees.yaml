@@ -13,7 +13,7 @@ steps:
       en: "Raft makes five guarantees, even if nodes crash or messages are lost. The safety checks at the top of the window monitor them."
       zh_CN: "不管是节点宕机还是消息丢失，Raft 都保证五件事。窗口顶部的安全检查一直在验证它们。"
     header: [checks]
-    point: ["node"]
+    point: ["checks"]
     show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win in the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
@@ -94,7 +94,7 @@ steps:
     say:
       en: "{leader} is the new leader. Look at the safety checks: the cluster may have stalled briefly, but every guarantee held."
       zh_CN: "{leader} 当上了领导者。看看安全检查：集群可能停顿了一会儿，但哪条保证也没有被破坏。"
-    point: ["node {leader}"]
+    point: ["checks", "node {leader}"]
 review:
   - ask: {en: "Do the guarantees depend on clocks?", zh_CN: "这些保证依赖时钟吗？"}
     choices:
@@ -108,6 +108,7 @@ review:
       - {en: "Leader append-only", zh_CN: "领导者只追加"}
       - {en: "Election safety", zh_CN: "选举安全性", position: 2}
     say: {en: "A leader that lacked a committed entry could overwrite it, so such a node must never be elected.", zh_CN: "缺少已提交条目的领导者可能把它覆盖掉，所以这样的节点绝不能当选。"}
+    replay: 1
   - ask: {en: "Can a follower’s store lag behind the leader’s?", zh_CN: "跟随者的存储可以落后吗？"}
     choices:
       - {en: "Yes, it applies the same entries later.", zh_CN: "可以，它只是晚一些应用相同的条目。", right: true}

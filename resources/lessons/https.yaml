@@ -17,12 +17,12 @@ steps:
       en: "The client read x = {seen}. With HTTPS, everything that the client and the node send each other is encrypted."
       zh_CN: "客户端读到 x = {seen}。使用 HTTPS 时，客户端和节点之间传输的内容都是加密的。"
     term: {en: "HTTPS", zh_CN: "HTTPS"}
-    point: ["client Alice", "at n1 flags listen-client-urls"]
+    point: ["at n1 connection Alice", "at n1 flags listen-client-urls"]
   - say:
       en: "The client also verified n1’s identity. n1 presented a certificate signed by a certificate authority (CA) that the client trusts."
       zh_CN: "客户端检查了应答的是谁：n1 出示了一张证书，由客户端信任的机构（CA）签发。"
     term: {en: "certificate", zh_CN: "证书"}
-    point: ["certificate n1", "certificate CA"]
+    point: ["at n1 connection Alice", "certificate CA", "certificate n1"]
   - ask: {en: "A client with no certificate of its own tries to read x. What does it get?", zh_CN: "没有自己证书的客户端来读 x。它会得到什么？"}
     choices:
       - {en: "The value, because reading is harmless.", zh_CN: "得到值，因为读取没有害处。"}
@@ -32,7 +32,7 @@ steps:
     say:
       en: "n1 rejected the connection before reading any request. With --client-cert-auth, it requires a certificate from a trusted CA."
       zh_CN: "n1 还没读请求就拒绝了：--client-cert-auth 要求客户端出示受信任的 CA 签发的证书。"
-    point: ["client Bob", "at n1 flags client-cert-auth"]
+    point: ["at n1 connection Bob", "at n1 flags client-cert-auth"]
   - ask: {en: "Someone copies the client’s certificate but not its private key. Can they connect?", zh_CN: "有人复制了客户端的证书，但没有私钥。能连上吗？"}
     choices:
       - {en: "Yes, the node checks only the certificate.", zh_CN: "能，节点检查的只是证书。"}
@@ -44,7 +44,7 @@ steps:
       en: "The connection is rejected again. A certificate is public, but its private key is kept in a file that only the owner can read."
       zh_CN: "和刚才一样被拒绝。证书是公开的，它的私钥却留在一个文件里，只有所有者可以读。"
     term: {en: "private key", zh_CN: "私钥"}
-    point: ["client Bob", "certificate client", "private-key"]
+    point: ["at n1 connection Bob", "certificate client", "private-key"]
   - remember: {before: "revision"}
     task:
       en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key over HTTPS."
@@ -62,7 +62,7 @@ steps:
       zh_CN: "现在是修订版本（revision）{revision}。TLS 加密了这次写入；它能挡住别的客户端，只是因为 n1 要求出示客户端证书。"
     header: [revision]
     show: {tab: "node", select: "n1"}
-    point: ["entry put"]
+    point: ["at n1 flags listen-client-urls client-cert-auth", "entry put"]
 review:
   - ask: {en: "What does --cacert tell a client?", zh_CN: "--cacert 告诉客户端什么？"}
     choices:

@@ -36,19 +36,19 @@ steps:
       en: "One node out of three can’t elect a leader or remove a member. Raft itself offers no way out."
       zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
     header: [leader]
-    point: ["node {one}", "members"]
+    point: ["members", "node {one}", "client Alice"]
   - ask: {en: "We restart {one} with --force-new-cluster. What is x now?", zh_CN: "用 --force-new-cluster 启动 {one}。之后 x 是多少？"}
     choices:
       - {en: "It is 2, because that was committed.", zh_CN: "是 2，因为这次写入早就已经提交了。", right: "seen == '2'"}
       - {en: "It is 1, because {one} missed a write.", zh_CN: "是 1，因为 {one} 错过了一次写入。", right: "seen == '1'", expected: true}
       - {en: "It is gone, because the cluster is new.", zh_CN: "不存在，因为集群是新建的。", right: "seen == ''"}
     first: {en: "{one} restarts as a one-node cluster.", zh_CN: "{one} 以单节点集群的身份重启。"}
-    do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x as seen"]
+    do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x --client Bob as seen"]
     wait: "leader == one and voters == 1 and seen == '1'"
     say:
-      en: "x is {seen}. {one} has dropped the other members and elected itself leader. The committed write x = 2 is lost, which Raft alone would never allow."
-      zh_CN: "x = {seen}。{one} 把其他成员从名单里划掉，独自当上领导者。已提交的 x = 2 丢了，这是 Raft 本身绝不允许的。"
-    point: ["client Alice", "members"]
+      en: "x is {seen}. Alice’s committed write is lost, and {one} has reused its index. Raft alone would never allow that, so a safety check turns red."
+      zh_CN: "x = {seen}。Alice 已提交的写入丢了，{one} 还重用了它的索引。这是 Raft 本身绝不允许的，所以安全检查变红了。"
+    point: ["client Bob", "client Alice", "checks"]
   - task:
       en: "The data is now on a single disk. Add a second replica in the “Members” tab."
       zh_CN: "数据现在只在一块磁盘上。请在“成员”标签页里添加第二个副本。"
@@ -82,6 +82,7 @@ review:
     say:
       en: "If the other nodes are still running and have a quorum, they will keep accepting writes as a separate cluster."
       zh_CN: "其他节点如果还在运行并且构成多数派，就会作为另一个集群继续接受写入。"
+    replay: 4
   - ask: {en: "Should you leave the flag in the startup script?", zh_CN: "这个参数要留在启动脚本里吗？"}
     choices:
       - {en: "No, each start would drop the other members.", zh_CN: "不要，每次启动都会移除其他成员。", right: true}
@@ -90,6 +91,7 @@ review:
     say:
       en: "The flag would remove all the other members on every restart."
       zh_CN: "每启动一次，它都会再把其他成员全部移除。"
+    replay: 5
 plan:
   - {minutes: 10, en: "Why can’t one node out of three decide on its own that the other two are dead?", zh_CN: "三个里的一个，为什么不能自己认定另外两个已经没了？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -85,6 +85,7 @@ review:
       - {en: "Its clients resend them after the election.", zh_CN: "选举之后客户端会重新发送这些条目。"}
       - {en: "Its voters send them along with their votes.", zh_CN: "投票的节点会把这些条目随选票发给它。", position: 1}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}
+    replay: 3
   - ask: {en: "What does a client notice when the leader crashes?", zh_CN: "领导者宕机时，客户端会察觉到什么？"}
     choices:
       - {en: "Its writes stall until a new leader is elected.", zh_CN: "写入会停顿到选举结束。", right: true}

@@ -28,7 +28,7 @@ steps:
       en: "That’s why {newest} joins as a learner. It receives the log, but it can’t vote and doesn’t count toward the quorum."
       zh_CN: "所以 {newest} 先以学习者（learner）的身份加入：它接收日志，但没有投票权，也不计入多数派。"
     term: {en: "learner", zh_CN: "学习者"}
-    point: ["node {newest}", "members"]
+    point: ["members", "node {newest}"]
   - remember: {fresh: "newest"}
     wait: "calm and match(fresh) == last(leader)"
     say:
@@ -43,7 +43,7 @@ steps:
       en: "{fresh} has been promoted to voter. From now on, the quorum is three out of four."
       zh_CN: "提升完成：{fresh} 有了投票权。从现在起，四个里要有三个同意。"
     term: {en: "promoted", zh_CN: "提升"}
-    point: ["node {fresh}", "members"]
+    point: ["members", "node {fresh}"]
   - remember: {old: "follower(1)"}
     ask: {en: "We want to retire {old} permanently. Is killing it enough?", zh_CN: "{old} 要永久离开。杀死它就够了吗？"}
     choices:
@@ -56,7 +56,7 @@ steps:
     say:
       en: "{old} was removed through a log entry. Every member that has applied the entry now counts three voters."
       zh_CN: "移除 {old} 的，是日志里的一个条目。成员应用了这个条目，就只算三个投票成员。"
-    point: ["entry remove", "members"]
+    point: ["members", "entry remove"]
     show: {picture: logs}
   - remember: {mark: "revision"}
     task:
@@ -84,6 +84,7 @@ review:
       - {en: "It could be elected leader with an empty log.", zh_CN: "它可能带着空日志当选领导者。"}
       - {en: "It would stop receiving the entries that it lacks.", zh_CN: "它会再也收不到自己缺少的旧条目。"}
     say: {en: "etcd rejects the promotion until the learner has nearly caught up with the leader.", zh_CN: "学习者基本追上领导者之前，etcd 会拒绝提升。"}
+    replay: 3
   - ask: {en: "One of three members has failed permanently. What is the safe way to replace it?", zh_CN: "三个成员里有一个永久损坏。怎样替换才安全？"}
     choices:
       - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的成员，再添加新的。", right: true}
@@ -96,6 +97,7 @@ review:
       - {en: "Yes, with linearizable reads.", zh_CN: "可以，要用线性一致读。"}
       - {en: "No, it rejects every read.", zh_CN: "不可以，它拒绝所有读取。", position: 2}
     say: {en: "Linearizable reads and all writes fail with “rpc not supported for learner”.", zh_CN: "线性一致读和所有写入都会得到“rpc not supported for learner”。"}
+    replay: 4
 plan:
   - {minutes: 5, en: "A new colleague takes part in a vote on their first day. What could go wrong?", zh_CN: "新同事第一天就参加表决。可能出什么问题？"}
   - {minutes: 20, en: "Run the lesson. Watch the voter groups in the Members tab.", zh_CN: "上这一课；观察“成员”标签页里的投票组。"}

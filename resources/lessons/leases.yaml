@@ -20,12 +20,12 @@ steps:
     show: {select: "{leader}"}
     point: ["layer leases", "key worker/1"]
   - first: {en: "The worker is still alive, so it renews its lease. Watch the countdown.", zh_CN: "工作进程还活着，所以它续约了。注意看倒计时。"}
-    do: ["at {leader} renew {lease}"]
+    do: [{until: "left(lease) <= 3594"}, "at {leader} renew {lease}"]
     wait: "calm and left(lease) > 0"
     say:
       en: "The countdown has restarted from 3600 seconds. A renewal changes no key, so the revision is still {revision}."
       zh_CN: "倒计时从 3600 秒重新开始。续约不修改任何键，所以修订版本仍是 {revision}。"
-    point: ["layer leases", "client Alice"]
+    point: ["layer leases"]
   - remember: {boss: "leader"}
     ask: {en: "The leader, {boss}, crashes. What happens to the lease?", zh_CN: "倒计时还没结束，领导者 {boss} 宕机了。租约会怎样？"}
     choices:
@@ -63,7 +63,7 @@ steps:
       zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，worker/2 随之被删除。"
     term: {en: "expired", zh_CN: "到期"}
     show: {select: "{leader}"}
-    point: ["key worker/2 deleted"]
+    point: ["key worker/2 deleted", "entry lease revoke", "node {leader}"]
   - remember: {mark: "revision"}
     task:
       en: "Grant a lease of your own in the “Leases” tab."
@@ -87,13 +87,14 @@ review:
       - {en: "The leader on its own clock", zh_CN: "由领导者负责计时", right: true}
       - {en: "The client that holds the lease", zh_CN: "由持有租约的客户端计时", position: 2}
     say: {en: "The followers know about the lease, but they wait for the leader to revoke it through the log.", zh_CN: "跟随者知道有这个租约，但要等领导者通过日志撤销它。"}
-    show: {layers: ["leases"]}
+    replay: 2
   - ask: {en: "Is it safe for a worker to keep working after its lease expires?", zh_CN: "租约到期的工作进程可以继续工作吗？"}
     choices:
       - {en: "No, another worker may have taken over.", zh_CN: "不可以，别的进程可能已经接替了它。", right: true}
       - {en: "Yes, etcd usually stops it in time.", zh_CN: "可以，etcd 通常会及时叫停它。"}
       - {en: "Yes, it can usually renew the lease later.", zh_CN: "可以，事后通常还能补上续约。", position: 2}
     say: {en: "Checking a clock isn’t enough, since the worker may be paused right after. Fence each write by making it conditional on the key’s revision.", zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以它那个键的修订版本为条件，这叫做 fencing。"}
+    replay: 6
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:
       - {en: "One renewal for the lease", zh_CN: "给租约续约一次", right: true}

@@ -30,7 +30,7 @@ steps:
       en: "n3 is elected without x = 1 and will overwrite it on n1. That write had been acknowledged, so a safety check turns red."
       zh_CN: "n3 当选了，它没有 x = 1，还会把 n1 上的那份覆盖掉。对客户端的承诺落空，一项安全检查变红了。"
     header: [checks]
-    point: ["log n3", "client Alice"]
+    point: ["log n3", "client Alice", "checks"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play lost-write 4 --with-rule"]
     wait: "logs_with('put x = 1') == 2 and commit(n1) < entry(n1, 'put x = 1')"
@@ -58,6 +58,7 @@ review:
     say:
       en: "An unacknowledged write may or may not survive."
       zh_CN: "没有得到应答的写入，可能留下，也可能消失。"
+    replay: 5
   - ask: {en: "What does the rule cost?", zh_CN: "这条规则的代价是什么？"}
     choices:
       - {en: "Each write waits for fsync on a majority.", zh_CN: "每次写入都要等多数派完成 fsync。", right: true}
@@ -66,6 +67,7 @@ review:
     say:
       en: "That’s why etcd needs fast disks."
       zh_CN: "所以 etcd 需要快速的磁盘。"
+    replay: 4
   - ask: {en: "A disk reports that data is durable when it has only been cached. Is the cluster safe?", zh_CN: "数据只在缓存里，磁盘却说已经存好。集群还安全吗？"}
     choices:
       - {en: "Yes, the other nodes still have copies.", zh_CN: "安全，其他节点上总还有副本。"}

@@ -97,18 +97,21 @@ review:
       - {en: "Once the leader has committed it", zh_CN: "领导者把它提交以后", right: true}
       - {en: "Once any majority has it on disk", zh_CN: "任意一个多数派落盘以后", position: 2}
     say: {en: "Once an entry is committed, every node that could become leader has it.", zh_CN: "条目一旦提交，每个可能当选的节点都有它。"}
+    replay: 2
   - ask: {en: "What would go wrong without the empty entry?", zh_CN: "没有空条目会出什么问题？"}
     choices:
       - {en: "Old entries would wait for the next write.", zh_CN: "旧条目要等到下一次写入才能提交。", right: true}
       - {en: "Old entries would be lost in each election.", zh_CN: "每次选举都会丢掉旧任期的条目。"}
       - {en: "Followers wouldn’t learn who the leader is.", zh_CN: "跟随者无法得知新的领导者是谁。", position: 1}
     say: {en: "A new leader wouldn’t know which entries are committed, so it couldn’t serve reads.", zh_CN: "新领导者无法知道什么已提交，也就无法应答读取。"}
+    replay: 6
   - ask: {en: "Can a committed entry in a follower’s log ever be overwritten?", zh_CN: "跟随者日志里已提交的条目，会被覆盖吗？"}
     choices:
       - {en: "No, every later leader has the same entry.", zh_CN: "不会，以后所有的领导者都有它。", right: true}
       - {en: "Yes, if a leader with a higher term says so.", zh_CN: "会，只要更高任期的领导者要求。"}
       - {en: "Yes, if it hasn’t been applied there yet.", zh_CN: "会，只要它还没有被应用。", position: 2}
     say: {en: "Every later leader has all the committed entries, so its log never conflicts with them.", zh_CN: "此后的每个领导者都有全部已提交的条目，所以它的日志不会与这些条目冲突。"}
+    replay: 4
 plan:
   - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 onward. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

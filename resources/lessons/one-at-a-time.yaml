@@ -28,7 +28,7 @@ steps:
       en: "{boss} and {a} could elect one leader, and {b} and the new members another. So etcd adds members one at a time, {newest} first."
       zh_CN: "{boss} 和 {a} 能选出一个，{b} 和两个新成员又能选出一个。所以 etcd 一次只变更一个：{newest} 先单独加入。"
     header: [leader]
-    point: ["node {newest}", "members"]
+    point: ["members", "node {newest}"]
   - remember: {fresh: "newest"}
     ask: {en: "We partition the four members: {boss} and {a} on one side, {b} and {fresh} on the other. Which side has a leader?", zh_CN: "网络分区把四个成员隔开：{boss} 和 {a} 在这边，{b} 和 {fresh} 在那边。哪一边会有领导者？"}
     choices:
@@ -76,6 +76,7 @@ review:
       - {en: "Yes, if the new members have caught up first.", zh_CN: "能，只要新成员事先已经追上日志。"}
       - {en: "No, it always risks electing two leaders.", zh_CN: "不能，这样总有可能选出两个领导者。"}
     say: {en: "This is called joint consensus. Raft supports it, but etcd doesn’t use it.", zh_CN: "这就是联合共识。Raft 有这种方法，etcd 不用它。"}
+    replay: 5
   - ask: {en: "You need to move a three-member cluster to three new machines. Which approach is safe?", zh_CN: "三个成员的集群要换成三台新机器。哪种办法安全？"}
     choices:
       - {en: "Add a new member, remove an old one, and repeat.", zh_CN: "加一台新的，移出一台旧的，依次进行。", right: true}
@@ -88,6 +89,7 @@ review:
       - {en: "So that the leader belongs to both of them.", zh_CN: "这样领导者就同时属于两边。"}
       - {en: "So that clients can keep their connections.", zh_CN: "这样客户端的连接就不会中断。", position: 2}
     say: {en: "A member that is in both majorities votes only once per term, so two candidates can’t both win, whichever member list each one uses.", zh_CN: "两边共同的成员每个任期只投一票，所以不管各自按哪份名单计算，两个候选人都不可能同时当选。"}
+    replay: 4
 plan:
   - {minutes: 10, en: "Draw three circles, then add two more. Find a majority of the three and a majority of the five that don’t overlap.", zh_CN: "画三个圆圈，再画两个。找出两个没有共同节点的多数派。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

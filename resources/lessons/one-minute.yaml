@@ -89,12 +89,14 @@ review:
       - {en: "The clients, by their clocks", zh_CN: "客户端，依据它们的时钟"}
       - {en: "Each node, as writes arrive", zh_CN: "各节点，依据到达顺序"}
     say: {en: "Each term has at most one leader, and the leader’s log defines the order.", zh_CN: "一个任期最多有一个领导者，顺序就在它的日志里。"}
+    replay: 2
   - ask: {en: "What makes a follower start an election?", zh_CN: "什么会让跟随者发起选举？"}
     choices:
       - {en: "Hearing nothing from the leader", zh_CN: "一段时间收不到领导者的消息", right: true}
       - {en: "Falling far behind the leader’s log", zh_CN: "日志比领导者的落后太多"}
       - {en: "Receiving a write from a client", zh_CN: "直接收到了客户端的写入"}
     say: {en: "A follower’s election timer runs out when it stops hearing from the leader.", zh_CN: "领导者没有消息，它的选举计时器就会走完。"}
+    replay: 4
   - ask: {en: "The leader crashes before a new entry reaches a majority. What happens to the entry?", zh_CN: "新条目还没有传到多数派，领导者就宕机了。这个条目会怎样？"}
     choices:
       - {en: "It is lost, because it wasn’t committed.", zh_CN: "会丢失，因为它还没有提交。"}

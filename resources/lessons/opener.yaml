@@ -23,7 +23,7 @@ steps:
     say:
       en: "Each server has a timer. n1’s runs out first, so it asks the others to vote for it."
       zh_CN: "每台服务器都有一个计时器。n1 的最先走完：它请求其他服务器投票。"
-    point: ["node n1"]
+    point: ["timers", "node n1"]
   - hold: timers
     wait: "term(n1) > term(n2) and term(n2) == term(n3)"
     say:
@@ -54,7 +54,7 @@ steps:
       en: "The leader sends regular heartbeats to show that it’s alive. Each one resets the others’ timers."
       zh_CN: "领导者定期发出心跳，表示自己还在。每次心跳都让其他服务器重新计时。"
     term: {en: "heartbeats", zh_CN: "心跳"}
-    point: ["at n1 message heartbeat to n2"]
+    point: ["at n1 message heartbeat to n2", "timers"]
   - do: ["at n1 put x 5"]
     hold: timers
     wait: "entry(n1, 'put x = 5') > 0 and calm"

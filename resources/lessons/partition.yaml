@@ -74,7 +74,7 @@ steps:
     say:
       en: "We have turned off PreVote and CheckQuorum, as in Figure 2 of the Raft paper. Next we’ll isolate one node."
       zh_CN: "现在 PreVote 和 CheckQuorum 都关掉了，就像 Raft 论文的图 2 那样。接下来断开一个节点。"
-    point: ["at {leader} flags pre-vote", "at {leader} flags check-quorum"]
+    point: ["flags pre-vote check-quorum"]
   - remember: {lone: "follower", steady: "leader", then: "term"}
     first: {en: "We isolate {lone} from all the other nodes. Watch its term.", zh_CN: "{lone} 与其他节点都断开了。注意它的任期。"}
     do: ["partition {lone}"]
@@ -129,6 +129,7 @@ review:
       - {en: "They are replaced by the new leader’s entries.", zh_CN: "会被新领导者的条目替换掉。", right: true}
       - {en: "They are committed once the partition heals.", zh_CN: "会在分区修复之后提交。", position: 1}
     say: {en: "Raft never merges logs. The leader’s log always wins, which is why x = 3 disappeared.", zh_CN: "Raft 从不合并日志，总以领导者的为准。x = 3 就是这样消失的。"}
+    replay: 3
   - ask: {en: "One data center has three nodes and another has two. The link between them fails. Which writes stop?", zh_CN: "五个节点分在两个机房，3 个和 2 个。机房之间的链路断了。哪些写入会停止？"}
     choices:
       - {en: "Writes in the smaller data center", zh_CN: "较小的那个机房里的写入", right: true}

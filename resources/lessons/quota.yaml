@@ -90,7 +90,6 @@ review:
       - {en: "512 MiB", zh_CN: "512 MiB"}
       - {en: "8 GiB", zh_CN: "8 GiB", position: 2}
     say: {en: "The default is 2 GiB, and the recommended maximum is 8 GiB.", zh_CN: "默认 2 GiB；不建议超过 8 GiB。"}
-    show: {layers: ["size"], accent: "size"}
   - ask: {en: "Only one of three nodes has a full store. Which nodes reject writes?", zh_CN: "三个节点中只有一个满了。谁拒绝写入？"}
     choices:
       - {en: "Just the node that is full", zh_CN: "仅写满的那个节点拒绝"}
@@ -103,6 +102,7 @@ review:
       - {en: "Adding more nodes to the cluster", zh_CN: "给集群添加更多的节点"}
       - {en: "Overwriting the existing keys", zh_CN: "只覆盖已有的键而不新建"}
     say: {en: "Set --auto-compaction-retention, because even an overwrite adds a version. More nodes don’t help, because each stores all the data.", zh_CN: "请设置 --auto-compaction-retention，因为覆盖已有的键也会多出一个版本。每个节点都存全部内容，增加节点没有用。"}
+    replay: 3
 plan:
   - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

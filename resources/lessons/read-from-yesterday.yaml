@@ -32,7 +32,7 @@ steps:
       en: "n1 reports that x doesn’t exist. Nothing is wrong with the logs, yet the client got a stale read, so a safety check turns red."
       zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一项安全检查变红了。"
     header: [checks]
-    point: ["client Alice"]
+    point: ["client Alice", "checks"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play read-from-yesterday 8 --with-rule"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
@@ -60,6 +60,7 @@ review:
     say:
       en: "A linearizable read costs a network round trip, but no disk write."
       zh_CN: "线性一致读需要一次网络往返，但不用写磁盘。"
+    replay: 5
   - ask: {en: "Suppose a leader that loses its quorum steps down after a timeout. Is that enough to prevent stale reads?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够防止陈旧读？"}
     choices:
       - {en: "Yes, it steps down before anyone is elected.", zh_CN: "够，它总会在别人当选之前下台。"}
@@ -68,6 +69,7 @@ review:
     say:
       en: "A paused leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
       zh_CN: "暂停过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"
+    replay: 2
   - ask: {en: "Can an etcd client opt out of this rule?", zh_CN: "etcd 的客户端可以不要这条规则吗？"}
     choices:
       - {en: "No, the rule applies to every read.", zh_CN: "不可以，每次读取都要遵守。"}

@@ -96,12 +96,14 @@ review:
       - {en: "When checking who holds a lock", zh_CN: "要确认锁在谁手里的时候", position: 1}
       - {en: "Whenever the read goes to the leader", zh_CN: "读请求发给领导者的时候", position: 1}
     say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "可串行化读不需要领导者，所以故障期间也能用。"}
+    replay: 6
   - ask: {en: "Can a linearizable read be served without adding to the log?", zh_CN: "线性一致读可以不写日志吗？"}
     choices:
       - {en: "Yes, a round of heartbeats is enough.", zh_CN: "可以，一轮心跳就够了。", right: true}
       - {en: "No, it has to be ordered like a write.", zh_CN: "不可以，它要和写入一样排序。"}
       - {en: "No, it needs an empty entry of its own.", zh_CN: "不可以，每次读都要一个空条目。", position: 1}
     say: {en: "The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied.", zh_CN: "领导者记下提交索引，由多数派确认它仍是领导者；等到应用了这个索引，再应答读取。"}
+    replay: 9
 plan:
   - {minutes: 5, en: "Someone hands you yesterday’s newspaper and says it’s today’s. How could you tell?", zh_CN: "你在昨天的报纸上读“今天”的新闻。怎样才能发现？"}
   - {minutes: 20, en: "Run the lesson. Pause when there are two leaders, and let students work out which one can commit.", zh_CN: "上这一课。在出现两个领导者时停下：让学生找出谁能提交。"}

@@ -65,18 +65,21 @@ review:
       - {en: "Their rules for voting are different.", zh_CN: "它们的投票规则不一样。"}
       - {en: "Each prefers its lowest member ID.", zh_CN: "它们各自优先选 ID 最小的。", position: 1}
     say: {en: "The rules are the same. Any node with an up-to-date log can win if its timer expires first.", zh_CN: "规则是一样的。只要日志足够新，谁的计时器先到期，谁就可能当选。"}
+    replay: 4
   - ask: {en: "Why did the isolated n1 step down?", zh_CN: "被隔离的 n1 为什么下台？"}
     choices:
       - {en: "The new leader told it to step down.", zh_CN: "新的领导者通知它下台。"}
       - {en: "It no longer heard from a quorum.", zh_CN: "它收不到多数派的应答了。", right: true}
       - {en: "Its term reached a fixed time limit.", zh_CN: "它的任期到了固定的时限。"}
     say: {en: "No message could reach n1. With CheckQuorum, a leader that can’t reach a quorum steps down by itself.", zh_CN: "任何消息都到不了 n1。有了 CheckQuorum，联系不上多数派的领导者会自己下台。"}
+    replay: 4
   - ask: {en: "Why are etcd’s election timers not drawn?", zh_CN: "为什么没有画出 etcd 的选举计时器？"}
     choices:
       - {en: "etcd holds elections without any timers.", zh_CN: "etcd 的选举不使用计时器。"}
       - {en: "They don’t appear in etcd’s messages or WAL.", zh_CN: "消息和 WAL 里都没有计时器。", right: true}
       - {en: "etcd runs a timer only on the leader.", zh_CN: "etcd 的计时器仅在领导者上运行。"}
     say: {en: "etcd has the same timers, but they exist only in its memory, where the proxy can’t see them.", zh_CN: "etcd 也有同样的计时器，但它们只存在于内存中，代理看不到。"}
+    replay: 3
 plan:
   - {minutes: 5, en: "Ask the class which parts of the earlier lessons they expect to differ in real etcd.", zh_CN: "问一问学生：前几课的内容，哪些在真正的 etcd 里可能不一样？"}
   - {minutes: 15, en: "Run the lesson, and compare the two clusters after each step.", zh_CN: "上这一课，每一步之后比较两个集群。"}

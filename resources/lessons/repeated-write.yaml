@@ -82,6 +82,7 @@ review:
       - {en: "“x = 5 if x’s current value is 4”", zh_CN: "“如果 x 现在的值仍然是 4，就写入 5”"}
       - {en: "“delete x if x exists at that moment”", zh_CN: "“如果 x 这个键此刻仍然存在，就把它删除”", position: 2}
     say: {en: "A revision never repeats, so the retry fails if the first attempt succeeded. But another client may write 4 again, or recreate x.", zh_CN: "修订版本不会重复，所以第一次成功后，重试必然失败。值却可能重复：别的客户端可能再写入 4，或者重新创建 x。"}
+    replay: 5
   - ask: {en: "How does the Raft paper prevent a retried command from being applied twice?", zh_CN: "Raft 论文怎样避免重复的命令被应用两次？"}
     choices:
       - {en: "Clients give each command a serial number.", zh_CN: "客户端给每条命令编上序号。", right: true}

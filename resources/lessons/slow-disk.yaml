@@ -81,6 +81,7 @@ review:
       - {en: "The followers couldn’t receive new entries.", zh_CN: "跟随者会收不到新的条目。"}
       - {en: "A kill -9 could erase the data in the page cache.", zh_CN: "kill -9 可能清空页缓存。", position: 2}
     say: {en: "A power failure can hit every node at once. Then no copy survives, even though the write was acknowledged.", zh_CN: "断电可能同时影响所有节点。那就一份也不剩了，而客户端已经收到“已写入”。"}
+    replay: 1
   - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档对硬件的首要要求是什么？"}
     choices:
       - {en: "Processors with many cores", zh_CN: "核数很多的处理器"}

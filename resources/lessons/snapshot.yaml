@@ -103,18 +103,21 @@ review:
       - {en: "The contents of the store at a given index", zh_CN: "到某个索引为止的存储内容", right: true}
       - {en: "The writes since the previous snapshot", zh_CN: "上一次快照之后的写入"}
     say: {en: "A snapshot holds the result of applying the entries, not the entries themselves. That’s why it can replace them.", zh_CN: "是条目产生的结果，而不是条目本身：所以它可以代替它们。"}
+    replay: 4
   - ask: {en: "Why does the leader keep some entries that its snapshot already covers?", zh_CN: "快照已经包含了旧条目，领导者为什么还留着一些？"}
     choices:
       - {en: "To serve followers that are slightly behind", zh_CN: "留给只落后一点的跟随者", right: true}
       - {en: "To undo them if the next leader lacks them", zh_CN: "以便换了领导者之后撤销它们", position: 1}
       - {en: "To let clients read the keys’ old revisions", zh_CN: "让客户端能读取旧的修订版本", position: 1}
     say: {en: "Sending a few entries is quick, but sending the whole store can take minutes.", zh_CN: "几个条目很快就能发完；整个存储可能要几分钟。"}
+    replay: 4
   - ask: {en: "Can a snapshot contain a write that was never committed?", zh_CN: "快照里会有从未提交的写入吗？"}
     choices:
       - {en: "Yes, if the leader took it too early.", zh_CN: "会，如果领导者做快照太早。"}
       - {en: "No, it holds only applied entries.", zh_CN: "不会，快照里只有已应用的条目。", right: true}
       - {en: "No, it waits for all nodes to have the write.", zh_CN: "不会，快照要等所有节点都存下。", position: 1}
     say: {en: "An entry is applied only after it is committed, so a snapshot never has to be rolled back.", zh_CN: "应用之前必已提交；所以快照永远不会被收回。"}
+    replay: 5
 plan:
   - {minutes: 5, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}
   - {minutes: 20, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}

@@ -76,7 +76,7 @@ steps:
     say:
       en: "No candidate can get three votes now, however many terms go by. There will be no leader until three nodes can reach each other."
       zh_CN: "现在谁也凑不齐三票，换多少个任期都一样。要等三个节点能互相联系，才会再有领导者。"
-    point: ["members", "log"]
+    point: ["members"]
   # Otherwise, failed elections would go on beside the review questions.
   - do: ["hold '*' timers"]
 review:
@@ -86,6 +86,7 @@ review:
       - {en: "An odd number of nodes", zh_CN: "奇数个投票成员"}
       - {en: "Tie-breaking by node ID", zh_CN: "平票时比较节点 ID"}
     say: {en: "With randomized timeouts, one node usually starts and wins an election before any other node times out.", zh_CN: "超时是随机的，所以通常有一个节点先发起选举并当选，这时其他节点还没有超时。"}
+    replay: 5
   - ask: {en: "Five is an odd number. Can a five-node cluster still have a split vote?", zh_CN: "五是奇数，五个节点的集群也会选票瓜分吗？"}
     choices:
       - {en: "Yes, if a node is down or three nodes compete.", zh_CN: "会，如果缺一个节点或有三个候选人。", right: true}
@@ -98,6 +99,7 @@ review:
       - {en: "About one election timeout without a leader", zh_CN: "大约一个选举超时里没有领导者", right: true}
       - {en: "About one election timeout with two leaders", zh_CN: "大约一个选举超时里有两个领导者", position: 2}
     say: {en: "A split vote only delays the election. Committed entries are not affected.", zh_CN: "选票瓜分只会推迟选举。已提交的内容不受影响。"}
+    replay: 5
 plan:
   - {minutes: 10, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}
   - {minutes: 15, en: "Run the lesson. Point out that the split vote is staged, and explain why.", zh_CN: "上这一课。说明选票瓜分是特意安排的，以及为什么。"}

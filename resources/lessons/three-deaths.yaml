@@ -76,6 +76,7 @@ review:
       - {en: "We can’t tell, because a slow one is silent too.", zh_CN: "无法断定，因为很慢的进程也没有回音。", right: true}
       - {en: "It hasn’t, if its connection is still open.", zh_CN: "没有宕机，只要连接还开着。", position: 1}
     say: {en: "It could be slow, paused or unreachable, and it could come back at any time.", zh_CN: "它可能很慢、被暂停或断开，随时可能回来。"}
+    replay: 2
   - ask: {en: "Which of these can pause a process in production?", zh_CN: "在生产环境中，下面哪种情况会让进程停顿？"}
     choices:
       - {en: "An overloaded host or a VM migration", zh_CN: "机器过载或者虚拟机迁移", right: true}
@@ -88,6 +89,7 @@ review:
       - {en: "The expiry time of its leadership", zh_CN: "它的领导权的到期时间"}
       - {en: "Its removal from the member list", zh_CN: "它已经被移出成员名单", position: 2}
     say: {en: "The other nodes reject messages from an older term and reply with the current one.", zh_CN: "其他节点拒绝旧任期的消息，并告知自己的任期。"}
+    replay: 6
 plan:
   - {minutes: 5, en: "A friend isn’t answering your messages. List the possible reasons. Which of them could you tell apart?", zh_CN: "朋友没有回消息。列出原因；哪些能分辨出来？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

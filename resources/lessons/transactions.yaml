@@ -98,7 +98,6 @@ review:
       - {en: "The changes that were made before the crash", zh_CN: "宕机之前写到的那些键变了"}
       - {en: "Different changes on different nodes for good", zh_CN: "各节点上变了的键永远不同", position: 2}
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
-    show: {layers: ["chart"], keys: []}
   - ask: {en: "Every write has a revision above 0. What does comparing a key’s mod revision with 0 check?", zh_CN: "每次写入的修订版本都大于 0。那么在条件里把键的 mod revision 和 0 比较，是在检查什么？"}
     choices:
       - {en: "That the key doesn’t exist yet", zh_CN: "这个键还不存在", right: true}
@@ -111,6 +110,7 @@ review:
       - {en: "No, another write could slip in unnoticed.", zh_CN: "不可以，别的写入可能悄悄插进来。"}
       - {en: "No, a compare works only under a lock.", zh_CN: "不可以，持有锁时比较才有效。", position: 2}
     say: {en: "This is optimistic concurrency control. But a resent request fails its compare if the first one succeeded, so check the receipt first.", zh_CN: "这叫做乐观并发控制。但如果第一次请求已经成功，重发的请求也会比较失败，所以重新开始之前要先查收据。"}
+    replay: 5
 plan:
   - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -48,7 +48,7 @@ steps:
     say:
       en: "The transfer failed because the successor never responded. After one election timeout, the leader cancels it and stays in charge."
       zh_CN: "移交没有成功：继任者没有回音。等满一个选举超时，领导者就取消移交，继续领导。"
-    point: ["node {next}", "log {boss}"]
+    point: ["action transfer", "node {next}", "node {boss}"]
   - task:
       en: "Resume {boss} and make it the leader again without killing any node."
       zh_CN: "唤醒 {boss}，不杀死任何节点，让它重新当上领导者。"
@@ -72,12 +72,14 @@ review:
       - {en: "It undoes its uncommitted writes.", zh_CN: "撤销还没有提交的写入。"}
       - {en: "It shares them with its successor.", zh_CN: "和继任者一起接受写入。"}
     say: {en: "If the leader kept accepting writes, the successor might never catch up.", zh_CN: "如果领导者继续接受写入，继任者可能永远追不上。"}
+    replay: 3
   - ask: {en: "Why can the successor campaign while the other nodes still have a working leader?", zh_CN: "大家都能收到领导者的消息，为什么继任者还可以竞选？"}
     choices:
       - {en: "Its RequestVote is flagged as a transfer.", zh_CN: "它的 RequestVote 注明了这是移交。", right: true}
       - {en: "Its log is longer than the leader’s log.", zh_CN: "它的日志比现任领导者的还要长。"}
       - {en: "It inherits the votes of the old leader.", zh_CN: "它继承了旧领导者得到的选票。", position: 1}
     say: {en: "Normally, nodes ignore vote requests while they are still hearing from a leader.", zh_CN: "平时，只要还能收到领导者的消息，节点就会忽略投票请求。"}
+    replay: 3
   - ask: {en: "What does an etcd leader do when it receives SIGTERM?", zh_CN: "etcd 的领导者收到 SIGTERM 时会自动做什么？"}
     choices:
       - {en: "It transfers leadership, then exits.", zh_CN: "先移交领导权，再退出。", right: true}

@@ -31,7 +31,7 @@ steps:
       zh_CN: "n3 投了两次票，n1 和 n2 在同一个任期里都有了多数票。这就是脑裂，一项安全检查变红了。"
     header: [checks]
     term: {en: "split brain", zh_CN: "脑裂"}
-    point: ["at n3 votes"]
+    point: ["at n3 votes", "checks"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play two-leaders 4 --with-rule"]
     wait: "role(n1) == 'leader' and role(n2) == 'candidate'"
@@ -59,6 +59,7 @@ review:
     say:
       en: "Forgetting a vote is as dangerous as voting twice."
       zh_CN: "忘掉自己投过票，和投两次票一样危险。"
+    replay: 5
   - ask: {en: "With the rule in place, can two nodes both believe they are the leader?", zh_CN: "有了这条规则，还会有两个节点同时自认为是领导者吗？"}
     choices:
       - {en: "No, the rule makes that impossible.", zh_CN: "不会，这条规则排除了这种情况。"}

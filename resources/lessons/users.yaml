@@ -21,7 +21,6 @@ steps:
       en: "The student role can read keys that start with notes/. We grant it to the user ada, who has a password."
       zh_CN: "角色 student 可以读取以 notes/ 开头的键。用户 ada 有一个密码，并拥有这个角色。"
     term: {en: "role", zh_CN: "角色"}
-    show: {picture: ring}
     point: ["user ada"]
   - ask: {en: "A client reads exam/1 without logging in. What does it get?", zh_CN: "一个客户端不报用户名，就来读 exam/1。它会得到什么？"}
     choices:
@@ -33,7 +32,7 @@ steps:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
       zh_CN: "{seen}：用户和角色都有了，但在打开身份验证之前没有人检查它们。"
     term: {en: "authentication", zh_CN: "身份验证"}
-    point: ["client Anonymous", "user ada", "auth"]
+    point: ["client Anonymous", "auth", "user ada"]
   - do: ["at n1 user root chalk", "at n1 auth on"]
     say:
       en: "Authentication is now enabled. We had to create a root user with full access first, or no one could ever disable it."
@@ -49,12 +48,12 @@ steps:
       en: "She reads “{note}” from notes/1, but exam/1 is denied because none of her roles has permission to read it."
       zh_CN: "notes/1 是“{note}”，但读 exam/1 被拒绝：她的角色都没有读它的权限。"
     term: {en: "permission", zh_CN: "权限"}
-    point: ["client ada", "user ada"]
+    point: ["client ada (1)", "client ada (2)", "user ada"]
   - do: [{refused: "at n1 get notes/1 --client Anonymous as never"}, {refused: "at n1 put notes/1 mine --user ada:pen"}]
     say:
       en: "Anonymous requests are now rejected. And ada can’t write, because her role is read-only."
       zh_CN: "不报用户名，就什么也读不到了；ada 也不能写入：她的角色只能读。"
-    point: ["client Anonymous", "client ada", "user ada", "key notes/1 = Raft"]
+    point: ["client Anonymous", "client ada", "user ada"]
     show: {picture: store, layers: [chart]}
   - remember: {before: "revision"}
     task:
@@ -77,7 +76,7 @@ steps:
       zh_CN: "这次写入产生了修订版本（revision）{revision}。root 可以写任何键；ada 要写 notes/，必须先由 root 给她的角色授权。"
     header: [revision]
     show: {tab: "node", select: "n1"}
-    point: ["layer chart", "user root", "user ada"]
+    point: ["user root", "user ada"]
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:
@@ -85,6 +84,7 @@ review:
       - {en: "Just the keys that the newer role allows", zh_CN: "仅限较新的角色允许的键", position: 1}
       - {en: "Just the keys that both roles allow", zh_CN: "仅限两个角色都允许的键", position: 2}
     say: {en: "The permissions of all her roles are combined. A role can never deny access.", zh_CN: "她所有角色的权限相加。没有哪个角色是用来禁止的。"}
+    replay: 3
   - ask: {en: "Is a password safe while it is being sent to a node?", zh_CN: "密码在发给节点的路上安全吗？"}
     choices:
       - {en: "Yes, enabling authentication encrypts it.", zh_CN: "安全，启用身份验证后它就会加密。"}
@@ -97,6 +97,7 @@ review:
       - {en: "An error for the request as a whole.", zh_CN: "整个请求被拒绝的错误。", right: true}
       - {en: "The keys, minus the forbidden values.", zh_CN: "去掉了部分值的全部键。", position: 2}
     say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 不会悄悄过滤范围里的键，否则客户端会把部分结果误当成全部。"}
+    replay: 3
 plan:
   - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}
   - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}

@@ -114,7 +114,7 @@ steps:
       en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
       zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
     show: {layers: [synced, victim, queues], accent: queues}
-    point: ["layer queues", "client Carol"]
+    point: ["client Carol", "layer queues"]
   - remember: {boundary: "revision(node)"}
     do: ["at {node} cancel jobs", "put x 6", "at {node} compact {boundary}"]
     wait: "compacted(node) == boundary and watchers(node, 'synced') >= 1"
@@ -135,29 +135,21 @@ steps:
       zh_CN: "节点不会跳过变更，而是取消这个 watcher 并返回错误。客户端要先读取当前的值，再从那里继续监听。"
     show: {pending: "watch x --rev=2"}
     point: ["layer compaction"]
-  # The ring has the most room for a client next to n2. Two transfers make n2 a follower, whichever node leads now.
-  - remember: {successor: "follower(2)"}
-    do:
-      - "at {node} cancel w"
-      - "transfer {successor}"
-      - {until: "calm and leader != n1"}
-      - "transfer n1"
-      - {until: "calm and leader != n2"}
-      - "at n2 watch x as nearby"
-      - "pace classroom"
-    wait: "watchers(n2) >= 1"
-    show: {picture: ring, select: n2, accent: watchers}
+  - remember: {near: "follower(1)"}
+    do: ["at {node} cancel w", "at {near} watch x as nearby", "pace classroom"]
+    wait: "watchers(near) >= 1"
+    show: {picture: ring, select: "{near}"}
   - first:
-      en: "Now a client watches x on the follower n2. We slow down the network, and another client writes x = 7."
-      zh_CN: "现在有个客户端在跟随者 n2 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
-    do: ["at {leader} put x 7", "at n2 await nearby 1 as events"]
+      en: "Now a client watches x on the follower {near}. We slow down the network, and another client writes x = 7."
+      zh_CN: "现在有个客户端在跟随者 {near} 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
+    do: ["at {leader} put x 7", "at {near} await nearby 1 as events"]
     say:
-      en: "n2 sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
-      zh_CN: "条目提交并应用之后，n2 才发出事件。监听的客户端绝不会看到未提交的写入。"
+      en: "{near} sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
+      zh_CN: "条目提交并应用之后，{near} 才发出事件。监听的客户端绝不会看到未提交的写入。"
     header: [commit]
-    point: ["node n2"]
+    point: ["trail x = 7", "node {near}"]
   # The Watches tab connects to the first node that is up.
-  - do: ["at n2 cancel nearby", "pace etcd"]
+  - do: ["at {near} cancel nearby", "pace etcd"]
     wait: "calm and watching('*') == 0"
     show: {picture: ring}
   - remember: {mark: "revision"}

@@ -59,7 +59,7 @@ steps:
     say:
       en: "n1 stops accepting writes, because {second} might just be unreachable. If both carried on alone, x could end up with two values."
       zh_CN: "n1 不再接受写入：{second} 也许还活着，只是网线断了。如果两边各写各的，x 就可能有两个值。"
-    point: ["node n1", "members"]
+    point: ["members", "node n1"]
   - first: {en: "{second} comes back, and a third node joins.", zh_CN: "{second} 回来了，第三个节点也加入。"}
     do: ["start --node {second}"]
     wait: "running == 2 and calm"
@@ -119,6 +119,7 @@ review:
       - {en: "Each must include the current leader.", zh_CN: "每个多数派都包含领导者。", position: 1}
       - {en: "Each cluster has an odd number of nodes.", zh_CN: "集群的节点数是奇数。", position: 1}
     say: {en: "Two groups that each contain more than half must overlap, and the shared node knows what was decided.", zh_CN: "两组都超过一半，就必有重叠：重叠的节点知道已经决定了什么。"}
+    replay: 9
 plan:
   - {minutes: 10, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}
   - {minutes: 15, en: "Run the lesson. Have the class vote before each reveal.", zh_CN: "上这一课；每次揭晓前先让大家投票。"}

@@ -162,18 +162,21 @@ review:
       - {en: "Once it has fsynced the entry.", zh_CN: "让这个条目落盘以后。", right: true}
       - {en: "Once it has applied the entry.", zh_CN: "应用了这个条目以后。"}
     say: {en: "An acknowledgment is a promise that must survive even a power failure.", zh_CN: "确认是一个承诺，断电也不能让它失效。"}
+    replay: 5
   - ask: {en: "Besides entries, what must be on disk?", zh_CN: "除了条目，还有什么必须落盘？"}
     choices:
       - {en: "The node’s term and its vote", zh_CN: "节点当前的任期和选票", right: true}
       - {en: "The followers’ match indexes", zh_CN: "各个跟随者的匹配索引"}
       - {en: "The name of the current leader", zh_CN: "当前领导者的名字", position: 1}
     say: {en: "A node that forgot its vote could vote twice in the same term.", zh_CN: "忘记自己投过票的节点，可能在一个任期里投两次。"}
+    replay: 3
   - ask: {en: "A power failure leaves a torn record at the end of the WAL. What does the node do?", zh_CN: "断电使 WAL 末尾的记录残缺。节点会怎么做？"}
     choices:
       - {en: "It drops the record and carries on.", zh_CN: "截掉这条记录，继续工作。", right: true}
       - {en: "It deletes the WAL and starts over.", zh_CN: "删除整个 WAL，从头开始。"}
       - {en: "It repairs the record from its checksum.", zh_CN: "根据校验和，修复这条记录。", position: 1}
     say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node won’t start.", zh_CN: "残缺的记录从未确认过，所以可以放心丢弃。如果损坏的是更早的记录，节点会拒绝启动。"}
+    replay: 4
 plan:
   - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}
   - {minutes: 20, en: "Run the lesson. The second question surprises most students, so ask them to explain their answers.", zh_CN: "上这一课。第二题出乎多数人意料：请他们说出理由。"}
