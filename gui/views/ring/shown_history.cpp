@@ -5,6 +5,7 @@
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/cluster_reset.h"
 #include "gui/kit/canvas/landmarks.h"
+#include "gui/kit/canvas/size_text.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/views/ring/shown_flight.h"
 #include "gui/views/ring/shown_objects.h"

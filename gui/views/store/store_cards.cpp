@@ -3,6 +3,7 @@
 
 #include "gui/views/store/store_cards.h"
 
+#include "cluster/base/clock.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "gui/views/store/store_text.h"
 
