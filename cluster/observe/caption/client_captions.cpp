@@ -4,6 +4,7 @@
 // These captions describe what clients send and what they are told. A write that succeeds is described by its commit.
 
 #include "cluster/base/byte_text.h"
+#include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/lock_holders.h"
 #include "cluster/telemetry/operation_text.h"
@@ -38,6 +39,8 @@ MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
 
 MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
     const std::string key = keyRangeText(client.operation), node = context.state.nameOf(client.node);
+    if (client.phase == ClientPhase::waiting && !client.serializable && !hasReachedNode(context.state, client))
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} sends a read of {1} to {2}"), {client.name, key, node});
     if (client.phase == ClientPhase::waiting)
         return context.caption(
             client.serializable

@@ -112,7 +112,9 @@ QString waitReason(const ClientStatus& client, const ClusterState& state) {
     if (client.serializable || client.verb == ClientVerb::watch || client.verb == ClientVerb::backup)
         return processProblem(state, client.node);
     if (QString problem = quorumProblem(state, client.node); !problem.isEmpty()) return problem;
-    if (client.verb == ClientVerb::read) return QCoreApplication::translate("Ring", "for ReadIndex");
+    if (client.verb == ClientVerb::read)
+        return observe::hasReachedNode(state, client) ? QCoreApplication::translate("Ring", "for ReadIndex")
+                                                      : QString();
     if (client.findings.entryIndex == 0 || client.findings.fate != observe::EntryFate::open) return {};
     return QCoreApplication::translate("Ring", "for a majority");
 }
