@@ -139,6 +139,11 @@ Rows chooseRows(const ViewInput& input, const Scene& scene, std::size_t maxKeys)
     const auto add = [&](std::string_view key) {
         if (keys.size() < maxKeys && std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
     };
+    for (const observe::Target& target : input.options.targets)
+        for (const observe::StoreRow& row : scene.model.store.rows)
+            if (const std::string key(row.key.view());
+                target.kind == "key" && (target.name == key || target.name.starts_with(key + " ")))
+                add(row.key.view());
     if (!input.options.keys.empty()) add(input.options.keys.front());
     if (scene.read && scene.read->rangeEnd.empty()) add(scene.read->key.view());
     for (const std::string& key : input.options.keys) add(key);

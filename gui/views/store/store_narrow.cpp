@@ -9,17 +9,28 @@ namespace raftarium::gui::storeview {
 namespace {
 
 constexpr qreal kNarrowGap = 0.5;  // in em, like the next one
-constexpr qreal kNarrowCellHeight = 3.1;
+constexpr qreal kNarrowCellHeight = 3.1, kNarrowPitch = kNarrowCellHeight + 0.3, kNarrowHeading = 1.8;
 
-// Lists as many of the key's newest cells as fit, and the one that the read found.
-void drawKeyHistory(const Canvas& canvas, const Scene& scene, const KeyRow& row, const QRectF& area) {
-    const qreal em = canvas.em, pitch = (kNarrowCellHeight + 0.3) * em;
-    std::vector<Cell> cells = row.cells;
-    if (cells.size() > 1 && cells.front().kind == Cell::Kind::absent) cells.erase(cells.begin());
+std::vector<Cell> historyOf(const KeyRow& row) {
+    const bool startsAbsent = row.cells.size() > 1 && row.cells.front().kind == Cell::Kind::absent;
+    return {row.cells.begin() + (startsAbsent ? 1 : 0), row.cells.end()};
+}
+
+// Lists as many of the key's newest cells as fit, and the one that the read found. Then the other keys' newest cells.
+void drawKeyHistory(const Canvas& canvas, const Scene& scene, const KeyRow& row, const std::vector<KeyRow>& shown,
+                    const QRectF& area) {
+    const qreal em = canvas.em, pitch = kNarrowPitch * em;
+    std::vector<Cell> cells = historyOf(row);
     const auto fitting = static_cast<std::size_t>(std::max(0.0, (area.height() - 1.6 * em) / pitch));
     while (cells.size() > fitting)
         cells.erase(cells.begin() +
                     (cells.size() > 1 && cells.front().row && scene.isFound(*cells.front().row) ? 1 : 0));
+    std::vector<const KeyRow*> owners(cells.size(), &row);
+    for (const KeyRow& other : shown)
+        if (other.key != row.key && !other.cells.empty()) {
+            cells.push_back(other.cells.back());
+            owners.push_back(&other);
+        }
     const QString note = scene.compacted > 0
                              ? QCoreApplication::translate("StoreView", "compacted at %1").arg(scene.compacted)
                              : QString();
@@ -29,12 +40,13 @@ void drawKeyHistory(const Canvas& canvas, const Scene& scene, const KeyRow& row,
     for (const Cell& cell : cells)
         numberWidth = std::max(numberWidth, (widthInEm(columnText({cell.first, cell.last})) + 0.5) * em);
     numberWidth = std::min(numberWidth, 0.35 * area.width());
-    QRectF line(area.left(), area.top() + 1.8 * em, area.width(), kNarrowCellHeight * em);
-    for (const Cell& cell : cells) {
+    QRectF line(area.left(), area.top() + kNarrowHeading * em, area.width(), kNarrowCellHeight * em);
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+        const Cell& cell = cells[i];
         canvas.text({line.left(), line.top(), numberWidth - 0.3 * em, line.height()},
                     {columnText({cell.first, cell.last}), QString::number(cell.first)},
                     canvas.data(canvas.palette.text));
-        drawCell(canvas, scene, row.key, cell, line.adjusted(numberWidth, 0, 0, 0), true);
+        drawCell(canvas, scene, owners[i]->key, cell, line.adjusted(numberWidth, 0, 0, 0), true);
         line.translate(0, pitch);
     }
 }
@@ -98,9 +110,13 @@ void drawNarrow(const Canvas& smallest, const Scene& scene, const QRectF& body) 
         drawChips(canvas, scene, row,
                   drawNarrowPanel(canvas, index, "index", QCoreApplication::translate("StoreView", "Key index")));
     if (!showsChart) return;
-    if (const QRectF rect = take(!rows.folds.empty(), kFoldHeight); !rect.isEmpty())
-        drawFolds(canvas, {rows.folds.front()}, rect);
-    drawKeyHistory(canvas, scene, row, rest);
+    // The room that this key's history leaves goes to the newest versions of other keys.
+    const qreal spare = (rest.height() / em - kNarrowHeading - kFoldHeight - kNarrowGap) / kNarrowPitch -
+                        static_cast<qreal>(historyOf(row).size());
+    const Rows shown = spare < 1 ? rows : chooseRows(canvas.input, scene, 1 + static_cast<std::size_t>(spare));
+    if (const QRectF rect = take(!shown.folds.empty(), kFoldHeight); !rect.isEmpty())
+        drawFolds(canvas, {shown.folds.front()}, rect);
+    drawKeyHistory(canvas, scene, row, shown.keys, rest);
 }
 
 }  // namespace raftarium::gui::storeview

@@ -391,6 +391,19 @@ private slots:
         QCOMPARE(markers.front().toInt() + texts.filter("x = ").size(), 30);
     }
 
+    void aPhoneShowsTheCaptionsKeyAndThenTheOthers() {
+        StoreScript script;
+        for (const char* key : {"room", "students", "exam"}) script.put(key, "1");
+        script.put("room", "2");
+        script.put("exam", "2");
+        Stage stage(script);
+        stage.options.layers = {"chart"};
+        stage.options.targets = {{"key", "", "room = 2"}};
+        const QStringList texts = stage.draw({390, 640}).texts();
+        for (const char* text : {"room = 1", "room = 2", "students = 1", "exam = 2"})
+            QVERIFY2(texts.contains(text), qPrintable(texts.join('|')));
+    }
+
     void namedKeysReplaceTheExamplesOfAFold() {
         StoreScript script;
         script.fill("data/", 30);
