@@ -97,7 +97,7 @@ std::optional<LocalizedText> Run::hint() const {
     auto due = (m_now.realNs - m_taskFromNs) / kHintIntervalNs;
     const Hint* latest = nullptr;
     for (const Hint& hint : current().hints) {
-        if (hint.when && hint.when->holds(m_state, m_names)) return filled(hint.text);
+        if (hint.when && !m_solving && hint.when->holds(m_state, m_names)) return filled(hint.text);
         if (!hint.when && due-- > 0) latest = &hint;
     }
     return latest == nullptr ? std::nullopt : std::optional(filled(latest->text));

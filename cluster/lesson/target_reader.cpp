@@ -56,7 +56,7 @@ std::string targetProblem(const observe::Target& target, const std::string& view
     if (kind == nullptr) {
         std::vector<std::string_view> names(observe::kTargetKinds.size());
         std::ranges::transform(observe::kTargetKinds, names.begin(), &observe::TargetKind::name);
-        return mustBeOneOf(target.kind, names);
+        return mustBeOneOf(target.kind, names) + ", as in \"node {leader}\"";
     }
     std::string usage = "write it as \"" + std::string(kind->usage) + "\"";
     if ((kind->needsNode && target.node.empty()) || kind->needsName == target.name.empty()) return usage;
@@ -71,7 +71,8 @@ std::string targetProblem(const observe::Target& target, const std::string& view
     const bool needsStorage = target.kind == "layer" || target.kind == "key";
     if (view == "space-time" || (needsStorage && layers.empty()) ||
         (target.kind == "log" && (view == "store" || view == "watch")))
-        return "the " + view + " view cannot show it, so choose another \"picture\"";
+        return "the " + view + " view cannot show it, so choose another view, as in show: {picture: " +
+               (needsStorage ? "store}" : "logs}");
     if (target.kind == "layer") return mustBeOneOf(target.name, layers);
     if (target.kind != "message") return {};
     std::string rest = target.name;

@@ -97,7 +97,7 @@ base::Status checkLessons(const LessonArguments& arguments) {
     std::string out;
     for (const Lesson& one : *lessons) {
         out += one.name + ": valid, " + std::to_string(one.steps.size()) + " steps, " +
-               std::to_string(one.questions()) + " questions\n";
+               std::to_string(one.questions()) + (one.questions() == 1 ? " question\n" : " questions\n");
         for (const lesson::Advice& advice : lesson::adviceOn(one))
             out += one.name + ".yaml:" + std::to_string(advice.fileLine) + ": suggestion: " + advice.text + "\n";
     }
