@@ -83,6 +83,8 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
         if (const auto due = run.hint()) out.hint = lessonText(*due, language);
     } else if ((now == Asking || now == Running) && questionHidesCaption(run, entry)) {
         out.text = now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
+    } else if (now == Finished && entry && run.lesson().steps[entry->step].review) {
+        out.text = tr("That’s the end of this lesson.");  // the last explanation does not describe the stage
     } else if (now == Resuming || !entry) {
         out.text = m_playback.row.about;
         out.shared = run.lesson().about;
