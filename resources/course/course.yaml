@@ -190,7 +190,7 @@ lessons:
     thumbnail: "line 34 48 112 48; icon client 24 48 11; icon lock 74 44 21; node L2 130 48 14"
   - name: users
     summary: {en: "Who can read and write which keys?", zh_CN: "谁可以读写哪些键？"}
-    keywords: {en: "RBAC, auth, authentication, authorization, permission, password, security, access control", zh_CN: "权限, 认证, 鉴权, 身份验证, 密码, 安全"}
+    keywords: {en: "RBAC, auth, authentication, authorization, permission, password, security, access control", zh_CN: "权限, 认证, 鉴权, 身份认证, 密码, 安全"}
     thumbnail: "icon user 32 45 21; icon key 80 45 17; icon grant 128 28 10; icon reject 128 62 10"
   - name: damaged-copy
     summary: {en: "One bit flips. Who notices?", zh_CN: "一个比特变了，谁能发现？"}

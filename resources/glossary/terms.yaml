@@ -754,11 +754,11 @@
   see: [role, authentication]
   lesson: users
 - id: authentication
-  name: {en: "authentication", zh_CN: "身份验证"}
+  name: {en: "authentication", zh_CN: "身份认证"}
   also: ["auth"]
   says:
     en: "When authentication is enabled, a client must identify itself as a user, with a password or a client certificate, and nodes reject any request that the user’s roles don’t allow. Authentication is disabled by default."
-    zh_CN: "启用身份验证后，客户端必须用密码或客户端证书表明自己是哪个用户，其角色不允许的请求都会被拒绝。身份验证默认是关闭的。"
+    zh_CN: "启用身份认证后，客户端必须用密码或客户端证书表明自己是哪个用户，其角色不允许的请求都会被拒绝。身份认证默认是关闭的。"
   see: [user, https]
   lesson: users
 - id: unreachable

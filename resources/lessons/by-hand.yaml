@@ -17,8 +17,8 @@ steps:
       zh_CN: "三台机器，磁盘都是空的。每个成员有自己的 --name，还有存放日志和存储的 --data-dir。"
     point: ["at n1 flags name data-dir", "at n2 flags name data-dir", "at n3 flags name data-dir"]
   - say:
-      en: "Each member listens on two ports: --listen-client-urls for clients (2379 by default) and --listen-peer-urls for peers (2380)."
-      zh_CN: "每个成员开两个端口：--listen-client-urls 给客户端（默认 2379），--listen-peer-urls 给其他成员（默认 2380）。"
+      en: "Each member listens on two ports, one for clients and one for peers. The defaults are 2379 and 2380, but we picked free ports."
+      zh_CN: "每个成员监听两个端口，一个给客户端，一个给其他成员。默认是 2379 和 2380，这里用的是空闲端口。"
     point: ["at n1 flags listen-client-urls listen-peer-urls"]
   - say:
       en: "If others reach the member at a different address, set it with --advertise-client-urls and --initial-advertise-peer-urls."
@@ -34,7 +34,8 @@ steps:
     say:
       en: "n1 has recorded all three members in its log. It is requesting votes, but no one responds."
       zh_CN: "n1 把三个成员写进了日志。它请求投票，却没有谁应答。"
-    point: ["members", "at n1 message pre-vote-request"]
+    point: ["tally", "at n1 entry add n3"]
+    show: {picture: logs}
   - task:
       en: "Get the cluster to elect a leader."
       zh_CN: "让集群有一个领导者。"

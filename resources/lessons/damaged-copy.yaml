@@ -15,7 +15,8 @@ steps:
     say:
       en: "All three nodes have applied price = 200 to their stores."
       zh_CN: "三个节点都把 price = 200 应用到了存储里。"
-    point: ["entry put price = 200"]
+    point: ["key price = 200", "node"]
+    show: {picture: store, layers: [chart]}
   - remember: {bad: "follower(1)", good: "follower(2)"}
     first: {en: "We stop {bad} and flip one bit of that value in its database file, as a faulty disk might.", zh_CN: "停止 {bad}，并在它的文件里改掉这个值的一个比特，就像磁盘出了毛病。"}
     do: ["stop {bad}", "damage {bad} price"]
@@ -24,6 +25,7 @@ steps:
       en: "{bad}’s store is now corrupt, but its log is intact."
       zh_CN: "{bad} 的存储损坏了，日志还是原样。"
     point: ["at {bad} stored price", "at {bad} entry put price = 200"]
+    show: {picture: ring}
   - ask: {en: "{bad} restarts, and a client reads the price from it. What does the client get?", zh_CN: "{bad} 重新启动，一个客户端向它读 price。会得到什么？"}
     choices:
       - {en: "200, because the leader repairs the value.", zh_CN: "200，因为领导者会修好这个值。", right: "seen == '200'"}
@@ -41,7 +43,7 @@ steps:
       zh_CN: "领导者发出了 CORRUPT 告警：在这里，它每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。"
     header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
-    point: ["alarms", "at {leader} flags experimental-corrupt-check-time"]
+    point: ["alarms", "node {bad}"]
   - ask: {en: "Two of the three nodes are healthy. Can a client write through {good}?", zh_CN: "三个里有两个完好。客户端能在 {good} 写入吗？"}
     choices:
       - {en: "Yes, two healthy nodes are a quorum.", zh_CN: "能，两个完好的节点就是多数派。"}

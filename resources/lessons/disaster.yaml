@@ -83,7 +83,7 @@ steps:
       en: "Only the clients can replace what was lost. Write course/exam = May again in the “Keys” tab."
       zh_CN: "丢失的数据只能靠客户端补回。请在“键”标签页中重新写入 course/exam = May。"
     hints:
-      - {when: "exists(leader, 'course/exam')", en: "course/exam exists, but its value must be exactly May. Select the key and choose “Edit”.", zh_CN: "course/exam 已经存在，但它的值必须正好是 May。请选中这个键，选择“编辑”。"}
+      - {when: "exists(leader, 'course/exam') and value(leader, 'course/exam') != 'May'", en: "course/exam exists, but its value must be exactly May. Select the key and choose “Edit”.", zh_CN: "course/exam 已经存在，但它的值必须正好是 May。请选中这个键，选择“编辑”。"}
       - {en: "Choose “New key…”, and enter course/exam and May.", zh_CN: "选择“新建键…”，输入 course/exam 和 May。"}
     solution: ["put course/exam May"]
     mistakes:
@@ -115,7 +115,6 @@ review:
       - {en: "It is unproven until you have restored it.", zh_CN: "如果没有恢复过就无法确定。", right: true}
       - {en: "It is reliable if saving reported no error.", zh_CN: "只要保存时没报错就是可靠的。", position: 2}
     say: {en: "A backup is only useful if you can actually restore it.", zh_CN: "真能恢复出来，备份才有用。"}
-    replay: 2
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

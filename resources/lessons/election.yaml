@@ -27,7 +27,7 @@ steps:
       zh_CN: "{leader} 的计时器走完了，于是成为候选人，发出 RequestVote 请求投票。它拿到另一个节点的选票，当选领导者。"
     header: [leader]
     term: {en: "candidate", zh_CN: "候选人"}
-    point: ["votes", "at {leader} message vote-request"]
+    point: ["tally", "at {leader} message vote-request", "node {leader}"]
   - say:
       en: "Each election starts a new numbered period called a term. This election took the cluster from term {old} to term {term}."
       zh_CN: "每次选举都开始一段带编号的时期，叫任期（term）：原来是 {old}，现在是 {term}。"

@@ -37,7 +37,7 @@ steps:
     say:
       en: "Term 3 beats term 2, so n3 is elected. Its log will overwrite x = 1, even though a majority has that entry."
       zh_CN: "任期 3 高于任期 2，所以 n3 当选了。尽管多数派都有 x = 1，它还是会被 n3 的日志覆盖。"
-    point: ["node n3", "entry put x = 1"]
+    point: ["at n2 comparison", "node n3"]
   - first: {en: "Now n2’s acknowledgment reaches n1, which hasn’t heard of the election.", zh_CN: "现在 n2 的确认到了 n1，而 n1 还不知道这次选举。"}
     do: ["play figure-8 as light"]
     wait: "commit(n1) == last(n2) and light == 'leaders-have-all'"
@@ -56,7 +56,7 @@ steps:
     say:
       en: "n3 still wins. But n1 doesn’t commit x = 1 until a majority has its entry from term 4, so no guarantee is violated."
       zh_CN: "n3 还是当选了。但 n1 要等多数派存下任期 4 的条目才提交 x = 1，所以没有违反任何保证。"
-    point: ["node n3", "at n1 entry put x = 1"]
+    point: ["checks", "node n3"]
 review:
   - ask: {en: "What does a node compare first when deciding whether to vote for a candidate?", zh_CN: "投票时先比较什么？"}
     choices:

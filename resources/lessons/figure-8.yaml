@@ -71,7 +71,7 @@ steps:
       en: "{b} and {c} voted for {d} because its last entry has a higher term than theirs. Its log then overwrote x = old."
       zh_CN: "{d} 的最后一个条目比 {b} 和 {c} 的都新，所以它们投票给 {d}。x = old 被它的日志覆盖了。"
     show: {picture: "logs", entry: "place"}
-    point: ["at {b} entry put x = old", "at {d} votes"]
+    point: ["at {b} entry put x = old", "at {b} comparison"]
   - task:
       en: "{boss} and {a} still have x = old. In the “Node” tab, use “Actions ▾” to bring them both back, and watch their logs."
       zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"

@@ -18,7 +18,7 @@ steps:
       zh_CN: "{leader} 为每个跟随者记着一个匹配索引（match index）：到这个索引为止，两份日志一致。"
     term: {en: "match index", zh_CN: "匹配索引"}
     show: {picture: logs}
-    point: ["entry put a = 1"]
+    point: ["match"]
   - remember: {boss: "leader", away: "follower", before: "commit"}
     ask: {en: "We kill {away}. Will {boss} still accept writes?", zh_CN: "{away} 被杀死。{boss} 还接受写入吗？"}
     choices:
@@ -44,7 +44,7 @@ steps:
       en: "{boss} remembered the match index and probed from there with a single AppendEntries, which {away} accepted."
       zh_CN: "{boss} 记得匹配索引，就从那里发一条 AppendEntries 来探测；{away} 接受了。"
     term: {en: "probed", zh_CN: "探测"}
-    point: ["at {away} entry put a = 4", "at {away} message append-accepted to {boss}"]
+    point: ["at {away} message append-accepted to {boss}", "at {away} entry put a = 4"]
   - remember: {mark: "revision", slow: "follower(2)"}
     task:
       en: "Make a follower miss at least two writes without killing it."

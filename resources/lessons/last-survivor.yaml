@@ -46,8 +46,8 @@ steps:
     do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x --client Bob as seen"]
     wait: "leader == one and voters == 1 and seen == '1'"
     say:
-      en: "x is {seen}. Alice’s committed write is lost, and {one} has reused its index. Raft alone would never allow that, so a safety check turns red."
-      zh_CN: "x = {seen}。Alice 已提交的写入丢了，{one} 还重用了它的索引。这是 Raft 本身绝不允许的，所以安全检查变红了。"
+      en: "x is {seen}. Alice’s committed write x = 2 is lost. Raft alone would never allow that, so a safety check turns red."
+      zh_CN: "x = {seen}。Alice 已提交的写入 x = 2 丢了。这是 Raft 本身绝不允许的，所以安全检查变红了。"
     point: ["client Bob", "client Alice", "checks"]
   - task:
       en: "The data is now on a single disk. Add a second replica in the “Members” tab."

@@ -36,6 +36,7 @@ steps:
       zh_CN: "{fresh} 已经收齐了日志。它的日志和领导者 {leader} 的一致了。"
     header: [leader]
     point: ["log {fresh}", "log {leader}"]
+    show: {picture: logs}
   - first: {en: "Now we promote {fresh} to voter.", zh_CN: "现在把 {fresh} 提升为投票成员。"}
     do: ["promote {fresh}"]
     wait: "voters == 4 and role(fresh) != 'learner' and calm"
@@ -44,6 +45,7 @@ steps:
       zh_CN: "提升完成：{fresh} 有了投票权。从现在起，四个里要有三个同意。"
     term: {en: "promoted", zh_CN: "提升"}
     point: ["members", "node {fresh}"]
+    show: {picture: ring}
   - remember: {old: "follower(1)"}
     ask: {en: "We want to retire {old} permanently. Is killing it enough?", zh_CN: "{old} 要永久离开。杀死它就够了吗？"}
     choices:
@@ -75,8 +77,8 @@ steps:
       en: "The store is at revision {revision}. The cluster kept serving requests while its membership changed."
       zh_CN: "存储现在处于修订版本（revision）{revision}。成员变了，而集群一直在服务。"
     header: [revision]
-    show: {picture: "ring", tab: "keys"}
-    point: ["entry put"]
+    show: {picture: store, tab: keys, layers: [chart], select: "{leader}"}
+    point: ["layer chart"]
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}
     choices:

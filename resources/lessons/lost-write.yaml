@@ -18,7 +18,7 @@ steps:
     say:
       en: "n2 acknowledges x = 1, so n1 counts two replicas and reports success to the client. In fact, x = 1 is on only one disk."
       zh_CN: "n2 确认了：n1 算作两块磁盘，告诉客户端“已写入”。可是只有一块磁盘存了 x = 1。"
-    point: ["client Alice", "at n2 entry put x = 1"]
+    point: ["entry put x = 1", "client Alice"]
   - ask: {en: "n2 loses power and restarts. Can n3, which doesn’t have x = 1, be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
     choices:
       - {en: "No, n1 has committed x = 1.", zh_CN: "不能，n1 已经提交了 x = 1。", right: "role(n3) != 'leader'"}
@@ -37,7 +37,7 @@ steps:
     say:
       en: "n2 has x = 1 in memory, but won’t acknowledge it until fsync completes. The client keeps waiting."
       zh_CN: "x = 1 在 n2 的内存里；fsync 完成之前，n2 不作确认。客户端还在等。"
-    point: ["client Alice", "at n2 entry put x = 1"]
+    point: ["entry put x = 1", "client Alice"]
   - ask: {en: "n2 loses power again, and n3 requests votes. Does the rule keep x = 1 from being lost?", zh_CN: "n2 再次断电，n3 请求投票。这条规则保得住 x = 1 吗？"}
     choices:
       - {en: "Yes, n3 loses the election this time.", zh_CN: "保得住，这一次 n3 会落选。", right: "role(n3) != 'leader'"}
@@ -48,7 +48,7 @@ steps:
     say:
       en: "n3 is again elected without x = 1. But this time the write was never acknowledged, so every safety check passes."
       zh_CN: "n3 还是当选了，还是没有 x = 1。但这次写入从未得到确认，所以安全检查全部通过。"
-    point: ["log n3", "client Alice"]
+    point: ["checks", "node n3"]
 review:
   - ask: {en: "Which writes does Raft guarantee to keep?", zh_CN: "Raft 保证保住哪些写入？"}
     choices:

@@ -46,7 +46,7 @@ steps:
       en: "x = old has been removed from both logs. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "x = old 从两份日志里截掉了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
     show: {picture: "logs", entry: "place"}
-    point: ["log {boss}", "log {a}", "client Alice"]
+    point: ["client Alice", "entry put x = old"]
   - remember: {next: "follower"}
     ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
     choices:

@@ -54,14 +54,14 @@ steps:
       - {en: "It makes itself the leader of its own side.", zh_CN: "自己当上这一边的领导者。"}
     do: ["campaign {a}"]
     show: {disc: term}
-    wait: "role(a) == 'pre-candidate' and term(a) == since"
+    wait: "role(a) == 'pre-candidate' and term(a) == since and votes(a) == 2"
     hold: timers
     say:
       en: "With PreVote, a node polls the others before starting a new term. This side has only two votes, so the term stays the same."
       zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
     header: [term]
     term: {en: "PreVote", zh_CN: "PreVote"}
-    point: ["node {a}", "at {a} message pre-vote-request to {boss}"]
+    point: ["tally", "node {a}"]
   - first: {en: "Now we heal the partition. Watch x = 3.", zh_CN: "现在修复网络分区。注意 x = 3。"}
     do: ["heal"]
     wait: "calm and logs_with('put x = 8') == 5 and logs_with('put x = 3') == 0"
@@ -84,7 +84,7 @@ steps:
     say:
       en: "On its own, {lone} starts one election after another. It has reached term {term(lone)}, while the others are still in term {then}."
       zh_CN: "孤立的 {lone} 一次次开始新任期：它已经到了任期 {term(lone)}，其他节点还在任期 {then}。"
-    point: ["node {lone}"]
+    point: ["terms", "node {lone}"]
   - ask: {en: "{lone} reconnects with its higher term. What happens to {steady}?", zh_CN: "{lone} 带着很高的任期回来。这对 {steady} 有什么影响？"}
     choices:
       - {en: "It stays leader and ignores {lone}’s term.", zh_CN: "它继续领导，不理会 {lone} 的任期。", right: "term == then"}
@@ -93,10 +93,10 @@ steps:
     do: ["heal"]
     wait: "calm and running == 5 and term(lone) == term(steady) and term > then and logs_with('put x = 3') == 0"
     say:
-      en: "The higher term forced a healthy leader to step down and caused a needless election. PreVote prevents this."
-      zh_CN: "更高的任期把一个好好的领导者赶下了台，重新选举又花了时间。有了 PreVote 就不会这样。"
+      en: "The higher term forced {steady}, the healthy leader of term {then}, to step down, and caused a needless election. PreVote prevents this."
+      zh_CN: "更高的任期迫使 {steady} 退位，尽管它是任期 {then} 健康的领导者，还引发了一次多余的选举。PreVote 能避免这种情况。"
     header: [leader]
-    point: ["votes"]
+    point: ["terms", "node {steady}"]
   - do: ["protocol --pre-vote on --check-quorum on"]
   - task:
       en: "PreVote and CheckQuorum are on again. Partition the network so that no side can write."
@@ -114,7 +114,7 @@ steps:
     say:
       en: "No group has a quorum, so there is no leader and nothing can be written. But no committed data is lost."
       zh_CN: "哪一组都没有多数派：没有领导者，什么也写不进去，已提交的内容也不会丢。"
-    point: ["node"]
+    point: ["members"]
   - do: ["heal"]
 review:
   - ask: {en: "Can two nodes both believe they are the leader?", zh_CN: "会不会同时有两个节点都以为自己是领导者？"}
@@ -129,7 +129,6 @@ review:
       - {en: "They are replaced by the new leader’s entries.", zh_CN: "会被新领导者的条目替换掉。", right: true}
       - {en: "They are committed once the partition heals.", zh_CN: "会在分区修复之后提交。", position: 1}
     say: {en: "Raft never merges logs. The leader’s log always wins, which is why x = 3 disappeared.", zh_CN: "Raft 从不合并日志，总以领导者的为准。x = 3 就是这样消失的。"}
-    replay: 3
   - ask: {en: "One data center has three nodes and another has two. The link between them fails. Which writes stop?", zh_CN: "五个节点分在两个机房，3 个和 2 个。机房之间的链路断了。哪些写入会停止？"}
     choices:
       - {en: "Writes in the smaller data center", zh_CN: "较小的那个机房里的写入", right: true}

@@ -50,7 +50,7 @@ steps:
     say:
       en: "n1 sends heartbeats and responds only if a quorum confirms its leadership (ReadIndex). It won’t risk returning stale data."
       zh_CN: "n1 发出心跳，多数派确认之后才会应答（ReadIndex）。宁可不应答，也不给旧的应答。"
-    point: ["client Alice", "at n1 message heartbeat"]
+    point: ["at n1 message heartbeat", "client Alice"]
 review:
   - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
     choices:

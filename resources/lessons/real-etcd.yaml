@@ -39,7 +39,7 @@ steps:
     point: ["node n1"]
   - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "客户端向两个集群的 n2 写入 x = 8。"}
     do: ["at n2 put x 8"]
-    wait: "logs_with('put x = 8') == 2 and commit(n2) >= entry(n2, 'put x = 8') and commit(n3) >= entry(n3, 'put x = 8')"
+    wait: "logs_with('put x = 8') == 2 and applied(n2) >= entry(n2, 'put x = 8') and applied(n3) >= entry(n3, 'put x = 8')"
     show: {disc: value}
     say:
       en: "Two out of three nodes are a quorum, so both clusters committed x = 8. The isolated n1 still has x = 5."

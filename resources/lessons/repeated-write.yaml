@@ -41,7 +41,8 @@ steps:
     say:
       en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
       zh_CN: "x 是 {after}。对集群来说，重复的写入就是一次新的写入，于是 Bob 写的值没了。"
-    point: ["entry put x = 1", "client Bob"]
+    point: ["key x = 2", "key x = 1"]
+    show: {picture: store, layers: [chart], select: "{boss}"}
   - remember: {then: "revision"}
     ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本（revision）{then} 之后没有变过；然后重复一次。一共写了几次？"}
     choices:

@@ -54,7 +54,8 @@ steps:
       zh_CN: "五个里有三个，就是多数派：条目已提交。领导者推进提交索引（commit index），并答复客户端。"
     header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
-    point: ["entry put x = 5", "client Alice"]
+    point: ["entry put x = 5"]
+    show: {picture: logs}
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]
     wait: "seen == '5'"
@@ -64,6 +65,7 @@ steps:
       zh_CN: "先提交，再应用到存储：现在客户端读到 x = {seen}。"
     term: {en: "applied", zh_CN: "应用"}
     point: ["client Alice"]
+    show: {picture: ring}
   - ask: {en: "We reconnect {b} and restart {d}. Does an operator need to copy the entry to them?", zh_CN: "{b} 重新连上，{d} 重新启动。需要有人把条目复制给它们吗？"}
     choices:
       - {en: "Yes, the leader doesn’t resend entries.", zh_CN: "需要，领导者不会重发条目。"}
@@ -93,7 +95,7 @@ steps:
     say:
       en: "The write is stuck. The client gets “request timed out” after a few seconds, but the write may still be committed later."
       zh_CN: "写入卡住了。几秒后客户端会收到“request timed out”，但这次写入以后仍可能提交。"
-    point: ["log"]
+    point: ["entry put"]
 review:
   - ask: {en: "Whose disks count toward the majority?", zh_CN: "哪些磁盘计入多数派？"}
     choices:

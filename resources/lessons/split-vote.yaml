@@ -33,7 +33,7 @@ steps:
     say:
       en: "We cut three links on purpose. Among the followers, {a} can now reach only {c}, and {b} only {d}."
       zh_CN: "我们特意切断三条链路：在跟随者之间，{a} 只能联系到 {c}，{b} 只能联系到 {d}。"
-    point: ["node {a}", "node {b}"]
+    point: ["at {a} links", "at {b} links"]
   - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this election?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。这次选举谁会当选？"}
     choices:
       - {en: "{a} wins it.", zh_CN: "{a} 会当选。"}
@@ -48,7 +48,7 @@ steps:
       zh_CN: "各得两票，而当选需要三票：这就是选票瓜分（split vote）。这个任期没有领导者。"
     header: [term, leader]
     term: {en: "split vote", zh_CN: "选票瓜分"}
-    point: ["votes"]
+    point: ["tally", "node {a}", "node {b}"]
   - ask: {en: "The links are restored. What happens next?", zh_CN: "断开的链路重新接上。接下来会怎样？"}
     choices:
       - {en: "The tie lasts until an operator breaks it.", zh_CN: "僵局持续到有人干预为止。", right: "leader == ''"}
@@ -59,7 +59,7 @@ steps:
     say:
       en: "Each timer was reset to a random timeout. This time {leader} won a majority and became leader for term {term(leader)}."
       zh_CN: "每个计时器都重新随机设定。这次 {leader} 得到了多数票，成了任期 {term(leader)} 的领导者。"
-    point: ["votes"]
+    point: ["timers", "tally"]
   - remember: {one: "leader", two: "follower(1)", three: "follower(2)"}
     task:
       en: "With {running} nodes up, leave the cluster without a leader, and make it impossible to elect one."

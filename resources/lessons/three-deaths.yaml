@@ -33,7 +33,7 @@ steps:
     say:
       en: "{b} picked up exactly where it left off, unaware that time had passed. That makes a pause the most dangerous failure."
       zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：所以暂停是最危险的故障。"
-    point: ["node {b}"]
+    point: ["action resume {b}", "node {b}"]
   - remember: {steady: "leader", c: "follower(3)"}
     first: {en: "Now the third kind of failure: we isolate {c} from the network.", zh_CN: "再看第三种故障：让 {c} 断网。"}
     do: ["partition {c}"]
@@ -48,9 +48,10 @@ steps:
     do: ["at {steady} put x 2", "heal"]
     wait: "running == 5 and calm and entry(c, 'put x = 2') > 0"
     say:
-      en: "The isolated node’s process never stopped, so after reconnecting it only needed the entries it had missed."
-      zh_CN: "修复之后，它只需要补上错过的条目：它的进程从未停过。"
-    point: ["at {c} entry put x = 2"]
+      en: "{c}’s process never stopped while it was isolated, so after reconnecting it only needed the entry that it had missed."
+      zh_CN: "{c} 被隔离时进程从未停过，所以重新连上之后，它只需要补上错过的条目。"
+    point: ["at {c} entry put x = 2", "node {c}"]
+    show: {picture: logs}
   - remember: {lead: "leader"}
     task:
       en: "These failures can happen to a leader too. Try the most dangerous one: pause the leader."

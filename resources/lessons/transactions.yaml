@@ -89,7 +89,7 @@ steps:
     say:
       en: "This time the compare succeeded, and the count is 5. Both Bob’s sale and yours are counted."
       zh_CN: "这次比较成功了，余票是 5。Bob 和你卖出的票都记上了。"
-    show: {picture: "store", tab: "keys", layers: ["chart"], accent: "chart", keys: ["tickets"]}
+    show: {picture: store, tab: keys, layers: [chart, transactions], accent: chart, keys: [tickets]}
     point: ["key tickets = 5"]
 review:
   - ask: {en: "The leader crashes during a transaction that writes three keys. What could end up in the store?", zh_CN: "事务写三个键时领导者宕机了。存储里可能是什么？"}

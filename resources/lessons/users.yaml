@@ -3,7 +3,7 @@ number: 24
 title: {en: "Users and roles", zh_CN: "用户与角色"}
 about:
   en: "Roles define who can read and write which keys, and users are granted roles. Nothing is enforced until you enable authentication."
-  zh_CN: "谁可以读写哪些键：权限写在角色里，角色授予用户，但在打开身份验证之前都不生效。"
+  zh_CN: "谁可以读写哪些键：权限写在角色里，角色授予用户，但在打开身份认证之前都不生效。"
 minutes: 7
 looks: cells
 cluster: {nodes: 1}
@@ -30,13 +30,13 @@ steps:
     do: ["at n1 get exam/1 --client Anonymous as seen"]
     say:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
-      zh_CN: "{seen}：用户和角色都有了，但在打开身份验证之前没有人检查它们。"
-    term: {en: "authentication", zh_CN: "身份验证"}
+      zh_CN: "客户端读到了“{seen}”。用户和角色都有了，但在启用身份认证之前，没有人检查它们。"
+    term: {en: "authentication", zh_CN: "身份认证"}
     point: ["client Anonymous", "auth", "user ada"]
   - do: ["at n1 user root chalk", "at n1 auth on"]
     say:
       en: "Authentication is now enabled. We had to create a root user with full access first, or no one could ever disable it."
-      zh_CN: "身份验证打开了。先要有一个什么都能做的用户 root，否则以后谁也关不掉它。"
+      zh_CN: "身份认证打开了。先要有一个什么都能做的用户 root，否则以后谁也关不掉它。"
     point: ["auth", "user root"]
   - ask: {en: "ada logs in with her user name and password. What can she read?", zh_CN: "ada 报上用户名和密码。她能读到什么？"}
     choices:
@@ -60,7 +60,7 @@ steps:
       en: "Copy the etcdctl command from the “Node” tab, and write a key under notes/. Which works: --user ada:pen or --user root:chalk?"
       zh_CN: "复制“节点”标签页里的 etcdctl 命令，写一个以 notes/ 开头的键。--user ada:pen 和 --user root:chalk，哪个能成功？"
     hints:
-      - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份验证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
+      - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份认证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
       - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
       - {en: "Add --user root:chalk to the command, followed by put notes/2 hello.", zh_CN: "给命令加上 --user root:chalk，后面再写 put notes/2 hello。"}
       - {en: "Or give ada write access: etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix", zh_CN: "或者让 ada 可以写：etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix"}
@@ -84,10 +84,9 @@ review:
       - {en: "Just the keys that the newer role allows", zh_CN: "仅限较新的角色允许的键", position: 1}
       - {en: "Just the keys that both roles allow", zh_CN: "仅限两个角色都允许的键", position: 2}
     say: {en: "The permissions of all her roles are combined. A role can never deny access.", zh_CN: "她所有角色的权限相加。没有哪个角色是用来禁止的。"}
-    replay: 3
   - ask: {en: "Is a password safe while it is being sent to a node?", zh_CN: "密码在发给节点的路上安全吗？"}
     choices:
-      - {en: "Yes, enabling authentication encrypts it.", zh_CN: "安全，启用身份验证后它就会加密。"}
+      - {en: "Yes, enabling authentication encrypts it.", zh_CN: "安全，启用身份认证后它就会加密。"}
       - {en: "No, unless the connection uses TLS.", zh_CN: "不安全，除非连接使用了 TLS。", right: true}
       - {en: "Yes, the client hashes it before sending.", zh_CN: "安全，客户端发送之前会先做哈希。", position: 1}
     say: {en: "Without TLS, anyone on the network path can read the password, and your data too.", zh_CN: "没有 TLS，网络路径上的任何人都能看到密码和数据。"}
@@ -97,7 +96,6 @@ review:
       - {en: "An error for the request as a whole.", zh_CN: "整个请求被拒绝的错误。", right: true}
       - {en: "The keys, minus the forbidden values.", zh_CN: "去掉了部分值的全部键。", position: 2}
     say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 不会悄悄过滤范围里的键，否则客户端会把部分结果误当成全部。"}
-    replay: 3
 plan:
   - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}
   - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}
@@ -105,6 +103,6 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Keys are protected as soon as you create users.", zh_CN: "有了用户，键就受到保护了。"}
-    right: {en: "Keys are protected only once authentication is enabled. Until then, no client has to log in.", zh_CN: "要打开身份验证才行。在那之前，不会问任何人的用户名。"}
+    right: {en: "Keys are protected only once authentication is enabled. Until then, no client has to log in.", zh_CN: "要打开身份认证才行。在那之前，不会问任何人的用户名。"}
   - wrong: {en: "Permissions belong to users.", zh_CN: "权限直接属于用户。"}
     right: {en: "Permissions belong to roles, and users are granted roles. That way, a change for all students only has to be made once.", zh_CN: "权限属于角色，用户拥有角色。所以对全体学生的改动只需做一次。"}

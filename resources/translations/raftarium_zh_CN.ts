@@ -804,6 +804,10 @@
         <source>{0} commits an entry of its own term, which also commits the older {1} (entry {2})</source>
         <translation>{0} 提交了本任期的条目，更早的 {1}（条目 {2}）随之提交</translation>
     </message>
+    <message>
+        <source>{0} sends a read of {1} to {2}</source>
+        <translation>{0} 向 {2} 发送读取 {1} 的请求</translation>
+    </message>
 </context>
 <context>
     <name>CaptionText</name>
@@ -13672,10 +13676,6 @@
         <translation>投票成员：%1</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2</source>
-        <translation>多数派：%1 个（共 %2 个）</translation>
-    </message>
-    <message>
         <source>Old voters: %1</source>
         <translation>原投票成员：%1</translation>
     </message>
@@ -13918,6 +13918,62 @@
     <message>
         <source>unknown: %1</source>
         <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>Pre-votes needed: %1</source>
+        <translation>需要 %1 张预投票</translation>
+    </message>
+    <message>
+        <source>Votes needed: %1</source>
+        <translation>需要 %1 票</translation>
+    </message>
+    <message>
+        <source>%1 has %2</source>
+        <translation>%1 有 %2 票</translation>
+    </message>
+    <message>
+        <source>%1’s last entry · term %2, index %3</source>
+        <translation>%1 的最后一个条目 · 任期 %2，索引 %3</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2</source>
+        <translation>%1 投票给 %2</translation>
+    </message>
+    <message>
+        <source>%1 rejected %2</source>
+        <translation>%1 拒绝了 %2</translation>
+    </message>
+    <message>
+        <source>Side: %1</source>
+        <translation>一侧：%1</translation>
+    </message>
+    <message>
+        <source>Current terms</source>
+        <translation>当前任期</translation>
+    </message>
+    <message>
+        <source>term %1: %2</source>
+        <translation>任期 %1：%2</translation>
+    </message>
+    <message>
+        <source>Match indexes on %1</source>
+        <translation>%1 记录的匹配索引</translation>
+    </message>
+    <message>
+        <source>Links from %1</source>
+        <translation>%1 的链路</translation>
+    </message>
+    <message>
+        <source>index %1, term %2</source>
+        <translation>索引 %1，任期 %2</translation>
+    </message>
+    <message>
+        <source>not on disk yet: %1</source>
+        <translation>尚未落盘：%1</translation>
+    </message>
+    <message>
+        <source>A quorum is %1 of %2</source>
+        <translation>多数派：%2 个里要 %1 个</translation>
     </message>
 </context>
 <context>
@@ -20665,6 +20721,10 @@
     <message>
         <source>The lesson is still preparing the cluster.</source>
         <translation>课程还在准备集群。</translation>
+    </message>
+    <message>
+        <source>That’s the end of this lesson.</source>
+        <translation>这一课结束了。</translation>
     </message>
 </context>
 <context>

@@ -11,10 +11,12 @@
 namespace raftarium::gui {
 namespace target_overlay {
 
-constexpr qreal kMinViewHeight = 13;  // in multiples of the smallest text size, like the next one
-constexpr qreal kMinColumnWidth = 13;
+constexpr qreal kMinViewHeight = 13;  // in multiples of the smallest text size, like those on the next line
+constexpr qreal kMinColumnWidth = 13, kWideColumnWidth = 17, kMaxRingHeight = 26;
 constexpr qreal kSubjectScale = 2.2, kDetailScale = 1.4;  // the largest text, relative to the smallest
 constexpr qreal kMaxColumnShare = 0.44, kSubjectRowsShare = 0.42;
+constexpr qreal kDetailedRingAspect = 1.75, kPlainRingAspect = 1.15;  // a ring's width, relative to its height
+constexpr qreal kLogsWidth = 640;                                     // in units
 
 }  // namespace target_overlay
 
@@ -28,8 +30,8 @@ TargetOverlay::TargetOverlay(const ViewInput& input, Host host, qreal footer)
     : m_host(host), m_pixels(std::max(minTextPixels(input), isNarrow(input) ? 0 : input.textPixels)) {
     const std::vector<observe::Target>& targets = input.options.targets;
     if (targets.empty()) return;
-    // The ring's log cells are small, so a card repeats an entry that is the subject, if there is room beside the ring.
-    const bool repeatsEntries = host == Host::ring && targets.front().kind == "entry";
+    // Log cells are small, so a card repeats an entry that is the subject, if there is room beside the view.
+    const bool repeatsEntries = (host == Host::ring || host == Host::logs) && targets.front().kind == "entry";
     for (std::size_t i = 0; i < targets.size(); ++i)
         if (!hasLandmark(targets[i]) || (repeatsEntries && targets[i].kind == "entry"))
             if (auto object = shownObject(input, targets[i])) m_objects.push_back({i, std::move(*object)});
@@ -54,13 +56,15 @@ bool TargetOverlay::placeBeside(const ViewInput& input, const QRectF& area, bool
     using namespace target_overlay;
     if (m_host == Host::store || m_host == Host::disk) return false;
     const ViewOptions& options = input.options;
-    const bool needsDetail = !isSubject || m_host == Host::sheet || options.pointsAt("entry") ||
-                             options.pointsAt("log") || options.pointsAt("client") || options.pointsAt("votes");
-    const qreal viewWidth = m_host == Host::logs
-                                ? 780 * input.unit
-                                : (needsDetail ? 1.75 : 1.15) * std::min(input.size.height(), 26.0 * m_pixels);
+    const bool needsDetail = !isSubject || m_host == Host::sheet || options.pointsAt("log") ||
+                             options.pointsAt("client") || options.pointsAt("votes") || options.pointsAt("entry");
+    const qreal ringWidth = (needsDetail ? kDetailedRingAspect : kPlainRingAspect) *
+                            std::min(input.size.height(), kMaxRingHeight * m_pixels);
+    const qreal viewWidth = m_host == Host::logs ? kLogsWidth * input.unit : ringWidth;
     const qreal width = std::floor(std::min(kMaxColumnShare * area.width(), area.width() - viewWidth));
-    if (width < kMinColumnWidth * m_pixels) return false;
+    // A narrow column squeezes both the view and the cards, so it is only for cards that would be too high below.
+    const bool isTall = std::ranges::any_of(m_objects, [](const auto& one) { return one.object.lines.size() > 2; });
+    if (width < (isTall ? kMinColumnWidth : kWideColumnWidth) * m_pixels) return false;
     QRectF column(area.right() - width, area.top(), width, area.height());
     if (column.left() < input.corner.width()) column.setTop(input.corner.height());
     const auto maxPixels = static_cast<int>((isSubject ? kSubjectScale : kDetailScale) * m_pixels);
@@ -72,9 +76,9 @@ bool TargetOverlay::placeBeside(const ViewInput& input, const QRectF& area, bool
 void TargetOverlay::placeBelow(const ViewInput& input, const QRectF& area, bool isSubject) {
     using namespace target_overlay;
     const qreal room = input.size.height() - (kMinViewHeight + 0.5) * m_pixels;
-    const bool isRing = m_host == Host::ring || m_host == Host::sheet;
-    // A ring loses its logs sooner than another view loses anything.
-    const qreal preferredHeight = (isRing ? 0.5 : 1) * kSubjectRowsShare * input.size.height();
+    // The ring and the logs need height for each node.
+    const bool showsNodes = m_host != Host::store && m_host != Host::disk;
+    const qreal preferredHeight = (showsNodes ? 0.58 : 1) * kSubjectRowsShare * input.size.height();
     const auto maxPixels = static_cast<int>((isSubject ? kSubjectScale : 1) * m_pixels);
     m_cards = cardsInRows(m_objects, {area.left(), area.bottom() - room, area.width(), room}, {m_pixels, maxPixels},
                           preferredHeight);

@@ -68,6 +68,43 @@ std::optional<ShownObject> election(const ViewInput& input, const Target& target
         {{QCoreApplication::translate("Ring", "votes: %1").arg(nodeList(input, tally.granted)), Mark::check}}};
 }
 
+// Lists each candidate's votes, or else the votes of the latest winner.
+std::optional<ShownObject> tally(const ViewInput& input, const Target& target) {
+    ShownObject object{Icon::person, {}};
+    for (const ViewNode& shown : input.nodes) {
+        const observe::NodeState* node = input.state->node(shown.id);
+        if (isDown(node) || !node->tally || node->role == observe::Role::leader) continue;
+        const observe::VoteTally& votes = *node->tally;
+        object.title = (votes.preVote ? QCoreApplication::translate("Ring", "Pre-votes needed: %1")
+                                      : QCoreApplication::translate("Ring", "Votes needed: %1"))
+                           .arg(votes.needed);
+        object.lines.push_back(
+            {QCoreApplication::translate("Ring", "%1 has %2").arg(shown.name, QString::number(votes.granted.size()))});
+    }
+    return object.lines.empty() ? election(input, target) : object;
+}
+
+std::optional<ShownObject> comparison(const ViewInput& input, const Target& target) {
+    const auto* event = newest<observe::VoteCast>(input, [&](const observe::Event& one, const auto& vote) {
+        return !vote.preVote && vote.candidate != one.node && input.state->nameOf(one.node) == target.node &&
+               (vote.result == observe::VoteResult::granted || vote.result == observe::VoteResult::logBehind);
+    });
+    if (event == nullptr) return std::nullopt;
+    const auto& vote = std::get<observe::VoteCast>(event->kind);
+    const QString voter = nameOf(input, event->node), candidate = nameOf(input, vote.candidate);
+    const auto lastEntry = [](const QString& name, std::uint64_t term, std::uint64_t index) {
+        return CardLine{QCoreApplication::translate("Ring", "%1’s last entry · term %2, index %3")
+                            .arg(name, QString::number(term), QString::number(index))};
+    };
+    return ShownObject{
+        Icon::person,
+        (vote.result == observe::VoteResult::granted ? QCoreApplication::translate("Ring", "%1 voted for %2")
+                                                     : QCoreApplication::translate("Ring", "%1 rejected %2"))
+            .arg(voter, candidate),
+        {lastEntry(candidate, vote.candidateLastTerm, vote.candidateLastIndex),
+         lastEntry(voter, vote.ownLastTerm, vote.ownLastIndex)}};
+}
+
 std::optional<ShownObject> action(const ViewInput& input, const Target& target) {
     const auto* event = newest<observe::ActionTaken>(input, [&](const observe::Event&, const auto& taken) {
         return (" " + taken.line + " ").find(" " + target.name + " ") != std::string::npos;
@@ -159,6 +196,8 @@ std::optional<observe::Message> targetMessage(const ViewInput& input, const obse
 std::optional<ShownObject> objectFromHistory(const ViewInput& input, const observe::Target& target) {
     if (target.kind == "message") return shown_history::message(input, target);
     if (target.kind == "votes") return shown_history::election(input, target);
+    if (target.kind == "tally") return shown_history::tally(input, target);
+    if (target.kind == "comparison") return shown_history::comparison(input, target);
     if (target.kind == "action") return shown_history::action(input, target);
     if (target.kind == "timers") return shown_history::timers(input);
     if (target.kind == "trail") return shown_history::trail(input, target);

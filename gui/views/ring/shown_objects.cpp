@@ -4,6 +4,8 @@
 // This file holds the cards that describe the cluster's state at the playhead.
 #include "gui/views/ring/shown_objects.h"
 
+#include "cluster/observe/availability.h"
+#include "cluster/observe/link_faults.h"
 #include "gui/kit/canvas/landmarks.h"
 #include "gui/kit/glyphs/entry_cell.h"
 #include "gui/kit/glyphs/node_disc.h"
@@ -36,7 +38,7 @@ std::optional<ShownObject> members(const ViewInput& input) {
     const QString names = QCoreApplication::translate("Ring", "Voters: %1").arg(nodeList(input, configuration.voters));
     ShownObject object{Icon::settings, names};
     if (configuration.votersOutgoing.empty()) {
-        object.title = QCoreApplication::translate("Ring", "Quorum: %1 of %2").arg(voters / 2 + 1).arg(voters);
+        object.title = QCoreApplication::translate("Ring", "A quorum is %1 of %2").arg(voters / 2 + 1).arg(voters);
         object.lines.push_back({names});
     } else {
         object.lines.push_back(
@@ -52,6 +54,51 @@ std::optional<ShownObject> members(const ViewInput& input) {
     if (!down.empty())
         object.lines.push_back(
             {QCoreApplication::translate("Ring", "Down: %1").arg(nodeList(input, down)), Mark::cross});
+    if (const auto groups = groupsOf(*input.state, configuration.voters); groups.size() > 1)
+        for (const std::vector<std::size_t>& group : groups) {
+            std::vector<observe::NodeId> ids;
+            for (const std::size_t place : group) ids.push_back(configuration.voters[place]);
+            const auto isUp = [&down](observe::NodeId id) { return std::ranges::count(down, id) == 0; };
+            const bool hasQuorum = static_cast<std::size_t>(std::ranges::count_if(ids, isUp)) > voters / 2;
+            object.lines.push_back({QCoreApplication::translate("Ring", "Side: %1").arg(nodeList(input, ids)),
+                                    hasQuorum ? Mark::check : Mark::cross});
+        }
+    return object;
+}
+
+ShownObject terms(const ViewInput& input) {
+    std::map<std::uint64_t, std::vector<observe::NodeId>, std::greater<>> nodesByTerm;
+    for (const auto& [id, node] : input.state->nodes)
+        if (!isDown(&node) && !node.left && node.has(observe::Facet::role)) nodesByTerm[node.term].push_back(id);
+    ShownObject object{Icon::clock, QCoreApplication::translate("Ring", "Current terms")};
+    for (const auto& [term, ids] : nodesByTerm)
+        object.lines.push_back(
+            {QCoreApplication::translate("Ring", "term %1: %2").arg(QString::number(term), nodeList(input, ids))});
+    return object;
+}
+
+std::optional<ShownObject> matchIndexes(const ViewInput& input) {
+    const observe::NodeState* leader = input.state->node(input.state->leader);
+    if (isDown(leader) || !leader->has(observe::Facet::progress)) return std::nullopt;
+    ShownObject object{
+        Icon::entry,
+        QCoreApplication::translate("Ring", "Match indexes on %1").arg(QString::fromStdString(leader->name))};
+    for (const ViewNode& node : input.nodes)
+        if (const auto progress = std::ranges::find(leader->progress, node.id, &observe::Progress::peer);
+            progress != leader->progress.end() && node.id != leader->id)
+            object.lines.push_back({node.name + QStringLiteral(": ") + QString::number(progress->match)});
+    return object;
+}
+
+std::optional<ShownObject> links(const ViewInput& input, const std::string& name) {
+    const auto from = std::ranges::find(input.nodes, QString::fromStdString(name), &ViewNode::name);
+    if (from == input.nodes.end() || !observe::areFaultsKnown(*input.state)) return std::nullopt;
+    std::vector<observe::NodeId> open, cut;
+    for (const ViewNode& to : input.nodes)
+        if (to.id != from->id) (isCut(*input.state, from->id, to.id) ? cut : open).push_back(to.id);
+    ShownObject object{Icon::message, QCoreApplication::translate("Ring", "Links from %1").arg(from->name)};
+    if (!open.empty()) object.lines.push_back({nodeList(input, open), Mark::check});
+    if (!cut.empty()) object.lines.push_back({nodeList(input, cut), Mark::cross});
     return object;
 }
 
@@ -70,7 +117,7 @@ std::optional<ShownObject> alarms(const observe::ClusterState& state) {
 
 // The nodes are grouped by what they have of one entry.
 struct EntryHolders {
-    std::vector<observe::NodeId> onDisk, inLog, overwritten, missing, unknown;
+    std::vector<observe::NodeId> onDisk, notOnDisk, inLog, overwritten, missing, unknown;
     bool committed = false;
 };
 
@@ -84,8 +131,10 @@ EntryHolders holdersOf(const ViewInput& input, const observe::LogEntry& entry) {
         if (!hasFacet(node, observe::Facet::log)) {
             holders.unknown.push_back(shown.id);
         } else if (const observe::LogEntry* own = node->log.find(entry.index); isSame(own)) {
-            const bool isDurable = node->has(observe::Facet::durableIndex) && entry.index <= node->log.durableIndex;
-            (isDurable ? holders.onDisk : holders.inLog).push_back(shown.id);
+            if (!node->has(observe::Facet::durableIndex))
+                holders.inLog.push_back(shown.id);
+            else
+                (entry.index <= node->log.durableIndex ? holders.onDisk : holders.notOnDisk).push_back(shown.id);
             holders.committed |= isFilled(entryLook(*node, entry.index).state);
         } else if (!own && entry.index <= node->log.lastIndex) {
             holders.unknown.push_back(shown.id);  // compacted, or not reported
@@ -103,14 +152,19 @@ std::optional<ShownObject> entry(const ViewInput& input, const observe::Target& 
     const EntryHolders holders = holdersOf(input, *found);
     std::string name = entryName(*input.state, *found->operation);
     if (name.starts_with("put ")) name.erase(0, 4);
-    if (found->operation->kind == observe::OperationKind::leaseRevoke) name.erase(name.rfind(' '));  // the ID is long
+    // A lease's ID and a member's URL are long, and say nothing in a lesson.
+    if (found->operation->kind == observe::OperationKind::leaseRevoke) name.erase(name.rfind(' '));
+    if (name.starts_with("add ")) name.resize(std::min(name.size(), name.find(" http")));
     ShownObject object{Icon::entry, (holders.committed ? QCoreApplication::translate("Ring", "%1 · committed")
                                                        : QCoreApplication::translate("Ring", "%1 · not committed"))
                                         .arg(QString::fromStdString(name))};
+    object.lines.push_back(
+        {QCoreApplication::translate("Ring", "index %1, term %2").arg(found->index).arg(found->term)});
     const auto add = [&](const std::vector<observe::NodeId>& ids, const QString& pattern, Mark mark) {
         if (!ids.empty()) object.lines.push_back({pattern.arg(nodeList(input, ids)), mark});
     };
     add(holders.onDisk, QCoreApplication::translate("Ring", "on disk: %1"), Mark::check);
+    add(holders.notOnDisk, QCoreApplication::translate("Ring", "not on disk yet: %1"), Mark::none);
     add(holders.inLog, QCoreApplication::translate("Ring", "in the log: %1"), Mark::none);
     add(holders.overwritten, QCoreApplication::translate("Ring", "overwritten: %1"), Mark::cross);
     add(holders.missing, QCoreApplication::translate("Ring", "missing: %1"), Mark::cross);
@@ -138,6 +192,9 @@ std::optional<ShownObject> shownObject(const ViewInput& input, const observe::Ta
     if (target.kind == "client") return shown_objects::client(*input.state, target.name);
     if (target.kind == "members") return shown_objects::members(input);
     if (target.kind == "alarms") return shown_objects::alarms(*input.state);
+    if (target.kind == "terms") return shown_objects::terms(input);
+    if (target.kind == "match") return shown_objects::matchIndexes(input);
+    if (target.kind == "links") return shown_objects::links(input, target.node);
     if (target.kind == "entry") return shown_objects::entry(input, target);
     const observe::TargetKind* kind = observe::targetKind(target.kind);
     if (kind != nullptr && kind->hasFacts) return objectFromFacts(target);

@@ -131,8 +131,9 @@ void TimelineItem::refreshNotes() {
         }
     };
     for (const TimeNs atNs : session()->timeline().resets())
-        if (atNs > player.beginNs() && xOf(atNs) >= 0 && xOf(atNs) < width())
-            putNear(atNs, {tr("New cluster")}, QStringLiteral("reset"), 0);
+        if (const QString text = tr("New cluster"); atNs > player.beginNs() && xOf(atNs) < width())
+            put(std::min(xOf(atNs), width() - std::ceil(metrics.horizontalAdvance(text)) - gap), text,
+                QStringLiteral("reset"));
     const RewindControl& rewind = *session()->rewind();
     if (const auto& cutoff = rewind.past().cutoff; cutoff && xOf(cutoff->atNs) < width())
         putNear(cutoff->atNs, {rewind.cutoffText(), tr("Can’t go back to here")}, QStringLiteral("cutoff"), 0);

@@ -139,6 +139,34 @@ private slots:
         }
     }
 
+    void aReadWaitsForReadIndexOnlyOnceTheNodeHasIt() {
+        const observe::ClusterState& state = *m_scene.inputAt(5, test::kProjectorStage).state;
+        observe::ClientStatus client;
+        client.node = state.leader;
+        client.verb = observe::ClientVerb::read;
+        client.phase = observe::ClientPhase::waiting;
+        QCOMPARE(gui::clientOutcome(client, state).detail, QString());
+        client.findings.requestId = 7;
+        QCOMPARE(gui::clientOutcome(client, state).detail, "for ReadIndex");
+    }
+
+    void cardsSayWhoVotedAndWhoIsCutOff() {
+        const auto described = [this](double seconds, const observe::Target& target) {
+            const auto object = gui::shownObject(m_scene.inputAt(seconds, test::kProjectorStage), target);
+            return object ? object->description() : QString();
+        };
+        const observe::ClusterState state = *m_scene.inputAt(5, test::kProjectorStage).state;
+        const std::string leader = state.nameOf(state.leader), term = std::to_string(state.term);
+        QVERIFY(described(5, {"tally"}).startsWith(QString::fromStdString(leader + " won term " + term)));
+        QCOMPARE(described(5, {"terms"}),
+                 QString::fromStdString("Current terms term " + term + ": n1, n2, n3, n4, n5"));
+        QCOMPARE(described(5, {"match"}).count(": "), 4);
+        QCOMPARE(described(5, {"timers"}).count("s left"), 4);
+        QCOMPARE(described(5, {"members"}).count("Side: "), 0);
+        QCOMPARE(described(14.5, {"members"}).count("Side: "), 2);
+        QCOMPARE(described(5, {"action", "", "remove n2"}), QString());
+    }
+
     void aCardNeverDisplacesTheRing() {
         const test::DrawnView drawn = draw("ring", {{"members"}}, {860, 210});
         QCOMPARE(drawn.texts(), draw("ring", {}, {860, 210}).texts());
