@@ -115,10 +115,14 @@ void TimelineItem::refreshNotes() {
         return true;
     };
     const Player& player = *session()->player();
+    const std::vector<TimeNs>& resets = session()->timeline().resets();
     for (const Marks::Mark& mark : session()->marks()->all())
         if (const qreal x = xOf(mark.atNs); x >= 0 && x < width()) {
             const qreal room = std::ceil(metrics.horizontalAdvance(mark.name)) + gap;
-            put(std::min(x, width() - room), mark.name, QStringLiteral("mark"), mark.atNs);
+            // A label that reached into a later cluster would seem to describe that one.
+            const auto reset = std::ranges::upper_bound(resets, mark.atNs);
+            const qreal end = reset == resets.end() ? width() : std::min(width(), xOf(*reset) - gap);
+            put(std::max(0.0, std::min(x, end - room)), mark.name, QStringLiteral("mark"), mark.atNs);
         }
     // These notes take the nearest free place, and their short text if the long one has no room.
     const auto putNear = [&](TimeNs atNs, const QStringList& texts, const QString& kind, int branch) {
@@ -130,7 +134,7 @@ void TimelineItem::refreshNotes() {
                     if (put(left, text, kind, atNs, branch)) return;
         }
     };
-    for (const TimeNs atNs : session()->timeline().resets())
+    for (const TimeNs atNs : resets)
         if (const QString text = tr("New cluster"); atNs > player.beginNs() && xOf(atNs) < width())
             put(std::min(xOf(atNs), width() - std::ceil(metrics.horizontalAdvance(text)) - gap), text,
                 QStringLiteral("reset"));
