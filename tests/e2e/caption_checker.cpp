@@ -354,6 +354,8 @@ std::vector<Rule> clientRules() {
          [is](In c) { return is(c, 1, ClientPhase::waiting) && c.isAt(1, 2) && isDown(c.node(2)); }},
         {"C sends a serializable read of W to N",
          [is](In c) { return is(c, 1, ClientPhase::waiting) && c.client(1).serializable && c.isAt(1, 3); }},
+        {"C sends a read of W to N",
+         [is](In c) { return is(c, 1, ClientPhase::waiting) && c.client(1).findings.requestId == 0 && c.isAt(1, 3); }},
         {"C sends W to N",
          [is](In c) {
              return is(c, 1, ClientPhase::waiting) && says(c.client(1).operation, c.text(2)) && c.isAt(1, 3);
