@@ -343,7 +343,7 @@ void TestStage::aNoteNeverCoversItsCut() {
         frame.links = stageLinks(state, frame.ids, frame.names);
         StageNotes notes;
         notes.refresh(frame, {{0, 1, 2}}, frame.names);
-        QCOMPARE(notes.places().size(), 1U);
+        QVERIFY2(notes.places().size() == 1, qPrintable(QString::number(width)));
         for (const QRectF& gate : gatePlaces(frame, frame.links[1])) QVERIFY(!gate.intersects(notes.places().front()));
     }
 }

@@ -46,12 +46,12 @@ MatrixMetrics logsMetrics(const ViewInput& input) {
 MatrixMetrics enlargedMetrics(const ViewInput& input, const MatrixMetrics& plain) {
     constexpr int kMinColumns = 5;
     constexpr qreal kMinRowHeight = 3.4;  // in multiples of the text size
-    if (input.options.freePlay || plain.compact) return plain;
+    if (input.options.freePlay || !input.options.values || plain.compact) return plain;
     for (const qreal scale : {1.8, 1.6, 1.45, 1.3, 1.15}) {
         MatrixMetrics large = plain;
         for (qreal* size : {&large.body, &large.small, &large.title}) *size = std::round(*size * scale);
         large.unit *= 1 + (scale - 1) / 2;
-        large.labelWidth = input.options.values ? 4 * large.small : 0;
+        large.labelWidth = 4 * large.small;
         const MatrixLayout layout = layOutMatrix(input.size, input.nodes.size(), 0, large);
         large.labelWidth = 0;
         if (layout.count >= kMinColumns && layout.sides > 0 && layout.rowHeight >= kMinRowHeight * large.body)
@@ -223,9 +223,7 @@ void describeToHost(const MatrixFrame& frame, double position, ViewOutput& outpu
 class LogsView final : public StageView {
 public:
     ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
-        const MatrixMetrics metrics = input.options.values || !input.options.targets.empty()
-                                          ? enlargedMetrics(input, logsMetrics(input))
-                                          : logsMetrics(input);
+        const MatrixMetrics metrics = enlargedMetrics(input, logsMetrics(input));
         MatrixFrame& frame = m_frame;
         const MatrixView before = std::exchange(frame.view, {});
         const std::uint64_t hovered = input.host ? indexAt(frame, input.host->pointer.value_or(QPointF(-1, -1))) : 0;
@@ -246,11 +244,13 @@ public:
 
         const QString range = indexRangeText(frame.view, visible);
         const qreal left = input.corner.width();
-        shapes.text({left, 0, input.size.width() - left - metrics.small, metrics.top}, range,
-                    {.color = input.palette->dim,
-                     .pixels = input.host ? input.textPixels : minTextPixels(input),
-                     .across = Qt::AlignRight,
-                     .isData = false});
+        const QRectF box(left, 0, input.size.width() - left - metrics.small, metrics.top);
+        const Lettering look{.color = input.palette->dim,
+                             .pixels = input.host ? input.textPixels : minTextPixels(input),
+                             .across = Qt::AlignRight,
+                             .isData = false};
+        // Cards can leave too little room beside the view switch.
+        if (input.objectsWidth == 0 || textWidth(range, look) <= box.width()) shapes.text(box, range, look);
         if (frame.view.lastIndex > 0 && !input.host) drawLogsLegend(input, frame, shapes);
 
         if (input.host) describeToHost(frame, m_motion.position(), output);

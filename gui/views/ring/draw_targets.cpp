@@ -54,7 +54,7 @@ TargetOverlay::TargetOverlay(const ViewInput& input, Host host, qreal footer)
 // Only the ring and the logs have width to spare. They keep more of it if the caption points at something in them.
 bool TargetOverlay::placeBeside(const ViewInput& input, const QRectF& area, bool isSubject) {
     using namespace target_overlay;
-    if (m_host == Host::store || m_host == Host::disk) return false;
+    if (m_host == Host::store || m_host == Host::disk || area.height() < (kMinViewHeight + 2) * m_pixels) return false;
     const ViewOptions& options = input.options;
     const bool needsDetail = !isSubject || m_host == Host::sheet || options.pointsAt("log") ||
                              options.pointsAt("client") || options.pointsAt("votes") || options.pointsAt("entry");

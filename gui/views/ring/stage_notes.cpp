@@ -115,6 +115,8 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
     m_pointers.clear();
     const QFontMetricsF letters(noteFont());
     std::vector<QRectF> taken;
+    // A lesson labels a replay across the stage's top edge.
+    if (frame.looks.lesson) taken.emplace_back(0, 0, frame.layout->size.width(), frame.layout->text);
     const qreal r = frame.layout->messageRadius * 2;
     for (const auto& wall : frame.walls)
         for (const QPointF& point : wall) taken.emplace_back(point.x() - r, point.y() - r, 2 * r, 2 * r);
@@ -129,12 +131,13 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
         const qreal wide = std::max(letters.horizontalAdvance(note.text), letters.horizontalAdvance(note.more)) + 4;
         const QSizeF size(std::ceil(wide), std::ceil(letters.height() * (note.more.isEmpty() ? 1 : 2)));
         const auto place = freePlace(*frame.layout, size, note.near, taken, [&](const QRectF& rect) {
+            // A note far from its subject is confusing, so it then appears only under the pointer.
+            const QPointF away = rect.center() - note.near;
+            if (std::hypot(away.x(), away.y()) > kReach * frame.layout->unit + size.width() / 2) return false;
             return !note.link || (!liesOnAnother(*frame.layout, rect, *note.link) &&
                                   (note.spot || !standsAtAnother(frame, rect, *note.link)));
         });
-        // Far from what it tells of, a note puzzles: then it is told when the pointer rests there.
-        const QPointF away = QRectF(place.value_or(QPointF()), size).center() - note.near;
-        if (!place || std::hypot(away.x(), away.y()) > kReach * frame.layout->unit + size.width() / 2) continue;
+        if (!place) continue;
         m_places.emplace_back(*place, size);
         if (note.spot) m_pointers.emplace_back(m_places.back().center(), note.near);
         taken.push_back(m_places.back());

@@ -36,11 +36,11 @@ Message batchMessage(const ViewInput& input, const Scene& scene, const Lane& lan
     if (message.lines.empty()) {
         const int events = static_cast<int>(std::min<std::uint32_t>(batch.events, std::numeric_limits<int>::max()));
         // A client that is catching up gets many batches, and the lane's note has their total.
-        const bool isPart = batch.catchUp && lane.tracked->sentEvents > batch.events;
-        message.lines = {proseLabel(isPart ? QCoreApplication::translate("WatchStage", "last batch")
-                                           : QCoreApplication::translate("WatchStage", "%n events", nullptr, events)),
-                         proseLabel(QCoreApplication::translate("WatchStage", "rev. %1")
-                                        .arg(rangeText(batch.firstRevision, batch.lastRevision)))};
+        const bool isPart = batch.catchUp && lane.group == kSynced && lane.tracked->sentEvents > batch.events;
+        message.lines = {proseLabel(QCoreApplication::translate("WatchStage", "%n events", nullptr, events)),
+                         proseLabel(isPart ? QCoreApplication::translate("WatchStage", "last batch")
+                                           : QCoreApplication::translate("WatchStage", "rev. %1")
+                                                 .arg(rangeText(batch.firstRevision, batch.lastRevision)))};
     }
     message.subject = observe::WatchEventRef{scene.node->id, lane.name.stream, lane.name.id, last};
     if (!batch.catchUp)

@@ -47,9 +47,10 @@ private slots:
             QCOMPARE(draw(view, absent).output().missingTargets, absent);
             QCOMPARE(draw(view, absent).image(), plain);
         }
-        // The Logs view scrolls to an old entry, but the ring has no room for it.
+        // The Logs view scrolls to an old entry. The ring has no cell for it, and a card only if it is the subject.
         const Targets old{{"entry", "", summaryOf(*log.find(2)->operation)}};
-        QCOMPARE(draw("ring", old).output().missingTargets, old);
+        QCOMPARE(draw("ring", {{"node", "n2"}, old.front()}).output().missingTargets, old);
+        QCOMPARE(draw("ring", old).output().missingTargets, Targets());
         QCOMPARE(draw("logs", old, test::kSmallStage).output().missingTargets, Targets());
     }
 
@@ -87,7 +88,7 @@ private slots:
     void anEntryIsFollowedUntilItIsOverwritten() {
         const gui::ViewInput partitioned = m_scene.inputAt(14.5, test::kProjectorStage);
         const auto stale = std::ranges::find_if(partitioned.state->nodes, [&](const auto& node) {
-            return node.second.role == observe::Role::leader && node.first != partitioned.state->leader;
+            return node.second.log.find(node.second.log.lastIndex)->term < partitioned.state->term;
         });
         QVERIFY(stale != partitioned.state->nodes.end());
         const observe::LogView& log = stale->second.log;
@@ -97,7 +98,7 @@ private slots:
             input.options.targets = lost;
             return test::DrawnView(*gui::findView("store")->create(), input).output().description.section('\n', -1);
         };
-        const QString before = describedAt(14.5), after = describedAt(17);
+        const QString before = describedAt(14.5), after = describedAt(19.9);
         QVERIFY2(before.contains("not committed") && before.contains("missing: ") && !before.contains("overwritten"),
                  qPrintable(before));
         QVERIFY2(after.contains("overwritten: ") && !after.contains("on disk"), qPrintable(after));
