@@ -43,7 +43,7 @@ steps:
       zh_CN: "领导者发出了 CORRUPT 告警：在这里，它每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。"
     header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
-    point: ["alarms", "node {bad}"]
+    point: ["alarms", "at {leader} stored price", "at {bad} stored price"]
   - ask: {en: "Two of the three nodes are healthy. Can a client write through {good}?", zh_CN: "三个里有两个完好。客户端能在 {good} 写入吗？"}
     choices:
       - {en: "Yes, two healthy nodes are a quorum.", zh_CN: "能，两个完好的节点就是多数派。"}
@@ -76,8 +76,8 @@ steps:
       - ["del open"]
     wait: "last_put(leader, '*') > mark and alarms == 0"
     say:
-      en: "The write succeeded. The leader is still comparing hashes, and no alarm is active."
-      zh_CN: "写入成功。领导者继续比较哈希，没有告警。"
+      en: "The write succeeded, and no alarm is active."
+      zh_CN: "写入成功了，现在也没有任何告警。"
     show: {tab: "keys"}
     point: ["alarms", "entry put"]
 review:

@@ -44,7 +44,7 @@ steps:
     say:
       en: "Every message carries a term. As soon as {boss} saw a higher one, it stepped down and became a follower."
       zh_CN: "{boss} 一得知有更高的任期，就成了跟随者。每条消息都带着任期。"
-    point: ["node {boss}"]
+    point: ["terms", "node {boss}"]
   - remember: {now: "leader", other: "follower"}
     task:
       en: "Your turn: get a node other than {now} elected, any way you like."

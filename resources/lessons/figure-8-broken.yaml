@@ -12,7 +12,7 @@ steps:
       en: "We have removed one rule: here, the leader commits any entry that a majority has, whatever its term."
       zh_CN: "这三个节点少了一条规则：只要多数派有了，不论哪个任期的条目，领导者都提交。"
     header: [term, leader, commit]
-    point: ["at n1 flags missing-rule"]
+    point: ["flags missing-rule"]
   - first: {en: "A client writes x = 1 to n1. Before the entry is replicated, n3 is elected.", zh_CN: "一个客户端在 n1 写入 x = 1。它还没传出去，n3 就当选了。"}
     do: ["play figure-8 4"]
     wait: "role(n3) == 'leader' and termat(n3, last(n1)) == 3"

@@ -35,7 +35,7 @@ steps:
       zh_CN: "是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
     term: {en: "up to date", zh_CN: "一样新"}
     show: {picture: ring, pause: on}
-    point: ["at {b} comparison", "node {leader}"]
+    point: ["at {b} comparison", "at {leader} entry put x = 5"]
   - wait: "calm and entry(b, 'put x = 5') > 0"
     say:
       en: "{leader} has sent {b} the missing entries. x = 5 has outlived the leader that wrote it."

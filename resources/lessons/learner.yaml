@@ -78,7 +78,7 @@ steps:
       zh_CN: "存储现在处于修订版本（revision）{revision}。成员变了，而集群一直在服务。"
     header: [revision]
     show: {picture: store, tab: keys, layers: [chart], select: "{leader}"}
-    point: ["layer chart"]
+    point: ["members", "layer chart"]
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}
     choices:

@@ -62,7 +62,7 @@ steps:
       en: "No one renewed the lease, so it expired. The leader revoked it through the log, which deleted worker/2."
       zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，worker/2 随之被删除。"
     term: {en: "expired", zh_CN: "到期"}
-    show: {select: "{leader}"}
+    show: {select: "{leader}", keys: [worker/2]}
     point: ["key worker/2 deleted", "entry lease revoke", "node {leader}"]
   - remember: {mark: "revision"}
     task:

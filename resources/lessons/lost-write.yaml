@@ -7,11 +7,11 @@ minutes: 6
 cluster: {nodes: 3, without: answer-after-disk}
 steps:
   - do: ["play lost-write 0"]
-    wait: "leader == n1"
+    wait: "leader == n1 and leader(n2) == n1 and leader(n3) == n1"
     say:
       en: "We have removed one rule: these three nodes acknowledge an entry before it is on disk."
       zh_CN: "这三个节点少了一条规则：条目还没落盘，它们就确认。"
-    point: ["at n1 flags missing-rule"]
+    point: ["flags missing-rule"]
   - first: {en: "n2’s disk hangs. A client writes x = 1, and n1 sends it to n2.", zh_CN: "n2 的磁盘卡住了。一个客户端写入 x = 1，n1 把它发给 n2。"}
     do: ["play lost-write 4"]
     wait: "commit(n1) >= entry(n1, 'put x = 1') and disks_with('put x = 1') == 1"

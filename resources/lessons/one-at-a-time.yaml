@@ -40,8 +40,8 @@ steps:
     hold: timers
     within: 60s
     say:
-      en: "The quorum is now three of four. Any three members overlap with any two of the original three, so there can’t be two leaders."
-      zh_CN: "四个里要有三个。而四个里的任意三个，和旧的三个里的任意两个，必有共同节点：不可能有两个领导者。"
+      en: "The quorum is now three of four, so neither side has one. Any three members overlap with any two of the original three."
+      zh_CN: "多数派现在是四个里的三个，所以哪一侧都凑不够。任意三个成员，和原来三个里的任意两个，一定有重叠。"
     point: ["members"]
   - first: {en: "We heal the partition, and the second new member joins.", zh_CN: "修复网络分区，然后第二个新成员加入。"}
     do: ["heal", {until: "running == 4 and calm"}, "add"]

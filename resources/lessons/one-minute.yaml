@@ -55,7 +55,7 @@ steps:
       zh_CN: "{leader} 收不到心跳（领导者定期发出的消息），于是请求投票，成了任期 {term(leader)} 的领导者。"
     header: [term]
     term: {en: "heartbeats", zh_CN: "心跳"}
-    point: ["votes"]
+    point: ["tally", "node {leader}"]
   - remember: {now: "leader"}
     first:
       en: "A client reads x from the new leader, {now}."

@@ -61,7 +61,7 @@ steps:
       zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
     header: [term]
     term: {en: "PreVote", zh_CN: "PreVote"}
-    point: ["tally", "node {a}"]
+    point: ["tally", "terms", "node {a}"]
   - first: {en: "Now we heal the partition. Watch x = 3.", zh_CN: "现在修复网络分区。注意 x = 3。"}
     do: ["heal"]
     wait: "calm and logs_with('put x = 8') == 5 and logs_with('put x = 3') == 0"

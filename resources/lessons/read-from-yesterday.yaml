@@ -12,7 +12,7 @@ steps:
       en: "We have removed one rule: here, any node that believes it is the leader serves reads immediately."
       zh_CN: "这三个节点少了一条规则：谁自认为是领导者，就立刻应答读请求。"
     header: [leader]
-    point: ["at n1 flags missing-rule"]
+    point: ["flags missing-rule"]
   - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
     do: ["play read-from-yesterday 8"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"

@@ -40,7 +40,7 @@ steps:
       zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，发给 {c} 的那条被暂扣：五块磁盘里，只有两块存下了它。"
     term: {en: "AppendEntries", zh_CN: "AppendEntries"}
     show: {picture: "ring", select: "{c}", entry: "entry(boss, 'put x = 5')"}
-    point: ["entry put x = 5"]
+    point: ["entry put x = 5", "at {boss} message append to {c}"]
   - ask: {en: "We deliver the held message to {c}. What happens to x = 5?", zh_CN: "暂扣的消息送到 {c}。x = 5 会怎样？"}
     choices:
       - {en: "It is committed, because 3 of 5 have it.", zh_CN: "会提交，因为五个里有三个存下了。", right: "entry(boss, 'put x = 5') > 0 and commit(boss) >= entry(boss, 'put x = 5')", expected: true}
@@ -54,7 +54,7 @@ steps:
       zh_CN: "五个里有三个，就是多数派：条目已提交。领导者推进提交索引（commit index），并答复客户端。"
     header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
-    point: ["entry put x = 5"]
+    point: ["entry put x = 5", "client Alice"]
     show: {picture: logs}
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]

@@ -67,7 +67,7 @@ steps:
       en: "The last disk has caught up, but the commit didn’t wait for it. A write is as fast as the fastest majority of the disks."
       zh_CN: "最后一块磁盘也跟上了，不过提交并没有等它。写入有多快，取决于最快的那个多数派。"
     show: {layers: [nodes], select: "{boss}"}
-    point: ["entry put x = 2"]
+    point: ["node {boss}", "at {boss} entry put x = 2"]
 review:
   - ask: {en: "In a five-node cluster, how many followers can have slow disks without slowing down commits?", zh_CN: "五个节点的集群里，最多几个跟随者的磁盘变慢，提交也不会变慢？"}
     choices:

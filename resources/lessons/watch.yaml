@@ -114,7 +114,7 @@ steps:
       en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
       zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
     show: {layers: [synced, victim, queues], accent: queues}
-    point: ["client Carol", "layer queues"]
+    point: ["layer queues", "client Carol"]
   - remember: {boundary: "revision(node)"}
     do: ["at {node} cancel jobs", "put x 6", "at {node} compact {boundary}"]
     wait: "compacted(node) == boundary and watchers(node, 'synced') >= 1"

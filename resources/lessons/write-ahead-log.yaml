@@ -42,7 +42,7 @@ steps:
   - say:
       en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We’ve stalled that."
       zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
-    show: {layers: ["tape", "stores"], accent: "stores"}
+    show: {layers: [stores], accent: stores}
     point: ["key x = 5", "client Alice"]
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1"]
