@@ -3,14 +3,13 @@
 
 #include "cluster/classroom/class_routes.h"
 
-#include "cluster/base/check.h"
 #include "cluster/base/numbers.h"
 #include "cluster/page/browser_encoding.h"
 #include "cluster/page/page.h"
+#include "cluster/tls/random_text.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
-#include <openssl/rand.h>
 
 namespace raftarium::classroom {
 
@@ -20,14 +19,6 @@ using rpc::HttpResponse;
 
 constexpr std::size_t kCodeLength = 6;
 constexpr int kDownloadCost = 20;  // in requests
-
-// The size of the alphabet must divide 256.
-std::string randomText(std::string_view alphabet, std::size_t length) {
-    std::string text(length, '\0');
-    RAFTARIUM_CHECK(RAND_bytes(reinterpret_cast<unsigned char*>(text.data()), static_cast<int>(length)) == 1);
-    for (char& character : text) character = alphabet[static_cast<unsigned char>(character) % alphabet.size()];
-    return text;
-}
 
 SharedBytes shared(std::string bytes) { return std::make_shared<const std::string>(std::move(bytes)); }
 
@@ -106,7 +97,7 @@ std::optional<std::uint64_t> numberParameter(const rpc::HttpRequest& request, st
 
 }  // namespace
 
-std::string newClassCode() { return randomText("23456789ABCDEFGHJKLMNPQRSTUVWXYZ", kCodeLength); }
+std::string newClassCode() { return tls::randomText("23456789ABCDEFGHJKLMNPQRSTUVWXYZ", kCodeLength); }
 
 ClassRoutes::ClassRoutes(std::string code, std::string origin, BallotBox& ballots)
     : m_code(std::move(code)), m_origin(std::move(origin)), m_ballots(ballots), m_screenJson(shared(screenJson({}))) {}
@@ -152,7 +143,7 @@ void ClassRoutes::serve(const rpc::HttpExchangePtr& exchange, base::Nanoseconds 
 }
 
 HttpResponse ClassRoutes::join(base::Nanoseconds now) {
-    const std::string token = randomText("0123456789abcdef", 32);
+    const std::string token = tls::randomToken();
     return m_ballots.join(token, now) ? HttpResponse::json(200, nlohmann::json{{"token", token}}.dump())
                                       : HttpResponse::error(409, "the class is full");
 }

@@ -328,12 +328,13 @@ T.ApplicationWindow {
         onRemoveAsked: node => questions.askRemove(node)
         onResetRequested: questions.askReset()
         onDeleteRequested: questions.askDelete()
-        onPresentationAsked: window.presenting = !window.presenting
+        onPresentationAsked: Platform.inBrowser ? questions.askPresent() : window.presenting = !window.presenting
     }
     Questions {
         id: questions
         opener: window.opener
         session: window.session
+        onPresentationConfirmed: window.presenting = true
     }
     WindowKeys {
         id: keys

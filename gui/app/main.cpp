@@ -10,6 +10,8 @@
 #include "gui/app/startup/own_fonts.h"
 #include "gui/app/startup/picture_run.h"
 #include "gui/app/startup/quit_signals.h"
+#include "gui/app/web/browser_display.h"
+#include "gui/app/web/browser_tab.h"
 #include "gui/app/window/window.h"
 #include "gui/export/document/draw_page_main.h"
 #include "gui/session/models/settings.h"
@@ -47,19 +49,16 @@ QString version() {
     return text(base::raftariumVersion()) + (commit.isEmpty() ? commit : QStringLiteral(" (%1)").arg(commit));
 }
 
+bool hasArgument(int argc, char** argv, std::initializer_list<std::string_view> words) {
+    return std::find_first_of(argv + 1, argv + argc, words.begin(), words.end()) != argv + argc;
+}
+
 // No display is named anywhere, so no window can be shown.
 bool displayIsMissing(int argc, char** argv) {
     for (const char* name : {"DISPLAY", "WAYLAND_DISPLAY", "QT_QPA_PLATFORM"}) {
         if (!qEnvironmentVariableIsEmpty(name)) return false;
     }
-    return std::none_of(argv, argv + argc, [](const char* word) { return std::string_view(word) == "-platform"; });
-}
-
-// These options need no display, even if DISPLAY names a server that is gone.
-bool onlyPrintsText(int argc, char** argv) {
-    return std::any_of(argv + 1, argv + argc, [](std::string_view word) {
-        return word == "--help" || word == "-h" || word == "--version" || word == "-v";
-    });
+    return !hasArgument(argc, argv, {"-platform"});
 }
 
 }  // namespace
@@ -67,10 +66,15 @@ bool onlyPrintsText(int argc, char** argv) {
 int main(int argc, char** argv) {
     std::signal(SIGPIPE, SIG_IGN);  // a write to whoever has gone fails, and does not end the app and its nodes
     if (const std::optional<int> status = gui::drawPageIfRequested(argc, argv)) return *status;
+    // These options need no display, even if DISPLAY names a server that is gone.
+    const bool onlyPrintsText = hasArgument(argc, argv, {"--help", "-h", "--version", "-v"});
+    // An error is reported below, once the language is known.
+    base::Result<std::unique_ptr<vnc::VirtualDisplay>> display = std::unique_ptr<vnc::VirtualDisplay>();
+    if (!onlyPrintsText && hasArgument(argc, argv, {"--browser"})) display = gui::startBrowserDisplay();
     gui::chooseRenderer();
     // Without a display Qt ends the process with its own error. Pictures and help need none.
     const bool noDisplay = displayIsMissing(argc, argv);
-    if (noDisplay || onlyPrintsText(argc, argv)) qputenv("QT_QPA_PLATFORM", "offscreen");
+    if (noDisplay || onlyPrintsText || !display) qputenv("QT_QPA_PLATFORM", "offscreen");
     std::optional<gui::DisplaySearch> search(std::in_place);
     QGuiApplication app(argc, argv);
     search.reset();
@@ -89,20 +93,27 @@ int main(int argc, char** argv) {
         std::fputs(qPrintable(options->textAndExit), stdout);
         return 0;
     }
+    if (!display) return gui::complain(display.error());
     const bool isPicture = gui::PictureRun::isAsked(*options);
     if (noDisplay && !isPicture) {
-        std::fprintf(
-            stderr, "raftarium: %s\n",
-            qPrintable(QCoreApplication::translate(
-                "Main",
-                "No display is available. To run a cluster without a window, use: raftariumctl cluster start demo")));
+        std::fprintf(stderr, "raftarium: %s\n",
+                     qPrintable(QCoreApplication::translate(
+                         "Main",
+                         "No display is available. To use the app in a browser, add --browser. To run a cluster "
+                         "without the app, use: raftariumctl cluster start demo")));
         return 1;
     }
     gui::checkRenderer();
     const gui::QuitSignals quitSignals;
+    std::optional<gui::BrowserTab> tab;
+    if (*display) {
+        if (const base::Status started = tab.emplace(**display, options->browser).start(); !started)
+            return gui::complain(started.error());
+    }
     gui::Application application(*options, language);
     if (application.window() == nullptr) return 1;
     if (const base::Status opened = application.open(); !opened) return gui::complain(opened.error());
+    if (tab) tab->announce();
     const int code = QGuiApplication::exec();
     const base::Status closed = application.close();
     return closed ? code : gui::complain(closed.error());

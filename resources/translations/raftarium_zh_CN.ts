@@ -503,6 +503,51 @@
     </message>
 </context>
 <context>
+    <name>Browser</name>
+    <message>
+        <source>--browser needs packages that are not installed. On Debian or Ubuntu, run: sudo apt install --no-install-recommends {0}</source>
+        <translation>--browser 所需的软件包尚未安装。在 Debian 或 Ubuntu 上，请运行：sudo apt install --no-install-recommends {0}</translation>
+    </message>
+    <message>
+        <source>cannot create the shared folder {0}; choose another with --shared-folder</source>
+        <translation>无法创建共享文件夹 {0}；请用 --shared-folder 另选一个</translation>
+    </message>
+    <message>
+        <source>Open this address in your browser, and keep it private:</source>
+        <translation>请在浏览器中打开此地址，不要泄露给他人：</translation>
+    </message>
+    <message>
+        <source>First, run this on your own computer: ssh -N -L %1:%2:%1 THIS-SERVER</source>
+        <translation>请先在自己的电脑上运行：ssh -N -L %1:%2:%1 此服务器</translation>
+    </message>
+    <message>
+        <source>Warning: there is no TLS, so anyone who can read this network’s traffic can take over your account. An SSH tunnel is safer than --listen.</source>
+        <translation>警告：连接没有 TLS，能监听此网络的人都可以控制你的账户。SSH 隧道比 --listen 更安全。</translation>
+    </message>
+    <message>
+        <source>Warning: the shared folder %1 is not writable, so nothing can be saved there. Change its owner or permissions.</source>
+        <translation>警告：共享文件夹 %1 不可写，因此无法在其中保存文件。请更改它的所有者或权限。</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+C to stop Raftarium and its nodes.</source>
+        <translation>按 Ctrl+C 停止 Raftarium 及其节点。</translation>
+    </message>
+    <message>
+        <source>--listen {0}: expected an IP address of this computer</source>
+        <translation>--listen {0}：应为本机的一个 IP 地址</translation>
+    </message>
+    <message>
+        <source>{0}. Choose another port with --port, or check --listen.</source>
+        <translation>{0}。请用 --port 另选端口，或检查 --listen。</translation>
+    </message>
+    <message>
+        <source>{0} did not start. Its output was:
+{1}</source>
+        <translation>{0} 未能启动。它的输出如下：
+{1}</translation>
+    </message>
+</context>
+<context>
     <name>BrowserFooter</name>
     <message>
         <source>Open lesson file…</source>
@@ -6855,6 +6900,10 @@
         <source>Faults</source>
         <translation>故障</translation>
     </message>
+    <message>
+        <source>Reload the page; the session continues</source>
+        <translation>重新加载页面，会话不会中断</translation>
+    </message>
 </context>
 <context>
     <name>KeyToolbar</name>
@@ -7884,6 +7933,10 @@
         <source>%1, compacted</source>
         <translation>%1，已压缩</translation>
     </message>
+    <message>
+        <source>Return to where you followed the link (Alt+←)</source>
+        <translation>返回点击链接之前的位置（Alt+←）</translation>
+    </message>
 </context>
 <context>
     <name>LinksGroup</name>
@@ -8253,8 +8306,8 @@
         <translation>应用在截图之前就退出了。</translation>
     </message>
     <message>
-        <source>No display is available. To run a cluster without a window, use: raftariumctl cluster start demo</source>
-        <translation>没有可用的显示环境。如需在无窗口的情况下运行集群，请使用：raftariumctl cluster start demo</translation>
+        <source>No display is available. To use the app in a browser, add --browser. To run a cluster without the app, use: raftariumctl cluster start demo</source>
+        <translation>没有可用的显示环境。要在浏览器中使用本应用，请加上 --browser。要在不打开应用的情况下运行集群，请使用：raftariumctl cluster start demo</translation>
     </message>
 </context>
 <context>
@@ -10622,8 +10675,16 @@
         <translation>请选择局面、录像、WAL、快照或集群文件夹。</translation>
     </message>
     <message>
-        <source>Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.</source>
-        <translation>打开局面、录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
+        <source>Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. %1 The original is never modified.</source>
+        <translation>打开局面、录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。%1原文件不会被修改。</translation>
+    </message>
+    <message>
+        <source>The list starts in the shared folder.</source>
+        <translation>列表最初显示的是共享文件夹。</translation>
+    </message>
+    <message>
+        <source>You can also drag a file or folder onto the window.</source>
+        <translation>也可以把文件或文件夹拖到窗口上。</translation>
     </message>
 </context>
 <context>
@@ -11032,6 +11093,34 @@
     <message>
         <source>there is no file or folder named “{0}”; see --help</source>
         <translation>没有名为“{0}”的文件或文件夹；请查看 --help</translation>
+    </message>
+    <message>
+        <source>Show the app in a browser tab instead of a window, and print the address to open. No display is needed.</source>
+        <translation>在浏览器标签页而不是窗口中显示本应用，并输出要打开的地址。不需要显示环境。</translation>
+    </message>
+    <message>
+        <source>Port for --browser (default 6080, or a free port if that is in use).</source>
+        <translation>--browser 使用的端口（默认 6080；如果已被占用，则使用空闲端口）。</translation>
+    </message>
+    <message>
+        <source>IP address that --browser listens on (default 127.0.0.1). There is no TLS, so prefer an SSH tunnel.</source>
+        <translation>--browser 监听的 IP 地址（默认 127.0.0.1）。连接没有 TLS，因此建议改用 SSH 隧道。</translation>
+    </message>
+    <message>
+        <source>Folder where --browser opens and saves files (default ~/Raftarium).</source>
+        <translation>--browser 打开和保存文件的文件夹（默认 ~/Raftarium）。</translation>
+    </message>
+    <message>
+        <source>--{0} needs --browser</source>
+        <translation>--{0} 需要与 --browser 一起使用</translation>
+    </message>
+    <message>
+        <source>--{0} cannot be used with --browser</source>
+        <translation>--{0} 不能与 --browser 一起使用</translation>
+    </message>
+    <message>
+        <source>--port {0}: expected a port up to 65535, or 0 for any free port</source>
+        <translation>--port {0}：应为不超过 65535 的端口，0 表示任意空闲端口</translation>
     </message>
 </context>
 <context>
@@ -12726,6 +12815,22 @@
     <message>
         <source>All keys, logs and branches will be deleted, and the nodes will start again empty. This cannot be undone.</source>
         <translation>所有键、日志和分支都将被删除，节点会以空数据重新启动。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>Present in this tab?</source>
+        <translation>在此标签页中演示？</translation>
+    </message>
+    <message>
+        <source>A browser tab has only one window, so the audience view will hide your controls and notes. Move the tab to the projector and make the browser full screen. The arrow keys or a clicker go through a lesson. To return, press Esc or double-click.
+
+To keep using the mouse, cancel and choose View › Hide panels instead.</source>
+        <translation>浏览器标签页只有一个窗口，因此观众窗口会遮住你的控件和讲稿。请把标签页移到投影仪上，并让浏览器全屏。用方向键或翻页笔推进课程。按 Esc 或双击即可返回。
+
+如果还要使用鼠标，请取消，然后选择“视图 › 隐藏面板”。</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>开始演示</translation>
     </message>
 </context>
 <context>
@@ -15181,6 +15286,10 @@
         <source>If you share again, all students have to scan a new QR code, and an open vote starts over.</source>
         <translation>再次共享时，所有学生都需要扫描新的二维码，未结束的投票也会重新开始。</translation>
     </message>
+    <message>
+        <source>Phones cannot reach the container yet. In the folder that has compose.yaml, create a file named .env with this computer’s Wi-Fi address, as in the line below. Then stop Raftarium and start it again.</source>
+        <translation>手机目前无法访问容器。请在 compose.yaml 所在的文件夹中创建名为 .env 的文件，按下面一行的格式写入本机的 Wi-Fi 地址，然后停止并重新启动 Raftarium。</translation>
+    </message>
 </context>
 <context>
     <name>SheetFooter</name>
@@ -15263,10 +15372,6 @@
         <translation>复制让 shell 连接这个节点的命令</translation>
     </message>
     <message>
-        <source>No terminal program was found, so this button copies the shell command instead</source>
-        <translation>没有找到终端程序，因此改为复制 shell 命令</translation>
-    </message>
-    <message>
         <source>Show this node’s output since it was last started</source>
         <translation>显示这个节点启动以来的输出</translation>
     </message>
@@ -15277,6 +15382,10 @@
     <message>
         <source>No output since the node was last started.</source>
         <translation>上次启动以来没有输出。</translation>
+    </message>
+    <message>
+        <source>No terminal can be opened here, so this button copies the shell command instead</source>
+        <translation>这里无法打开终端，因此此按钮改为复制 shell 命令</translation>
     </message>
 </context>
 <context>
@@ -16788,10 +16897,6 @@
     <message>
         <source>To use etcdctl, paste this into a shell</source>
         <translation>如需使用 etcdctl，请将此命令粘贴到 shell</translation>
-    </message>
-    <message>
-        <source>No terminal program could be started, so this command was copied to the clipboard.</source>
-        <translation>无法启动终端程序，已将此命令复制到剪贴板。</translation>
     </message>
     <message>
         <source>Your attempt is kept automatically in %1</source>
@@ -21057,6 +21162,21 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::Platform</name>
+    <message>
+        <source>The shell command was copied. Run “docker exec -it raftarium bash” in a terminal on your computer, and paste the command there.</source>
+        <translation>已复制 shell 命令。请在电脑的终端中运行“docker exec -it raftarium bash”，再粘贴该命令。</translation>
+    </message>
+    <message>
+        <source>The shell command was copied. Paste it into a terminal on the computer that runs Raftarium.</source>
+        <translation>已复制 shell 命令。请在运行 Raftarium 的电脑上，把它粘贴到终端中。</translation>
+    </message>
+    <message>
+        <source>No terminal could be opened, so the shell command was copied. Paste it into a terminal.</source>
+        <translation>无法打开终端，因此复制了 shell 命令。请把它粘贴到终端中。</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::Player</name>
     <message>
         <source>−%1 s</source>
@@ -21123,14 +21243,6 @@
     <message>
         <source>In this shell, etcdctl and raftariumctl connect to %1. Try: raftariumctl member list -w table</source>
         <translation>在这个 shell 中，etcdctl 和 raftariumctl 会连接 %1。试试：raftariumctl member list -w table</translation>
-    </message>
-    <message>
-        <source>%1 failed to start, so the command to connect to %2 was copied to the clipboard. Paste the command into a shell.</source>
-        <translation>%1 没有启动。已改为复制连接 %2 的命令，请粘贴到 shell 中。</translation>
-    </message>
-    <message>
-        <source>No terminal program was found, so the command to connect to %1 was copied to the clipboard. Paste the command into a shell.</source>
-        <translation>没有找到终端程序。已改为复制连接 %1 的命令，请粘贴到 shell 中。</translation>
     </message>
     <message>
         <source>running</source>

@@ -74,6 +74,8 @@ base::Status EdgeServer::open(const EdgePort& port, const ListenOptions& options
     return {};
 }
 
+const SocketAddress& EdgeServer::address() const { return m_ports.front()->listener->addresses().front(); }
+
 void EdgeServer::begin() {
     const bool tls = std::any_of(m_ports.begin(), m_ports.end(), [](const auto& each) { return each->port.tls; });
     if (tls) m_handshakes.start();

@@ -53,7 +53,8 @@ public:
 
     // Opens the sockets of a port. Errors name the flag and the URL. Any thread, before begin().
     base::Status open(const EdgePort& port, const ListenOptions& options);
-    void begin();  // clients are served; any thread
+    const SocketAddress& address() const;  // the first that was opened, with the port that the system chose for 0
+    void begin();                          // clients are served; any thread
 
     // Accepts no more, and ends every connection when its calls have ended. Waits for that, up to `grace`. Any thread
     // but the edge's.

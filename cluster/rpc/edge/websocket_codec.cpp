@@ -111,7 +111,6 @@ WebSocketCodec::WebSocketCodec(const Headers& request, const Headers& addToRespo
     auto& stream = m_parts->stream;
     stream.read_message_max(messageBytesMax);
     stream.auto_fragment(false);
-    stream.text(true);
     stream.set_option(websocket::stream_base::decorator([addToResponse](websocket::response_type& response) {
         response.set(beast::http::field::server, "Raftarium");
         for (const auto& [name, value] : addToResponse) response.set(name, value);
@@ -149,9 +148,12 @@ std::optional<std::string> WebSocketCodec::nextMessage() {
     return message;
 }
 
-void WebSocketCodec::sendText(std::string_view text) {
+bool WebSocketCodec::receivedText() const { return m_parts->stream.got_text(); }
+
+void WebSocketCodec::send(std::string_view bytes, bool isText) {
     if (closed()) return;
-    m_parts->stream.async_write(asio::const_buffer(text.data(), text.size()), m_parts->closeOnError());
+    m_parts->stream.text(isText);
+    m_parts->stream.async_write(asio::const_buffer(bytes.data(), bytes.size()), m_parts->closeOnError());
     m_parts->run();
 }
 

@@ -27,7 +27,9 @@ public:
     void receive(std::string_view bytes);
     // Decodes the input up to the end of the next message, and responds to the control frames before it.
     std::optional<std::string> nextMessage();
-    void sendText(std::string_view text);
+    bool receivedText() const;  // the last message was text, not binary
+    void sendText(std::string_view text) { send(text, true); }
+    void sendBinary(std::string_view bytes) { send(bytes, false); }
     void close();  // sends a close frame and does not wait for the client's
     bool closed() const;
 
@@ -37,6 +39,8 @@ public:
 
 private:
     struct Parts;
+    void send(std::string_view bytes, bool isText);
+
     std::unique_ptr<Parts> m_parts;
 };
 

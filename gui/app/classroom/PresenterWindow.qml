@@ -248,7 +248,7 @@ ZoomedWindow {
             hoverEnabled: true
             acceptedButtons: Qt.AllButtons
             onWheel: wheel => wheel.accepted = true
-            onDoubleClicked: window.toggleFull()
+            onDoubleClicked: Platform.inBrowser ? window.close() : window.toggleFull()
         }
     }
     // A clicker also works while this window has the focus.

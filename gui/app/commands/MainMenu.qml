@@ -83,7 +83,7 @@ PopupMenu {
     }
     MenuLine {}
     MenuEntry { text: qsTr("Search commands…"); keys: "Ctrl+K"; onTriggered: root.guidanceAsked("palette") }
-    MenuEntry { text: qsTr("Presenter mode"); keys: "F5"; onTriggered: root.guidanceAsked("presentation") }
+    MenuEntry { text: qsTr("Presenter mode"); keys: Platform.inBrowser ? "" : "F5"; onTriggered: root.guidanceAsked("presentation") }
     MenuEntry { text: qsTr("Share with the class…"); onTriggered: root.guidanceAsked("sharing") }
     PopupMenu {
         title: qsTr("Help")

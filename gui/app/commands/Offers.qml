@@ -185,7 +185,7 @@ QtObject {
     function windowOffers(): var {
         const part = qsTr("Window")
         return [
-            offer(part, qsTr("Presenter mode"), () => presentationAsked(), "F5"),
+            offer(part, qsTr("Presenter mode"), () => presentationAsked(), Platform.inBrowser ? "" : "F5"),
             offer(part, qsTr("Share with the class…"), () => sharingRequested(), ""),
             offer(part, qsTr("Keyboard shortcuts"), () => sheetAsked(), "?"),
             offer(part, qsTr("Glossary"), () => pageAsked(false), "F1"),

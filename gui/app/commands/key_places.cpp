@@ -28,13 +28,13 @@ constexpr KeyRow kKeyRows[] = {{10, "1234567890"}, {24, "QWERTYUIOP[]"}, {38, "A
 constexpr int kFirstForeignLetter = 0x370;    // Greek, Cyrillic and what follows; before it are forms of Latin letters
 constexpr int kSpecialKeys = Qt::Key_Escape;  // Qt's keys that write nothing begin here
 
+}  // namespace
+
 bool typesText() {
     QObject* focus = QGuiApplication::focusObject();
     QInputMethodQueryEvent asks(Qt::ImEnabled);
     return focus && QCoreApplication::sendEvent(focus, &asks) && asks.value(Qt::ImEnabled).toBool();
 }
-
-}  // namespace
 
 KeyPlaces::KeyPlaces(QObject* parent) : QObject(parent) { QCoreApplication::instance()->installEventFilter(this); }
 

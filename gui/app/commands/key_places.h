@@ -15,6 +15,8 @@ class QWindow;
 
 namespace raftarium::gui {
 
+bool typesText();  // a text field has the focus
+
 class KeyPlaces : public QObject {
 public:
     explicit KeyPlaces(QObject* parent = nullptr);  // from here on, for all windows of the app

@@ -14,9 +14,11 @@ Item {
 
     required property Session session
     property ClusterOpener opener: null  // needed for Reset and Delete
+    signal presentationConfirmed()
 
     function askWipe(name: string) { members.askWipe(name) }
     function askRemove(name: string) { members.askRemove(name) }
+    function askPresent() { presentDialog.open() }
     function askDelete() { deleteDialog.open() }
     // A revision that is unknown, or one in the past, does not prove that the store is empty.
     function askReset() {
@@ -42,6 +44,16 @@ Item {
             branchDialog.number = number
             branchDialog.open()
         }
+    }
+    Dialog {
+        id: presentDialog
+        title: qsTr("Present in this tab?")
+        body: qsTr("A browser tab has only one window, so the audience view will hide your controls and notes. Move "
+                   + "the tab to the projector and make the browser full screen. The arrow keys or a clicker go "
+                   + "through a lesson. To return, press Esc or double-click.\n\n"
+                   + "To keep using the mouse, cancel and choose View › Hide panels instead.")
+        yes: qsTr("Present")
+        onAccepted: root.presentationConfirmed()
     }
     RewindProgress { objectName: "rewindWork"; work: root.session.rewind.work }
     Dialog {

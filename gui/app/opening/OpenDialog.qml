@@ -10,6 +10,7 @@ import QtQuick.Controls.Basic as C
 import QtQuick.Templates as T
 import Raftarium.App
 import Raftarium.Files
+import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Widgets
 
@@ -195,8 +196,9 @@ T.Popup {
                         width: parent.width
                         text: qsTr("Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data "
                             + "directory from Raftarium or etcd. For a post-mortem, open the parent folder of several "
-                            + "data directories. You can also drag a file or folder onto the window. The original is "
-                            + "never modified.")
+                            + "data directories. %1 The original is never modified.")
+                            .arg(Platform.inBrowser ? qsTr("The list starts in the shared folder.")
+                                                    : qsTr("You can also drag a file or folder onto the window."))
                         quiet: true
                         wrapMode: Text.Wrap
                         elide: Text.ElideNone

@@ -4,8 +4,10 @@
 #include "gui/app/startup/application.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/base/url.h"
 #include "gui/app/opening/parse_addresses.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/session/models/platform.h"
 #include "gui/session/models/text/say.h"
 
 #include <QDir>
@@ -37,6 +39,17 @@ OpenRequest requestFrom(const Options& options, const Settings& settings) {
     request.recordFile = options.record;
     request.recordValues = !options.redactValues;
     return request;
+}
+
+// Phones reach a container only through a port that its host publishes (compose.yaml), much as through a tunnel.
+classroom::ShareOptions shareOptionsFrom(const Options& options) {
+    classroom::ShareOptions share{.port = options.sharePort, .publicUrl = options.shareUrl.toStdString()};
+    if (!Platform::inContainer()) return share;
+    share.address = "0.0.0.0";
+    const std::string host = qEnvironmentVariable("RAFTARIUM_CLASS_ADDRESS").trimmed().toStdString();
+    if (share.publicUrl.empty() && !host.empty())
+        share.publicUrl = base::Url{"http", host, classroom::kDefaultPort}.text();
+    return share;
 }
 
 // Applies the theme from the command line or the settings, and saves later changes by the user to the settings.
@@ -95,7 +108,7 @@ Application::Application(Options options, Language& language)
     connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
     m_lessonCluster.setSecondCluster(m_second);
     m_lessons.setEtcdProgram(m_options.etcdProgram);
-    m_lessons.live()->setOptions({.port = m_options.sharePort, .publicUrl = m_options.shareUrl.toStdString()});
+    m_lessons.live()->setOptions(shareOptionsFrom(m_options));
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     connect(&m_link, &ClusterLink::opened, this, [this] {
         if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);

@@ -85,7 +85,9 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
 
 bool setsOnlyAppearance(const QCommandLineParser& parser) {
     QStringList names = parser.optionNames();
-    for (const char* name : {"theme", "language", "lang", "size", "scale"}) names.removeAll(QLatin1String(name));
+    for (const char* name :
+         {"theme", "language", "lang", "size", "scale", "browser", "port", "listen", "shared-folder"})
+        names.removeAll(QLatin1String(name));
     return names.isEmpty() && parser.positionalArguments().isEmpty();
 }
 
@@ -152,6 +154,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     Options options;
     if (!parser.parse(arguments)) return base::Error{base::Errc::invalidArgument, parser.errorText().toStdString()};
     if (const base::Status parsed = parseRemoteOptions(parser, options.remote); !parsed) return parsed.error();
+    if (const base::Status parsed = parseBrowserOptions(parser, options.browser); !parsed) return parsed.error();
     if (const base::Status parsed = parsePaths(parser, options); !parsed) return parsed.error();
     if (parser.isSet(QStringLiteral("help"))) options.textAndExit = parser.helpText();
     if (parser.isSet(QStringLiteral("version")))

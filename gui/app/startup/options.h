@@ -6,6 +6,7 @@
 
 #include "cluster/base/result.h"
 #include "gui/app/startup/remote_options.h"
+#include "gui/app/web/browser_options.h"
 
 #include <QSize>
 #include <QString>
@@ -30,6 +31,7 @@ struct Options {
     QStringList offlinePaths;  // data directories, a snapshot file or a WAL, to open without a cluster
     QString workspace;         // cluster | keys | wal; empty: the one that suits what is opened
     RemoteOptions remote;
+    BrowserOptions browser;
     QString shareUrl;  // see classroom::ShareOptions
     int sharePort = 0;
     QString record;             // trace file to write

@@ -29,8 +29,8 @@ Item {
         const order = [CrossLinks.Entry, CrossLinks.Revision, CrossLinks.Record, CrossLinks.Message]
         return order.map(link => links[link]).find(link => !link.known)?.hint ?? ""
     }
-    readonly property var allHints: (navigator.canGoBack ? [{keys: "Alt+←", text: qsTr("Back")}] : [])
-        .concat(Array.from(hints).filter(hint => hint.keys !== "F6"), [{keys: "F6", text: qsTr("Next pane")}])
+    readonly property var allHints: Array.from(hints).filter(hint => hint.keys !== "F6")
+        .concat([{keys: "F6", text: qsTr("Next pane")}])
     readonly property int hintCount: {
         const widthOf = text => metrics.height > 0 ? metrics.advanceWidth(text) : 0  // depends on the font
         let free = width - chain.width - Math.min(noteLabel.implicitWidth, 0.3 * width) - 2 * Theme.gapLarge
@@ -50,6 +50,20 @@ Item {
         id: chain
         anchors.verticalCenter: parent.verticalCenter
 
+        PushButton {
+            objectName: "linkBack"
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.navigator.canGoBack
+            small: true
+            text: qsTr("Back")
+            hint: qsTr("Return to where you followed the link (Alt+←)")
+            onClicked: root.navigator.goBack()
+        }
+        Item {
+            visible: root.navigator.canGoBack
+            width: Theme.gapLarge
+            height: 1
+        }
         Repeater {
             model: root.links.length
 

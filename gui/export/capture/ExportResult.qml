@@ -3,6 +3,7 @@
 
 // ExportResult says where an export was saved, or why it failed.
 import QtQuick
+import Raftarium.Models
 import Raftarium.Theme
 
 Dialog {
@@ -20,7 +21,7 @@ Dialog {
 
     objectName: "exportResult"
     title: failed ? qsTr("The export failed") : qsTr("The export was saved")
-    yes: failed ? qsTr("Try again") : qsTr("Open folder")
+    yes: failed ? qsTr("Try again") : Platform.inBrowser ? "" : qsTr("Open folder")
     cancelText: qsTr("Close")
     onAccepted: {
         const parts = command.split("/").slice(0, isFolder ? undefined : -1)

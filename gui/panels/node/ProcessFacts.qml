@@ -73,8 +73,8 @@ Column {
         value: root.process.dataDir.length === 0 ? "" : root.process.dataSize.length > 0 ? qsTr("%1, %2").arg(root.process.place).arg(root.process.dataSize) : root.process.place
         hint: root.process.dataDir
         hintIsData: true
-        act: qsTr("Open")
-        onActed: Qt.openUrlExternally("file://" + root.process.dataDir)
+        act: Platform.inBrowser ? qsTr("Copy") : qsTr("Open")
+        onActed: Platform.inBrowser ? Clip.copy(root.process.dataDir) : Qt.openUrlExternally("file://" + root.process.dataDir)
     }
     Fact {
         label: qsTr("client")

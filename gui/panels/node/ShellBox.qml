@@ -26,7 +26,7 @@ Column {
             session: root.session
             primary: root.process.canOpenTerminal
             text: qsTr("Open terminal")
-            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program was found, so this button copies the shell command instead")
+            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal can be opened here, so this button copies the shell command instead")
             onClicked: root.process.openTerminal()
         }
         PushButton {

@@ -9,6 +9,7 @@
 #include "gui/kit/canvas/size_text.h"
 #include "gui/panels/node/terminal.h"
 #include "gui/session/models/on_pool.h"
+#include "gui/session/models/platform.h"
 #include "gui/session/models/text/time_text.h"
 
 #include <QCoreApplication>
@@ -111,13 +112,7 @@ void ProcessView::openTerminal() {
             .arg(m_member);
     if (terminal && gui::openTerminal(*terminal, variables, greeting)) return;
     session()->actions()->copy(m_setup);
-    session()->actions()->say(terminal ? tr("%1 failed to start, so the command to connect to %2 was copied to the "
-                                            "clipboard. Paste the command into a shell.")
-                                             .arg(terminal->path, m_member)
-                                       : tr("No terminal program was found, so the command to connect to %1 was copied "
-                                            "to the clipboard. Paste the command into a shell.")
-                                             .arg(m_member),
-                              m_setup, true);
+    session()->actions()->say(Platform::shellAdvice(), m_setup, true);
 }
 
 }  // namespace raftarium::gui

@@ -3,6 +3,8 @@
 
 #include "gui/panels/node/terminal.h"
 
+#include "gui/session/models/platform.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
@@ -40,6 +42,7 @@ QStringList wordsBefore(const QString& path) {
 }  // namespace
 
 std::optional<TerminalProgram> findTerminal() {
+    if (Platform::inBrowser()) return std::nullopt;  // the tab cannot show another program's window
     QStringList names{qEnvironmentVariable("TERMINAL")};
     for (const KnownTerminal& known : kTerminals) names << QString::fromLatin1(known.name);
     for (const QString& name : names) {

@@ -3,13 +3,14 @@
 
 #include "gui/session/files/file_list.h"
 
+#include "gui/session/models/platform.h"
 #include "gui/session/models/text/typed_path.h"
 
 #include <QDir>
 
 namespace raftarium::gui {
 
-QString FileList::home() { return QDir::homePath(); }
+QString FileList::home() { return Platform::inBrowser() ? Platform::sharedFolder() : QDir::homePath(); }
 
 QString FileList::whole() const { return pathOfTyped(m_path); }
 

@@ -38,7 +38,7 @@ class FileList : public QObject {
     Q_PROPERTY(bool all READ all WRITE setAll NOTIFY pathChanged)
     Q_PROPERTY(QString whole READ whole NOTIFY pathChanged)  // the path with "~" expanded
     Q_PROPERTY(QString above READ above NOTIFY pathChanged)
-    Q_PROPERTY(QString home READ home CONSTANT)
+    Q_PROPERTY(QString home READ home CONSTANT)                // where browsing starts
     Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // FileRow items, folders first
     // The kind of the path itself. It is Missing until the check finishes.
     Q_PROPERTY(raftarium::gui::PathKinds::Kind kind READ kind NOTIFY looked)

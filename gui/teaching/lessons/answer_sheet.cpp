@@ -3,11 +3,11 @@
 
 #include "gui/teaching/lessons/answer_sheet.h"
 
+#include "gui/session/models/text/typed_path.h"
+
 #include <QCoreApplication>
-#include <QDir>
 #include <QFileInfo>
 #include <QSaveFile>
-#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -79,13 +79,12 @@ QString answerSheetText(const lesson::Run& run, std::string_view language, const
 }
 
 base::Result<QString> saveAnswerSheet(const QString& text, const std::string& lesson, const QDateTime& when) {
-    const QString folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     const QString stem =
-        QStringLiteral("%1/raftarium-%2-%3")
-            .arg(folder, QString::fromStdString(lesson), when.toString(QStringLiteral("yyyy-MM-dd-HHmm")));
+        offeredDocument(QStringLiteral("raftarium-%1-%2")
+                            .arg(QString::fromStdString(lesson), when.toString(QStringLiteral("yyyy-MM-dd-HHmm"))));
     QString path = stem + QStringLiteral(".txt");
     for (int number = 2; QFileInfo::exists(path); ++number) path = QStringLiteral("%1-%2.txt").arg(stem).arg(number);
-    QDir().mkpath(folder);
+    makeOfferedFolder(path);
     QSaveFile out(path);
     const QByteArray bytes = text.toUtf8();
     if (out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit()) return path;

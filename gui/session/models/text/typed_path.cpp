@@ -3,6 +3,8 @@
 
 #include "gui/session/models/text/typed_path.h"
 
+#include "gui/session/models/platform.h"
+
 #include <QDir>
 #include <QFileInfo>
 #include <QStandardPaths>
@@ -13,6 +15,7 @@ namespace raftarium::gui {
 namespace {
 
 QString folderOf(QStandardPaths::StandardLocation kind) {
+    if (Platform::inBrowser()) return Platform::sharedFolder();
     const QString folder = QStandardPaths::writableLocation(kind);
     return folder.isEmpty() ? QDir::homePath() : folder;
 }
@@ -27,7 +30,8 @@ QString pathOfTyped(const QString& typed) {
     if (path.isEmpty()) return {};
     if (path == QLatin1String("~")) return QDir::homePath();
     if (path.startsWith(QLatin1String("~/"))) return QDir::homePath() + path.mid(1);
-    return path.startsWith(QLatin1Char('/')) ? path : QDir::current().filePath(path);
+    const QDir base = Platform::inBrowser() ? QDir(Platform::sharedFolder()) : QDir::current();
+    return path.startsWith(QLatin1Char('/')) ? path : base.filePath(path);
 }
 
 QString offeredPicture(const QString& name) { return QDir(folderOf(QStandardPaths::PicturesLocation)).filePath(name); }

@@ -12,7 +12,8 @@ namespace raftarium::gui {
 // copy them, are taken off. A trailing slash stays.
 QString pathOfTyped(const QString& typed);
 
-// "~/Pictures/name" and the like as they are offered, in the folder where the system keeps such files.
+// "~/Pictures/name" and the like as they are offered, in the folder where the system keeps such files. In a
+// browser, these and relative paths are in the shared folder.
 QString offeredPicture(const QString& name);
 QString offeredDocument(const QString& name);
 // Before a file is written: that folder is made where it is missing, as on a new account. No other one is.

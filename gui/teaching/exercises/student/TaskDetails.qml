@@ -6,6 +6,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.Exercises
+import Raftarium.Models
 import Raftarium.Theme
 
 ScrollPane {
@@ -40,6 +41,7 @@ ScrollPane {
         terminalMissing.visible = !task.openTerminal()
         if (!terminalMissing.visible)
             return
+        terminalMissing.text = Platform.shellAdvice()
         Clip.copy(task.connection)
         revealTerminal.ask()
     }
@@ -171,7 +173,6 @@ ScrollPane {
             WrappedLabel {
                 id: terminalMissing
                 visible: false
-                text: qsTr("No terminal program could be started, so this command was copied to the clipboard.")
                 color: Theme.color.warning
                 font.pixelSize: Theme.smallSize
             }

@@ -7,6 +7,7 @@ import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T
 import Raftarium.Lessons
+import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Widgets
 
@@ -45,8 +46,16 @@ Item {
         }
 
         WrappedLabel {
-            text: qsTr("Choose the network that the phones are on:")
+            text: setup.ready || !Platform.inContainer ? qsTr("Choose the network that the phones are on:")
+                : qsTr("Phones cannot reach the container yet. In the folder that has compose.yaml, create a file "
+                    + "named .env with this computer’s Wi-Fi address, as in the line below. Then stop Raftarium "
+                    + "and start it again.")
             font.weight: Font.DemiBold
+        }
+        CommandBox {
+            width: parent.width
+            visible: !setup.ready && Platform.inContainer
+            command: "RAFTARIUM_CLASS_ADDRESS=192.168.1.20"
         }
         ListView {
             id: list

@@ -6,6 +6,7 @@
 #include "cluster/classroom/local_addresses.h"
 #include "cluster/lesson/caption_log.h"
 #include "cluster/observe/trace/state_events.h"
+#include "gui/session/models/platform.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/lessons/answer_sheet.h"
 
@@ -75,6 +76,7 @@ QVariantList LiveClass::addresses() const {
         return {entry(m_options.address, tr("Port %1, for %2")
                                              .arg(m_options.port != 0 ? m_options.port : classroom::kDefaultPort)
                                              .arg(QString::fromStdString(m_options.publicUrl)))};
+    if (Platform::inContainer()) return {};
     const QStringList kinds{tr("Wi-Fi"), tr("Wired"), tr("VPN or virtual network"),
                             tr("This computer only, not phones")};
     QVariantList list;
@@ -101,7 +103,7 @@ QString LiveClass::start(const QString& address) {
     m_ballots = std::move(ballots);
     m_server = std::move(*server);
     m_tallyTimer.start(500ms);
-    m_networkTimer.start(5s);
+    if (m_options.publicUrl.empty()) m_networkTimer.start(5s);
     m_joinTimer.start(1min);
     readTally();
     emit sharingChanged();

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/vnc/virtual_display.h"
+
+#include "cluster/control/spec/paths.h"
+#include "cluster/tls/random_text.h"
+
+#include <chrono>
+#include <cmath>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <random>
+#include <sstream>
+
+namespace raftarium::vnc {
+namespace {
+
+using namespace std::chrono_literals;
+
+base::Status writeFile(const std::string& path, const std::string& bytes) {
+    const std::string partial = path + ".part";
+    std::ofstream out(partial, std::ios::binary);
+    out << bytes;
+    out.close();
+    if (!out || std::rename(partial.c_str(), path.c_str()) != 0) return control::ioError("cannot write " + path, errno);
+    return {};
+}
+
+std::string readFile(const std::string& path) {
+    std::ostringstream text;
+    text << std::ifstream(path).rdbuf();
+    return text.str();
+}
+
+// The format is that of xauth(1): an address family, then four fields that each start with a 16-bit length.
+std::string authorityEntry(const std::string& displayNumber) {
+    std::string entry = "\xff\xff";  // any host
+    for (const std::string& field :
+         {std::string(), displayNumber, std::string("MIT-MAGIC-COOKIE-1"), tls::randomBytes(16)})
+        entry.append({'\0', static_cast<char>(field.size())}).append(field);
+    return entry;
+}
+
+// The X server's own choice would be the lowest free number, which a desktop in another namespace may be using.
+std::string randomDisplayNumber() {
+    std::random_device random;
+    return std::to_string(std::uniform_int_distribution(1000, 59000)(random));
+}
+
+}  // namespace
+
+VirtualDisplay::VirtualDisplay(std::string folder) : m_folder(std::move(folder)) {}
+
+base::Result<std::unique_ptr<VirtualDisplay>> VirtualDisplay::start(const DisplayPrograms& programs) {
+    std::string folder = "/tmp/raftarium-display-XXXXXX";  // TMPDIR may be too long for a socket's path
+    if (::mkdtemp(folder.data()) == nullptr) return control::ioError("cannot create a folder in /tmp", errno);
+    std::unique_ptr<VirtualDisplay> display(new VirtualDisplay(folder));
+    const std::string number = randomDisplayNumber();
+    display->m_name = ":" + number;
+    if (auto written = writeFile(display->authorityFile(), authorityEntry(number)); !written) return written.error();
+    if (auto written = display->setScale(1); !written) return written.error();
+
+    // With -displayfd, the server prints its number when it is ready, and needs no lock file. With "-nolisten unix",
+    // it uses only an abstract socket, so nothing is left behind. The page transfers the clipboard itself.
+    if (auto started = display->run(display->m_server, programs.xvnc,
+                                    {display->m_name,
+                                     "-displayfd",
+                                     "1",
+                                     "-auth",
+                                     display->authorityFile(),
+                                     "-nolisten",
+                                     "tcp",
+                                     "-nolisten",
+                                     "unix",
+                                     "-noreset",
+                                     "-geometry",
+                                     "1366x768",
+                                     "-depth",
+                                     "24",
+                                     "-dpi",
+                                     "96",
+                                     "-rfbport=-1",
+                                     "-rfbunixpath=" + display->vncSocket(),
+                                     "-SecurityTypes=None",
+                                     "-UseBlacklist=0",
+                                     "-SendCutText=0",
+                                     "-AcceptCutText=0",
+                                     "-desktop=Raftarium",
+                                     "-Log=*:stderr:0"},
+                                    number + "\n");
+        !started)
+        return started.error();
+    if (auto started =
+            display->run(display->m_settings, programs.xsettingsd, {"-c", folder + "/settings"}, "Took ownership");
+        !started)
+        return started.error();
+    return display;
+}
+
+VirtualDisplay::~VirtualDisplay() {
+    // The X server writes its compiled keymap to /tmp, so give it the chance to clean up before the launcher kills it.
+    if (m_launcher.signal(m_server.pid, SIGTERM)) m_server.exited.wait_for(2s);
+    std::error_code ignored;
+    std::filesystem::remove_all(m_folder, ignored);
+}
+
+base::Status VirtualDisplay::run(Process& process, const std::string& program, std::vector<std::string> arguments,
+                                 const std::string& readyText) {
+    const std::string log = m_folder + "/" + std::filesystem::path(program).filename().string() + ".log";
+    const auto exited = std::make_shared<std::promise<void>>();
+    process.exited = exited->get_future();
+    const base::Status launched =
+        m_launcher.launch({.program = program,
+                           .arguments = std::move(arguments),
+                           .environment = {"DISPLAY=" + m_name, "XAUTHORITY=" + authorityFile(), "PATH=/usr/bin:/bin"},
+                           .outputFile = log,
+                           .onStarted = [&process](pid_t pid) { process.pid = pid; },
+                           .onExited = [exited](int, int) { exited->set_value(); }});
+    if (!launched) return launched;
+    const auto deadline = std::chrono::steady_clock::now() + 60s;
+    while (readFile(log).find(readyText) == std::string::npos) {
+        if (process.exited.wait_for(10ms) == std::future_status::ready || std::chrono::steady_clock::now() > deadline)
+            return base::sayError(
+                base::Errc::unavailable,
+                {RAFTARIUM_TEXT("Browser", "{0} did not start. Its output was:\n{1}"), {program, readFile(log)}});
+    }
+    return {};
+}
+
+base::Status VirtualDisplay::setScale(double scale) {
+    // The unit is 1/1024 of a dot per inch. Subpixel antialiasing is off, because the browser's screen is unknown.
+    const std::string settings = "Xft/DPI " + std::to_string(std::lround(scale * 96 * 1024)) + "\nXft/RGBA \"none\"\n";
+    const base::Status written = writeFile(m_folder + "/settings", settings);
+    if (written) m_launcher.signal(m_settings.pid, SIGHUP);
+    return written;
+}
+
+}  // namespace raftarium::vnc

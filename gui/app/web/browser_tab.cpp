@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/web/browser_tab.h"
+
+#include "cluster/classroom/local_addresses.h"
+#include "gui/app/commands/key_places.h"
+#include "gui/app/startup/picture_run.h"
+#include "gui/app/web/browser_display.h"
+#include "gui/session/models/platform.h"
+
+#include <QClipboard>
+#include <QDirIterator>
+#include <QGuiApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QScopedValueRollback>
+#include <QScreen>
+#include <QWindow>
+
+#include <algorithm>
+#include <cstdio>
+
+namespace raftarium::gui {
+namespace {
+
+// The gateway serves files from memory, so no request can name a path on disk.
+std::map<std::string, std::string> pageFiles() {
+    std::map<std::string, std::string> files;
+    const auto add = [&files](const QString& path, const QString& source) {
+        if (QFile file(source); file.open(QIODevice::ReadOnly))
+            files[path.toStdString()] = file.readAll().toStdString();
+    };
+    const auto addScripts = [&add](const QString& prefix, const QString& folder) {
+        QDirIterator found(folder, {QStringLiteral("*.js")}, QDir::Files,
+                           QDirIterator::Subdirectories | QDirIterator::FollowSymlinks);
+        while (found.hasNext()) {
+            const QString source = found.next();
+            add(prefix + source.mid(folder.size()), source);
+        }
+    };
+    add(QStringLiteral("/"), QStringLiteral(":/web/index.html"));
+    addScripts({}, QStringLiteral(":/web"));
+    for (const char* part : {"/core", "/vendor"})
+        addScripts(QStringLiteral("/novnc") + QLatin1String(part), noVncFolder() + QLatin1String(part));
+    return files;
+}
+
+// The browser draws the pointer, so it has the look and resolution of the user's system.
+const char* cssCursor(Qt::CursorShape shape) {
+    switch (shape) {
+        case Qt::PointingHandCursor:
+            return "pointer";
+        case Qt::IBeamCursor:
+            return "text";
+        case Qt::CrossCursor:
+            return "crosshair";
+        case Qt::OpenHandCursor:
+            return "grab";
+        case Qt::ClosedHandCursor:
+            return "grabbing";
+        case Qt::SplitHCursor:
+        case Qt::SizeHorCursor:
+            return "col-resize";
+        case Qt::SplitVCursor:
+        case Qt::SizeVerCursor:
+            return "row-resize";
+        default:
+            return "default";
+    }
+}
+
+// Returns the window that was created last among the visible ones: the audience window, or else the main window.
+QWindow* frontWindow() {
+    const QWindowList windows = QGuiApplication::topLevelWindows();
+    const auto found = std::ranges::find_if(windows, &QWindow::isVisible);
+    return found == windows.end() ? nullptr : *found;
+}
+
+void advise(const QString& text) { std::fprintf(stderr, "%s\n", qPrintable(text)); }
+
+}  // namespace
+
+BrowserTab::BrowserTab(vnc::VirtualDisplay& display, BrowserOptions options)
+    : m_display(display), m_options(std::move(options)) {
+    m_stateTimer.setSingleShot(true);
+    m_arrangeTimer.setSingleShot(true);
+    m_stateTimer.callOnTimeout(this, &BrowserTab::sendState);
+    m_arrangeTimer.callOnTimeout(this, &BrowserTab::arrangeWindows);
+}
+
+base::Status BrowserTab::start() {
+    vnc::GatewayOptions gateway{.address = m_options.address.toStdString(),
+                                .port = m_options.port,
+                                .vncSocket = m_display.vncSocket(),
+                                .files = pageFiles()};
+    if (m_options.address == u"0.0.0.0" || m_options.address == u"::")
+        for (const classroom::LocalAddress& each : classroom::localAddresses())
+            gateway.otherHosts.push_back(each.address);
+    gateway.textReceived = [this](const std::string& text) {
+        const QJsonObject message = QJsonDocument::fromJson(QByteArray::fromStdString(text)).object();
+        QMetaObject::invokeMethod(this, [this, message] { receive(message); });
+    };
+    auto started = vnc::Gateway::start(std::move(gateway));
+    if (!started) return started.error();
+    m_gateway = std::move(*started);
+    if (!QDir().mkpath(m_options.sharedFolder))
+        return base::sayError(
+            base::Errc::ioError,
+            {RAFTARIUM_TEXT("Browser", "cannot create the shared folder {0}; choose another with --shared-folder"),
+             {m_options.sharedFolder.toStdString()}});
+    Platform::useBrowser(m_options.sharedFolder);
+
+    const auto startTimer = qOverload<>(&QTimer::start);
+    const QScreen* screen = QGuiApplication::primaryScreen();
+    connect(screen, &QScreen::geometryChanged, &m_arrangeTimer, startTimer);
+    connect(screen, &QScreen::logicalDotsPerInchChanged, &m_arrangeTimer, startTimer);
+    connect(qGuiApp, &QGuiApplication::focusObjectChanged, &m_stateTimer, startTimer);
+    connect(QGuiApplication::inputMethod(), &QInputMethod::cursorRectangleChanged, &m_stateTimer, startTimer);
+    connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, this, [this] {
+        if (!m_inserting) send({{"copy", QGuiApplication::clipboard()->text()}});
+    });
+    qGuiApp->installEventFilter(this);
+    return {};
+}
+
+void BrowserTab::announce() const {
+    const auto say = [](const char* text) { return QCoreApplication::translate("Browser", text); };
+    const bool isLoopback = m_options.address.startsWith(u"127.") || m_options.address == u"::1";
+    advise(say(QT_TRANSLATE_NOOP("Browser", "Open this address in your browser, and keep it private:")));
+    std::printf("%s\n", m_gateway->url().c_str());
+    std::fflush(stdout);
+    if (isLoopback && qEnvironmentVariableIsSet("SSH_CONNECTION"))
+        advise(say(QT_TRANSLATE_NOOP("Browser", "First, run this on your own computer: ssh -N -L %1:%2:%1 THIS-SERVER"))
+                   .arg(m_gateway->port())
+                   .arg(m_options.address.contains(u':') ? QStringLiteral("[::1]") : m_options.address));
+    if (!isLoopback && !Platform::inContainer())
+        advise(say(QT_TRANSLATE_NOOP("Browser",
+                                     "Warning: there is no TLS, so anyone who can read this network’s traffic can "
+                                     "take over your account. An SSH tunnel is safer than --listen.")));
+    if (!QFileInfo(m_options.sharedFolder).isWritable())
+        advise(say(QT_TRANSLATE_NOOP("Browser",
+                                     "Warning: the shared folder %1 is not writable, so nothing can be saved there. "
+                                     "Change its owner or permissions."))
+                   .arg(m_options.sharedFolder));
+    advise(say(QT_TRANSLATE_NOOP("Browser", "Press Ctrl+C to stop Raftarium and its nodes.")));
+}
+
+bool BrowserTab::eventFilter(QObject* object, QEvent* event) {
+    if (!object->isWindowType()) return false;
+    auto& window = static_cast<QWindow&>(*object);
+    switch (event->type()) {
+        case QEvent::Show:
+            connect(&window, &QWindow::windowTitleChanged, &m_stateTimer, qOverload<>(&QTimer::start),
+                    Qt::UniqueConnection);
+            [[fallthrough]];
+        case QEvent::Hide:
+            m_arrangeTimer.start();
+            return false;
+        case QEvent::CursorChange:
+            m_stateTimer.start();
+            return false;
+        case QEvent::KeyPress:
+            if (static_cast<QKeyEvent*>(event)->key() != Qt::Key_Paste) return false;
+            insertText(window);
+            return true;
+        default:
+            return false;
+    }
+}
+
+// The page sends pasted and composed text as a message, and then presses the Paste key to mark its place in the input.
+void BrowserTab::insertText(QWindow& window) {
+    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);  // the key may have overtaken its message
+    if (m_pendingText.isEmpty()) return;
+    const QScopedValueRollback inserting(m_inserting, true);
+    QGuiApplication::clipboard()->setText(m_pendingText.takeFirst());
+    QKeyEvent paste(QEvent::KeyPress, Qt::Key_V, Qt::ControlModifier);
+    QCoreApplication::sendEvent(&window, &paste);
+}
+
+void BrowserTab::receive(const QJsonObject& message) {
+    if (message.contains(u"connected")) {
+        m_pendingText.clear();
+        m_sentState = {};
+        m_stateTimer.start();
+    }
+    if (message.contains(u"text")) m_pendingText.append(message[u"text"].toString());
+    if (!message.contains(u"scale")) return;
+    if (const base::Status set = m_display.setScale(std::clamp(message[u"scale"].toDouble(), 1.0, 4.0)); !set)
+        complain(set.error());
+}
+
+void BrowserTab::send(const QJsonObject& message) {
+    m_gateway->sendText(QJsonDocument(message).toJson(QJsonDocument::Compact).toStdString());
+}
+
+void BrowserTab::sendState() {
+    const QWindow* window = frontWindow();
+    if (window == nullptr) return;
+    const QRectF caret = QGuiApplication::inputMethod()->cursorRectangle();
+    const QJsonObject state{{"title", window->title()},
+                            {"cursor", cssCursor(window->cursor().shape())},
+                            {"caret", typesText() ? QJsonArray{caret.x(), caret.y(), caret.height()} : QJsonValue()}};
+    if (std::exchange(m_sentState, state) != state) send({{"state", state}});
+}
+
+void BrowserTab::arrangeWindows() {
+    const QRect screen = QGuiApplication::primaryScreen()->geometry();
+    for (QWindow* window : QGuiApplication::topLevelWindows()) {
+        if (!window->isVisible()) continue;
+        // Zooming changes only the scale, and Qt does not lay out a window again unless its size in pixels changes.
+        window->setGeometry(screen.adjusted(0, 0, -1, -1));
+        window->setGeometry(screen);
+    }
+    if (QWindow* front = frontWindow()) front->requestActivate();
+    m_stateTimer.start();
+}
+
+}  // namespace raftarium::gui
