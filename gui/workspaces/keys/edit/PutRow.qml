@@ -80,6 +80,7 @@ Item {
     }
 
     implicitHeight: large ? 0 : form.implicitHeight
+    enabled: visible  // a hidden field would keep the focus, and swallow the keys
     onVisibleChanged: if (!visible) large = false
     onLargeChanged: if (large) area.forceActiveFocus()
 
