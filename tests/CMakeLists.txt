@@ -104,7 +104,7 @@ function(raftarium_test_on_new_etcd test program)
   endforeach()
 endfunction()
 
-foreach(area support ports base clock tls raft mvcc auth telemetry wire storage node rpc observe page classroom inspect client evidence control plan schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui bench layers build)
+foreach(area support ports base clock tls raft mvcc auth telemetry wire storage node rpc observe page classroom inspect client evidence control plan schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui web bench layers build)
   add_subdirectory(${area})
 endforeach()
 add_subdirectory(proxy)

@@ -73,8 +73,8 @@ const char* cssCursor(Qt::CursorShape shape) {
 // Returns the window that was created last among the visible ones: the audience window, or else the main window.
 QWindow* frontWindow() {
     const QWindowList windows = QGuiApplication::topLevelWindows();
-    const auto found = std::ranges::find_if(windows, &QWindow::isVisible);
-    return found == windows.end() ? nullptr : *found;
+    const auto found = std::find_if(windows.rbegin(), windows.rend(), std::mem_fn(&QWindow::isVisible));
+    return found == windows.rend() ? nullptr : *found;
 }
 
 void advise(const QString& text) { std::fprintf(stderr, "%s\n", qPrintable(text)); }
@@ -83,7 +83,6 @@ void advise(const QString& text) { std::fprintf(stderr, "%s\n", qPrintable(text)
 
 BrowserTab::BrowserTab(vnc::VirtualDisplay& display, BrowserOptions options)
     : m_display(display), m_options(std::move(options)) {
-    m_stateTimer.setSingleShot(true);
     m_arrangeTimer.setSingleShot(true);
     m_stateTimer.callOnTimeout(this, &BrowserTab::sendState);
     m_arrangeTimer.callOnTimeout(this, &BrowserTab::arrangeWindows);
@@ -115,12 +114,12 @@ base::Status BrowserTab::start() {
     const QScreen* screen = QGuiApplication::primaryScreen();
     connect(screen, &QScreen::geometryChanged, &m_arrangeTimer, startTimer);
     connect(screen, &QScreen::logicalDotsPerInchChanged, &m_arrangeTimer, startTimer);
-    connect(qGuiApp, &QGuiApplication::focusObjectChanged, &m_stateTimer, startTimer);
-    connect(QGuiApplication::inputMethod(), &QInputMethod::cursorRectangleChanged, &m_stateTimer, startTimer);
     connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, this, [this] {
         if (!m_inserting) send({{"copy", QGuiApplication::clipboard()->text()}});
     });
     qGuiApp->installEventFilter(this);
+    constexpr int kStateIntervalMs = 50;
+    m_stateTimer.start(kStateIntervalMs);  // Qt does not signal every change, such as the deletion of a focused field
     return {};
 }
 
@@ -148,21 +147,16 @@ void BrowserTab::announce() const {
 
 bool BrowserTab::eventFilter(QObject* object, QEvent* event) {
     if (!object->isWindowType()) return false;
-    auto& window = static_cast<QWindow&>(*object);
     switch (event->type()) {
         case QEvent::Show:
-            connect(&window, &QWindow::windowTitleChanged, &m_stateTimer, qOverload<>(&QTimer::start),
-                    Qt::UniqueConnection);
-            [[fallthrough]];
         case QEvent::Hide:
             m_arrangeTimer.start();
             return false;
         case QEvent::CursorChange:
-            m_stateTimer.start();
             return false;
         case QEvent::KeyPress:
             if (static_cast<QKeyEvent*>(event)->key() != Qt::Key_Paste) return false;
-            insertText(window);
+            insertText(static_cast<QWindow&>(*object));
             return true;
         default:
             return false;
@@ -183,7 +177,6 @@ void BrowserTab::receive(const QJsonObject& message) {
     if (message.contains(u"connected")) {
         m_pendingText.clear();
         m_sentState = {};
-        m_stateTimer.start();
     }
     if (message.contains(u"text")) m_pendingText.append(message[u"text"].toString());
     if (!message.contains(u"scale")) return;
@@ -214,7 +207,6 @@ void BrowserTab::arrangeWindows() {
         window->setGeometry(screen);
     }
     if (QWindow* front = frontWindow()) front->requestActivate();
-    m_stateTimer.start();
 }
 
 }  // namespace raftarium::gui

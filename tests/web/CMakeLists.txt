@@ -1,0 +1,8 @@
+if(NOT RAFTARIUM_GUI)
+  return()
+endif()
+foreach(class Guard Start Tab)
+  string(TOLOWER test_web_${class} test)
+  add_test(NAME ${test} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_web.py Test${class})
+  set_tests_properties(${test} PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+endforeach()
