@@ -11,6 +11,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <future>
 #include <random>
 #include <sstream>
 
@@ -64,7 +65,7 @@ base::Result<std::unique_ptr<VirtualDisplay>> VirtualDisplay::start(const Displa
 
     // With -displayfd, the server prints its number when it is ready, and needs no lock file. With "-nolisten unix",
     // it uses only an abstract socket, so nothing is left behind. The page transfers the clipboard itself.
-    if (auto started = display->run(display->m_server, programs.xvnc,
+    if (auto started = display->run(programs.xvnc,
                                     {display->m_name,
                                      "-displayfd",
                                      "1",
@@ -75,6 +76,8 @@ base::Result<std::unique_ptr<VirtualDisplay>> VirtualDisplay::start(const Displa
                                      "-nolisten",
                                      "unix",
                                      "-noreset",
+                                     "-s",
+                                     "0",
                                      "-geometry",
                                      "1366x768",
                                      "-depth",
@@ -92,48 +95,46 @@ base::Result<std::unique_ptr<VirtualDisplay>> VirtualDisplay::start(const Displa
                                     number + "\n");
         !started)
         return started.error();
-    if (auto started =
-            display->run(display->m_settings, programs.xsettingsd, {"-c", folder + "/settings"}, "Took ownership");
-        !started)
-        return started.error();
+    const auto settings = display->run(programs.xsettingsd, {"-c", folder + "/settings"}, "Took ownership");
+    if (!settings) return settings.error();
+    display->m_settingsPid = *settings;
     return display;
 }
 
 VirtualDisplay::~VirtualDisplay() {
-    // The X server writes its compiled keymap to /tmp, so give it the chance to clean up before the launcher kills it.
-    if (m_launcher.signal(m_server.pid, SIGTERM)) m_server.exited.wait_for(2s);
     std::error_code ignored;
     std::filesystem::remove_all(m_folder, ignored);
 }
 
-base::Status VirtualDisplay::run(Process& process, const std::string& program, std::vector<std::string> arguments,
-                                 const std::string& readyText) {
+base::Result<pid_t> VirtualDisplay::run(const std::string& program, std::vector<std::string> arguments,
+                                        const std::string& readyText) {
     const std::string log = m_folder + "/" + std::filesystem::path(program).filename().string() + ".log";
     const auto exited = std::make_shared<std::promise<void>>();
-    process.exited = exited->get_future();
+    const std::future<void> exit = exited->get_future();
+    pid_t pid = 0;
     const base::Status launched =
         m_launcher.launch({.program = program,
                            .arguments = std::move(arguments),
                            .environment = {"DISPLAY=" + m_name, "XAUTHORITY=" + authorityFile(), "PATH=/usr/bin:/bin"},
                            .outputFile = log,
-                           .onStarted = [&process](pid_t pid) { process.pid = pid; },
+                           .onStarted = [&pid](pid_t started) { pid = started; },
                            .onExited = [exited](int, int) { exited->set_value(); }});
-    if (!launched) return launched;
+    if (!launched) return launched.error();
     const auto deadline = std::chrono::steady_clock::now() + 60s;
     while (readFile(log).find(readyText) == std::string::npos) {
-        if (process.exited.wait_for(10ms) == std::future_status::ready || std::chrono::steady_clock::now() > deadline)
+        if (exit.wait_for(10ms) == std::future_status::ready || std::chrono::steady_clock::now() > deadline)
             return base::sayError(
                 base::Errc::unavailable,
                 {RAFTARIUM_TEXT("Browser", "{0} did not start. Its output was:\n{1}"), {program, readFile(log)}});
     }
-    return {};
+    return pid;
 }
 
 base::Status VirtualDisplay::setScale(double scale) {
     // The unit is 1/1024 of a dot per inch. Subpixel antialiasing is off, because the browser's screen is unknown.
     const std::string settings = "Xft/DPI " + std::to_string(std::lround(scale * 96 * 1024)) + "\nXft/RGBA \"none\"\n";
     const base::Status written = writeFile(m_folder + "/settings", settings);
-    if (written) m_launcher.signal(m_settings.pid, SIGHUP);
+    if (written) m_launcher.signal(m_settingsPid, SIGHUP);
     return written;
 }
 

@@ -8,7 +8,6 @@
 #include "cluster/base/result.h"
 #include "cluster/control/supervisor/launcher.h"
 
-#include <future>
 #include <memory>
 #include <string>
 #include <vector>
@@ -35,20 +34,15 @@ public:
     base::Status setScale(double scale);
 
 private:
-    struct Process {
-        pid_t pid = 0;
-        std::future<void> exited;
-    };
-
     explicit VirtualDisplay(std::string folder);
     // Starts a program and waits until its output contains `readyText`.
-    base::Status run(Process& process, const std::string& program, std::vector<std::string> arguments,
-                     const std::string& readyText);
+    base::Result<pid_t> run(const std::string& program, std::vector<std::string> arguments,
+                            const std::string& readyText);
 
     const std::string m_folder;
     std::string m_name;
-    Process m_server, m_settings;
-    control::Launcher m_launcher;
+    pid_t m_settingsPid = 0;
+    control::Launcher m_launcher;  // kills both programs, even if the app crashes
 };
 
 }  // namespace raftarium::vnc

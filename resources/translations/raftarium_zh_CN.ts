@@ -12824,7 +12824,7 @@
         <source>A browser tab has only one window, so the audience view will hide your controls and notes. Move the tab to the projector and make the browser full screen. The arrow keys or a clicker go through a lesson. To return, press Esc or double-click.
 
 To keep using the mouse, cancel and choose View › Hide panels instead.</source>
-        <translation>浏览器标签页只有一个窗口，因此观众窗口会遮住你的控件和讲稿。请把标签页移到投影仪上，并让浏览器全屏。用方向键或翻页笔推进课程。按 Esc 或双击即可返回。
+        <translation>浏览器标签页只有一个窗口，因此观众窗口会遮住你的控件和备注。请把标签页移到投影仪上，并让浏览器全屏。用方向键或翻页笔推进课程。按 Esc 或双击即可返回。
 
 如果还要使用鼠标，请取消，然后选择“视图 › 隐藏面板”。</translation>
     </message>

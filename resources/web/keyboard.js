@@ -7,6 +7,7 @@ const IME_KEY_CODE = 229;
 const BROWSER_SHORTCUTS = ["r", "+", "=", "-", "0", "v", "l", "n", "t", "w", "tab"];
 const BROWSER_KEYS = ["F5", "F11", "F12"];
 const isMac = /Mac|iPad/.test(navigator.platform);
+const isWindows = navigator.platform.startsWith("Win");
 
 /**
  * @param {KeyboardEvent} event
@@ -58,6 +59,7 @@ export function forwardKeyboard(input, canvas, insertText) {
     input.addEventListener("input", event => /** @type {InputEvent} */ (event).isComposing || flushText());
     input.addEventListener("paste", event => {
         event.preventDefault();
-        insertText(event.clipboardData?.getData("text/plain") ?? "");
+        const text = event.clipboardData?.getData("text/plain") ?? "";
+        insertText(isWindows ? text.replaceAll("\r\n", "\n") : text); // Windows adds carriage returns to copied text
     });
 }

@@ -83,13 +83,14 @@ class TestInContainer(unittest.TestCase):
     def test_errors_say_what_to_do(self) -> None:
         self.assertIn("Install Docker Desktop or Podman", self.dev("run").stderr)
         self.install("docker")
-        for arguments, environment, expected in (
-                (["test"], {"STOPPED": "docker"}, "docker is not running"),
-                (["run"], {"RUNNING": "true"}, "'docker stop raftarium' stops it"),
-                (["run", "--port", "http"], {}, "--port http: expected a port"),
-                (["run", "--port"], {}, "--port needs a value"),
-                (["run", "--listen", "0.0.0.0"], {}, "--listen works only on Linux"),
-                (["install"], {}, "install is not a command on Darwin")):
+        cases: tuple[tuple[list[str], dict[str, str], str], ...] = (
+            (["test"], {"STOPPED": "docker"}, "docker is not running"),
+            (["run"], {"RUNNING": "true"}, "'docker stop raftarium' stops it"),
+            (["run", "--port", "http"], {}, "--port http: expected a port"),
+            (["run", "--port"], {}, "--port needs a value"),
+            (["run", "--listen", "0.0.0.0"], {}, "--listen works only on Linux"),
+            (["install"], {}, "install is not a command on Darwin"))
+        for arguments, environment, expected in cases:
             with self.subTest(arguments=arguments):
                 result = self.dev(*arguments, **environment)
                 self.assertEqual(result.returncode, 1)

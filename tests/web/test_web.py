@@ -4,6 +4,7 @@ import http.server
 import os
 import re
 import shutil
+import signal
 import socket
 import stat
 import struct
@@ -175,7 +176,10 @@ class TestStart(WebTest):
         self.assertEqual(app.stop(), 0)
         self.assertFalse(folder.exists())
 
+        self.addCleanup(signal.signal, signal.SIGHUP, signal.signal(signal.SIGHUP, signal.SIG_IGN))  # as nohup does
         crashing = self.start("--lessons")
+        ignored = re.findall(r"SigIgn:\s+(\w+)", Path(f"/proc/{crashing.process.pid}/status").read_text())[0]
+        self.assertTrue(int(ignored, 16) & 1 << (signal.SIGHUP - 1))
         self.assertNotEqual(crashing.query, app.query)
         self.addCleanup(shutil.rmtree, display_folder(crashing))
         processes = crashing.processes()

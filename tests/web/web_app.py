@@ -192,5 +192,5 @@ class Tab(Browser):
 
     def click_when_enabled(self, x: int, y: int) -> None:
         """In the night theme, the label of an enabled button is almost white."""
-        wait_for(f"an enabled button at {x}, {y}", lambda: max(map(min, self.pixels(x - 20, y - 6, 40, 12))) > 200)
+        wait_for(f"an enabled button at {x}, {y}", lambda: any(min(color) > 200 for color in self.pixels(x - 20, y - 6, 40, 12)))
         self.click(x, y)

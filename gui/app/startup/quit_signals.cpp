@@ -32,7 +32,12 @@ void handle(void (*handler)(int)) {
     action.sa_handler = handler;
     action.sa_flags = SA_RESTART | static_cast<int>(SA_RESETHAND);  // a second Ctrl-C ends it at once
     sigemptyset(&action.sa_mask);
-    for (const int number : kSignals) ::sigaction(number, &action, nullptr);
+    for (const int number : kSignals) {
+        struct sigaction before = {};
+        ::sigaction(number, nullptr, &before);
+        const bool underNohup = number == SIGHUP && before.sa_handler == SIG_IGN;
+        if (!underNohup) ::sigaction(number, &action, nullptr);
+    }
 }
 
 }  // namespace
