@@ -72,13 +72,14 @@ struct Gateway::Parts {
         // The scripts are public code, and a module cannot pass the token to its imports.
         const bool isScript = file->first.ends_with(".js");
         if (auto rejection = isScript ? std::nullopt : rejectToken(request)) return *rejection;
+        // In the page's frame, Firefox does not count the WebSocket as 'self'.
         return {200,
                 {{"content-type", isScript ? "text/javascript; charset=utf-8" : "text/html; charset=utf-8"},
                  {"cache-control", "no-store"},
                  {"x-content-type-options", "nosniff"},
                  {"referrer-policy", "no-referrer"},
                  {"content-security-policy",
-                  "default-src 'self'; img-src data:; style-src 'unsafe-inline'; "
+                  "default-src 'self'; connect-src ws:; img-src data:; style-src 'unsafe-inline'; "
                   "frame-ancestors 'none'"}},
                 file->second};
     }

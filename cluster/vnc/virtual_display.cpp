@@ -63,38 +63,18 @@ base::Result<std::unique_ptr<VirtualDisplay>> VirtualDisplay::start(const Displa
     if (auto written = writeFile(display->authorityFile(), authorityEntry(number)); !written) return written.error();
     if (auto written = display->setScale(1); !written) return written.error();
 
-    // With -displayfd, the server prints its number when it is ready, and needs no lock file. With "-nolisten unix",
-    // it uses only an abstract socket, so nothing is left behind. The page transfers the clipboard itself.
-    if (auto started = display->run(programs.xvnc,
-                                    {display->m_name,
-                                     "-displayfd",
-                                     "1",
-                                     "-auth",
-                                     display->authorityFile(),
-                                     "-nolisten",
-                                     "tcp",
-                                     "-nolisten",
-                                     "unix",
-                                     "-noreset",
-                                     "-s",
-                                     "0",
-                                     "-geometry",
-                                     "1366x768",
-                                     "-depth",
-                                     "24",
-                                     "-dpi",
-                                     "96",
-                                     "-rfbport=-1",
-                                     "-rfbunixpath=" + display->vncSocket(),
-                                     "-SecurityTypes=None",
-                                     "-UseBlacklist=0",
-                                     "-SendCutText=0",
-                                     "-AcceptCutText=0",
-                                     "-desktop=Raftarium",
-                                     "-Log=*:stderr:0"},
-                                    number + "\n");
-        !started)
-        return started.error();
+    // clang-format off
+    const std::vector<std::string> arguments{
+        display->m_name, "-geometry", "1366x768", "-depth", "24", "-dpi", "96", "-noreset", "-s", "0",
+        // The server prints its number when it is ready, and then needs no lock file.
+        "-displayfd", "1", "-Log=*:stderr:0",
+        // X clients use an abstract socket, so no file is left behind.
+        "-auth", display->authorityFile(), "-nolisten", "tcp", "-nolisten", "unix",
+        "-rfbport=-1", "-rfbunixpath=" + display->vncSocket(), "-SecurityTypes=None", "-UseBlacklist=0",
+        // The page handles the pointer and the clipboard itself.
+        "-nocursor", "-SendCutText=0", "-AcceptCutText=0"};
+    // clang-format on
+    if (const auto server = display->run(programs.xvnc, arguments, number + "\n"); !server) return server.error();
     const auto settings = display->run(programs.xsettingsd, {"-c", folder + "/settings"}, "Took ownership");
     if (!settings) return settings.error();
     display->m_settingsPid = *settings;

@@ -113,7 +113,10 @@ int main(int argc, char** argv) {
     gui::Application application(*options, language);
     if (application.window() == nullptr) return 1;
     if (const base::Status opened = application.open(); !opened) return gui::complain(opened.error());
-    if (tab) tab->announce();
+    if (tab) {
+        tab->setLanguageHandler([&application](const QString& tag) { application.followBrowserLanguage(tag); });
+        tab->announce();
+    }
     const int code = QGuiApplication::exec();
     const base::Status closed = application.close();
     return closed ? code : gui::complain(closed.error());

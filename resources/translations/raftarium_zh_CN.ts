@@ -546,6 +546,10 @@
         <translation>{0} 未能启动。它的输出如下：
 {1}</translation>
     </message>
+    <message>
+        <source>Files are opened and saved in %1.</source>
+        <translation>打开和保存文件的位置是 %1。</translation>
+    </message>
 </context>
 <context>
     <name>BrowserFooter</name>
@@ -6903,6 +6907,10 @@
     <message>
         <source>Reload the page; the session continues</source>
         <translation>重新加载页面，会话不会中断</translation>
+    </message>
+    <message>
+        <source>Switch browser tabs; click the app’s tabs instead</source>
+        <translation>切换浏览器标签页；应用内的标签页请用鼠标点击</translation>
     </message>
 </context>
 <context>
@@ -15287,8 +15295,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>再次共享时，所有学生都需要扫描新的二维码，未结束的投票也会重新开始。</translation>
     </message>
     <message>
-        <source>Phones cannot reach the container yet. In the folder that has compose.yaml, create a file named .env with this computer’s Wi-Fi address, as in the line below. Then stop Raftarium and start it again.</source>
-        <translation>手机目前无法访问容器。请在 compose.yaml 所在的文件夹中创建名为 .env 的文件，按下面一行的格式写入本机的 Wi-Fi 地址，然后停止并重新启动 Raftarium。</translation>
+        <source>Phones cannot reach the container yet. In the folder that has compose.yaml, create a file named .env with the line below, followed by this computer’s IP address from its Wi-Fi settings, such as 192.168.1.20. Then stop Raftarium and start it again.</source>
+        <translation>手机目前无法访问容器。请在 compose.yaml 所在的文件夹中创建名为 .env 的文件，写入下面这一行，并在后面加上本机的 IP 地址（见 Wi-Fi 设置，例如 192.168.1.20），然后停止并重新启动 Raftarium。</translation>
     </message>
 </context>
 <context>
@@ -15360,10 +15368,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>输出</translation>
     </message>
     <message>
-        <source>The terminal opens with these settings</source>
-        <translation>终端打开时会应用这些设置</translation>
-    </message>
-    <message>
         <source>Node output</source>
         <translation>节点输出</translation>
     </message>
@@ -15385,7 +15389,11 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>No terminal can be opened here, so this button copies the shell command instead</source>
-        <translation>这里无法打开终端，因此此按钮改为复制 shell 命令</translation>
+        <translation>这里无法打开终端，所以此按钮改为复制 shell 命令</translation>
+    </message>
+    <message>
+        <source>The shell gets these settings</source>
+        <translation>shell 会使用这些设置</translation>
     </message>
 </context>
 <context>
@@ -16870,6 +16878,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>You cannot continue this attempt later, but you can still submit it. It is kept in %1</source>
         <translation>之后无法再继续本次练习，但仍然可以提交。它保存在 %1</translation>
+    </message>
+    <message>
+        <source>Copy the shell command. You can also use Inspect › Console</source>
+        <translation>复制 shell 命令。也可以使用“检查 › 控制台”</translation>
     </message>
 </context>
 <context>
@@ -20854,6 +20866,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>This computer only, not phones</source>
         <translation>仅限本机，手机无法访问</translation>
     </message>
+    <message>
+        <source>Forwarded to the container</source>
+        <translation>转发到容器</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::LoadControl</name>
@@ -21164,16 +21180,16 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 <context>
     <name>raftarium::gui::Platform</name>
     <message>
-        <source>The shell command was copied. Run “docker exec -it raftarium bash” in a terminal on your computer, and paste the command there.</source>
-        <translation>已复制 shell 命令。请在电脑的终端中运行“docker exec -it raftarium bash”，再粘贴该命令。</translation>
-    </message>
-    <message>
-        <source>The shell command was copied. Paste it into a terminal on the computer that runs Raftarium.</source>
-        <translation>已复制 shell 命令。请在运行 Raftarium 的电脑上，把它粘贴到终端中。</translation>
-    </message>
-    <message>
         <source>No terminal could be opened, so the shell command was copied. Paste it into a terminal.</source>
         <translation>无法打开终端，因此复制了 shell 命令。请把它粘贴到终端中。</translation>
+    </message>
+    <message>
+        <source>Command copied. In a terminal, run “docker exec -it raftarium bash”, then paste it.</source>
+        <translation>已复制命令。请在终端中运行“docker exec -it raftarium bash”，再粘贴。</translation>
+    </message>
+    <message>
+        <source>Command copied. Paste it into a terminal on the computer that runs Raftarium.</source>
+        <translation>已复制命令。请在运行 Raftarium 的电脑上粘贴到终端。</translation>
     </message>
 </context>
 <context>

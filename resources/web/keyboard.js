@@ -6,6 +6,7 @@ const IME_KEY_CODE = 229;
 // With Ctrl or Command, these reload, zoom, paste, or manage the browser's tabs and windows.
 const BROWSER_SHORTCUTS = ["r", "+", "=", "-", "0", "v", "l", "n", "t", "w", "tab"];
 const BROWSER_KEYS = ["F5", "F11", "F12"];
+const MODIFIERS = ["Control", "Meta", "Shift", "Alt"];
 const isMac = /Mac|iPad/.test(navigator.platform);
 const isWindows = navigator.platform.startsWith("Win");
 
@@ -31,13 +32,29 @@ function isLeftToBrowser(event, typing) {
  * @param {(text: string) => void} insertText
  */
 export function forwardKeyboard(input, canvas, insertText) {
+    /** @type {Map<string, KeyboardEvent>} by code */
+    const heldModifiers = new Map();
+
     /**
      * @param {string} type
      * @param {KeyboardEvent} event
      */
-    function forward(type, { key, code, location }) {
+    function forward(type, event) {
+        const { key, code, location } = event;
+        if (type === "keyup") heldModifiers.delete(code);
+        else if (MODIFIERS.includes(key)) heldModifiers.set(code, event);
         const pressed = isMac && key === "Meta" ? { key: "Control", code: code.replace("Meta", "Control") } : { key, code };
         canvas.dispatchEvent(new KeyboardEvent(type, { ...pressed, location }));
+    }
+
+    /**
+     * After a shortcut of the browser's own, such as Ctrl+Tab, the page gets no keyup for the modifier.
+     * @param {KeyboardEvent | PointerEvent} event
+     */
+    function releaseStaleModifiers(event) {
+        if (event.getModifierState("AltGraph")) return; // Windows reports it as Ctrl and Alt, which noVNC merges
+        for (const pressed of heldModifiers.values())
+            if (!event.getModifierState(pressed.key)) forward("keyup", pressed);
     }
 
     function flushText() {
@@ -46,12 +63,14 @@ export function forwardKeyboard(input, canvas, insertText) {
         input.className = "";
     }
 
+    addEventListener("pointerdown", releaseStaleModifiers, true);
     input.addEventListener("keydown", event => {
+        releaseStaleModifiers(event);
         if (isLeftToBrowser(event, !input.readOnly)) return;
         event.preventDefault();
         forward("keydown", event);
         // macOS sends no keyup for a key that is released while Command is down.
-        if (event.metaKey && !["Meta", "Shift", "Alt", "Control"].includes(event.key)) forward("keyup", event);
+        if (event.metaKey && !MODIFIERS.includes(event.key)) forward("keyup", event);
     });
     input.addEventListener("keyup", event => forward("keyup", event));
     input.addEventListener("compositionstart", () => (input.className = "composing"));

@@ -19,7 +19,7 @@ const input = /** @type {HTMLTextAreaElement} */ (document.querySelector("textar
 const notice = /** @type {HTMLElement} */ (parent.document.getElementById("notice"));
 const socket = new WebSocket(`ws://${parent.location.host}/websocket${parent.location.search}`);
 let scale = 1;
-let connectionState = "connecting";
+let endedBy = ""; // "replaced" or "stopped", if the app has said why it closes the connection
 
 /**
  * @param {string} text
@@ -110,14 +110,14 @@ function showState({ title, cursor, caret }) {
 function showDisconnected() {
     frame.inert = true;
     const reload = () => parent.location.reload();
-    if (connectionState === "replaced")
+    if (endedBy === "replaced")
         showNotice("Raftarium is now open in another tab.\nRaftarium 已在另一个标签页中打开。", "Use it here 在此使用", reload);
-    else if (connectionState === "stopped")
+    else if (endedBy === "stopped")
         showNotice("Raftarium has stopped. Start it again, and open the new address that it prints."
             + "\nRaftarium 已停止。请重新启动，并打开它输出的新地址。", "");
     else
-        showNotice("The connection to Raftarium was lost. Check that it is still running, and any SSH tunnel too."
-            + "\n与 Raftarium 的连接已断开。请确认它仍在运行；如果使用了 SSH 隧道，也请检查隧道。", "Reconnect 重新连接", reload);
+        showNotice("Raftarium cannot be reached. Check that it is still running, and any SSH tunnel too."
+            + "\n无法连接到 Raftarium。请确认它仍在运行；如果使用了 SSH 隧道，也请检查隧道。", "Reconnect 重新连接", reload);
 }
 
 // This listener comes before noVNC's, which expects only binary messages.
@@ -127,10 +127,10 @@ socket.addEventListener("message", event => {
     const message = /** @type {Message} */ (JSON.parse(event.data));
     if (message.state) showState(message.state);
     if (message.copy) copy(message.copy);
-    if (message.replaced) connectionState = "replaced";
-    if (message.stopped) connectionState = "stopped";
+    if (message.replaced) endedBy = "replaced";
+    if (message.stopped) endedBy = "stopped";
 });
-socket.addEventListener("open", () => send({ connected: true, scale }));
+socket.addEventListener("open", () => send({ connected: true, scale, language: navigator.language }));
 socket.addEventListener("close", showDisconnected);
 parent.addEventListener("resize", fitFrame);
 followPixelRatio();

@@ -48,6 +48,11 @@ def client_frame(payload: bytes) -> bytes:
     return bytes([0x82, 0x80 | len(payload)]) + bytes(4) + payload
 
 
+class OtherSite(http.server.BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        self.wfile.write(b"HTTP/1.0 200 OK\r\nContent-Type: text/html\r\n\r\n<title>Another site</title>")
+
+
 class WebTest(unittest.TestCase):
     def setUp(self) -> None:
         self.home = Home()
@@ -220,14 +225,15 @@ class TestTab(WebTest):
         self.assertEqual(tab.script_errors(), [])
         self.assertEqual(app.stop(), 0)
         self.assertIn("Raftarium has stopped", tab.notice())
-        self.assertEqual(app.log.read_text(), "Open this address in your browser, and keep it private:\n"
-                                              "Press Ctrl+C to stop Raftarium and its nodes.\n")
+        self.assertRegex(app.log.read_text(), r"\AOpen this address.*\n(Files are .*\n)?Press Ctrl\+C.*\n\Z")  # and no warnings
         wait_for("all processes to exit", lambda: not any(map(is_running, processes)))
 
     def paste_type_and_copy(self, tab: Tab) -> None:
         tab.click(*KEYS_TAB)
         tab.click_when_enabled(*NEW_KEY)
         tab.wait_until_typing()
+        # After Ctrl+Tab, the browser sends no keyup for Ctrl.
+        tab.call("Input.dispatchKeyEvent", type="keyDown", key="Control", code="ControlLeft", location=1, modifiers=CTRL)
         tab.type("Key-")
         tab.compose("ni hao", "你好")
         tab.type("é!")
@@ -264,13 +270,13 @@ class TestTab(WebTest):
         wait_for("the submission", (self.home.shared / "split-vote-张三.raftrace").exists)
         self.assertRegex(self.home.ctl("exercise", "grade", "split-vote-张三.raftrace", "--exercise", "split-vote"), "4 ?(/|of) ?4")
 
-    def test_other_pages_and_a_mac(self) -> None:
+    def test_other_pages_and_a_chinese_mac(self) -> None:
         app = self.start("--open", "demo", "--nodes", "1")
         tab = self.open_tab()
         tab.load(app.url.partition("?")[0])
         self.assertIn("no valid token", tab.run("document.body.innerText"))
 
-        with http.server.ThreadingHTTPServer(("127.0.0.1", 0), http.server.BaseHTTPRequestHandler) as other:
+        with http.server.ThreadingHTTPServer(("127.0.0.1", 0), OtherSite) as other:
             threading.Thread(target=other.serve_forever, daemon=True).start()
             tab.load(f"http://127.0.0.1:{other.server_port}/")
             outcome = tab.run(f"""new Promise(resolve => {{
@@ -281,16 +287,16 @@ class TestTab(WebTest):
 
         tab.show(app.url)
         mac = self.open_tab("mac")
-        mac.call("Emulation.setUserAgentOverride", userAgent="Macintosh", platform="MacIntel")
+        mac.call("Emulation.setUserAgentOverride", userAgent="Macintosh", platform="MacIntel", acceptLanguage="zh-CN")
         mac.show(app.url)
         self.assertIn("open in another tab", tab.notice())
         mac.press("k", META)
         mac.wait_until_typing()
-        mac.type("Presenter mode")
+        mac.compose("yan shi zhe", "演示者模式")
         mac.press("Enter")
         mac.wait_until_typing(False)
         mac.press("Enter")
-        mac.wait_for("document.title.includes('audience')")
+        mac.wait_for("document.title.includes('观众')")
         mac.press("Escape")
         mac.wait_for("document.title === 'demo – Raftarium'")
         mac.press("k", META)

@@ -55,7 +55,7 @@ T.Popup {
             ["I", qsTr("Inspector"), "I"],
             ["X", qsTr("Expand the inspector"), "X"],
             ["B", qsTr("Show two tabs side by side"), "B"],
-            [qsTr("Ctrl + Page ↑ ↓"), qsTr("Previous or next tab"), "Ctrl+PgUp", "Ctrl+PgDown"],
+            [qsTr("Ctrl + Page ↑ ↓"), Platform.inBrowser ? qsTr("Switch browser tabs; click the app’s tabs instead") : qsTr("Previous or next tab"), "Ctrl+PgUp", "Ctrl+PgDown"],
             ["E", qsTr("Event feed"), "E"],
             ["D", qsTr("Timeline lanes"), "D"]]},
         {name: "Workspaces", title: qsTr("Workspaces"), keys: [

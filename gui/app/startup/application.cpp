@@ -137,6 +137,12 @@ void Application::useLanguage(const QString& name) {
     m_exercises.retranslate();
 }
 
+void Application::followBrowserLanguage(const QString& tag) {
+    const QString chinese = QStringLiteral("zh_CN");
+    const bool chosen = !m_options.language.isEmpty() || !m_settings.language().isEmpty();
+    if (!chosen && tag.startsWith(u"zh") && m_language.name() != chinese) useLanguage(chinese);
+}
+
 Application::Properties Application::windowProperties() {
     Properties all{{"mainSecond", QVariant::fromValue(&m_second)},
                    {"lessons", QVariant::fromValue(&m_lessons)},

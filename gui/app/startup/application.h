@@ -32,6 +32,8 @@ public:
     QQuickWindow* window() const { return m_window->window(); }  // null if it could not be created
     base::Status open();   // on an error there is nothing to show, and the program exits
     base::Status close();  // after the event loop: stops the clusters and writes the requested files
+    // A container or a server seldom has the user's locale. A language that the user has chosen is kept.
+    void followBrowserLanguage(const QString& tag);
 
 private:
     using Properties = std::vector<std::pair<const char*, QVariant>>;  // Main.qml's properties, set in this order

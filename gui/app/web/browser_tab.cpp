@@ -19,6 +19,7 @@
 #include <QWindow>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 
 namespace raftarium::gui {
@@ -137,6 +138,8 @@ void BrowserTab::announce() const {
         advise(say(QT_TRANSLATE_NOOP("Browser",
                                      "Warning: there is no TLS, so anyone who can read this network’s traffic can "
                                      "take over your account. An SSH tunnel is safer than --listen.")));
+    if (!Platform::inContainer())
+        advise(say(QT_TRANSLATE_NOOP("Browser", "Files are opened and saved in %1.")).arg(m_options.sharedFolder));
     if (!QFileInfo(m_options.sharedFolder).isWritable())
         advise(say(QT_TRANSLATE_NOOP("Browser",
                                      "Warning: the shared folder %1 is not writable, so nothing can be saved there. "
@@ -177,6 +180,7 @@ void BrowserTab::receive(const QJsonObject& message) {
     if (message.contains(u"connected")) {
         m_pendingText.clear();
         m_sentState = {};
+        if (m_onLanguage) m_onLanguage(message[u"language"].toString());
     }
     if (message.contains(u"text")) m_pendingText.append(message[u"text"].toString());
     if (!message.contains(u"scale")) return;
@@ -204,7 +208,9 @@ void BrowserTab::arrangeWindows() {
         if (!window->isVisible()) continue;
         // Zooming changes only the scale, and Qt does not lay out a window again unless its size in pixels changes.
         window->setGeometry(screen.adjusted(0, 0, -1, -1));
-        window->setGeometry(screen);
+        // At a fractional scale, the last row and column may be unpainted, so they go beyond the screen.
+        const int overhang = window->devicePixelRatio() == std::floor(window->devicePixelRatio()) ? 0 : 1;
+        window->setGeometry(screen.adjusted(0, 0, overhang, overhang));
     }
     if (QWindow* front = frontWindow()) front->requestActivate();
 }

@@ -27,6 +27,8 @@ public:
     base::Status start();
     // Prints the address on standard output, and advice on standard error.
     void announce() const;
+    // `handler` gets the browser's preferred language, such as "zh-CN", whenever a page connects.
+    void setLanguageHandler(std::function<void(const QString&)> handler) { m_onLanguage = std::move(handler); }
 
 protected:
     bool eventFilter(QObject* object, QEvent* event) override;
@@ -40,6 +42,7 @@ private:
 
     vnc::VirtualDisplay& m_display;
     const BrowserOptions m_options;
+    std::function<void(const QString&)> m_onLanguage;
     QTimer m_stateTimer, m_arrangeTimer;
     QJsonObject m_sentState;
     QStringList m_pendingText;  // each item waits for its Paste key

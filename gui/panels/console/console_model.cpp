@@ -4,6 +4,7 @@
 #include "gui/panels/console/console_model.h"
 
 #include "cluster/control/action/command_text.h"
+#include "gui/session/models/platform.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/time_text.h"
 
@@ -228,6 +229,7 @@ void ConsoleModel::start(const QStringList& words) {
     });
     if (!isSavedCluster(*m_session) && words.contains(QLatin1String("cluster")) && !namesCluster && etcdctl.isEmpty())
         arguments.prepend(QLatin1String("--endpoints=") + m_session->api()->endpoints().join(u','));
+    m_process->setWorkingDirectory(Platform::sharedFolder());  // on a desktop, that of the app
     m_process->start(etcdctl.isEmpty() ? program() : etcdctl, arguments);
 }
 

@@ -56,7 +56,7 @@ Column {
             TextLabel {
                 width: parent.width
                 text: root.outputShown ? root.process.output.length > 0 ? qsTr("Output since the node was last started") : qsTr("No output since the node was last started.")
-                                       : qsTr("The terminal opens with these settings")
+                                       : qsTr("The shell gets these settings")
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize

@@ -112,7 +112,7 @@ void ProcessView::openTerminal() {
             .arg(m_member);
     if (terminal && gui::openTerminal(*terminal, variables, greeting)) return;
     session()->actions()->copy(m_setup);
-    session()->actions()->say(Platform::shellAdvice(), m_setup, true);
+    session()->actions()->say(Platform::shellAdvice(), {}, false);
 }
 
 }  // namespace raftarium::gui

@@ -22,12 +22,8 @@ bool Platform::inContainer() { return inBrowser() && qEnvironmentVariableIsSet("
 QString Platform::sharedFolder() { return storedSharedFolder(); }
 
 QString Platform::shellAdvice() {
-    if (inContainer())
-        return tr(
-            "The shell command was copied. Run “docker exec -it raftarium bash” in a terminal on your computer, "
-            "and paste the command there.");
-    if (inBrowser())
-        return tr("The shell command was copied. Paste it into a terminal on the computer that runs Raftarium.");
+    if (inContainer()) return tr("Command copied. In a terminal, run “docker exec -it raftarium bash”, then paste it.");
+    if (inBrowser()) return tr("Command copied. Paste it into a terminal on the computer that runs Raftarium.");
     return tr("No terminal could be opened, so the shell command was copied. Paste it into a terminal.");
 }
 

@@ -4,6 +4,7 @@
 // TaskButtons are the actions at the bottom of the task panel. They ask before unsaved work is left behind.
 import QtQuick
 import Raftarium.Exercises
+import Raftarium.Models
 import Raftarium.Theme
 
 Column {
@@ -45,7 +46,8 @@ Column {
             width: root.halfWidth
             letters: Theme.smallSize
             text: qsTr("Open terminal")
-            hint: qsTr("Open a shell in which etcdctl and raftariumctl connect to this cluster")
+            hint: Platform.inBrowser ? qsTr("Copy the shell command. You can also use Inspect › Console")
+                : qsTr("Open a shell in which etcdctl and raftariumctl connect to this cluster")
             onClicked: root.terminalRequested()
         }
     }

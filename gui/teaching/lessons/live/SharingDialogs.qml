@@ -48,14 +48,14 @@ Item {
         WrappedLabel {
             text: setup.ready || !Platform.inContainer ? qsTr("Choose the network that the phones are on:")
                 : qsTr("Phones cannot reach the container yet. In the folder that has compose.yaml, create a file "
-                    + "named .env with this computer’s Wi-Fi address, as in the line below. Then stop Raftarium "
-                    + "and start it again.")
+                    + "named .env with the line below, followed by this computer’s IP address from its Wi-Fi "
+                    + "settings, such as 192.168.1.20. Then stop Raftarium and start it again.")
             font.weight: Font.DemiBold
         }
         CommandBox {
             width: parent.width
             visible: !setup.ready && Platform.inContainer
-            command: "RAFTARIUM_CLASS_ADDRESS=192.168.1.20"
+            command: "RAFTARIUM_CLASS_ADDRESS="
         }
         ListView {
             id: list

@@ -10,6 +10,8 @@
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/lessons/answer_sheet.h"
 
+#include <QUrl>
+
 namespace raftarium::gui {
 
 namespace {
@@ -72,11 +74,15 @@ QVariantList LiveClass::addresses() const {
     const auto entry = [](const std::string& address, const QString& description) {
         return QVariantMap{{"address", QString::fromStdString(address)}, {"description", description}};
     };
+    if (Platform::inContainer()) {
+        const QUrl url(QString::fromStdString(m_options.publicUrl));
+        if (url.isEmpty()) return {};
+        return {entry(url.host().toStdString(), tr("Forwarded to the container"))};
+    }
     if (!m_options.publicUrl.empty())
         return {entry(m_options.address, tr("Port %1, for %2")
                                              .arg(m_options.port != 0 ? m_options.port : classroom::kDefaultPort)
                                              .arg(QString::fromStdString(m_options.publicUrl)))};
-    if (Platform::inContainer()) return {};
     const QStringList kinds{tr("Wi-Fi"), tr("Wired"), tr("VPN or virtual network"),
                             tr("This computer only, not phones")};
     QVariantList list;
