@@ -8,6 +8,8 @@
 
 #if defined(__x86_64__)
 #include <nmmintrin.h>
+#elif defined(__aarch64__)
+#include <sys/auxv.h>
 #endif
 
 namespace raftarium::base {
@@ -50,6 +52,16 @@ __attribute__((target("sse4.2"))) std::uint32_t extendSse42(std::uint32_t crc, c
     for (; size > 0; ++p, --size) crc = _mm_crc32_u8(crc, static_cast<std::uint8_t>(*p));
     return crc;
 }
+#elif defined(__aarch64__)
+// The CRC instructions are optional in ARMv8.0. This uses assembly because GCC and each Clang release enable the
+// intrinsics for a single function in different ways.
+std::uint32_t extendArm64(std::uint32_t crc, const char* p, std::size_t size) {
+    for (; size >= 8; p += 8, size -= 8)
+        __asm__ volatile(".arch_extension crc\n\tcrc32cx %w0, %w0, %x1" : "+r"(crc) : "r"(readFixed64Le(p)));
+    for (; size > 0; ++p, --size)
+        __asm__ volatile(".arch_extension crc\n\tcrc32cb %w0, %w0, %w1" : "+r"(crc) : "r"(*p));
+    return crc;
+}
 #endif
 
 }  // namespace
@@ -58,6 +70,9 @@ std::uint32_t crc32c(std::uint32_t crc, std::string_view data) {
 #if defined(__x86_64__)
     static const bool hasSse42 = __builtin_cpu_supports("sse4.2") != 0;
     if (hasSse42) return ~extendSse42(~crc, data.data(), data.size());
+#elif defined(__aarch64__)
+    static const bool hasCrc = (::getauxval(AT_HWCAP) & HWCAP_CRC32) != 0;
+    if (hasCrc) return ~extendArm64(~crc, data.data(), data.size());
 #endif
     return ~extendPortable(~crc, data.data(), data.size());
 }

@@ -20,6 +20,13 @@ private slots:
         QTest::newRow("empty") << QByteArray() << 0U;
         QTest::newRow("zeros") << QByteArray(32, '\0') << 0x8A9136AAU;
         QTest::newRow("ones") << QByteArray(32, '\xff') << 0x62A8AB43U;
+        QByteArray ascending, descending;
+        for (char byte = 0; byte < 32; ++byte) {
+            ascending.append(byte);
+            descending.prepend(byte);
+        }
+        QTest::newRow("ascending") << ascending << 0x46DD794EU;
+        QTest::newRow("descending") << descending << 0x113FDB5CU;
     }
     void crc() {
         QFETCH(QByteArray, data);
@@ -38,6 +45,21 @@ private slots:
             const auto whole = crc32c(0, all);
             QCOMPARE(crc32c(crc32c(0, all.substr(0, cut)), all.substr(cut)), whole);
             QCOMPARE(crc32cPortable(crc32cPortable(0, all.substr(0, cut)), all.substr(cut)), whole);
+        }
+    }
+    void crcMatchesItsDefinitionAtEveryAlignmentAndLength() {
+        Rng rng(8);
+        std::string text(80, '\0');
+        for (char& c : text) c = static_cast<char>(rng.next());
+        for (std::size_t start = 0; start < 16; ++start) {
+            std::uint32_t state = ~0U;
+            for (std::size_t end = start; end < text.size(); ++end) {
+                state ^= static_cast<std::uint8_t>(text[end]);
+                for (int bit = 0; bit < 8; ++bit) state = (state >> 1) ^ ((state & 1) != 0 ? 0x82F63B78 : 0);
+                const std::string_view part = std::string_view(text).substr(start, end + 1 - start);
+                QCOMPARE(crc32c(0, part), ~state);
+                QCOMPARE(crc32cPortable(0, part), ~state);
+            }
         }
     }
     void varintRoundTrip() {
