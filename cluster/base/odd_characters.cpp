@@ -43,7 +43,8 @@ constexpr struct {
 // U+FF01 to U+FF5E are the printable characters of ASCII once more, as wide as Han characters.
 bool isWide(std::string_view text) {
     if (text.size() < 3 || text[0] != '\xEF') return false;
-    return (text[1] == '\xBC' && text[2] >= '\x81') || (text[1] == '\xBD' && text[2] <= '\x9E');
+    const auto last = static_cast<unsigned char>(text[2]);
+    return (text[1] == '\xBC' && last >= 0x81 && last <= 0xBF) || (text[1] == '\xBD' && last >= 0x80 && last <= 0x9E);
 }
 
 }  // namespace

@@ -31,11 +31,12 @@ std::string printfWord(std::string_view bytes) {
     std::string format;
     for (const char c : body) {
         const bool first = format.empty();
+        const auto byte = static_cast<std::uint8_t>(c);
         if (c == '%')
             format += "%%";
         else if (c == '\n')
             format += "\\n";
-        else if (c < ' ' || c == 0x7F || c == '\'' || c == '\\' || (c == '-' && first))  // char may be signed: >= 0x80
+        else if (byte < ' ' || byte >= 0x7F || c == '\'' || c == '\\' || (c == '-' && first))
             format += octalEscape(c);
         else
             format += c;

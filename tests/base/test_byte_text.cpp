@@ -4,6 +4,7 @@
 // Pictures of bytes: exact to read back, never the same for two keys, also for the eye (as far as Unicode's own
 // equivalences go, which Qt knows).
 #include "cluster/base/byte_text.h"
+#include "cluster/base/odd_characters.h"
 #include "cluster/base/rng.h"
 #include "tests/runner/test_class.h"
 
@@ -171,6 +172,11 @@ private slots:
                 if (byteText(bytes).size() <= most) QCOMPARE(text, byteText(bytes));
             }
         }
+    }
+
+    void onlyFullWidthFormsAreWide() {
+        for (const char* wide : {"\uFF01", "\uFF3F", "\uFF40", "\uFF5E"}) QVERIFY(oddCharacterAt(wide));
+        for (const char* other : {"\uFF00", "\uFF5F", "\xEF\xBC!", "\xEF\xBD!"}) QVERIFY(!oddCharacterAt(other));
     }
 };
 

@@ -76,6 +76,7 @@ private slots:
         QCOMPARE(shellWord("*"), std::string("'*'"));
         QCOMPARE(shellWord("two words"), std::string("'two words'"));
         QCOMPARE(shellWord("\x03"), std::string("\"$(printf '\\003')\""));
+        QCOMPARE(shellWord("\x80\xff"), std::string("\"$(printf '\\200\\377')\""));
         // No control characters: a terminal would take them for its own.
         for (char c = 1; c < ' '; ++c)
             if (c != '\n') QVERIFY(shellWord(std::string(1, c)).find(c) == std::string::npos);

@@ -76,8 +76,7 @@ QString TypedBytes::write(const QByteArray& bytes, int form) {
 }
 
 int TypedBytes::formOf(const QByteArray& bytes) {
-    const bool controls =
-        std::any_of(bytes.begin(), bytes.end(), [](char c) { return (c >= 0 && c < ' ') || c == 0x7F; });
+    const bool controls = std::any_of(bytes.begin(), bytes.end(), [](unsigned char c) { return c < ' ' || c == 0x7F; });
     return !controls && write(bytes, Text).toUtf8() == bytes ? Text : Hex;
 }
 
