@@ -83,6 +83,10 @@ if(RAFTARIUM_SANITIZE)
 endif()
 # Inlining within a library stays possible. -pthread everywhere, since it defines a macro (see the precompiled headers below).
 add_compile_options(-pthread -fno-semantic-interposition)
+# A fused multiply-add rounds once instead of twice, so a seed would give different results than on x86-64, whose baseline has none.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-ffp-contract=off)
+endif()
 
 # Precompiled headers are shared: RAFTARIUM_EMPTY_SOURCE is the one source of a library that only owns some. An owner is compiled with
 # our warnings, since GCC takes a precompiled header only where they define the same macros.
