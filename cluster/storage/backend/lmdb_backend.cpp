@@ -16,7 +16,6 @@
 #include <limits>
 #include <mutex>
 #include <thread>
-#include <unistd.h>
 #include <utility>
 #include <vector>
 
@@ -35,9 +34,8 @@ constexpr std::chrono::seconds kRetiredFileCheckInterval{1};
 
 // A nearly empty store takes up to ten pages more than etcd's: LMDB gives every bucket a page of its own, and keeps the
 // pages of one more commit. Counting them would leave no room under a very small quota, even after a defragmentation.
-std::int64_t fixedOverheadBytes(std::int64_t fileBytes) {
+std::int64_t fixedOverheadBytes(std::int64_t fileBytes, std::int64_t pageBytes) {
     constexpr std::int64_t kEmptyEtcdPages = 5, kExtraPages = 10;
-    static const std::int64_t pageBytes = ::sysconf(_SC_PAGESIZE);
     return std::clamp<std::int64_t>(fileBytes - kEmptyEtcdPages * pageBytes, 0, kExtraPages * pageBytes);
 }
 
@@ -93,7 +91,7 @@ public:
     mvcc::BackendSize size() const override {
         const std::int64_t total = m_sizeTotal.load();
         return {total, m_sizeInUse.load(), m_frozenRowBytes.load() + m_activeRowBytes.load(),
-                fixedOverheadBytes(total)};
+                fixedOverheadBytes(total, m_pageBytes.load())};
     }
     base::Status defragment() override;
     base::Status replaceWith(const std::string& path) override;
@@ -167,6 +165,7 @@ private:
     std::atomic<std::int64_t> m_activeRowBytes = 0;
     std::atomic<std::int64_t> m_sizeTotal = 0;
     std::atomic<std::int64_t> m_sizeInUse = 0;
+    std::atomic<std::int64_t> m_pageBytes = 0;
     std::thread m_thread;
 };
 
@@ -298,6 +297,7 @@ void BufferedLmdbBackend::commitFrozen(std::vector<Frozen> batch) {
 
 void BufferedLmdbBackend::measure() {
     if (const auto size = m_environment->size()) {
+        m_pageBytes = m_environment->pageBytes();
         m_sizeTotal = size->total;
         m_sizeInUse = size->inUse;
     }

@@ -13,6 +13,8 @@
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
+#include <fstream>
+#include <span>
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -35,6 +37,18 @@ constexpr MDB_dbi kNoDatabase = ~MDB_dbi{0};  // LMDB answers EINVAL, so that no
 bool diskIsFull(const std::string& path) {
     struct statvfs disk {};
     return ::statvfs(path.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize < kFullBytes;
+}
+
+// Returns an empty span if /proc is not mounted. Rounding the address down to a page of the file would not work,
+// because the mapping is aligned only to the system's pages, which may be smaller.
+std::span<char> mappingThatContains(const char* pointer) {
+    const auto address = reinterpret_cast<std::uintptr_t>(pointer);
+    std::ifstream maps("/proc/self/maps");
+    std::uintptr_t begin = 0, end = 0;
+    char dash = 0;
+    for (std::string rest; maps >> std::hex >> begin >> dash >> end && std::getline(maps, rest);)
+        if (begin <= address && address < end) return {reinterpret_cast<char*>(begin), end - begin};
+    return {};
 }
 
 }  // namespace
@@ -258,25 +272,21 @@ base::Result<mvcc::BackendSize> LmdbEnvironment::size() {
                              static_cast<std::int64_t>((pages - std::min(pages, freePages)) * stat.ms_psize)};
 }
 
+std::int64_t LmdbEnvironment::pageBytes() const {
+    MDB_stat stat{};
+    return mdb_env_stat(m_environment, &stat) == 0 ? stat.ms_psize : 0;
+}
+
 void LmdbEnvironment::releasePages() {
     MDB_envinfo info{};
     MDB_stat stat{};
     if (mdb_env_info(m_environment, &info) != 0 || mdb_env_stat(m_environment, &stat) != 0) return;
     const auto transaction = beginRead();
     if (!transaction) return;
-    // LMDB does not tell the address of its map. It follows from a key: that is in a leaf page, which begins with its
-    // own number.
-    {
-        LmdbCursor cursor(*transaction, database(mvcc::Bucket::meta), {});
-        if (cursor.valid()) {
-            const std::uintptr_t page = reinterpret_cast<std::uintptr_t>(cursor.key().data()) & ~(stat.ms_psize - 1UL);
-            std::uint64_t number = 0;
-            std::memcpy(&number, reinterpret_cast<const void*>(page), sizeof number);
-            if (number <= info.me_last_pgno) {
-                char* map = reinterpret_cast<char*>(page - number * stat.ms_psize);
-                ::madvise(map, (info.me_last_pgno + 1) * stat.ms_psize, MADV_DONTNEED);
-            }
-        }
+    // LMDB does not expose the address of its map, but every key points into it.
+    if (const LmdbCursor cursor(*transaction, database(mvcc::Bucket::meta), {}); cursor.valid()) {
+        const std::span<char> map = mappingThatContains(cursor.key().data());
+        ::madvise(map.data(), std::min(map.size(), (info.me_last_pgno + 1) * stat.ms_psize), MADV_DONTNEED);
     }
     endRead(*transaction);
 }

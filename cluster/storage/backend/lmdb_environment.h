@@ -33,6 +33,8 @@ public:
     base::Status commit(const std::vector<std::shared_ptr<WriteBuffer>>& buffers);
     base::Status copyCompact(const std::string& path);
     base::Result<mvcc::BackendSize> size();
+    // A file keeps the page size of the system that created it.
+    std::int64_t pageBytes() const;
     // The pages read so far stay in the kernel's cache, but are no longer counted as this process's memory.
     void releasePages();
 
