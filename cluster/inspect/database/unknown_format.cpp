@@ -13,8 +13,6 @@
 namespace raftarium::inspect {
 namespace {
 
-constexpr std::size_t kUsualPageBytes = kDatabaseHeadBytes / 2;
-
 constexpr std::string_view kSqliteSignature = "SQLite format 3";
 
 base::Result<std::string> readHead(const std::string& path) {
@@ -26,6 +24,13 @@ base::Result<std::string> readHead(const std::string& path) {
 bool hasBboltMagic(std::string_view head, std::size_t page) {
     const std::size_t offset = page + storage::bbolt::kPageHeaderBytes;
     return head.size() >= offset + 4 && base::readFixed32Le(head.data() + offset) == storage::bbolt::kMagic;
+}
+
+// The offset of the second meta page is the page size of the system that created the file.
+bool hasBboltMetaPage(std::string_view head) {
+    for (std::size_t pageBytes = 4096; pageBytes < head.size(); pageBytes *= 2)
+        if (hasBboltMagic(head, pageBytes)) return true;
+    return hasBboltMagic(head, 0);
 }
 
 base::Text unknownFormatText(const std::string& path, std::string_view head) {
@@ -57,7 +62,7 @@ base::Text unknownFormatText(const std::string& path, std::string_view head) {
 std::optional<base::Error> explainUnknownFormat(const std::string& path) {
     const auto head = readHead(path);
     if (!head) return head.error();
-    if (hasBboltMagic(*head, 0) || hasBboltMagic(*head, kUsualPageBytes)) return std::nullopt;
+    if (hasBboltMetaPage(*head)) return std::nullopt;
     return base::sayError(base::Errc::corruption, unknownFormatText(path, *head));
 }
 
@@ -72,7 +77,7 @@ std::optional<base::Error> explainSqliteStore(const std::string& folder) {
 bool looksLikeDatabase(std::string_view head) {
     constexpr std::size_t kLmdbMagicOffset = 16;
     const bool isLmdb = head.size() > kLmdbMagicOffset && head.substr(kLmdbMagicOffset).starts_with("\xDE\xC0\xEF\xBE");
-    return isLmdb || hasBboltMagic(head, 0) || hasBboltMagic(head, kUsualPageBytes);
+    return isLmdb || hasBboltMetaPage(head);
 }
 
 }  // namespace raftarium::inspect

@@ -18,7 +18,7 @@ std::optional<base::Error> explainUnknownFormat(const std::string& path);
 std::optional<base::Error> explainSqliteStore(const std::string& folder);
 
 // Returns true if a file that starts with these bytes has bbolt's or LMDB's magic number.
-inline constexpr std::size_t kDatabaseHeadBytes = 8192;
+inline constexpr std::size_t kDatabaseHeadBytes = 68 << 10;  // includes the second meta page at any page size
 bool looksLikeDatabase(std::string_view head);
 
 }  // namespace raftarium::inspect

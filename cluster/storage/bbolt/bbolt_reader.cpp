@@ -33,6 +33,26 @@ std::optional<Meta> parseMeta(std::string_view file, std::size_t offset) {
     return valid ? std::optional(meta) : std::nullopt;
 }
 
+// Each page starts with its own ID, so a sample of the pages reveals their size when both meta pages are lost.
+std::uint32_t guessPageBytes(const base::File& file, std::uint64_t fileBytes) {
+    constexpr std::uint64_t kSamples = 256;
+    std::uint32_t best = kUsualPageBytes;
+    int bestMatches = 0;
+    for (std::uint32_t pageBytes = kUsualPageBytes; pageBytes <= kMaxPageBytes; pageBytes *= 2) {
+        const std::uint64_t pages = fileBytes / pageBytes;
+        int matches = 0;
+        for (std::uint64_t id = 2; id < pages; id += pages / kSamples + 1) {
+            const auto head = file.readAt(id * pageBytes, sizeof id);
+            if (head && head->size() == sizeof id && base::readFixed64Le(head->data()) == id) ++matches;
+        }
+        if (matches > bestMatches) {
+            best = pageBytes;
+            bestMatches = matches;
+        }
+    }
+    return best;
+}
+
 }  // namespace
 }  // namespace bbolt
 
@@ -97,7 +117,7 @@ base::Status BboltReader::readMetaPages() {
     m_damagedMetaPage = !older;
 
     const auto& meta = m_options.previousCommit ? older : newer;
-    m_pageBytes = meta ? meta->pageBytes : bbolt::kUsualPageBytes;
+    m_pageBytes = meta ? meta->pageBytes : bbolt::guessPageBytes(*m_file, *size);
     m_pages = *size / m_pageBytes;
     if (!meta)
         return report({BboltDamage::Kind::noMetaPage,
