@@ -25,6 +25,10 @@ target_link_libraries(raftarium_test_services PUBLIC Qt6::Test raftarium_proto_s
 target_precompile_headers(raftarium_test_services PRIVATE ${TEST_HEADERS} <grpcpp/grpcpp.h> <grpcpp/generic/generic_stub.h>
   <proto/etcd/rpc.grpc.pb.h> <proto/raftarium/control.grpc.pb.h> <proto/raftarium/telemetry.grpc.pb.h>)
 
+# This target builds the programs that the tests with the label "unit" run.
+add_custom_target(unit_tests)
+add_dependencies(unit_tests raftarium-node raftarium-node-mutant raftariumctl)
+
 # raftarium_test_library(NAME SOURCES ... DEPS ...): what several test programs share.
 function(raftarium_test_library name)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPS" ${ARGN})
@@ -58,6 +62,9 @@ function(raftarium_tests folder)
   set(program test_${folder})
   add_executable(${program} ${ARG_MAIN} ${ARG_SOURCES})
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+  if(ARG_LABEL STREQUAL "unit")
+    add_dependencies(unit_tests ${program})
+  endif()
   raftarium_moc(${program})
   raftarium_unity(${program})
   target_link_libraries(${program} PRIVATE ${ARG_DEPS} raftarium_test_runner raftarium_test_support raftarium_warnings)

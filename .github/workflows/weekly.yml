@@ -19,6 +19,7 @@ jobs:
           - tsan
           - long
           - lint
+          - arm64
           # The presets and compilers that no other job builds in full.
           - build release g++
           - build optimized g++

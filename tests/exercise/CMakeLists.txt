@@ -5,4 +5,5 @@ raftarium_tests(exercise LABEL e2e TIMEOUT 3600 WAITS
   DEPS raftarium_exercise ZLIB::ZLIB)
 add_dependencies(test_exercise raftarium-node raftariumctl)
 set_tests_properties(test_exercise_file test_exercise_identity test_forbidden_actions test_submissions PROPERTIES LABELS unit)
+add_dependencies(unit_tests test_exercise)
 set_property(TEST test_attempts APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3500000)

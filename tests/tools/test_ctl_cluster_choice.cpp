@@ -67,7 +67,11 @@ private:
     // Runs raftariumctl and returns its exit code; what it printed is in m_output.
     int ctl(const QString& line) {
         QProcess process;
-        process.setProcessEnvironment(m_environment.isEmpty() ? withOnlyLanguage() : m_environment);
+        QProcessEnvironment environment = m_environment.isEmpty() ? withOnlyLanguage() : m_environment;
+        // Under qemu-user, no program can start without this.
+        if (qEnvironmentVariableIsSet("QEMU_LD_PREFIX"))
+            environment.insert("QEMU_LD_PREFIX", qEnvironmentVariable("QEMU_LD_PREFIX"));
+        process.setProcessEnvironment(environment);
         process.setProcessChannelMode(QProcess::MergedChannels);
         process.start(raftarium::test::buildPath("bin/raftariumctl"), line.split(' '));
         const bool finished = process.waitForFinished(60'000);
