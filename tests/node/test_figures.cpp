@@ -52,7 +52,8 @@ private slots:
         QVERIFY(cluster.startAll());
         QCOMPARE(cluster.waitForLeader(), 0);
         const std::atomic<std::int64_t>& open = *cluster.node(0).figures().openViews;
-        QVERIFY(open.load() <= 1);  // the writer has one
+        // The writer has one view, and the loop may briefly have another.
+        QVERIFY(Cluster::waitFor([&] { return open.load() <= 1; }));
         struct Sink final : mvcc::KeyValueSink {
             void add(const mvcc::KeyValueView&) override { seen = open->load(); }
             const std::atomic<std::int64_t>* open = nullptr;
