@@ -4,6 +4,7 @@
 ARG BASE=debian:12
 
 FROM ${BASE} AS tools
+ENV LANG=C.UTF-8
 WORKDIR /src
 COPY dev ./
 COPY packaging/debian-packages.txt packaging/
@@ -14,7 +15,6 @@ FROM tools AS development
 RUN ./dev need clang test browser \
  && apt-get install -y -qq --no-install-recommends git \
  && git config --system safe.directory /src
-ENV LANG=C.UTF-8
 
 FROM tools AS build
 COPY . .
