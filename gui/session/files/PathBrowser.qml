@@ -81,6 +81,7 @@ Column {
                 selected: ListView.isCurrentItem && list.activeFocus
                 note: root.kinds[row.kind] ?? ""
                 onTaken: root.enter(row)
+                onDoubleClicked: if (!row.folder && !root.saves) root.accepted()
             }
         }
         TextLabel {

@@ -13,6 +13,7 @@ Rectangle {
     property bool selected: false
     property string note  // what it is
     signal taken()
+    signal doubleClicked()
 
     function take() { taken() }
 
@@ -25,7 +26,10 @@ Rectangle {
     Accessible.onPressAction: root.taken()
 
     HoverHandler { id: hover }
-    TapHandler { onTapped: root.taken() }
+    TapHandler {
+        onTapped: root.taken()
+        onDoubleTapped: root.doubleClicked()
+    }
     TextLabel {
         anchors.left: parent.left
         anchors.leftMargin: Theme.gap
