@@ -517,8 +517,8 @@
         <translation>请在浏览器中打开此地址，不要泄露给他人：</translation>
     </message>
     <message>
-        <source>First, run this on your own computer: ssh -N -L %1:%2:%1 THIS-SERVER</source>
-        <translation>请先在自己的电脑上运行：ssh -N -L %1:%2:%1 此服务器</translation>
+        <source>If you have no tunnel yet, run this on your own computer: ssh -N -L %1:%2:%1 THIS-SERVER</source>
+        <translation>如果还没有建立隧道，请在自己的电脑上运行：ssh -N -L %1:%2:%1 此服务器</translation>
     </message>
     <message>
         <source>Warning: there is no TLS, so anyone who can read this network’s traffic can take over your account. An SSH tunnel is safer than --listen.</source>

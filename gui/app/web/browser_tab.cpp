@@ -131,7 +131,9 @@ void BrowserTab::announce() const {
     std::printf("%s\n", m_gateway->url().c_str());
     std::fflush(stdout);
     if (isLoopback && qEnvironmentVariableIsSet("SSH_CONNECTION"))
-        advise(say(QT_TRANSLATE_NOOP("Browser", "First, run this on your own computer: ssh -N -L %1:%2:%1 THIS-SERVER"))
+        advise(say(QT_TRANSLATE_NOOP(
+                       "Browser",
+                       "If you have no tunnel yet, run this on your own computer: ssh -N -L %1:%2:%1 THIS-SERVER"))
                    .arg(m_gateway->port())
                    .arg(m_options.address.contains(u':') ? QStringLiteral("[::1]") : m_options.address));
     if (!isLoopback && !Platform::inContainer())
