@@ -10,6 +10,7 @@ RAFTARIUM_CHROMIUM selects a browser other than the one on the PATH.
 """
 import argparse
 import base64
+import contextlib
 import json
 import os
 import shutil
@@ -98,7 +99,8 @@ class Browser:
 
     def close(self) -> None:
         self.session = ""
-        self.call("Browser.close")
+        with contextlib.suppress(EOFError):  # it may exit before it responds
+            self.call("Browser.close")
         self.process.wait(PATIENCE_S)
 
 

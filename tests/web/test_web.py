@@ -229,6 +229,8 @@ class TestTab(WebTest):
         wait_for("all processes to exit", lambda: not any(map(is_running, processes)))
 
     def paste_type_and_copy(self, tab: Tab) -> None:
+        value = "领导者 <b>\"😀\"</b>\n第二行"
+        tab.clipboard(value)  # typing must not replace it
         tab.click(*KEYS_TAB)
         tab.click_when_enabled(*NEW_KEY)
         tab.wait_until_typing()
@@ -238,8 +240,6 @@ class TestTab(WebTest):
         tab.compose("ni hao", "你好")
         tab.type("é!")
         tab.click(*VALUE_EDITOR)
-        value = "领导者 <b>\"😀\"</b>\n第二行"
-        tab.clipboard(value)
         tab.press("v", CTRL)
         tab.type(".")
         tab.press("a", CTRL)

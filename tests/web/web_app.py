@@ -87,9 +87,11 @@ class App:
         return found
 
     def stop(self) -> int:
-        """Acts as Ctrl+C does, which signals the whole process group."""
-        if self.process.poll() is None:
-            os.killpg(self.process.pid, signal.SIGINT)
+        """Acts as Ctrl+C does. A terminal signals the whole process group, and a container engine only the app."""
+        running = self.processes() if self.process.poll() is None else {}
+        for pid, words in running.items():
+            if Path(words[0]).name == "raftarium":
+                (os.killpg if pid == self.process.pid else os.kill)(pid, signal.SIGINT)
         self.output.close()
         return self.process.wait(PATIENCE_S)
 
