@@ -136,7 +136,8 @@ parent.addEventListener("resize", fitFrame);
 followPixelRatio();
 
 const rfb = new RFB(document.body, socket);
-Object.assign(rfb, { resizeSession: true, focusOnClick: false, background: "none", qualityLevel: 9, compressionLevel: 1 });
+// Moving areas are sent as JPEG, and then again without loss. A higher quality costs far more traffic.
+Object.assign(rfb, { resizeSession: true, focusOnClick: false, background: "none", qualityLevel: 7 });
 rfb.addEventListener("connect", hideNotice);
 forwardKeyboard(input, /** @type {HTMLCanvasElement} */ (document.querySelector("canvas")), insertText);
 addEventListener("pointerdown", hideNotice, true);

@@ -19,7 +19,7 @@ PROBES = f"""{{
         window.onUpdate?.();
     }};
     frames[0].addEventListener('mousedown', event => {{
-        const start = performance.now(), x = event.clientX - 25 * devicePixelRatio, y = event.clientY;
+        const start = performance.now(), x = event.clientX, y = event.clientY - 10 * devicePixelRatio; // above the label
         window.answered = new Promise(resolve => window.onUpdate = () => {{
             if (context.getImageData(x, y, 1, 1).data[1] < 150) return;
             window.onUpdate = null;
@@ -42,7 +42,7 @@ def measure(tab: Tab) -> str:
     milliseconds = []
     for click in range(2 + CLICKS):
         tab.click(*(CLUSTER_TAB if click % 2 else KEYS_TAB))
-        milliseconds.append(tab.run("window.answered"))
+        milliseconds.append(tab.run("Promise.race([window.answered, new Promise((_, fail) => setTimeout(fail, 10000))])"))
         time.sleep(0.4)
     first, later = milliseconds[0], milliseconds[2:]
 
