@@ -115,6 +115,26 @@ private slots:
         for (std::size_t i = 0; i < events.size(); ++i) QCOMPARE(events[i].sequence, i + 1);
     }
 
+    // Otherwise, if applying takes long, the safety checks see a commit that no majority has acknowledged.
+    void underLoadACommitFollowsItsAcknowledgments() {
+        TelemetryHub hub;
+        hub.setBudget(1000);
+        Load load(hub);
+        load.run(2000, 30);
+        QVERIFY(load.publisher.loaded());
+        (void)load.read();
+        telemetry::ProgressChanged acknowledged;
+        acknowledged.progress.match = ++load.index;
+        load.publisher.add(acknowledged, load.now);
+        load.publisher.add(telemetry::CommitAdvanced{load.index, 3}, load.now);
+        load.publisher.add(telemetry::Applied{load.index, load.index, 1}, load.now + 100 * base::kMillisecond);
+        load.publisher.publish(load.now + 100 * base::kMillisecond, true);
+        const auto events = load.read();
+        QCOMPARE(events.size(), 3U);
+        QVERIFY(std::holds_alternative<telemetry::ProgressChanged>(events[0].kind));
+        QVERIFY(std::holds_alternative<telemetry::CommitAdvanced>(events[1].kind));
+    }
+
     void underLoadTheRateHoldsAndEverythingIsAccountedFor() {
         TelemetryHub hub;
         hub.setBudget(1000);

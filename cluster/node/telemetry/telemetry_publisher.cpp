@@ -153,11 +153,11 @@ void TelemetryPublisher::closeGroup() {
     if (groupEmpty()) return;
     if (m_synced) pushWalWrites(m_synced->atNs);
     put(m_synced);
+    for (auto& each : m_progress) put(each.second);  // before the commit that these acknowledgments allowed
+    m_progress.clear();
     put(m_commit);
     put(m_applied);
     put(m_saved);
-    for (auto& each : m_progress) put(each.second);
-    m_progress.clear();
 }
 
 void TelemetryPublisher::publish(base::Nanoseconds now, bool all) {
