@@ -10684,7 +10684,7 @@
     </message>
     <message>
         <source>Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. %1 The original is never modified.</source>
-        <translation>打开局面、录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。%1原文件不会被修改。</translation>
+        <translation>打开局面、录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。原文件不会被修改。%1</translation>
     </message>
     <message>
         <source>The list starts in the shared folder.</source>
