@@ -265,7 +265,7 @@ void TestWorkspaces::outcomesSayWhyTheyAreUnknown() {
     EntryOutcomes* const outcomes = EntryOutcomes::of(session.offline(), path("purged"));
     outcomes->update();
     outcomes->cancel();
-    QVERIFY(outcomes->whyUnknown(201).contains("canceled"));  // the worker may already have reached entry 200
+    QVERIFY(outcomes->whyUnknown(202).contains("canceled"));  // the worker may already have reached entry 201
     outcomes->resume();
     QTRY_VERIFY(!outcomes->loading());
     QVERIFY(outcomes->outcome(200)->changedKeys);
