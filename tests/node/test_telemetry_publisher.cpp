@@ -3,6 +3,7 @@
 
 // What the loop reports at rest and under load. At rest nothing is left out; under load the events stay true and in
 // order, and those that are left out are counted.
+#include "cluster/base/rng.h"
 #include "cluster/node/telemetry/telemetry_publisher.h"
 #include "tests/runner/test_class.h"
 
@@ -12,6 +13,7 @@
 #include <limits>
 #include <map>
 #include <set>
+#include <utility>
 
 using namespace raftarium;
 using namespace raftarium::node;
@@ -90,6 +92,34 @@ std::uint64_t sampled(const std::vector<TelemetryEvent>& events) {
     }));
 }
 
+// Follows a leader's stream, in which each entry is appended, synced, acknowledged, committed and applied.
+struct LeaderStream {
+    // Returns false if the event repeats an index, or comes before an event that happened earlier.
+    bool accepts(const TelemetryEvent& event) {
+        if (event.atNs < atNs) return false;
+        atNs = event.atNs;
+        const auto advance = [](std::uint64_t& known, std::uint64_t index, std::uint64_t limit) {
+            return std::exchange(known, index) < index && index <= limit;
+        };
+        if (const auto* log = std::get_if<telemetry::LogAppended>(&event.kind))
+            return std::exchange(appended, log->lastIndex) + 1 == log->firstIndex;
+        if (const auto* sync = std::get_if<telemetry::WalSynced>(&event.kind))
+            return advance(durable, sync->index, appended);
+        if (const auto* change = std::get_if<telemetry::ProgressChanged>(&event.kind))
+            return advance(match, change->progress.match, durable);
+        if (const auto* commit = std::get_if<telemetry::CommitAdvanced>(&event.kind))
+            return advance(committed, commit->index, match);
+        if (const auto* done = std::get_if<telemetry::Applied>(&event.kind))
+            return done->firstIndex == applied + 1 && advance(applied, done->lastIndex, committed);
+        // This stands for any other state event. Its term is the applied index at which it happened.
+        if (const auto* marker = std::get_if<telemetry::TermChanged>(&event.kind)) return marker->term == applied;
+        return true;
+    }
+
+    base::Nanoseconds atNs = 0;
+    std::uint64_t appended = 0, durable = 0, match = 0, committed = 0, applied = 0;
+};
+
 }  // namespace
 
 class TestTelemetryPublisher : public QObject {
@@ -133,6 +163,60 @@ private slots:
         QCOMPARE(events.size(), 3U);
         QVERIFY(std::holds_alternative<telemetry::ProgressChanged>(events[0].kind));
         QVERIFY(std::holds_alternative<telemetry::CommitAdvanced>(events[1].kind));
+    }
+
+    // Hashing a password makes the process busy for a moment, which lowers the rate.
+    void aDipInTheRateDoesNotLoadAnIdleNode() {
+        TelemetryHub hub;
+        Load load(hub);
+        for (const std::uint64_t rate : {20'000U, 500U, 20'000U}) {
+            hub.setBudget(rate);
+            load.step(1);
+            QVERIFY(!load.publisher.loaded());
+        }
+    }
+
+    void theOrderHoldsWhileTheRateAndTheLoadChange() {
+        constexpr std::uint64_t kSteps = 500;
+        constexpr std::uint64_t kRates[] = {10, 500, 2'000, 20'000, TelemetryHub::kEverything};
+        TelemetryHub hub;
+        int loadsEnded = 0;
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            base::Rng rng(seed);
+            TelemetryPublisher publisher(hub);
+            auto cursor = hub.subscribe(hub.lastSequence(), {});
+            LeaderStream stream;
+            base::Nanoseconds now = base::kSecond;
+            for (std::uint64_t index = 1; index <= kSteps; ++index) {
+                now += static_cast<base::Nanoseconds>(rng.below(30)) * base::kMillisecond;
+                if (rng.chance(0.05)) hub.setBudget(kRates[rng.below(5)]);
+                const std::uint64_t lastSequence = hub.lastSequence();
+                if (index > 1 && rng.chance(0.02)) cursor.reset();  // the subscriber is away for this step
+                const bool wasLoaded = publisher.loaded();
+                publisher.begin(now);
+                if (wasLoaded && !publisher.loaded()) ++loadsEnded;
+
+                const std::uint64_t requests = rng.chance(0.03) ? 12'000 : 1;
+                for (std::uint64_t id = 0; id < requests; ++id) (void)publisher.admits(id);
+                telemetry::ProgressChanged acknowledged;
+                acknowledged.progress.match = index;
+                publisher.addEntries(entries(index, index), now);
+                publisher.add(telemetry::WalSynced{index, 3, 100, 1, 1000, 0, 0}, now);
+                publisher.add(acknowledged, now);
+                publisher.add(telemetry::CommitAdvanced{index, 3}, now);
+                publisher.add(telemetry::Applied{index, index, 1}, now);
+                if (rng.chance(0.05)) publisher.add(telemetry::TermChanged{index, 0, 0}, now);
+                publisher.publish(now, index == kSteps);
+
+                if (!cursor) cursor = hub.subscribe(lastSequence, {});
+                std::vector<TelemetryEvent> events;
+                cursor->read(events, 1000);
+                for (const TelemetryEvent& event : events)
+                    QVERIFY2(stream.accepts(event), qPrintable(QString("seed %1, step %2").arg(seed).arg(index)));
+            }
+            QCOMPARE(stream.applied, kSteps);
+        }
+        QVERIFY(loadsEnded > 10);
     }
 
     void underLoadTheRateHoldsAndEverythingIsAccountedFor() {

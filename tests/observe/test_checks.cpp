@@ -4,6 +4,7 @@
 // The safety checks on telemetry made by hand: each property is seen to break, by its rule and with two facts; a sound
 // cluster keeps them all; what is missing is said.
 #include "cluster/base/clock.h"
+#include "cluster/base/rng.h"
 #include "cluster/observe/checks/light_history.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/telemetry/old_summaries.h"
@@ -50,9 +51,21 @@ public:
     void replicate(std::uint64_t index, std::uint64_t term) {
         append(1, index, term);
         append(2, index, term);
-        for (const NodeId peer : {1, 2}) tell(1, ProgressChanged{{peer, ProgressState::replicate, index, index + 1}});
+        acknowledge(index);
         commit(1, index, term);
         commit(2, index, term);
+    }
+    // Node 1, the leader, learns that it and node 2 have stored the log up to `index`.
+    void acknowledge(std::uint64_t index) {
+        for (const NodeId peer : {1, 2}) tell(1, ProgressChanged{{peer, ProgressState::replicate, index, index + 1}});
+    }
+    void heartbeat(std::uint64_t term) {
+        MessageSent sent;
+        sent.message.kind = MessageKind::heartbeat;
+        sent.message.from = 1;
+        sent.message.to = 2;
+        sent.message.term = term;
+        tell(1, sent);
     }
     void pass(TimeNs time) { m_now += time; }
     TimeNs now() const { return m_now; }
@@ -219,6 +232,48 @@ private slots:
         BREAKS(alone, leaderCompleteness, "An entry is committed once a majority of the voters has stored it.");
     }
 
+    // A recording can have the events of one entry after those of the next.
+    void olderProgressDoesNotReplaceNewer() {
+        Telling telling;
+        telling.lead(1, 1);
+        telling.append(1, 1, 1);
+        telling.append(1, 2, 1);
+        for (const std::uint64_t index : {2U, 1U}) {
+            telling.acknowledge(index);
+            telling.commit(1, index, 1);
+        }
+        telling.pass(base::kSecond);
+        telling.heartbeat(1);
+        QVERIFY(!telling.checker.violation());
+    }
+
+    // The same events get the same verdict at the same event, however much cluster time passes between them.
+    void theMajorityCheckDoesNotDependOnTime() {
+        constexpr std::uint64_t kEntries = 10;
+        for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+            base::Rng rng(seed);
+            Telling telling;
+            const std::uint64_t maxPauseNs = std::uint64_t{1} << seed;
+            const auto pause = [&] { telling.pass(static_cast<TimeNs>(rng.below(maxPauseNs))); };
+            telling.lead(1, 1);
+            for (std::uint64_t index = 1; index <= kEntries; ++index) {
+                const bool hasMajority = index < kEntries;
+                const bool isReportedLate = rng.chance(0.5);  // as in older recordings of a node under load
+                telling.append(1, index, 1);
+                if (hasMajority && !isReportedLate) telling.acknowledge(index);
+                telling.commit(1, index, 1);
+                pause();
+                telling.tell(1, Applied{index, index, 0});
+                if (hasMajority && isReportedLate) telling.acknowledge(index);
+                pause();
+                if (hasMajority && rng.chance(0.5)) telling.heartbeat(1);
+                QVERIFY2(!telling.checker.violation(), qPrintable(QString("seed %1").arg(seed)));
+            }
+            telling.heartbeat(1);
+            BREAKS(telling, leaderCompleteness, "An entry is committed once a majority of the voters has stored it.");
+        }
+    }
+
     void stateMachineSafety() {
         Telling other;
         other.lead(1, 1);
@@ -291,6 +346,24 @@ private slots:
         telling.tell(1, Compacted{});
         BREAKS(telling, linearizability,
                "The requests for a key can be put in a single order that is consistent with every response.");
+    }
+
+    // Node 2 responds that x does not exist. If its store is at revision 3, it may have got a deletion in a snapshot,
+    // and the stream that reports the deletion may be late by any amount of cluster time.
+    void aMissingKeyIsJudgedOnlyIfAllChangesAreKnown() {
+        for (const std::int64_t storeRevision : {2, 3}) {
+            Telling telling;
+            KeyChanged put;
+            put.main = 2;
+            put.key = base::Bytes("x");
+            telling.tell(1, put);
+            telling.pass(60 * base::kSecond);
+            telling.tell(2, Compacted{});
+            telling.tell(2, ReadServed{telling.now(), base::Bytes("x"), 0, storeRevision});
+            telling.pass(60 * base::kSecond);
+            telling.tell(2, Compacted{});
+            QCOMPARE(telling.checker.violation().has_value(), storeRevision == 2);
+        }
     }
 
     void whatIsMissingIsSaid() {
