@@ -14,9 +14,10 @@ constexpr int kShiftMax = 20;
 void TelemetryBudget::setPerSecond(std::uint64_t perSecond) {
     perSecond = std::max<std::uint64_t>(perSecond, kWindowsPerSecond);
     if (perSecond == m_perSecond) return;
-    const bool first = m_perSecond == 0;
+    const std::uint64_t oldBurst = m_perSecond == 0 ? 0 : burst();
     m_perSecond = perSecond;
-    m_tokens = first ? burst() : std::min(m_tokens, burst());
+    // A bucket that grows gets the tokens for its new room. Otherwise, spend() would mistake that room for load.
+    m_tokens = burst() > oldBurst ? m_tokens + (burst() - oldBurst) : std::min(m_tokens, burst());
 }
 
 void TelemetryBudget::startWindow(base::Nanoseconds now) {

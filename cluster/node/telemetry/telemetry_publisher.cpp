@@ -38,11 +38,14 @@ TelemetryPublisher::TelemetryPublisher(TelemetryHub& hub, WalReports* wal, const
 void TelemetryPublisher::begin(base::Nanoseconds now) {
     m_now = now;
     m_listening = m_hub.hasSubscriber();
+    if (m_listening) {
+        m_budget.setPerSecond(m_hub.budget());
+        m_budget.roll(now);
+    }
+    // A load can end only here. The events that follow are no longer joined, and would overtake an open group.
+    if (!loaded()) closeGroup();
     // Under load, waking the loop for each write would cost too much, and the loop runs often anyway.
-    if (m_wal != nullptr) m_wal->setWakeOnWrite(m_listening && !m_budget.loaded());
-    if (!m_listening) return;
-    m_budget.setPerSecond(m_hub.budget());
-    m_budget.roll(now);
+    if (m_wal != nullptr) m_wal->setWakeOnWrite(m_listening && !loaded());
 }
 
 void TelemetryPublisher::addKeyEvents(std::uint64_t reported, std::uint64_t leftOut) {

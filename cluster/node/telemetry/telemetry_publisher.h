@@ -4,8 +4,8 @@
 // The raft loop's side of telemetry. It asks the budget before an event is made, so that an event that is left out
 // costs a few nanoseconds, and hands the events of a step to the hub. At rest they go out as they are, with their step.
 // Under load it joins progress: of the log appends, syncs, commits and applies of a few milliseconds one event each
-// remains, in an order that was true (appended before on disk before committed before applied). Any other state event
-// ends such a group at once. Used from one thread.
+// remains, in an order that was true (appended, on disk, acknowledged, committed, applied). Any other state event ends
+// such a group at once, and so does the end of the load. Used from one thread.
 #pragma once
 
 #include "cluster/node/telemetry/telemetry_budget.h"
