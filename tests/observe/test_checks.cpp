@@ -225,10 +225,9 @@ private slots:
         for (const NodeId peer : {1, 2, 3})
             alone.tell(1, ProgressChanged{{peer, ProgressState::replicate, peer == 1 ? 1U : 0U, 1}});
         alone.commit(1, 1, 1);
-        alone.pass(100 * base::kMillisecond);
         alone.tell(1, BackendSaved{});
         QVERIFY(!alone.checker.violation());
-        alone.tell(1, Compacted{});
+        alone.tell(1, MessageReceived{});
         BREAKS(alone, leaderCompleteness, "An entry is committed once a majority of the voters has stored it.");
     }
 

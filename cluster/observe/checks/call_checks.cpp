@@ -12,7 +12,8 @@ namespace raftarium::observe {
 
 namespace {
 
-// Reads are told when they are answered, and some events come late.
+// Reads are told when they are answered, and some events come late. An event that is later still goes unchecked, but
+// cannot cause a violation.
 constexpr TimeNs kLateCallNs = 1'500'000'000, kSearchAgainNs = 250'000'000;
 constexpr TimeNs kLookEveryNs = 50'000'000;  // often, so that little is to be searched at a time
 constexpr TimeNs kLongestCallNs = 10'000'000'000;
@@ -82,6 +83,8 @@ MaybeViolation CallChecks::read(const Event& event, const ReadServed& read, cons
 // The first member that applies the write tells of it; the others repeat it.
 void CallChecks::changed(const Event& event, const KeyChanged& change) {
     if (change.main == 0) return;
+    if (change.main - 1 > m_lastRevision) m_firstRevision = change.main;
+    m_lastRevision = std::max(m_lastRevision, change.main);
     const std::string name(change.key.view());
     if (m_keys.size() >= kKeysMax && !m_keys.contains(name)) return;
     Key& key = m_keys[name];
@@ -208,6 +211,12 @@ MaybeViolation CallChecks::broken(const std::string& name, Key& key, std::size_t
     }
     const KeyCall& odd = key.calls[stuck];
     if (m_lostNs != 0 || odd.call.writes || odd.call.value != 0 || !newest) return std::nullopt;
+    // The read found no key. That is wrong only if no revision up to the read's own can have deleted the key.
+    const bool allRevisionsSeen = m_firstRevision <= newest->revision && odd.revision <= m_lastRevision;
+    const bool deletionSeenLate = std::any_of(
+        key.calls.begin() + static_cast<std::ptrdiff_t>(count), key.calls.end(),
+        [&odd](const KeyCall& one) { return one.call.writes && one.call.value == 0 && one.revision <= odd.revision; });
+    if (!allRevisionsSeen || deletionSeenLate) return std::nullopt;
     return violationOf(Property::linearizability, rule, factOf(name, *newest, nameOf), factOf(name, odd, nameOf));
 }
 

@@ -74,6 +74,8 @@ private:
     std::deque<Answer> m_answers;  // each newer in time and in revision than the one before
     std::map<std::string, Key> m_keys;
     std::set<std::pair<TimeNs, std::string>> m_due;  // keys with calls, and when these are searched
+    // Some node has reported a change at every revision in this range.
+    std::int64_t m_firstRevision = 0, m_lastRevision = 0;
     TimeNs m_lookedNs = 0, m_lostNs = 0;
     std::uint64_t m_calls = 0, m_givenUp = 0;
 };

@@ -11,13 +11,13 @@
 namespace raftarium::observe {
 namespace {
 
-// A commit is followed by its notices to the followers and by writes to the disk, after a delay that depends on the
-// machine's load. If these could trigger the majority check, a schedule would fail it in a slow play and not in a fast
-// one. The leader's next heartbeat, or any input, triggers the check instead.
-bool mayFollowACommit(const Event& event) {
-    if (const auto* sent = std::get_if<MessageSent>(&event.kind)) return sent->message.kind == MessageKind::append;
-    return std::holds_alternative<MessageDelayed>(event.kind) || std::holds_alternative<BackendSaved>(event.kind) ||
-           std::holds_alternative<WalWritten>(event.kind) || std::holds_alternative<WalSynced>(event.kind);
+// A commit's majority is counted when the leader next receives a message, sends a heartbeat or commits. Older
+// recordings can report the acknowledgments after the commit, but always before these events. The commit's own
+// consequences, such as its apply, do not trigger the count, so that a schedule can go on to show the harm that the
+// commit does.
+bool triggersMajorityCheck(const Event& event) {
+    if (const auto* sent = std::get_if<MessageSent>(&event.kind)) return sent->message.kind == MessageKind::heartbeat;
+    return std::holds_alternative<MessageReceived>(event.kind) || std::holds_alternative<CommitAdvanced>(event.kind);
 }
 
 }  // namespace
@@ -141,7 +141,9 @@ struct Checker::Visitor {
     }
 
     MaybeViolation operator()(const ProgressChanged& change) const {
-        member.match[change.progress.peer] = change.progress.match;
+        // Within a term, a match index never decreases, so a lower one is older knowledge.
+        std::uint64_t& match = member.match[change.progress.peer];
+        match = std::max(match, change.progress.match);
         return std::nullopt;
     }
     MaybeViolation operator()(const ConfigurationChanged& change) const {
@@ -216,9 +218,8 @@ void Checker::add(const Event& event) {
                          !std::holds_alternative<Shared<FullState>>(event.kind);
     if (inState) return;
     const NameOf nameOf = [this](NodeId id) { return this->nameOf(id); };
-    m_violation = std::visit(Visitor{*this, member, event, nameOf}, event.kind);
-    if (!m_violation && member.counted && !mayFollowACommit(event))
-        m_violation = m_commits.countMajority(member, event.atNs, nameOf);
+    if (member.counted && triggersMajorityCheck(event)) m_violation = m_commits.countMajority(member, nameOf);
+    if (!m_violation) m_violation = std::visit(Visitor{*this, member, event, nameOf}, event.kind);
     if (!m_violation) m_violation = m_calls.look(m_nowNs, nameOf);
 }
 

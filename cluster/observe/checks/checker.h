@@ -7,6 +7,9 @@
 //
 // The facets of an inferred node come from sources that lag each other. For such a node, a violation is reported only
 // if it holds in any order in which the sources can be seen.
+//
+// Waiting never proves that an event is missing, because cluster time can run at any speed and a stream can be late by
+// any amount. A violation rests on events that were seen, and on the order within one node's stream.
 #pragma once
 
 #include "cluster/observe/checks/call_checks.h"

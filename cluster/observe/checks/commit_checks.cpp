@@ -9,9 +9,6 @@ namespace raftarium::observe {
 
 namespace {
 
-// Progress that brought a commit about may be told behind it, within the same group of events.
-constexpr TimeNs kGroupNs = 50'000'000;
-
 base::Text oneEntryRule() {
     return {RAFTARIUM_TEXT("Checks",
                            "Only one entry is ever committed at a given index, and every node applies that entry."),
@@ -57,7 +54,7 @@ MaybeViolation CommitChecks::advanced(CheckedMember& member, const Event& event,
                            committedFact(commit.index, commit.term, by, nameOf));
     }
     // An inferred leader's commit may be one that it learned as a follower, and its acknowledgments may be seen later.
-    const bool counts = member.leads && !member.isInferred();
+    const bool counts = member.leads && !member.isInferred() && commit.index > member.commit;
     if (counts && commit.term != 0 && commit.term < member.term) {
         const std::string name = nameOf(member.id);
         return violationOf(
@@ -71,9 +68,9 @@ MaybeViolation CommitChecks::advanced(CheckedMember& member, const Event& event,
              {RAFTARIUM_TEXT("Checks", "{0} commits up to entry {1}, which is from term {2}, by counting replicas."),
               {name, commit.index, commit.term}}});
     }
+    if (commit.index >= member.commit) member.commitBy = by;
     member.commit = std::max(member.commit, commit.index);
-    member.commitBy = by;
-    if (counts && !member.counted) member.counted = CheckedMember::Counted{commit.index, by};
+    if (counts) member.counted = CheckedMember::Counted{commit.index, by};
     return compare(member, nameOf);
 }
 
@@ -144,8 +141,8 @@ MaybeViolation CommitChecks::leads(const CheckedMember& member, const EventRef& 
     return violation;
 }
 
-MaybeViolation CommitChecks::countMajority(CheckedMember& member, TimeNs now, const NameOf& nameOf) {
-    if (!member.counted || now < member.counted->by.atNs + kGroupNs) return std::nullopt;
+MaybeViolation CommitChecks::countMajority(CheckedMember& member, const NameOf& nameOf) {
+    if (!member.counted) return std::nullopt;
     const CheckedMember::Counted counted = *member.counted;
     member.counted.reset();
     if (!member.leads || counted.by.atNs < member.leadsBy.atNs) return std::nullopt;

@@ -22,7 +22,7 @@ public:
     MaybeViolation compare(CheckedMember& member, const NameOf& nameOf);
     MaybeViolation leads(const CheckedMember& member, const EventRef& by, const NameOf& nameOf);
     // Looks at the majority behind a leader's commit, once what it counted on has been told as well.
-    MaybeViolation countMajority(CheckedMember& member, TimeNs now, const NameOf& nameOf);
+    MaybeViolation countMajority(CheckedMember& member, const NameOf& nameOf);
 
     std::uint64_t committed() const { return m_committed.last(); }
     std::uint64_t leadersChecked() const { return m_leadersChecked; }
