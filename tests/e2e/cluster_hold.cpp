@@ -3,12 +3,15 @@
 
 // Messages of a real cluster held, and let go one at a time, dropped or doubled by hand: through the supervisor, by a
 // second handle on the cluster, and with raftariumctl.
+#include "cluster/observe/history.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 
 #include <QProcess>
 
+#include <algorithm>
 #include <atomic>
+#include <mutex>
 
 using namespace raftarium;
 using control::HeldAction;
@@ -49,6 +52,7 @@ private slots:
         QVERIFY(append.entryCount > 0);
         QCOMPARE(append.to, m_followerId);
         QVERIFY(appliedOf(m_follower) < append.index + append.entryCount);
+        QVERIFY2(aLateObserverSeesHeld(append), "an observer that attaches now does not see the held append");
 
         // Its entries get there by this message alone; that they are committed, by a later one.
         VERIFY_OK(m_joined->apply(ResolveHeld{nameOf(append), HeldAction::deliver}));
@@ -141,6 +145,28 @@ private:
         });
         if (!there) QTest::qFail("no append is held", __FILE__, __LINE__);
         return found;
+    }
+
+    bool aLateObserverSeesHeld(const observe::Message& message) {
+        std::string socket;
+        for (const auto& node : m_fixture->cluster->status().nodes)
+            if (node.spec.name == m_leader) socket = node.spec.adminSocket;
+        std::mutex mutex;
+        observe::History history;
+        const auto record = [&](std::uint64_t, std::vector<observe::Event> events) {
+            const std::lock_guard lock(mutex);
+            history.append(std::move(events));
+        };
+        const auto stream = client::TelemetryStream::open("unix:" + socket, 0, {record, nullptr});
+        e2e::waitUntil([&] {
+            const std::lock_guard lock(mutex);
+            return history.size() > 0;
+        });
+        const std::lock_guard lock(mutex);
+        const std::vector<observe::Flight> flights = history.flights(history.endNs(), history.endNs());
+        return std::any_of(flights.begin(), flights.end(), [&](const observe::Flight& flight) {
+            return flight.held && flight.message.key == message.key;
+        });
     }
 
     control::HeldName nameOf(const observe::Message& message) const {

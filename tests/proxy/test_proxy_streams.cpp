@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests send messages over the streams between two fake members, each behind its own proxy.
+#include "cluster/observe/history.h"
 #include "cluster/proxy/link_gate.h"
 #include "cluster/proxy/process_watch.h"
 #include "cluster/tls/certificates.h"
@@ -89,6 +90,23 @@ private slots:
         QCOMPARE(test::indexesOf(m_b->member->received()), (Indexes{12, 11, 11, 13}));
         for (const raft::Message& message : m_b->member->received())
             QVERIFY(message.entries == append(message.index).entries);
+    }
+
+    void aLateObserverSeesHeldMessages() {
+        start();
+        QVERIFY(test::setLink(*m_a, *m_b, {.hold = true}));
+        m_a->member->send({append(10), append(11)});
+        PROXY_AWAIT(m_a->admin->held().size() == 2);
+
+        const test::AdminRecorder late(m_a->options.adminSocket);
+        PROXY_AWAIT(!late.events().empty());
+        observe::History history;
+        history.append(late.events());
+        std::vector<telemetry::Message> seen;
+        for (const observe::Flight& flight : history.flights(history.endNs(), history.endNs()))
+            if (flight.held) seen.push_back(flight.message);
+        QCOMPARE(seen.size(), 2U);
+        QVERIFY(seen == m_a->admin->held());
     }
 
     void aOneWayCutLeavesTheOtherDirection() {
