@@ -30,10 +30,23 @@ FlightIndex::Kept& FlightIndex::flightOf(const Message& message, TimeNs at) {
     Kept& flight = bucket.flights.emplace_back();
     flight.message = message;
     flight.bucket = &bucket;
+    flight.bucketNumber = bucketOf(at);
     ++bucket.open;
     m_byKey.put(message.key, &flight);
     m_open[{message.from, message.to}].emplace(message.key, &flight);
     return flight;
+}
+
+void FlightIndex::addHeld(const Message& message, NodeId holder, TimeNs at) {
+    Kept& flight = flightOf(message, at);
+    const bool hasEnded = flight.end != FlightEnd::flying;
+    if (flight.heldNs != 0 || (hasEnded && flight.endNs <= at)) return;
+    if (flight.sentNs == 0) flight.sentNs = at;
+    flight.heldNs = at;
+    if (hasEnded) return;  // the receiver's stream was ahead of the holder's
+    flight.held = true;
+    flight.endNs = 0;
+    flight.droppedAtReceiver = holder == message.to;
 }
 
 void FlightIndex::end(Kept& flight, FlightEnd how, TimeNs at) {
@@ -142,6 +155,7 @@ void FlightIndex::add(const Event& event) {
     } else if (const auto* full = std::get_if<Shared<FullState>>(&event.kind)) {
         m_stoppedNs.erase(event.node);
         setEvidence(event.node, (*full)->evidence);
+        for (const Message& message : (*full)->held) addHeld(message, event.node, event.atNs);
     }
 }
 
@@ -234,12 +248,15 @@ std::vector<Flight> FlightIndex::overlapping(TimeNs from, TimeNs to, TimeNs now)
         if (it->second.isOverBefore(from)) continue;
         for (const Flight& flight : it->second.flights) take(flight);
     }
-    // Those whose bucket was not looked into. A flight's bucket is that of its first word, at most at its sending.
-    const auto elsewhere = [&](const Flight& flight) { return bucketOf(flight.sentNs) < first; };
+    // Those whose bucket was not looked into. A flight's bucket can be much later than its sending, because a resumed
+    // stream begins with the full state, and then reports the events before it.
+    const auto elsewhere = [&](const Kept& flight) {
+        return flight.bucketNumber < first || flight.bucketNumber > last;
+    };
     for (const auto& [link, open] : m_open)
         for (const auto& [key, flight] : open)
             if (elsewhere(*flight)) take(*flight);
-    for (const Flight* flight : m_long)
+    for (const Kept* flight : m_long)
         if (elsewhere(*flight)) take(*flight);
     std::sort(found.begin(), found.end(), [](const Flight* a, const Flight* b) { return bySending(*a, *b); });
     std::vector<Flight> flights;

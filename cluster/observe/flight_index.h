@@ -24,6 +24,8 @@ namespace raftarium::observe {
 // nothing is expected: what is sent to it arrives, and what comes from it was sent (UntoldEnd). The same holds
 // for a member without the messages facet. A proxy sees only the connections to its own member, so it also holds for a
 // message that bypassed the proxy on its way between a proxied member and one without a proxy.
+//
+// A held message that is known only from a full state counts as sent and held at the time of that state.
 class FlightIndex {
 public:
     void add(const Event& event);
@@ -42,6 +44,7 @@ private:
     struct Bucket;
     struct Kept : Flight {
         Bucket* bucket = nullptr;
+        std::int64_t bucketNumber = 0;
         bool isLong = false;  // stands in m_long
     };
     struct Bucket {
@@ -53,6 +56,7 @@ private:
     };
 
     Kept& flightOf(const Message& message, TimeNs at);
+    void addHeld(const Message& message, NodeId holder, TimeNs at);
     void end(Kept& flight, FlightEnd how, TimeNs at);
     void passed(const Message& arrived, TimeNs at);
     void receiverEnded(NodeId node, TimeNs at);
@@ -64,8 +68,8 @@ private:
     std::map<std::int64_t, Bucket> m_buckets;  // by the time of the first word of a message
     FlightTable<Kept> m_byKey;
     std::map<Link, std::map<MessageKey, Kept*>> m_open;
-    std::vector<Flight*> m_long;  // took longer than a bucket search looks back
-    std::deque<Flight> m_past;    // long ones that were let go, newest last
+    std::vector<Kept*> m_long;  // took longer than a bucket search looks back
+    std::deque<Flight> m_past;  // long ones that were let go, newest last
     std::map<NodeId, TimeNs> m_stoppedNs;
     std::set<NodeId> m_reporting, m_silent;  // their messages are observed; they may run, and are not observed
     std::set<NodeId> m_proxied;              // their messages are observed on the wire

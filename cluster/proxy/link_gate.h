@@ -36,6 +36,7 @@ public:
     base::Status resolve(const telemetry::MessageKey& key, telemetry::HeldAction action);
     const std::vector<telemetry::LinkFaults>& faults() const { return m_faults; }
     std::vector<telemetry::Message> held() const { return m_gate.held(); }
+    std::vector<telemetry::Message> heldUpTo(std::size_t max) const { return m_gate.heldUpTo(max); }
     bool isCut(telemetry::NodeId from, telemetry::NodeId to) const { return faultsOf(from, to).cut; }
 
 private:

@@ -92,6 +92,7 @@ private:
     telemetry::FullState state() {
         telemetry::FullState state = m_observer->state();
         state.faults = m_router->gate().faults();
+        state.held = m_router->gate().heldUpTo(telemetry::kMaxHeldInFullState);
         return state;
     }
 

@@ -5,15 +5,20 @@
 #pragma once
 
 #include "cluster/telemetry/evidence.h"
+#include "cluster/telemetry/message.h"
 #include "cluster/telemetry/parts.h"
 #include "cluster/telemetry/storage_events.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace raftarium::telemetry {
+
+// A held link collects heartbeats without limit, and a full state must fit into one gRPC message.
+inline constexpr std::size_t kMaxHeldInFullState = 1024;
 
 // First in every stream; also after a gap.
 struct FullState {
@@ -42,6 +47,8 @@ struct FullState {
     std::vector<WatchQueue> watchQueues;
     Holds holds;
     Evidence evidence;  // the fields of an unknown facet are zero and mean nothing
+    // The messages that the node's fault gate holds. The list can be incomplete, and is empty in older recordings.
+    std::vector<Message> held;
     friend bool operator==(const FullState&, const FullState&) = default;
 };
 

@@ -53,6 +53,23 @@ private slots:
         QCOMPARE(f.through.size(), 1U);
         QVERIFY(f.events.empty());
     }
+    void aLimitedListLeavesOutHeartbeatsFirst() {
+        GateFixture f;
+        LinkFaults hold = link();
+        hold.hold = true;
+        f.gate.set({hold}, 0);
+        for (std::uint64_t counter = 1; counter <= 3; ++counter) {
+            GatedMessage heartbeat = message(counter);
+            heartbeat.message.type = raft::MessageType::heartbeat;
+            f.gate.filter(std::move(heartbeat), 0, f.through, f.events);
+        }
+        f.pass(4);
+        const std::vector<MessageInfo> listed = f.gate.heldUpTo(2);
+        QCOMPARE(listed.size(), 2U);
+        QCOMPARE(listed[0].key.counter, 4U);
+        QCOMPARE(listed[1].key.counter, 1U);
+        QCOMPARE(f.gate.heldUpTo(10).size(), 4U);
+    }
     void cutIsPerDirection() {
         GateFixture f;
         LinkFaults cut = link();

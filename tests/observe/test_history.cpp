@@ -70,6 +70,7 @@ private slots:
     void flightsEndAsTold();
     void flightsWithoutAWordOfTheReceiver();
     void whatAMemberKeptBackDiesWithIt();
+    void aFullStateAddsEachHeldMessageOnce();
     void flightsToAndFromSilentMembers();
     void oldestGo();
     void oldOnesGoIntoAFile();
@@ -402,6 +403,43 @@ void TestHistory::whatAMemberKeptBackDiesWithIt() {
     }
     const std::pair<NodeId, std::uint64_t> byAnother{3, 1};
     QVERIFY(flights[byAnother].held);
+}
+
+void TestHistory::aFullStateAddsEachHeldMessageOnce() {
+    constexpr TimeNs kMs = 1'000'000;
+    const auto message = [](std::uint64_t counter) {
+        Message out;
+        out.key = {1, 1, counter};
+        out.from = 1;
+        out.to = 2;
+        return out;
+    };
+    FullState state;
+    state.held = {message(1), message(2), message(3), message(3)};  // the link has duplicated the last one
+    History history;
+    history.append({
+        {1000 * kMs, 1, 1, MessageSent{message(1)}},
+        {1000 * kMs, 1, 2, MessageDelayed{message(1), 0, false}},
+        {5000 * kMs, 1, 9, Shared<FullState>(state)},
+    });
+    // A resumed stream reports earlier events after its full state.
+    history.append({
+        {2000 * kMs, 1, 3, MessageSent{message(2)}},
+        {2000 * kMs, 1, 4, MessageDelayed{message(2), 0, false}},
+    });
+    std::vector<Flight> flights = history.flights(5000 * kMs, 5000 * kMs);
+    QCOMPARE(flights.size(), 3U);
+    for (const Flight& flight : flights) QVERIFY(flight.held);
+    QCOMPARE(flights[0].heldNs, 1000 * kMs);
+    QCOMPARE(flights[1].heldNs, 2000 * kMs);
+    QCOMPARE(flights[2].heldNs, 5000 * kMs);
+    QCOMPARE(history.flights(2500 * kMs, 2500 * kMs).size(), 2U);
+
+    history.append({{6000 * kMs, 2, 1, MessageReceived{message(3)}}});
+    history.append({{4900 * kMs, 3, 1, Compacted{}}});  // a late event makes the history repeat the full state
+    flights = history.flights(5500 * kMs, 5500 * kMs);
+    QCOMPARE(flights.size(), 3U);
+    QVERIFY(flights[2].end == FlightEnd::received && !flights[2].held && !flights[2].duplicated);
 }
 
 void TestHistory::oldestGo() {

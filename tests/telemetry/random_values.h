@@ -197,10 +197,11 @@ private:
         auto& [name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
                durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision,
                compactRevision, faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues,
-               holds, evidence] = value;
+               holds, evidence, held] = value;
         all(name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
             durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision, compactRevision,
-            faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues, holds, evidence);
+            faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues, holds, evidence,
+            held);
     }
     void fill(Evidence& value) {
         value = Evidence::none();

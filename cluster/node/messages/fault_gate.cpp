@@ -158,6 +158,19 @@ std::vector<MessageInfo> FaultGate::held() const {
     return out;
 }
 
+std::vector<MessageInfo> FaultGate::heldUpTo(std::size_t max) const {
+    std::vector<MessageInfo> out;
+    for (const bool heartbeats : {false, true}) {
+        for (auto kept = m_kept.begin(); kept != m_kept.end() && out.size() < max; ++kept) {
+            const raft::Message& message = kept->message.message;
+            const bool isHeartbeat =
+                message.type == raft::MessageType::heartbeat || message.type == raft::MessageType::heartbeatResp;
+            if (kept->dueNs == kHeld && isHeartbeat == heartbeats) out.push_back(valueOf(message, kept->message.id));
+        }
+    }
+    return out;
+}
+
 std::vector<MessageInfo> FaultGate::delayed(std::size_t max) const {
     std::vector<MessageInfo> out;
     for (auto kept = m_kept.begin(); kept != m_kept.end() && out.size() < max; ++kept)

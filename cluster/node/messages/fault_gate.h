@@ -69,6 +69,8 @@ public:
     base::Nanoseconds nextDueNs() const;  // max() if none
 
     std::vector<MessageInfo> held() const;
+    // At most `max` of them: the oldest, but heartbeats and their responses only if there is room left.
+    std::vector<MessageInfo> heldUpTo(std::size_t max) const;
     std::vector<MessageInfo> delayed(std::size_t max) const;  // the oldest ones
     bool keeps(const MessageId& id) const;                    // a copy of this message is delayed or held
     // A zero id means all held messages. Errc::notFound if there is no such message. HeldAction::duplicate lets a
