@@ -20,10 +20,11 @@ using Icon = ShownObject::Icon;
 using Mark = CardLine::Mark;
 using observe::Target;
 
+constexpr std::size_t kMaxEventsVisited = 100'000;  // more than half an hour at the classroom pace
+
 // Returns the newest event of this kind that `matches`, back to the start of the cluster, or null.
 template <typename Kind, typename Predicate>
 const observe::Event* newest(const ViewInput& input, const Predicate& matches) {
-    constexpr std::size_t kMaxEventsVisited = 100'000;  // more than half an hour at the classroom pace
     const observe::Event* found = nullptr;
     const auto kinds = observe::kindSet<Kind, observe::ActionTaken>();
     input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
@@ -184,13 +185,23 @@ std::optional<observe::Message> targetMessage(const ViewInput& input, const obse
     const auto& names = observe::kTargetMessageNames;
     const auto kind =
         static_cast<observe::MessageKind>(std::ranges::find(names, target.name.substr(0, space)) - names.begin());
-    const auto* event = shown_history::newest<observe::MessageSent>(input, [&](const auto&, const auto& sent) {
-        const observe::Message& message = sent.message;
-        return message.kind == kind && (kind != observe::MessageKind::append || message.entryCount > 0) &&
-               input.state->nameOf(message.from) == target.node &&
-               (receiver.empty() || input.state->nameOf(message.to) == receiver);
+    std::optional<observe::Message> found;
+    const auto consider = [&](const observe::Message& message) {
+        if (message.kind == kind && (kind != observe::MessageKind::append || message.entryCount > 0) &&
+            input.state->nameOf(message.from) == target.node &&
+            (receiver.empty() || input.state->nameOf(message.to) == receiver))
+            found = message;
+    };
+    // A message that was held before the observer attached appears only in a full state.
+    using State = observe::Shared<observe::FullState>;
+    const auto kinds = observe::kindSet<observe::MessageSent, State, observe::ActionTaken>();
+    input.history->visitBack(input.now, kinds, shown_history::kMaxEventsVisited, [&](const observe::Event& event) {
+        if (const auto* sent = std::get_if<observe::MessageSent>(&event.kind)) consider(sent->message);
+        if (const auto* state = std::get_if<State>(&event.kind))
+            for (const observe::Message& held : (*state)->held) consider(held);
+        return !found && !observe::isClusterReset(event);
     });
-    return event ? std::optional(std::get<observe::MessageSent>(event->kind).message) : std::nullopt;
+    return found;
 }
 
 std::optional<ShownObject> objectFromHistory(const ViewInput& input, const observe::Target& target) {

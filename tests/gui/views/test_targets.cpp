@@ -54,6 +54,27 @@ private slots:
         QCOMPARE(draw("logs", old, test::kSmallStage).output().missingTargets, Targets());
     }
 
+    void aMessageThatWasHeldBeforeTheObserverAttachedIsFound() {
+        observe::Message request;
+        request.key = {2, 1, 1};
+        request.kind = observe::MessageKind::voteRequest;
+        request.from = 2;
+        request.to = 3;
+        std::vector<observe::Event> events;
+        for (observe::NodeId id = 1; id <= 3; ++id) {
+            observe::FullState state;
+            state.name = "n" + std::to_string(id);
+            state.firstIndex = 1;
+            state.configuration.voters = {1, 2, 3};
+            if (id == request.from) state.held.push_back(request);
+            events.push_back({1'000'000'000, id, 1, observe::Shared<observe::FullState>(std::move(state))});
+        }
+        test::SyntheticScene scene(1'000'000'000, std::move(events));
+        const gui::ViewInput input = scene.inputAt(1, test::kProjectorStage);
+        QVERIFY(gui::targetMessage(input, {"message", "n2", "vote-request to n3"}) == request);
+        QVERIFY(!gui::targetMessage(input, {"message", "n2", "vote-request to n1"}));
+    }
+
     void cardsFitEveryViewAndStage() {
         const Targets targets{{"file", "", "all.db", {"20480", "5", "a", "b"}},
                               {"user", "", "ada", {"student", "read notes/*"}}};
