@@ -122,6 +122,8 @@ public:
         return {};
     }
 
+    void useLanguage(const QString& name) { m_language.use(name); }
+
     // Checks both themes and languages, and saves the pictures if RAFTARIUM_SCREENSHOTS names a folder.
     QString layoutFaults(const QString& name) {
         QStringList faults;

@@ -84,6 +84,10 @@ private slots:
         AWAIT(second->session() != nullptr && fateOfWrite(*second->session()) == observe::EntryFate::superseded);
         QVERIFY(user.click("pauseButton"));
         VERIFY_LAYOUT("branch-beside");
+        user.useLanguage("zh_CN");
+        AWAIT(second->session()->clusterName().startsWith(QStringLiteral("分支 1")));
+        user.useLanguage("en");
+        AWAIT(second->session()->clusterName() == "Branch 1: timeout " + rival);
 
         QTemporaryDir folder;
         const QString file = folder.filePath("Saved write.situation");

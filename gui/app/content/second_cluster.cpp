@@ -5,9 +5,6 @@
 
 #include "gui/session/models/text/say.h"
 
-#include <QCoreApplication>
-#include <QEvent>
-
 #include <utility>
 
 namespace raftarium::gui {
@@ -43,14 +40,13 @@ std::unique_ptr<Session> SecondCluster::createSession() {
     session->setHistoryFolder(m_historyFolder);
     // What it has to say is said where the window says everything.
     connect(session->actions(), &Actions::toast, m_first.actions(), &Actions::toast);
-    QCoreApplication::instance()->installEventFilter(this);
     return session;
 }
 
-bool SecondCluster::eventFilter(QObject* object, QEvent* event) {
-    if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance() && m_session)
-        m_session->retranslate();
-    return QObject::eventFilter(object, event);
+void SecondCluster::retranslate() {
+    if (!m_session) return;
+    if (m_branch != 0) m_session->setClusterName(m_first.rewind()->titleOf(m_branch));
+    m_session->retranslate();
 }
 
 void SecondCluster::openBranch(int number, bool beside) {
@@ -103,7 +99,6 @@ void SecondCluster::openRequest(const OpenRequest& request) {
 
 void SecondCluster::close() {
     if (!m_session) return;
-    QCoreApplication::instance()->removeEventFilter(this);
     m_first.actions()->setBoth(false);
     m_shared.reset();
     // They go when nothing on the screen and no event that waits holds them any more.

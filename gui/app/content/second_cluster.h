@@ -39,15 +39,13 @@ public:
     void openRequest(const OpenRequest& request);  // may also create the cluster
     // Its nodes end with it; its data stays.
     Q_INVOKABLE void close();
+    void retranslate();  // the language has changed
 
 signals:
     void changed();
     void hasEndedChanged();
     void opened();
     void failed(const QString& message);
-
-protected:
-    bool eventFilter(QObject* object, QEvent* event) override;
 
 private:
     void openBranch(int number, bool beside);

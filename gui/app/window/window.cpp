@@ -3,6 +3,7 @@
 
 #include "gui/app/window/window.h"
 
+#include "gui/app/content/second_cluster.h"
 #include "gui/app/startup/options.h"
 #include "gui/kit/theme/clip.h"
 #include "gui/kit/theme/theme.h"
@@ -62,6 +63,16 @@ bool hasAcceleratedOpenGl() {
     if (!surface.isValid() || !context.makeCurrent(&surface) || context.format().majorVersion() < 2) return false;
     const QByteArray renderer(reinterpret_cast<const char*>(context.functions()->glGetString(GL_RENDERER)));
     return !renderer.contains("llvmpipe") && !renderer.contains("softpipe");
+}
+
+// During "Try it yourself", the window shows a copy of the main session, and each of the two can have a second cluster.
+void retranslateOtherSessions(const QQuickWindow& window, const Session* mainSession) {
+    Session* const shown = window.property("session").value<Session*>();
+    if (shown != nullptr && shown != mainSession) shown->retranslate();
+    SecondCluster* const mainSecond = window.property("mainSecond").value<SecondCluster*>();
+    SecondCluster* const shownSecond = window.property("second").value<SecondCluster*>();
+    if (mainSecond != nullptr) mainSecond->retranslate();
+    if (shownSecond != nullptr && shownSecond != mainSecond) shownSecond->retranslate();
 }
 
 }  // namespace
@@ -127,8 +138,7 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
         m_engine.setUiLanguage(Language::current());
         m_engine.retranslate();
         m_session->retranslate();
-        Session* const shown = m_window ? m_window->property("session").value<Session*>() : nullptr;
-        if (shown != nullptr && shown != m_session) shown->retranslate();
+        if (m_window) retranslateOtherSessions(*m_window, m_session);
     }
     if (event->type() == QEvent::MouseButtonPress && m_window && object == m_window)
         leaveTextField(*m_window, static_cast<QMouseEvent*>(event)->position());

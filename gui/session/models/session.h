@@ -112,6 +112,8 @@ public:
     // Takes in what came, moves the playhead, refreshes the parts. FramePulse calls it, when frameWaitMs() says.
     Q_INVOKABLE void advance(qreal seconds);
     void retranslate();  // the language has changed
+    // Replaces a name that depends on the language, such as a branch's title. Call retranslate() afterward.
+    void setClusterName(const QString& name) { m_clusterName = name; }
     // Something on screen moves by itself for so long (a node that glides to its place, a flash): frames come until
     // then. 0: one frame, because something else than time has changed what is shown.
     Q_INVOKABLE void keepMoving(qreal seconds);
