@@ -471,14 +471,6 @@
         <translation>按同一集群时间显示这个分支和当前运行</translation>
     </message>
     <message>
-        <source>Go back to this branch</source>
-        <translation>回到这个分支</translation>
-    </message>
-    <message>
-        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
-        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>删除…</translation>
     </message>
@@ -489,14 +481,6 @@
 </context>
 <context>
     <name>BranchPlayer</name>
-    <message>
-        <source>Go back to this branch</source>
-        <translation>回到这个分支</translation>
-    </message>
-    <message>
-        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
-        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
-    </message>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
@@ -21402,6 +21386,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 </context>
 <context>
     <name>raftarium::gui::RewindControl</name>
+    <message>
+        <source>Go back to this branch</source>
+        <translation>回到这个分支</translation>
+    </message>
+    <message>
+        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
+        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
+    </message>
     <message>
         <source>Going back…</source>
         <translation>正在回退…</translation>

@@ -52,8 +52,8 @@ T.Popup {
             spacing: Theme.gap
 
             PushButton {
-                text: qsTr("Go back to this branch")
-                hint: qsTr("Continue the cluster from the end of this branch. The current run is kept as a branch.")
+                text: root.rewind.goToText
+                hint: root.rewind.goToHint
                 onClicked: {
                     root.rewind.goTo(root.second.branch)
                     root.second.close()

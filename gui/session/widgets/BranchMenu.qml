@@ -31,8 +31,8 @@ PopupMenu {
     }
     MenuEntry {
         offered: root.rewind.available
-        text: qsTr("Go back to this branch")
-        hint: qsTr("Continue the cluster from the end of this branch. The current run is kept as a branch.")
+        text: root.rewind.goToText
+        hint: root.rewind.goToHint
         onChosen: root.rewind.goTo(root.number)
     }
     MenuEntry {

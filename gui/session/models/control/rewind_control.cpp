@@ -117,6 +117,12 @@ QString RewindControl::cutoffText() const {
                          : QString();
 }
 
+QString RewindControl::goToText() const { return tr("Go back to this branch"); }
+
+QString RewindControl::goToHint() const {
+    return tr("Continue the cluster from the end of this branch. The current run is kept as a branch.");
+}
+
 void RewindControl::refreshHint() {
     QString hint;
     const bool awaitsConfirmation = busy() && !m_work.active() && !m_result;

@@ -47,6 +47,9 @@ class RewindControl : public QObject {
     Q_PROPERTY(bool canSave READ canSave NOTIFY changed)
     Q_PROPERTY(bool continuesFromHere READ continuesFromHere NOTIFY hintChanged)
     Q_PROPERTY(QString hint READ hint NOTIFY hintChanged)  // what an action does at the playhead; empty at the present
+    // These two are the label and the hint of a control that calls goTo().
+    Q_PROPERTY(QString goToText READ goToText NOTIFY changed)
+    Q_PROPERTY(QString goToHint READ goToHint NOTIFY changed)
     Q_PROPERTY(raftarium::gui::Rows* branches READ branches CONSTANT)
     Q_PROPERTY(raftarium::gui::LongWork* work READ work CONSTANT)
 
@@ -71,6 +74,8 @@ public:
     bool continuesFromHere() const;
     QString hint() const { return m_hint; }
     QString cutoffText() const;
+    QString goToText() const;
+    QString goToHint() const;
     Rows* branches() { return &m_branches; }
     LongWork* work() { return &m_work; }
 
