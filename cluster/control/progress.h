@@ -13,6 +13,9 @@ namespace raftarium::control {
 // `all` is 0 while the keys are still being counted. False: stop; what was written stays.
 using Progress = std::function<bool(std::int64_t done, std::int64_t all)>;
 
+// Returns 0 while `all` is not known.
+inline int percentDone(std::int64_t done, std::int64_t all) { return all > 0 ? static_cast<int>(100 * done / all) : 0; }
+
 // From here on to the end of this object.
 class ProgressTold {
 public:

@@ -5,6 +5,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/plan/plan_sources.h"
+#include "cluster/control/progress.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_keys_report.h"
 #include "cluster/tools/ctl/ctl_password.h"
@@ -64,7 +65,7 @@ base::Result<control::WritePlan> planKeysCopy(const client::RangeReader& source,
 control::Progress keysProgress(ProgressLine& line, const char* work, std::stop_token interrupted) {
     return [&line, work, interrupted = std::move(interrupted)](std::int64_t done, std::int64_t total) {
         if (total > 0)
-            line.show(work, static_cast<int>(100 * done / total));
+            line.show(work, control::percentDone(done, total));
         else
             line.showCount(work, done);
         return !interrupted.stop_requested();

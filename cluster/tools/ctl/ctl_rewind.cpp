@@ -75,7 +75,7 @@ base::Status rewind(const Commands& commands, const Arguments& arguments) {
     {
         ProgressLine line;
         const control::ProgressTold told([&line](std::int64_t done, std::int64_t all) {
-            line.show("Rewinding (Ctrl+C cancels)", static_cast<int>(100 * done / std::max<std::int64_t>(all, 1)));
+            line.show("Rewinding (Ctrl+C cancels)", control::percentDone(done, all));
             return true;
         });
         if (auto done = (*cluster)->rewind({(*cluster)->clock()->originNs() + *sinceOriginNs, arguments.branch}); !done)

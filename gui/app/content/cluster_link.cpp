@@ -225,7 +225,7 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
         if (const base::Status wiped = wipeCluster(request.name); !wiped) return wiped.error();
     say(request.name, tr("Starting the nodes"));
     const control::ProgressTold told([&, stop = m_stop.get_token()](std::int64_t done, std::int64_t all) {
-        say(request.name, tr("Repeating the saved run: %1%").arg(100 * done / std::max<std::int64_t>(all, 1)));
+        say(request.name, tr("Repeating the saved run: %1%").arg(control::percentDone(done, all)));
         return !stop.stop_requested();
     });
     auto opened = control::openCluster(request.name, {}, request.rewindable && suitsRewinding(request.name));
