@@ -277,6 +277,10 @@ base::Error noClock(const ClusterSpec& cluster) {
          {cluster.name}});
 }
 
+base::Error rejectClockAction(const Action& action, const ClusterStatus& status) {
+    return whyNot(action, status).value_or(noClock(status.spec));
+}
+
 base::Error clockIsPaused() {
     return base::sayError(
         Errc::unavailable,

@@ -189,7 +189,7 @@ base::Result<ActionOutcome> RemoteCluster::performHere(const Action& action) {
 }
 
 base::Result<ActionOutcome> RemoteCluster::apply(const Action& action) {
-    if (isClockAction(action) && !m_clock->isShared()) return whyNot(action, status()).value_or(noClock(m_spec));
+    if (isClockAction(action) && !m_clock->isShared()) return rejectClockAction(action, status());
     // The supervisor's own handle on a joined cluster stays read-only when this one is allowed to write.
     const bool onStore = std::visit([]<typename T>(const T&) { return StoreAction<T>; }, action);
     if (std::holds_alternative<ImportKeys>(action) || (onStore && writesAllowed())) return performHere(action);

@@ -44,10 +44,7 @@ base::Status runClockCommand(const Commands& commands, const ClockArguments& arg
     const auto cluster = commands.joined();
     if (!cluster) return cluster.error();
     const clock::ClusterClock& clock = *(*cluster)->clock();
-    if (!clock.isShared()) {
-        const control::ClusterStatus status = (*cluster)->status();
-        return control::whyNot(control::StopClock{}, status).value_or(control::noClock(status.spec));
-    }
+    if (!clock.isShared()) return control::rejectClockAction(control::StopClock{}, (*cluster)->status());
     const auto outcome = action ? (*cluster)->apply(*action) : control::ActionOutcome();
     if (!outcome) return outcome.error();
     if (*json) return print(control::toLine(control::clockToJson(clock)));
