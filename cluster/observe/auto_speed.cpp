@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/observe/availability.h"
+#include "cluster/telemetry/parts.h"
 
 #include <algorithm>
 #include <optional>
@@ -14,7 +15,7 @@
 namespace raftarium::observe {
 namespace auto_speed {
 
-constexpr TimeNs kHopNs = 300 * base::kMillisecond;  // the link delay
+constexpr TimeNs kHopNs = telemetry::kClassroomLinkDelayMs * base::kMillisecond;
 // This bridges the time between one message's arrival and the report of the next message.
 constexpr TimeNs kGapNs = 40 * base::kMillisecond;
 // The effect of a heal or a start begins with the next heartbeat and its response.

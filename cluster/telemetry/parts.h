@@ -66,6 +66,8 @@ struct DiskFaults {
 };
 // What a person decides about a held message.
 enum class HeldAction : std::uint8_t { deliver, drop, duplicate };
+// Every link has this delay at the classroom pace.
+inline constexpr int kClassroomLinkDelayMs = 300;
 struct Pace {
     TimeNs tickNs = 0;
     std::uint32_t heartbeatTicks = 0, electionTicks = 0;

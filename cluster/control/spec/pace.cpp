@@ -3,6 +3,8 @@
 
 #include "cluster/control/spec/pace.h"
 
+#include "cluster/telemetry/parts.h"
+
 #include <string>
 #include <utility>
 
@@ -16,7 +18,7 @@ constexpr std::int64_t kElectionMaxMs = 50'000;  // etcd's limit for --election-
 PaceSpec paceOf(PacePreset preset) {
     switch (preset) {
         case PacePreset::classroom:
-            return {1000, 3000, 300};
+            return {1000, 3000, telemetry::kClassroomLinkDelayMs};
         case PacePreset::paper:
             return {50, 150, 0};
         case PacePreset::etcd:
