@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These captions describe what clients send and what they are told. A write that succeeds is described by its commit.
+// These captions describe clients' requests and responses. A write that succeeds is described by its commit.
 
 #include "cluster/base/byte_text.h"
 #include "cluster/observe/availability.h"

@@ -17,7 +17,7 @@ public:
     explicit ReadReports(node::TelemetryHub& hub) : m_hub(hub) {}
 
     bool wanted() const { return m_hub.hasSubscriber(); }
-    // A read was answered `now`.
+    // Reports a read that was just served. The rate is limited in real time, and the event gets a stamp from `clock`.
     void served(telemetry::ReadServed read, const base::Clock& clock);
 
 private:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// On a wide stage, the board stands beside the ring. It shows each node's log, aligned by index, and below them what
-// each client was told. Its layout depends only on the stage's size and the number of nodes.
+// On a wide stage, the board appears beside the ring. It shows each node's log, aligned by index, and below the logs
+// the response that each client received. Its layout depends only on the stage's size and the number of nodes.
 
 #pragma once
 
