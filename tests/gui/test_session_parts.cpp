@@ -54,7 +54,7 @@ private slots:
     void rosterShowsTheFirstMembersFromTheBeginning();
     void summaryKnowsThePace_data();
     void summaryKnowsThePace();
-    void summaryCountsFaults();
+    void aCutLinkCanBeHealed();
     void summaryAnnouncesOnlyChanges();
     void faultsAreThoseThatAllLinksHave();
     void faultsOfOneLinkAreSetThere();
@@ -228,12 +228,15 @@ void TestSessionParts::summaryKnowsThePace() {
     QVERIFY(summary.paceText().startsWith(QStringLiteral("heartbeat ")));
 }
 
-void TestSessionParts::summaryCountsFaults() {
+void TestSessionParts::aCutLinkCanBeHealed() {
     ClusterState state = stateOf({{1, "n1"}, {2, "n2"}});
-    state.nodes[1].faults[2].cut = true;
+    state.nodes[1].process = observe::ProcessState::running;
     Summary summary;
     summary.refresh(state, {}, 0, false);
-    QCOMPARE(summary.faultCount(), 1);
+    QVERIFY(!summary.healable());
+    state.nodes[1].faults[2].cut = true;
+    summary.refresh(state, {}, 0, false);
+    QVERIFY(summary.healable());
 }
 
 // One link's setting is not everybody's.

@@ -81,9 +81,6 @@ void Summary::addEvidence(Shown& shown, const observe::ClusterState& view) {
 }
 
 void Summary::addFaults(Shown& shown, const observe::ClusterState& view) {
-    for (const auto& [id, node] : view.nodes)
-        for (const auto& [peer, faults] : node.faults)
-            if (faults.cut) ++shown.cuts;
     std::set<observe::TimeNs> delays;  // a delay that all links share is part of the pace
     for (const auto& [id, node] : view.nodes) {
         if (!node.left && node.process == observe::ProcessState::stopped) ++shown.stoppedNodes;

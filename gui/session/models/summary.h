@@ -31,7 +31,6 @@ class Summary : public QObject {
     Q_PROPERTY(bool healable READ healable NOTIFY changed)
     Q_PROPERTY(int stoppedNodes READ stoppedNodes NOTIFY changed)
     Q_PROPERTY(QStringList faultyDisks READ faultyDisks NOTIFY changed)
-    Q_PROPERTY(int faultCount READ faultCount NOTIFY changed)
     Q_PROPERTY(bool hasTerm READ hasTerm NOTIFY changed)
     Q_PROPERTY(bool hasCommitIndex READ hasCommitIndex NOTIFY changed)
     Q_PROPERTY(bool hasRevision READ hasRevision NOTIFY changed)
@@ -63,7 +62,6 @@ public:
     bool healable() const { return m_shown.healable; }  // a link is faulty, or background work is stalled
     int stoppedNodes() const { return m_shown.stoppedNodes; }
     QStringList faultyDisks() const { return m_shown.faultyDisks; }  // the names of the nodes
-    int faultCount() const { return m_shown.cuts; }                  // links cut; one way counts as one
     // Each of these is false if no node provides the facet. The value is then unknown, not zero.
     bool hasTerm() const { return m_shown.hasTerm; }
     bool hasCommitIndex() const { return m_shown.hasCommitIndex; }
@@ -87,7 +85,6 @@ private:
         QString leader;
         QString pace, paceText;
         bool preVote = true, checkQuorum = true;
-        int cuts = 0;
         bool healable = false;
         int stoppedNodes = 0;
         QStringList faultyDisks;
