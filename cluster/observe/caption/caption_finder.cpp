@@ -139,9 +139,10 @@ std::optional<TimeNs> CaptionFinder::neighbor(History& history, TimeNs fromNs, i
     using namespace caption_finder;
     constexpr TimeNs kMaxLagNs = 250'000'000;  // between an action and the last node's report of its effect
     constexpr int kMaxTries = 1000;
-    const FrameCaption current = at(history, history.seek(fromNs), fromNs);
+    const ClusterState& start = history.seek(fromNs);  // valid until the next seek
+    const FrameCaption current = at(history, start, fromNs);
     const KindSet rare = (kRareKinds | kindSet<FaultsChanged>()) & ~kindSet<MessageDropped>();
-    bool busy = isBusy(history, history.seek(fromNs), fromNs);
+    bool busy = isBusy(history, start, fromNs);
     std::optional<TimeNs> timeNs = fromNs;
     for (int tries = 0; tries < kMaxTries; ++tries) {
         const KindSet kinds = busy ? rare : rare | kTrafficKinds;
