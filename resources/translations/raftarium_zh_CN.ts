@@ -818,10 +818,6 @@
         <translation>{0} 丢弃 {1}（条目 {2}），因为它与领导者的日志冲突</translation>
     </message>
     <message>
-        <source>{0} becomes leader of term {1} as soon as it has {2} of {3} votes</source>
-        <translation>{0} 刚得到 {3} 票中的 {2} 票，就成为任期 {1} 的领导者</translation>
-    </message>
-    <message>
         <source>the conditional write {0}</source>
         <translation>条件写入 {0}</translation>
     </message>
@@ -4598,8 +4594,8 @@
         <translation>{0} 发起任期 {1} 的选举：{2} 毫秒没有收到领导者的消息</translation>
     </message>
     <message>
-        <source>{0} becomes leader of term {1} with {2} of {3} votes</source>
-        <translation>{0} 成为任期&#xa0;{1} 的领导者：{3}&#xa0;票中获得 {2}&#xa0;票</translation>
+        <source>{0} becomes leader of term {1} as soon as it has {2} of {3} votes</source>
+        <translation>{0} 刚得到 {3}&#xa0;票中的 {2}&#xa0;票，就成为任期&#xa0;{1} 的领导者</translation>
     </message>
     <message>
         <source>{0} becomes leader of term {1}</source>

@@ -106,7 +106,7 @@ private slots:
         script.role(1, Source::wire, Role::follower, 3, 0);
         script.role(2, Source::wire, Role::leader, 3, 2);
         QCOMPARE(script.takeLines(), std::string("n2 starts an election for term 3. n1 is no longer the leader. n2 "
-                                                 "becomes leader of term 3 with 2 of 3 votes. "));
+                                                 "becomes leader of term 3 as soon as it has 2 of 3 votes. "));
         QVERIFY(whyNode(script.history, 2, script.nowNs).steps.back().line.plain().ends_with("its election timer"));
     }
 

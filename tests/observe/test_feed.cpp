@@ -294,7 +294,7 @@ void TestFeed::tallyIsToldWithTheVotes() {
     reduce(state, {8, 2, 2, VoteTally{4, false, {2, 3}, {}, 2, TallyResult::won}});
     const auto line = describe({9, 2, 3, RoleChanged{Role::leader, 4, 2}}, state);
     QVERIFY(line);
-    QCOMPARE(line->plain(), std::string("n2 becomes leader of term 4 with 2 of 3 votes"));
+    QCOMPARE(line->plain(), std::string("n2 becomes leader of term 4 as soon as it has 2 of 3 votes"));
 }
 
 void TestFeed::whatACandidateGivesUp() {

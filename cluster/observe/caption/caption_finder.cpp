@@ -112,11 +112,7 @@ std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, c
     }
     const std::optional<FeedLine>& line = cached->second;
     if (!line || line->quiet || !isHeadline(line->text)) return std::nullopt;
-    base::Text text = withNames(line->text, state);
-    // More votes arrive afterward, and the stage shows them.
-    if (text.pattern == templateOf(Say::leaderElected))
-        text.pattern = RAFTARIUM_TEXT("Caption", "{0} becomes leader of term {1} as soon as it has {2} of {3} votes");
-    return FrameCaption{std::move(text), ref.atNs};
+    return FrameCaption{withNames(line->text, state), ref.atNs};
 }
 
 FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
