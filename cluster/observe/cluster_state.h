@@ -58,6 +58,9 @@ struct NodeState {
     Role role = Role::follower;
     std::uint64_t term = 0;
     NodeId votedFor = 0, leader = 0;
+    // The last vote request that this node rejected in the highest term that had one. Pre-votes do not count.
+    NodeId rejectedCandidate = 0;
+    std::uint64_t rejectedTerm = 0;
     ElectionDeadline deadline;
     TimeNs deadlineSetNs = 0;
     std::optional<VoteTally> tally;  // while candidate

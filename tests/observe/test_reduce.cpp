@@ -37,6 +37,7 @@ private slots:
     void fullState();
     void rolesAndLeader();
     void termForgetsTheVote();
+    void aRejectedVoteRequestIsKept();
     void membersComeAndLeave();
     void process();
     void log();
@@ -118,6 +119,18 @@ void TestReduce::termForgetsTheVote() {
     const NodeState& node = feed(TermChanged{3, 2, 4});
     QCOMPARE(node.votedFor, 0U);
     QCOMPARE(node.term, 3U);
+}
+
+void TestReduce::aRejectedVoteRequestIsKept() {
+    Feeder feed;
+    const auto reject = [&feed](NodeId candidate, std::uint64_t term, bool preVote) {
+        return feed(VoteCast{candidate, term, preVote, VoteResult::alreadyVoted, 0, 0, 0, 0, 0}).rejectedCandidate;
+    };
+    QCOMPARE(reject(2, 3, true), 0U);
+    QCOMPARE(reject(2, 3, false), 2U);
+    QCOMPARE(reject(4, 2, false), 2U);  // a late request from an older term
+    QCOMPARE(reject(5, 3, false), 5U);
+    QCOMPARE(feed(VoteCast{4, 4, false, VoteResult::granted, 0, 0, 0, 0, 4}).rejectedTerm, 3U);
 }
 
 void TestReduce::membersComeAndLeave() {

@@ -149,7 +149,13 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const TermCh
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const VoteCast& vote) {
-    if (!vote.preVote && vote.result == VoteResult::granted) node.votedFor = vote.candidate;
+    if (vote.preVote) return;
+    if (vote.result == VoteResult::granted) {
+        node.votedFor = vote.candidate;
+    } else if (vote.term >= node.rejectedTerm) {
+        node.rejectedCandidate = vote.candidate;
+        node.rejectedTerm = vote.term;
+    }
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const VoteTally& tally) { node.tally = tally; }

@@ -26,8 +26,9 @@ struct Ballot {
 Ballot ballotOf(const StageFrame& frame, const NodeState& voter) {
     const observe::ClusterState& state = *frame.state;
     if (voter.term == state.term && voter.votedFor != 0) return {Vote::cast, voter.votedFor};
-    if (const auto rejection = frame.rejections.find(voter.id); rejection != frame.rejections.end())
-        return {Vote::refused, rejection->second};
+    // The candidate's tally lacks the rejections that are still in flight, or that arrived after it had won.
+    if (voter.rejectedTerm == state.term && voter.rejectedCandidate != 0)
+        return {Vote::refused, voter.rejectedCandidate};
     for (const auto& [id, node] : state.nodes)
         if (node.tally && !node.tally->preVote && node.tally->term == state.term)
             if (const auto& refused = node.tally->refused;

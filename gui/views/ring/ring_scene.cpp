@@ -38,19 +38,6 @@ std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input)
     return votes;
 }
 
-// The candidate's tally lacks the rejections that are still in flight, or that arrived after it had won.
-std::map<observe::NodeId, observe::NodeId> rejections(const ViewInput& input) {
-    std::map<observe::NodeId, observe::NodeId> found;
-    const auto kinds = observe::kindSet<observe::VoteCast, observe::ActionTaken>();
-    input.history->visitBack(input.now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
-        const auto* vote = std::get_if<observe::VoteCast>(&event.kind);
-        if (vote && !vote->preVote && vote->term == input.state->term && vote->result != observe::VoteResult::granted)
-            found.emplace(event.node, vote->candidate);
-        return !observe::isClusterReset(event);
-    });
-    return found;
-}
-
 bool hasRoomForBoard(const ViewInput& input, const RingStyle& style) {
     constexpr qreal kMinHeightShare = 0.38;  // of the minimum width
     return style.minBoardWidth > 0 && input.size.width() >= style.minBoardWidth &&
@@ -205,8 +192,6 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     if (input.options.pointsAt("entry") || input.options.pointsAt("log") || input.options.pointsAt("client"))
         m_frame.looks.ballots = false;
     if (input.options.pointsAt("votes")) m_frame.looks.ballots = true;
-    m_frame.rejections.clear();
-    if (m_frame.looks.ballots) m_frame.rejections = ring_scene::rejections(input);
     m_frame.heldPlaces = placeHeldMessages(m_frame);
     m_frame.watchClients = ringWatchClients(ring_scene::withNodes(input, m_nodes), shown);
     m_groups = groupsOf(*input.state, m_frame.ids);

@@ -58,7 +58,6 @@ struct HeldPlace {
 struct StageFrame {
     StageLooks looks;
     std::map<observe::NodeId, observe::NodeId> firstVotes;  // of members that voted twice in their term
-    std::map<observe::NodeId, observe::NodeId> rejections;  // the candidate that a node last rejected in this term
     std::vector<ValueCell> cells;                           // with `values`
     std::set<observe::NodeId> fresh;                        // whose value has just changed
     const observe::ClusterState* state = nullptr;
