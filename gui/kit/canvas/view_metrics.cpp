@@ -48,7 +48,9 @@ int minTextPixels(const ViewInput& input) {
     return std::max(13, static_cast<int>(std::floor(std::min(byWidth, byHeight))));
 }
 
-bool isNarrow(const ViewInput& input) { return input.size.width() < 560; }
+bool isNarrow(const QSizeF& size) { return size.width() < 560; }
+
+bool isNarrow(const ViewInput& input) { return isNarrow(input.size); }
 
 qreal textWidth(const QString& text, const Lettering& look) {
     constexpr qreal kFixedAdvance = 0.61;

@@ -12,6 +12,7 @@ namespace raftarium::gui {
 int minTextPixels(const ViewInput& input);
 
 // True on a phone held upright, where views run downward.
+bool isNarrow(const QSizeF& size);
 bool isNarrow(const ViewInput& input);
 
 // An estimate that errs on the wide side. Layout cannot use font metrics, because the browser's player has none.

@@ -3,6 +3,8 @@
 
 #include "gui/views/ring/layout_plan.h"
 
+#include "gui/kit/canvas/view_metrics.h"
+
 #include <QtMath>
 
 #include <algorithm>
@@ -191,8 +193,7 @@ std::vector<NodeDirection> nodeDirections(int nodes) {
 }
 
 bool isPhoneStage(const QSizeF& size, const StageMetrics& metrics) {
-    constexpr qreal kNarrowWidth = 560;  // as in isNarrow()
-    return size.width() < kNarrowWidth && metrics.corner.isEmpty() && !metrics.withoutLogs;
+    return isNarrow(size) && metrics.corner.isEmpty() && !metrics.withoutLogs;
 }
 
 qreal LayoutPlan::scoreMost(qreal unit) const {
