@@ -23,6 +23,10 @@ struct Target {
     std::string text() const {
         return (node.empty() ? "" : "at " + node + " ") + kind + (name.empty() ? "" : " " + name);
     }
+    // A target may give only the first words of a name: "put x" matches "put x = 5".
+    bool matchesName(const std::string& fullName) const {
+        return name.empty() || fullName == name || fullName.starts_with(name + " ");
+    }
     friend bool operator==(const Target&, const Target&) = default;
 };
 

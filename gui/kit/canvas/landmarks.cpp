@@ -11,14 +11,9 @@
 namespace raftarium::gui {
 namespace {
 
-// A target may give only the first words of a name: "put x" matches "put x = 5".
-bool matchesName(const observe::Target& target, const std::string& name) {
-    return target.name.empty() || name == target.name || name.starts_with(target.name + " ");
-}
-
 bool matchesTarget(const ViewInput& input, const observe::Target& target, const Landmark& landmark) {
     return landmark.kind == target.kind && (target.node.empty() || input.state->nameOf(landmark.node) == target.node) &&
-           matchesName(target, landmark.name) && QRectF(QPointF(), input.size).contains(landmark.rect.center());
+           target.matchesName(landmark.name) && QRectF(QPointF(), input.size).contains(landmark.rect.center());
 }
 
 void drawCornerMarks(const ViewInput& input, const QRectF& around, ShapeList& shapes) {
@@ -58,7 +53,7 @@ const observe::LogEntry* targetEntry(const ViewInput& input, const observe::Targ
     constexpr std::uint64_t kMaxEntriesScanned = 50;
     const observe::LogEntry *newest = nullptr, *overwritten = nullptr;
     const auto matches = [&](const observe::LogEntry* entry) {
-        return entry && matchesName(target, entryName(*input.state, *entry->operation));
+        return entry && target.matchesName(entryName(*input.state, *entry->operation));
     };
     for (const auto& [id, node] : input.state->nodes) {
         if (!target.node.empty() && node.name != target.node) continue;

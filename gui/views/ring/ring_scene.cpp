@@ -103,7 +103,7 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
                          std::none_of(input.state->clients.begin(), input.state->clients.end(),
                                       [&client](const auto& other) { return other.sentNs > client.status.sentNs; });
         for (const observe::Target& target : input.options.targets)
-            if (target.kind == "client" && (client.status.name + " ").starts_with(target.name + " ")) {
+            if (target.kind == "client" && target.matchesName(client.status.name)) {
                 needs.isNewest = true;
                 needs.isSubject = input.options.targets.front().kind == "client";
             }
