@@ -36,15 +36,14 @@ base::Result<std::string> httpGet(const std::string& endpoint, const Credentials
     Bio connection = connectTo(target);
     if (!connection) return base::Error{base::Errc::unavailable, "cannot connect to " + target};
     const bool secure = url->isTls() || (credentials.given() && endpoint.find("://") == std::string::npos);
-    SslContext context;
     SslSession session;
     if (secure) {
         const auto files = readPemFiles(credentials);
         if (!files) return files.error();
-        context = createTlsContext({*files, credentials.skipVerify}, Protocol::http1);
-        session = createTlsSession(*context, std::move(connection), hostOf(target));
-        if (SSL_connect(session.get()) != 1)
-            return base::Error{base::Errc::unavailable, what + ": TLS handshake failed"};
+        TlsHandshake handshake =
+            performHandshake(std::move(connection), hostOf(target), {*files, credentials.skipVerify}, Protocol::http1);
+        if (!handshake.succeeded) return base::Error{base::Errc::unavailable, what + ": TLS handshake failed"};
+        session = std::move(handshake.session);
     }
     const std::string request = "GET " + path + " HTTP/1.0\r\nHost: " + target + "\r\nConnection: close\r\n\r\n";
     const int size = static_cast<int>(request.size());

@@ -11,11 +11,9 @@ namespace raftarium::client {
 namespace {
 
 bool respondsToTlsHello(Bio connection, const std::string& host) {
-    const SslContext context = createTlsContext({{}, true}, Protocol::http2);
-    const SslSession session = createTlsSession(*context, std::move(connection), host);
+    const auto [session, succeeded] = performHandshake(std::move(connection), host, {{}, true}, Protocol::http2);
     // A server that requires a client certificate fails the handshake, but only after it has sent its own.
-    return SSL_connect(session.get()) == 1 || SSL_get0_peer_certificate(session.get()) != nullptr ||
-           isTlsAlert(ERR_peek_error());
+    return succeeded || SSL_get0_peer_certificate(session.get()) != nullptr || isTlsAlert(ERR_peek_error());
 }
 
 bool respondsToHttpRequest(const std::string& address) {

@@ -13,6 +13,7 @@
 #include <ctime>
 #include <sys/socket.h>
 #include <sys/time.h>
+#include <utility>
 
 namespace raftarium::client {
 namespace {
@@ -63,6 +64,8 @@ bool isTlsAlert(unsigned long error) {
     return ERR_GET_LIB(error) == ERR_LIB_SSL && reason > SSL_AD_REASON_OFFSET && reason < SSL_AD_REASON_OFFSET + 256;
 }
 
+namespace {
+
 SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
     SslContext context(SSL_CTX_new(TLS_client_method()));
     if (config.files.ca.empty() && !config.skipVerify) tls::trustSystemAuthorities(context.get());
@@ -86,8 +89,12 @@ SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
     return context;
 }
 
-SslSession createTlsSession(SSL_CTX& context, Bio connection, const std::string& host) {
-    SslSession session(SSL_new(&context));
+}  // namespace
+
+TlsHandshake performHandshake(Bio connection, const std::string& host, const TlsClientConfig& config,
+                              Protocol protocol) {
+    const SslContext context = createTlsContext(config, protocol);
+    SslSession session(SSL_new(context.get()));  // it holds its own reference to the context
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session.get()), host.c_str()) != 1) {
         SSL_set1_host(session.get(), host.c_str());
         SSL_set_tlsext_host_name(session.get(), host.c_str());
@@ -95,7 +102,8 @@ SslSession createTlsSession(SSL_CTX& context, Bio connection, const std::string&
     ERR_clear_error();
     SSL_set_bio(session.get(), connection.get(), connection.get());
     (void)connection.release();
-    return session;
+    const bool succeeded = SSL_connect(session.get()) == 1;
+    return {std::move(session), succeeded};
 }
 
 }  // namespace raftarium::client

@@ -42,8 +42,13 @@ std::string hostOf(const std::string& target);
 bool isTlsAlert(unsigned long error);
 
 enum class Protocol : std::uint8_t { http1, http2 };
-SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol);
-// Creates a session that expects a certificate for `host`. The caller performs the handshake.
-SslSession createTlsSession(SSL_CTX& context, Bio connection, const std::string& host);
+// If the handshake failed, the session and OpenSSL's error queue say why.
+struct TlsHandshake {
+    SslSession session;
+    bool succeeded = false;
+};
+// Performs the client's handshake on `connection`, and expects a certificate for `host`.
+TlsHandshake performHandshake(Bio connection, const std::string& host, const TlsClientConfig& config,
+                              Protocol protocol);
 
 }  // namespace raftarium::client

@@ -44,10 +44,9 @@ std::string whyTlsFails(const std::string& target, const Credentials& credential
     const ScopedSigpipeBlock guard;
     Bio connection = connectTo(target);
     if (!connection) return {};
-    const SslContext context = createTlsContext(side, Protocol::http2);
     const std::string host = hostOf(target);
-    const SslSession session = createTlsSession(*context, std::move(connection), host);
-    if (SSL_connect(session.get()) != 1) return reasonOf(session.get(), side, host);
+    const auto [session, succeeded] = performHandshake(std::move(connection), host, side, Protocol::http2);
+    if (!succeeded) return reasonOf(session.get(), side, host);
     // In TLS 1.3 a server judges the client's certificate after the client's handshake is over. Otherwise it sends the
     // beginning of HTTP/2.
     char first = 0;

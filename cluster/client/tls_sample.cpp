@@ -16,9 +16,9 @@ base::Result<TlsSample> sampleTls(const std::string& target, const Credentials& 
     const ScopedSigpipeBlock guard;
     Bio connection = connectTo(target);
     if (!connection) return base::Error{base::Errc::unavailable, "cannot connect to " + target};
-    const SslContext context = createTlsContext({*files, credentials.skipVerify}, Protocol::http2);
-    const SslSession session = createTlsSession(*context, std::move(connection), hostOf(target));
-    if (SSL_connect(session.get()) != 1) return base::Error{base::Errc::unavailable, target + ": TLS handshake failed"};
+    const auto [session, succeeded] =
+        performHandshake(std::move(connection), hostOf(target), {*files, credentials.skipVerify}, Protocol::http2);
+    if (!succeeded) return base::Error{base::Errc::unavailable, target + ": TLS handshake failed"};
     BIO* const memory = BIO_new(BIO_s_mem());
     SSL_set0_wbio(session.get(), memory);  // the session owns it
     if (SSL_write(session.get(), plaintext.data(), static_cast<int>(plaintext.size())) <= 0)
