@@ -6,21 +6,17 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Rectangle {
     id: root
 
     required property Session session
-    property string text
-    property string command
-    property bool bad: false
     property bool showsCommands: true  // also when there is nothing else to say
+    readonly property string text: latest.text
+    readonly property string command: showsCommands || text.length > 0 ? latest.command : ""
+    readonly property bool bad: latest.bad
     readonly property bool shown: text.length > 0 || command.length > 0
-
-    function clear() {
-        text = ""
-        command = ""
-    }
 
     visible: shown
     radius: Theme.radius
@@ -31,31 +27,7 @@ Rectangle {
     Accessible.name: text.length > 0 ? text : qsTr("Done")
     Accessible.description: command
 
-    Connections {
-        target: root.session.actions
-        function onToast(text: string, command: string, bad: bool) {
-            root.text = text
-            root.command = root.showsCommands || text.length > 0 ? command : ""
-            root.bad = bad
-            leave.restart()
-        }
-    }
-    // This stays until the cluster runs, because the teacher is probably looking at the other program.
-    QtObject {
-        readonly property string waitingText: root.session.time.waitingText
-
-        onWaitingTextChanged: {
-            root.text = waitingText
-            root.command = ""
-            root.bad = false
-            leave.stop()
-        }
-    }
-    Timer {
-        id: leave
-        interval: root.bad ? 2 * Theme.toastMs : Theme.toastMs
-        onTriggered: if (area.containsMouse) restart(); else root.clear()
-    }
+    LatestNotice { id: latest; session: root.session; hovered: area.containsMouse }
     Rectangle {
         x: Theme.gap
         y: Theme.gap
@@ -83,7 +55,7 @@ Rectangle {
             maximumLineCount: root.text.length > 0 ? 1 : 3
         }
     }
-    MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: root.clear() }
+    MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: latest.clear() }
     Hint {
         text: root.text.length > 0 ? root.text : root.command
         isData: root.text.length === 0
@@ -98,7 +70,7 @@ Rectangle {
         hint: qsTr("Copy the command")
         onClicked: {
             root.session.actions.copy(root.command)
-            root.clear()
+            latest.clear()
         }
     }
 }

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// LatestNotice holds the notice that a session shows: the user's last action as a command, why that action failed, or
+// that a request is waiting for the paused cluster. Each notice replaces the one before.
+import QtQuick
+import Raftarium.Models
+import Raftarium.Theme
+
+QtObject {
+    id: root
+
+    required property Session session
+    property bool hovered: false  // the notice does not expire while this is set
+    property string text
+    property string command
+    property bool bad: false
+
+    readonly property string waitingText: session.time.waitingText
+    readonly property Timer expiry: Timer {
+        interval: root.bad ? 2 * Theme.toastMs : Theme.toastMs
+        onTriggered: if (root.hovered) restart(); else root.clear()
+    }
+    readonly property Connections toasts: Connections {
+        target: root.session.actions
+        function onToast(text: string, command: string, bad: bool) {
+            root.text = text
+            root.command = command
+            root.bad = bad
+            root.expiry.restart()
+        }
+    }
+
+    function clear() {
+        text = ""
+        command = ""
+    }
+
+    // This stays until the cluster runs, because the teacher is probably looking at the other program.
+    onWaitingTextChanged: {
+        text = waitingText
+        command = ""
+        bad = false
+        expiry.stop()
+    }
+}
