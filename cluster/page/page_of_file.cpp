@@ -86,7 +86,7 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
         return !caption.lesson.empty() && caption.atNs >= stretch.fromNs && caption.atNs <= stretch.toNs;
     });
     content.hasValues = options.values.value_or(isLesson);
-    auto writer = observe::createMemoryWriter(content.recording, (*reader)->head());
+    auto writer = observe::createMemoryWriter(content.recording, (*reader)->head(), &content.captions);
     if (!content.hasValues) writer = observe::withoutValues(std::move(writer));
     const auto copied = observe::copyTimeRange(**reader, *captions, stretch, std::move(writer));
     if (!copied) return copied.error();
@@ -97,11 +97,8 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     content.beginNs = copied->beginNs;
     content.endNs = copied->endNs;
     content.title = {(*reader)->head().cluster, (*reader)->head().cluster};
-    for (const observe::Caption& caption : *captions) {
-        if (caption.atNs < stretch.fromNs || caption.atNs > stretch.toNs) continue;
+    for (const observe::Caption& caption : content.captions)
         if (!caption.title.en.empty()) content.title = caption.title;
-        content.captions.push_back(content.hasValues ? caption : observe::withoutValues(caption));
-    }
     for (const auto& [at, text] : (*reader)->marks())
         if (at >= stretch.fromNs && at <= stretch.toNs) content.marks.emplace_back(at, text);
     content.language = options.language;

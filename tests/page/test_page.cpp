@@ -64,6 +64,7 @@ private slots:
     void aStretchBeginsWithItsState();
     void aLessonIsFound();
     void valuesAreLeftOutUnlessAskedFor();
+    void thePageHasTheCaptionsOfItsRecording();
     void oversizedPageIsRejected();
     void browserMatchesNativeCode();
     void answerNeverPrecedesItsQuestion();
@@ -153,6 +154,29 @@ void TestPage::valuesAreLeftOutUnlessAskedFor() {
     QVERIFY(!values(from(0, false)));
     QVERIFY(!values(from(14'000'000'000, {})));  // no lesson was running at that time
     QVERIFY(values(from(14'000'000'000, true)));
+}
+
+void TestPage::thePageHasTheCaptionsOfItsRecording() {
+    Caption review = captionAt(m_beginNs + 12'000'000'000, "Review.");
+    review.replayNs = m_beginNs + 2'000'000'000;
+    review.view.pendingRequest = "put x secret";
+    const std::string file = path("review.raftrace").toStdString();
+    auto writer = TraceWriter::create(file, "review");
+    QVERIFY(writer.ok() && addCaption(**writer, review).ok());
+    EventWriter events(std::move(*writer));
+    for (const Event& event : m_events) QVERIFY(events.write(event).ok());
+    QVERIFY(events.finish().ok());
+
+    std::vector<Caption> captions;
+    page::PageOptions options = from(10'000'000'000, false);
+    options.drawSections = [&captions](const page::PageContent& content) {
+        captions = content.captions;
+        return std::string();
+    };
+    QVERIFY(page::pageOfFile(file, options).ok());
+    QCOMPARE(captions.size(), std::size_t{1});
+    QVERIFY(captions[0].view.pendingRequest.empty());
+    QVERIFY(captions[0].replayNs == 0 && captions[0].hasNoPicture);  // the replayed moment is not in the page
 }
 
 void TestPage::pagesCarryLicenseNotices() {

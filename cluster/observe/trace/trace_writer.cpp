@@ -68,7 +68,7 @@ public:
         record.mutable_mark()->set_text(text);
         return add(record);
     }
-    base::Status addCaption(const Caption& caption) final {
+    base::Status addCaption(const Caption& caption) override {
         pb::TraceRecord record;
         pb::Caption& out = *record.mutable_caption();
         out.set_at_ns(caption.atNs);
@@ -160,7 +160,11 @@ private:
 
 class MemoryWriter final : public RecordWriter {
 public:
-    explicit MemoryWriter(std::string& out) : m_out(out) {}
+    MemoryWriter(std::string& out, std::vector<Caption>* captions) : m_out(out), m_captions(captions) {}
+    base::Status addCaption(const Caption& caption) override {
+        if (m_captions != nullptr) m_captions->push_back(caption);
+        return RecordWriter::addCaption(caption);
+    }
     base::Status flush() override { return {}; }
 
 private:
@@ -170,6 +174,7 @@ private:
     }
 
     std::string& m_out;
+    std::vector<Caption>* const m_captions;
 };
 
 // A recording holds keys and values, so it gets mode 0600, even if it replaces a file that others can read.
@@ -201,9 +206,10 @@ base::Status addCaption(TraceWriter& to, const Caption& caption) {
     return writer ? writer->addCaption(caption) : base::Status{};
 }
 
-std::unique_ptr<TraceWriter> createMemoryWriter(std::string& out, const TraceHead& head) {
+std::unique_ptr<TraceWriter> createMemoryWriter(std::string& out, const TraceHead& head,
+                                                std::vector<Caption>* captions) {
     out = beginning(head);
-    return std::make_unique<MemoryWriter>(out);
+    return std::make_unique<MemoryWriter>(out, captions);
 }
 
 }  // namespace raftarium::observe

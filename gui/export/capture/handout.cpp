@@ -34,11 +34,10 @@ constexpr qreal kHandoutPassShare = 0.15;
 
 page::PageContent handoutContent(Session& session, bool withValues) {
     page::PageContent content;
-    for (const observe::Caption& caption : session.views()->captions())
-        content.captions.push_back(withValues ? caption : observe::withoutValues(caption));
+    const std::vector<observe::Caption>& captions = session.views()->captions();
     const std::string name = session.clusterName().toStdString();
-    const bool hasTitle = !content.captions.empty() && !content.captions.back().title.en.empty();
-    content.title = hasTitle ? content.captions.back().title : observe::Said{name, name};
+    const bool hasTitle = !captions.empty() && !captions.back().title.en.empty();
+    content.title = hasTitle ? captions.back().title : observe::Said{name, name};
     content.hasValues = withValues;
     content.language = Language::current().toStdString();
     for (const Marks::Mark& mark : session.marks()->all())
@@ -49,6 +48,7 @@ page::PageContent handoutContent(Session& session, bool withValues) {
 }  // namespace
 
 struct Handout::Job {
+    std::vector<observe::Caption> sessionCaptions;  // with their values; the page gets its captions from the writer
     page::PageContent content;
     std::unique_ptr<observe::HistoryCopy> copy;
     std::optional<Illustrator> illustrator;
@@ -79,6 +79,7 @@ void Handout::make(const QString& folder, bool withValues, const QString& answer
     if (!m_session || busy()) return;
     m_folder = pathOfTyped(folder);
     m_job = std::make_shared<Job>();
+    m_job->sessionCaptions = m_session->views()->captions();
     m_job->content = handoutContent(*m_session, withValues);
     connect(m_session, &Session::phaseChanged, this, &Handout::cancel, Qt::UniqueConnection);
     if (const base::Status started = start(answers); !started) end(started);
@@ -91,7 +92,7 @@ base::Status Handout::start(const QString& answers) {
             base::Errc::exists,
             {RAFTARIUM_TEXT("Export", "The folder {0} is not empty. Choose another name."), {m_folder.toStdString()}});
     if (!QDir().mkpath(m_folder)) return cannotWrite(m_folder);
-    QString sheet = answerKeyText(m_job->content.captions, m_job->content.language);
+    QString sheet = answerKeyText(m_job->sessionCaptions, m_job->content.language);
     if (!sheet.isEmpty() && !answers.isEmpty()) sheet += QStringLiteral("\n----\n\n");
     sheet += answers;
     if (!sheet.isEmpty())
@@ -105,7 +106,7 @@ base::Status Handout::start(const QString& answers) {
 base::Status Handout::beginCopy(std::unique_ptr<observe::TraceWriter> writer) {
     if (!m_job->content.hasValues) writer = observe::withoutValues(std::move(writer));
     if (auto added = addMarks(*writer, *m_session); !added) return added;
-    for (const observe::Caption& caption : m_job->content.captions)
+    for (const observe::Caption& caption : m_job->sessionCaptions)
         if (auto added = observe::addCaption(*writer, caption); !added) return added;
     m_job->copy = std::make_unique<observe::HistoryCopy>(m_session->history(), std::move(writer));
     return {};
@@ -120,7 +121,8 @@ base::Status Handout::copyToFile() {
     page::PageContent& content = m_job->content;
     content.beginNs = history.beginNs();
     content.endNs = history.endNs();
-    auto writer = observe::createMemoryWriter(content.recording, {m_session->clusterName().toStdString()});
+    auto writer =
+        observe::createMemoryWriter(content.recording, {m_session->clusterName().toStdString()}, &content.captions);
     if (auto begun = beginCopy(std::move(writer)); !begun) return begun;
     return continueWith(&Handout::copyToMemory, kHandoutPassShare);
 }
