@@ -78,6 +78,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_store_models.cpp
   test_user_watch.cpp
   test_users_view.cpp
+  test_value_lines.cpp
   test_value_text.cpp
   test_version_details.cpp
   test_view_control.cpp
