@@ -76,6 +76,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_wide_stage.cpp
   test_store_changes.cpp
   test_store_models.cpp
+  test_time_scale.cpp
   test_user_watch.cpp
   test_users_view.cpp
   test_value_lines.cpp
