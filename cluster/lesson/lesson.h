@@ -93,7 +93,7 @@ struct Step {
     std::optional<std::size_t> replay;
     bool showsPresent = true;
 
-    bool hasNoPicture() const { return !showsPresent && !replay; }
+    bool hasNoPicture() const { return !ask.empty() && !showsPresent && !replay; }
 };
 
 struct PlanPart {

@@ -86,6 +86,14 @@ private slots:
         QVERIFY(!captions[2].hasNoPicture && captions[3].hasNoPicture && captions[3].replayNs == 0);
     }
 
+    void onlyAQuestionHasNoPicture() {
+        const auto lesson =
+            parse("- {say: a}\nreview:\n- {ask: Q, choices: [{en: a, right: true}, {en: b}], say: S}\n- {say: b}");
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        QVERIFY(lesson->steps.at(1).hasNoPicture());
+        QVERIFY(!lesson->steps.at(2).hasNoPicture());
+    }
+
     void captionsRecordTheView() {
         auto lesson = parse(R"(
 - ask: Q

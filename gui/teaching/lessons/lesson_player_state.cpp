@@ -134,8 +134,7 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     if (replayed && atNs >= replayed->startNs && atNs <= std::max(replayed->endNs, m_session.player()->beginNs()))
         out.display.replayedStep = static_cast<int>(replayed->step) + 1;
     const lesson::Step& step = run.lesson().steps[shownStep()];
-    out.display.stageHidden =
-        step.hasNoPicture() && !step.ask.empty() && now != Resuming && now != Failed && now != Finished;
+    out.display.stageHidden = step.hasNoPicture() && now != Resuming && now != Failed && now != Finished;
     if (m_playback.suspended) return out;
     out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack(isPrompt(now)));
     out.navigation.canGoNext = atCaption || now == Running || now == Asking || now == Task;
