@@ -4,6 +4,7 @@
 // These tests check how the app detects and parses what users type, paste or drop to open something.
 #include "gui/app/content/cluster_opener.h"
 #include "gui/app/opening/parse_addresses.h"
+#include "gui/app/opening/target_chooser.h"
 #include "gui/app/startup/options.h"
 #include "gui/session/files/file_list.h"
 #include "gui/session/models/api_endpoints.h"
@@ -12,6 +13,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -40,6 +42,7 @@ private slots:
     void connectOptions();
     void remoteEndpointsOutlastAnElection();
     void retriesBackOff();
+    void theTargetChooserReportsAFailedListing();
     void whatWasOpenedLately();
 
 private:
@@ -285,6 +288,19 @@ void TestOpening::remoteEndpointsOutlastAnElection() {
     QCOMPARE(apiEndpoints(members, live, {"b", "c", "a"}).front(), "b");
     live.revision = live.nodes[1].revision = live.nodes[3].revision = 9;  // b is partitioned and falls behind
     QCOMPARE(apiEndpoints(members, live, {"b", "c", "a"}), QStringList({"c", "a", "b"}));
+}
+
+void TestOpening::theTargetChooserReportsAFailedListing() {
+    const auto restore = qScopeGuard([home = qgetenv("HOME"), dataHome = qgetenv("XDG_DATA_HOME")] {
+        qputenv("HOME", home);
+        qputenv("XDG_DATA_HOME", dataHome);
+    });
+    qunsetenv("HOME");
+    qunsetenv("XDG_DATA_HOME");
+    if (control::listClusters().ok()) QSKIP("this computer has a cluster directory in /.local/share");
+    TargetChooser chooser;
+    chooser.begin(nullptr, {});
+    QTRY_VERIFY_WITH_TIMEOUT(chooser.error().contains(QLatin1String("HOME is not set")), 90'000);
 }
 
 void TestOpening::retriesBackOff() {

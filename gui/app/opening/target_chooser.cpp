@@ -13,10 +13,10 @@ namespace raftarium::gui {
 namespace {
 
 // A learner in a remote cluster is left out, because writing through it would bypass its read-only mode.
-QStringList runningLocalClusters() {
+base::Result<QStringList> runningLocalClusters() {
     QStringList names;
     const auto clusters = control::listClusters();
-    if (!clusters) return names;
+    if (!clusters) return clusters.error();
     const auto isUp = [](const control::NodeStatus& node) { return node.process == observe::ProcessState::running; };
     for (const control::ClusterStatus& cluster : *clusters)
         if (!cluster.spec.joined && std::ranges::any_of(cluster.nodes, isUp))
@@ -54,8 +54,9 @@ void TargetChooser::begin(WriteTarget* target, const QList<RecentItem>& recent) 
     const auto address = std::ranges::find(recent, PathKind::Address, &RecentItem::kind);
     if (address != recent.end() && m_form.connectRequest().urls.empty()) m_form.fill(*address);
     m_form.setProperty("joins", false);
-    m_listing.run(this, runningLocalClusters, [this](QStringList names) {
-        m_localClusters = std::move(names);
+    m_listing.run(this, runningLocalClusters, [this](const base::Result<QStringList>& names) {
+        m_localClusters = names ? *names : QStringList();
+        if (!names) m_error = say(names.error());
         emit changed();
     });
     emit changed();
