@@ -133,8 +133,12 @@ private slots:
             QVERIFY(reachesQuestion(value));
             const int variant = static_cast<int>(screens.size());
             QCOMPARE(neighbor.vote(variant + 1, 1, variant), 200);
-            m_lessons->question()->choose(variant);
-            m_lessons->question()->setVotes(variant, false, 7);
+            QuestionModel& model = *m_lessons->question();
+            model.setVotes(variant, false, 7);
+            model.choose(1 - variant);  // the teacher disagrees with the class
+            QVERIFY(!model.chosenByClass() && !model.results().constLast().voted);
+            model.choose(variant);
+            QVERIFY(model.chosenByClass() && model.results().constLast().voted);
             QTRY_COMPARE(m_live->voted(), 1);
             QTRY_VERIFY_WITH_TIMEOUT(everythingIn(student.poll()).contains("visible"), kWithinMs);
             const QJsonValue before = student.poll();

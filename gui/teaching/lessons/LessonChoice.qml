@@ -28,7 +28,7 @@ SmoothRectangle {
     readonly property bool votesStacked: width < 290 * Theme.u
         || (!counting && (!secondShown || textSize > Theme.smallSize))
     readonly property string verdictText: {
-        if (missed && votesShown)
+        if (missed && votesShown && question.chosenByClass)
             return qsTr("✕ the class’s choice")
         if (missed)
             return question.prediction ? qsTr("✕ your prediction") : qsTr("✕ your answer")

@@ -102,7 +102,7 @@ struct ResultRow {
     Q_PROPERTY(QString correctLetter MEMBER correctLetter CONSTANT)
     Q_PROPERTY(QString correctText MEMBER correctText CONSTANT)
     Q_PROPERTY(bool correct MEMBER correct CONSTANT)
-    Q_PROPERTY(bool voted MEMBER voted CONSTANT)    // a class voted on it
+    Q_PROPERTY(bool voted MEMBER voted CONSTANT)    // the chosen answer won a vote, or the vote was tied
     Q_PROPERTY(bool review MEMBER review CONSTANT)  // it is one of the review questions at the end
 
 public:

@@ -25,6 +25,9 @@ std::optional<std::size_t> mostVotedChoice(const lesson::Answer& mark) {
     return std::nullopt;
 }
 
+// The teacher may have chosen another answer than the class did.
+bool isChosenByClass(const lesson::Answer& mark) { return mark.chosen && mark.chosen == mostVotedChoice(mark); }
+
 }  // namespace
 
 void QuestionModel::refresh(lesson::Run* run, std::optional<std::size_t> step, const std::string& language) {
@@ -44,6 +47,8 @@ int QuestionModel::chosen() const {
     const auto found = std::ranges::find_if(choices(), &ChoiceRow::chosen);
     return found == choices().end() ? -1 : static_cast<int>(found - choices().begin());
 }
+
+bool QuestionModel::chosenByClass() const { return shownMark() != nullptr && isChosenByClass(*shownMark()); }
 
 int QuestionModel::total(int ChoiceRow::*round) const {
     int sum = 0;
@@ -125,7 +130,7 @@ QList<ResultRow> QuestionModel::readResults() const {
     for (const lesson::Answer& mark : m_run->answers())
         rows.append({lessonText(mark.question, m_language), letterOf(mark.chosen), letterOf(mark.actual),
                      mark.actual ? lessonText(mark.choices[*mark.actual], m_language) : QString(), mark.right(),
-                     m_run->lesson().steps[mark.step].review, hasVotes(mark)});
+                     m_run->lesson().steps[mark.step].review, mark.chosen ? isChosenByClass(mark) : hasVotes(mark)});
     return rows;
 }
 

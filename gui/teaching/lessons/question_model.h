@@ -31,7 +31,8 @@ class QuestionModel : public QObject {
     Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)             // -1 if no choice is
     Q_PROPERTY(int totalBefore READ totalBefore NOTIFY choicesChanged)   // the votes in the first round
     Q_PROPERTY(int totalAfter READ totalAfter NOTIFY choicesChanged)
-    Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)  // "A 9 → 4 · B 3 → 8", or empty
+    Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)   // "A 9 → 4 · B 3 → 8", or empty
+    Q_PROPERTY(bool chosenByClass READ chosenByClass NOTIFY choicesChanged)  // the chosen answer won the vote
     Q_PROPERTY(bool revealed READ revealed NOTIFY choicesChanged)
     Q_PROPERTY(QList<raftarium::gui::ResultRow> results READ results NOTIFY resultsChanged)
     Q_PROPERTY(QString score READ score NOTIFY resultsChanged)  // see scoreText()
@@ -49,6 +50,7 @@ public:
     Rows* choiceModel() { return &m_choices; }
     const std::vector<ChoiceRow>& choices() const { return m_choices.rows(); }
     int chosen() const;
+    bool chosenByClass() const;
     int totalBefore() const { return total(&ChoiceRow::votesBefore); }
     int totalAfter() const { return total(&ChoiceRow::votesAfter); }
     QString voteSummary() const;
