@@ -40,6 +40,7 @@ private slots:
     void paletteOfARecording();
     void legendIsExplained();
     void wordsUnderThePointer();
+    void aLinkUnderThePointerNamesItsTerm();
     void theClassHasItsWindow();
     void tourShowsTheParts();
 
@@ -264,6 +265,25 @@ void TestGuidance::wordsUnderThePointer() {
                                 [&](QQuickItem* one) { return one->property("text").toString().contains(toLesson); }));
     QTest::keyClick(window(), Qt::Key_Escape);
     QTRY_VERIFY(!page->property("visible").toBool());
+}
+
+void TestGuidance::aLinkUnderThePointerNamesItsTerm() {
+    QQmlEngine engine;
+    QQmlComponent component(&engine);
+    component.setData(
+        "import QtQuick\nText { z: 1000; textFormat: Text.StyledText; "
+        "text: 'A leader needs no <a href=\"pre%2Dvote\">pre\u2060-\u2060vote</a>' }",
+        {});
+    const std::unique_ptr<QQuickItem> caption(qobject_cast<QQuickItem*>(component.create()));
+    QVERIFY2(caption, qPrintable(component.errorString()));
+    caption->setParentItem(window()->contentItem());
+    caption->setPosition({300, 300});
+    const auto textAt = [&](qreal x) {
+        QTest::mouseMove(window(), caption->mapToScene({x, caption->height() / 2}).toPoint());
+        return window()->findChild<TermPointer*>()->textUnderPointer();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(textAt(caption->width() - 10), QStringLiteral("pre-vote"), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(textAt(10).contains(QLatin1String(">pre-vote<")), kWithinMs);
 }
 
 void TestGuidance::theClassHasItsWindow() {

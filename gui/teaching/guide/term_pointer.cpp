@@ -5,6 +5,7 @@
 
 #include <QMouseEvent>
 #include <QQuickItem>
+#include <QUrl>
 
 #include <algorithm>
 
@@ -114,8 +115,14 @@ void TermPointer::show(const QString& text, const QRectF& place) {
 
 QString TermPointer::textUnderPointer() const {
     if (!m_window || m_at.x() < 0) return {};
-    if (const QQuickItem* text = textAt(m_window->contentItem(), m_at).text) return text->property("text").toString();
-    return {};
+    QQuickItem* const text = textAt(m_window->contentItem(), m_at).text;
+    if (text == nullptr) return {};
+    // A caption's terms are links, and its text has word joiners inside them (CaptionText.qml).
+    const QPointF at = text->mapFromScene(m_at);
+    QString link;
+    QMetaObject::invokeMethod(text, "linkAt", Q_RETURN_ARG(QString, link), Q_ARG(qreal, at.x()), Q_ARG(qreal, at.y()));
+    if (!link.isEmpty()) return QUrl::fromPercentEncoding(link.toUtf8());
+    return text->property("text").toString().remove(QChar(u'\u2060'));
 }
 
 }  // namespace raftarium::gui

@@ -33,7 +33,7 @@ public:
     void setWindow(QQuickWindow* window);
     QString resting() const { return m_resting; }
     QRectF place() const { return m_place; }
-    // What is written there, also on a button; empty where nothing is.
+    // What is written there, also on a button; empty where nothing is. On a link, this is the link's term alone.
     Q_INVOKABLE QString textUnderPointer() const;
 
 signals:
