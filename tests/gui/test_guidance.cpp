@@ -34,6 +34,7 @@ private slots:
     void theBestComesFirst();
     void glossarySearch();
     void paletteActs();
+    void paletteFocusesTheConsole();
     void paletteAsksBeforeDanger();
     void paletteOffersWhatCanBeDone();
     void paletteFindsEverything();
@@ -139,6 +140,19 @@ void TestGuidance::paletteActs() {
     QTest::keyClick(window(), Qt::Key_Escape);
     QTRY_VERIFY(!named("palette")->property("visible").toBool());
     QCOMPARE(m_cluster->done().size(), std::size_t{1});
+}
+
+void TestGuidance::paletteFocusesTheConsole() {
+    openPalette();
+    // A lesson about the typed word could come first, so this takes the tab by its place.
+    const int place = static_cast<int>(titles().indexOf(QStringLiteral("Console")));
+    QVERIFY(place >= 0);
+    QVERIFY(QMetaObject::invokeMethod(named("palette"), "take", Q_ARG(int, place)));
+    const auto focused = [this] {
+        const QQuickItem* item = window()->activeFocusItem();
+        return item != nullptr ? item->objectName() : QString();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(focused(), QStringLiteral("consoleInput"), kWithinMs);
 }
 
 void TestGuidance::paletteAsksBeforeDanger() {

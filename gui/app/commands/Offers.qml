@@ -166,6 +166,8 @@ QtObject {
         inspector.titles.forEach((title, place) => offers.push(offer(qsTr("Tab"), title, () => {
             panes.showInspector()
             session.selection.openTab(inspector.tabs[place])
+            if (inspector.tabs[place] === "console")
+                inspector.focusConsole()
         }, "")))
         const part = qsTr("Window")
         return offers.concat([

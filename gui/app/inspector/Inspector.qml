@@ -51,6 +51,7 @@ Item {
         const right = two && atRight
         show(((right ? beside : current) + by + tabs.length) % tabs.length, right)
     }
+    function focusConsole() { consoleFocus.ask() }
     function toggleBeside() {
         if (two)
             beside = -1
@@ -71,6 +72,10 @@ Item {
     Connections {
         target: root.session.selection
         function onTabAsked(tab: string) { root.open(tab) }
+    }
+    Later {
+        id: consoleFocus  // a popup that is closing may still move the focus
+        onDue: consolePage.shown?.focusInput()
     }
 
     InspectorSide {
@@ -122,7 +127,7 @@ Item {
     Page { tab: 6; asksCluster: true; panel: StoragePanel { session: root.session; offersOverview: !root.guided } }
     Page { tab: 7; panel: MembersPanel { session: root.session } }
     Page { tab: 8; panel: SecurityPanel { session: root.session } }
-    Page { tab: 9; panel: ConsolePanel { session: root.session } }
+    Page { id: consolePage; tab: 9; panel: ConsolePanel { session: root.session } }
     Page { tab: 10; panel: RulebookPanel { session: root.session } }
     // qmllint enable unqualified
 

@@ -18,6 +18,8 @@ Item {
     required property Session session
     readonly property bool recorded: session.phase === Session.Replay
 
+    function focusInput() { input.forceActiveFocus() }
+
     ConsoleModel {
         id: shell
         session: root.session
@@ -199,6 +201,7 @@ Item {
         height: Theme.controlHeight
         Field {
             id: input
+            objectName: "consoleInput"
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
             enabled: shell.available && !root.recorded
             opacity: enabled ? 1 : 0.45
