@@ -1849,6 +1849,10 @@
         <source>Try one of these commands. Press Tab to complete a word, or ↑ to recall earlier commands.</source>
         <translation>试试下面的命令。按 Tab 补全，按 ↑ 调出历史命令。</translation>
     </message>
+    <message>
+        <source>More pasted lines: %1. Each Enter submits one line, and Ctrl+C discards the rest.</source>
+        <translation>还有 %1 行粘贴的内容。每按一次回车提交一行，按 Ctrl+C 丢弃其余各行。</translation>
+    </message>
 </context>
 <context>
     <name>Control</name>

@@ -50,6 +50,7 @@ private slots:
     void linesThatCannotRun();
     void whatRunsCanBeCancelled();
     void remembersWhatWasTyped();
+    void splitsPastedLinesAsAShellDoes();
 
 private:
     QTemporaryDir m_folder;
@@ -177,6 +178,18 @@ void TestConsole::remembersWhatWasTyped() {
     QCOMPARE(console.recall(-1, {}), QStringLiteral("get 'a"));
     QCOMPARE(console.recall(1, {}), QStringLiteral("get 'b"));
     QCOMPARE(console.recall(1, {}), typing);
+}
+
+void TestConsole::splitsPastedLinesAsAShellDoes() {
+    const ConsoleModel console;
+    const auto split = [&console](const char* pasted) {
+        return console.splitLines(QString::fromUtf8(pasted)).join(u'|');
+    };
+    QCOMPARE(split("put a 1\r\nget a\r\n"), QStringLiteral("put a 1|get a"));
+    QCOMPARE(split("get a \\\n--prefix\nget b"), QStringLiteral("get a --prefix|get b"));
+    QCOMPARE(split("put a 'one\ntwo'\nget a"), QStringLiteral("put a 'one\ntwo'|get a"));
+    QCOMPARE(split("put a it\\'s\nget a"), QStringLiteral("put a it\\'s|get a"));
+    QCOMPARE(split("txn\n\nput a 1\n\n"), QStringLiteral("txn||put a 1|"));
 }
 
 RAFTARIUM_TEST_CLASS(TestConsole)

@@ -185,6 +185,13 @@ Item {
         id: note
         anchors { left: parent.left; right: parent.right; bottom: entry.top; bottomMargin: Theme.gapSmall }
         NowNote { width: parent.width; session: root.session }
+        WrappedLabel {
+            visible: input.queued.length > 0
+            text: qsTr("More pasted lines: %1. Each Enter submits one line, and Ctrl+C discards the rest.")
+                .arg(input.queued.length)
+            quiet: true
+            font.pixelSize: Theme.smallSize
+        }
         TextLabel {
             width: parent.width
             visible: text.length > 0 && !shell.running
@@ -212,7 +219,12 @@ Item {
             property int picked: -1
             readonly property int firstShown: Math.max(0, Math.min(picked - 2, found.length - 6))
             property string usage
+            property var queued: []  // the pasted lines that come after the one in the field
 
+            function showFirstOf(lines: var) {
+                text = lines[0] ?? ""
+                queued = lines.slice(1)
+            }
             function suggest() {
                 found = text.length > 0 ? shell.completions(text) : []
                 picked = -1
@@ -231,6 +243,7 @@ Item {
                     picked = 0
             }
             onTextChanged: suggest()
+            onTextEdited: if (text.includes("\n")) showFirstOf(Array.from(shell.splitLines(text)).concat(queued))
             onAccepted: {
                 if (picked >= 0) {
                     take(picked)
@@ -238,7 +251,7 @@ Item {
                 }
                 output.atEnd = true
                 shell.enter(text)
-                text = ""
+                showFirstOf(queued)
             }
             Keys.onPressed: event => {
                 const control = event.modifiers & Qt.ControlModifier
@@ -253,6 +266,8 @@ Item {
                     text = shell.recall(event.key === Qt.Key_Up ? -1 : 1, text)
                 else if (event.key === Qt.Key_Escape && picked >= 0)
                     picked = -1
+                else if (control && event.key === Qt.Key_C && queued.length > 0 && selectedText.length === 0)
+                    queued = []
                 else if (control && event.key === Qt.Key_C && shell.running && selectedText.length === 0)
                     shell.cancel()
                 else if (control && event.key === Qt.Key_D && shell.running)

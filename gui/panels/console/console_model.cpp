@@ -191,6 +191,31 @@ void ConsoleModel::enter(const QString& line) {
     start(list);
 }
 
+QStringList ConsoleModel::splitLines(const QString& pasted) const {
+    QString text = pasted;
+    text.replace(QLatin1String("\r\n"), QLatin1String("\n"));
+    if (text.endsWith(u'\n')) text.chop(1);
+    if (running()) return text.split(u'\n');
+    QStringList lines{QString()};
+    QChar quote;  // null outside quotes
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const QChar letter = text.at(i);
+        if (!quote.isNull()) {
+            if (letter == quote) quote = QChar();
+            lines.last() += letter;
+        } else if (letter == u'\\' && i + 1 < text.size()) {
+            ++i;
+            if (text.at(i) != u'\n') lines.last() += text.mid(i - 1, 2);
+        } else if (letter == u'\n') {
+            lines.append(QString());
+        } else {
+            if (letter == u'\'' || letter == u'"') quote = letter;
+            lines.last() += letter;
+        }
+    }
+    return lines;
+}
+
 void ConsoleModel::start(const QStringList& words) {
     m_cancelled = false;
     for (QStringDecoder& decoder : m_decoders) decoder.resetState();

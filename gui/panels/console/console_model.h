@@ -15,6 +15,7 @@
 #include <QElapsedTimer>
 #include <QProcess>
 #include <QStringDecoder>
+#include <QStringList>
 #include <QVariantList>
 #include <QtQml/qqmlregistration.h>
 
@@ -56,6 +57,9 @@ public:
 
     // A new command, or a line of input for the one that runs. "raftariumctl" and "etcdctl" before it may be left out.
     Q_INVOKABLE void enter(const QString& line);
+    // Splits pasted text into the lines for enter(). As in a shell, a command continues after a backslash or inside
+    // quotes. The input of a running command is split at every line break.
+    Q_INVOKABLE QStringList splitLines(const QString& pasted) const;
     Q_INVOKABLE void endInput();  // as Ctrl+D in a terminal
     Q_INVOKABLE void cancel();
     Q_INVOKABLE void clear();

@@ -6,6 +6,7 @@ import QtTest
 import Raftarium.App
 import Raftarium.Models
 import Raftarium.Panels
+import Raftarium.Theme
 import Raftarium.Widgets
 import "find.js" as Find
 
@@ -166,6 +167,16 @@ Item {
             tryVerify(() => Find.first(panel, item => String(item.text).startsWith("Error: /nowhere")) !== null, 60000)
             keyClick(Qt.Key_Up)
             compare(input.text, "wal dump /nowhere")
+
+            input.text = ""
+            Clip.copy("--version\nget a\nget b\n")
+            keyClick(Qt.Key_V, Qt.ControlModifier)
+            compare(input.text, "--version")
+            keyClick(Qt.Key_Return)
+            compare(input.text, "get a")
+            verify(Find.beginning(panel, "More pasted lines: 1.") !== null)
+            keyClick(Qt.Key_C, Qt.ControlModifier)
+            verify(Find.beginning(panel, "More pasted lines") === null)
         }
     }
 }
