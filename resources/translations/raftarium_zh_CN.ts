@@ -17616,6 +17616,26 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>value</source>
         <translation>值</translation>
     </message>
+    <message>
+        <source>Cut</source>
+        <translation>剪切</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>粘贴</translation>
+    </message>
+    <message>
+        <source>In a browser, paste with Ctrl+V.</source>
+        <translation>在浏览器中，请按 Ctrl+V 粘贴。</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>全选</translation>
+    </message>
 </context>
 <context>
     <name>ValueLine</name>

@@ -224,6 +224,25 @@ Item {
             keyClick(Qt.Key_Tab)
             verify(Find.field(panel, "value").activeFocus)
         }
+        function test_2_theValueHasAContextMenu() {
+            draft("menu", "some text")
+            const value = Find.field(panel, "value")
+            const choose = text => {
+                Find.finishLayout(panel)
+                mouseClick(value, 10, 10, Qt.RightButton)
+                const entry = () => Find.first(Find.top(panel), item => item.text === text && item.offered === true)
+                tryVerify(() => entry() !== null, patience, text)
+                Find.finishLayout(Find.top(panel))
+                mouseClick(entry())
+                tryVerify(() => entry() === null && value.activeFocus, patience, text)
+            }
+            choose("Select all")
+            choose("Cut")
+            compare(value.text, "")
+            choose("Paste")
+            compare(value.text, "some text")
+            draft("", "")
+        }
         function test_2_aLongValueHasRoom() {
             put("long", Array.from({length: 40}, (_, i) => "line " + i).join("\n"))
             click("long")

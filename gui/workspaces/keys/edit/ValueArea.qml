@@ -109,20 +109,28 @@ Rectangle {
             onSelectedTextChanged: allPagesSelected = false
             onPreeditTextChanged: if (allPagesSelected) value.removeAll()
 
-            // Returns true if the key needs no further handling. The linter of Qt 6.4 does not know StandardKey.
-            // qmllint disable unqualified
-            function applyToAllPages(event: var): bool {
-                const copies = event.matches(StandardKey.Copy)
-                const cuts = event.matches(StandardKey.Cut)
-                const types = event.text >= " " && !(event.modifiers & Qt.ControlModifier)
-                const deletes = event.key === Qt.Key_Backspace || event.key === Qt.Key_Delete
-                if (copies || cuts)
-                    value.copyAll()
-                if (cuts || types || deletes || event.matches(StandardKey.Paste))
-                    value.removeAll()
-                return copies || cuts
+            function selectAllPages() {
+                selectAll()
+                allPagesSelected = value.paged
             }
-            // qmllint enable unqualified
+            function copySelection() {
+                if (allPagesSelected)
+                    value.copyAll()
+                else
+                    copy()
+            }
+            function cutSelection() {
+                copySelection()
+                if (allPagesSelected)
+                    value.removeAll()
+                else
+                    remove(selectionStart, selectionEnd)
+            }
+            function pasteOverSelection() {
+                if (allPagesSelected)
+                    value.removeAll()
+                value.paste(selectionStart, selectionEnd, false)
+            }
             function writeOr(event: var) {
                 const writes = root.returnWrites ? !(event.modifiers & Qt.ShiftModifier)
                     : event.modifiers & Qt.ControlModifier
@@ -137,19 +145,27 @@ Rectangle {
             }
             Keys.onReturnPressed: event => writeOr(event)
             Keys.onEnterPressed: event => writeOr(event)
+            // The linter of Qt 6.4 does not know StandardKey.
+            // qmllint disable unqualified
             Keys.onPressed: event => {
                 event.accepted = true
-                if (allPagesSelected && applyToAllPages(event))
-                    return
                 if (event.matches(StandardKey.SelectAll)) {
-                    selectAll()
-                    allPagesSelected = value.paged
+                    selectAllPages()
+                } else if (event.matches(StandardKey.Copy)) {
+                    copySelection()
+                } else if (event.matches(StandardKey.Cut)) {
+                    cutSelection()
                 } else if (event.matches(StandardKey.Paste)) {
-                    value.paste(selectionStart, selectionEnd, false)
+                    pasteOverSelection()
                 } else {
+                    const types = event.text >= " " && !(event.modifiers & Qt.ControlModifier)
+                    const deletes = event.key === Qt.Key_Backspace || event.key === Qt.Key_Delete
+                    if (allPagesSelected && (types || deletes))
+                        value.removeAll()
                     event.accepted = false
                 }
             }
+            // qmllint enable unqualified
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
             Keys.onEscapePressed: root.escaped()
             TextLabel {
@@ -171,6 +187,37 @@ Rectangle {
                     value.paste(at, at, true)
                 }
             }
+            MouseArea {
+                anchors.fill: parent
+                acceptedButtons: Qt.RightButton
+                cursorShape: Qt.IBeamCursor
+                onClicked: event => menu.popup(area, event.x, event.y)
+            }
+        }
+    }
+    PopupMenu {
+        id: menu
+        onClosed: area.forceActiveFocus()
+
+        MenuEntry {
+            text: qsTr("Cut")
+            enabled: area.selectionEnd > area.selectionStart
+            onChosen: area.cutSelection()
+        }
+        MenuEntry {
+            text: qsTr("Copy")
+            enabled: area.selectionEnd > area.selectionStart
+            onChosen: area.copySelection()
+        }
+        MenuEntry {
+            text: qsTr("Paste")
+            // A page gets the browser's clipboard only with the shortcut.
+            why: Platform.inBrowser ? qsTr("In a browser, paste with Ctrl+V.") : ""
+            onChosen: area.pasteOverSelection()
+        }
+        MenuEntry {
+            text: qsTr("Select all")
+            onChosen: area.selectAllPages()
         }
     }
     FormSign {
