@@ -163,6 +163,10 @@ class TestStart(WebTest):
             port = str(taken.getsockname()[1])
             self.assertRegex(self.error("--browser", "--port", port), f"{port}: cannot listen.*another port with --port")
 
+    def test_names_a_missing_file_in_the_terminal(self) -> None:
+        missing = self.home.folder / "missing"
+        self.assertIn(f"cannot open {missing}", self.start("--offline", str(missing)).log.read_text())
+
     def test_names_missing_and_broken_packages(self) -> None:
         self.home.environment |= {"PATH": str(self.home.folder), "XDG_DATA_DIRS": str(self.home.folder)}
         self.assertIn(" tigervnc-standalone-server novnc xsettingsd\n", self.error("--browser"))

@@ -196,6 +196,12 @@ base::Status Application::openExercises() {
     return base::Error{base::Errc::invalidArgument, grades.error().toStdString()};
 }
 
+// With --browser, the user is still looking at the terminal, because no tab is open yet.
+void Application::showOpenError(const base::Error& error) {
+    if (Platform::inBrowser()) complain(error);
+    m_session.fail(say(error));
+}
+
 base::Status Application::open() {
     m_exercises.runner().setStudent(m_options.student);
     m_lessons.setStopsAtAnnouncements(!m_picture);  // nobody presses Next for a screenshot
@@ -205,7 +211,7 @@ base::Status Application::open() {
     if (!m_options.offlinePaths.isEmpty()) {
         const base::Status opened = m_opening->openFiles(m_options.offlinePaths, m_options.workspace);
         if (!opened && m_picture) return opened;  // there is nothing to capture
-        if (!opened) m_session.fail(say(opened.error()));
+        if (!opened) showOpenError(opened.error());
         if (m_picture) m_picture->begin();
     } else if (!m_options.lesson.isEmpty()) {
         return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep, m_options.engine == QLatin1String("etcd"));
@@ -252,7 +258,7 @@ base::Status Application::connectToCluster() {
 base::Status Application::openRecording() {
     if (base::Status shown = m_opening->openRecording(m_options.replay); !shown) {
         if (m_picture) return shown;  // there is nothing to capture
-        m_session.fail(say(shown.error()));
+        showOpenError(shown.error());
         return {};
     }
     if (!m_options.select.isEmpty()) m_session.roster()->select(m_options.select);

@@ -42,6 +42,7 @@ private:
     void useLanguage(const QString& name);
     Properties windowProperties();
     void preparePicture();
+    void showOpenError(const base::Error& error);
     base::Status openRecording();
     base::Status connectToCluster();
     BrowserState::StartScreen startScreen();
