@@ -5,6 +5,7 @@
 #include "gui/app/startup/app_icon.h"
 #include "gui/app/startup/options.h"
 #include "gui/app/startup/own_fonts.h"
+#include "gui/session/models/text/language.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -26,6 +27,14 @@ private slots:
         QCOMPARE(options->replay, file);
         for (const QStringList& wrong : {QStringList{file, file}, QStringList{"--replay", file, file}})
             QVERIFY2(!parseOptions(QStringList{"raftarium"} + wrong).ok(), qPrintable(wrong.join(' ')));
+    }
+
+    void aLanguageMatchesOnlyInItsScript() {
+        for (const char* tag : {"zh", "zh-CN", "zh-SG", "zh-Hans"})
+            QCOMPARE(Language::bestMatch({QString::fromLatin1(tag)}), QStringLiteral("zh_CN"));
+        for (const char* tag : {"zh-TW", "zh-Hant", "de", "en-GB"})
+            QCOMPARE(Language::bestMatch({QString::fromLatin1(tag)}), QStringLiteral("en"));
+        QCOMPARE(Language::bestMatch({QStringLiteral("zh-TW"), QStringLiteral("zh-CN")}), QStringLiteral("zh_CN"));
     }
 
     void fontsBesideTheProgram() {

@@ -138,9 +138,10 @@ void Application::useLanguage(const QString& name) {
 }
 
 void Application::followBrowserLanguage(const QString& tag) {
-    const QString chinese = QStringLiteral("zh_CN");
+    const QString match = Language::bestMatch({tag});
     const bool chosen = !m_options.language.isEmpty() || !m_settings.language().isEmpty();
-    if (!chosen && tag.startsWith(u"zh") && m_language.name() != chinese) useLanguage(chinese);
+    // English is also the fallback, so it does not replace the system's language.
+    if (!chosen && match != QLatin1String("en") && match != m_language.name()) useLanguage(match);
 }
 
 Application::Properties Application::windowProperties() {

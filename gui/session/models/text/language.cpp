@@ -19,8 +19,10 @@ QString& currentLanguage() {
     return code;
 }
 
-QString preferredBySystem() {
-    for (const QString& wanted : QLocale::system().uiLanguages()) {
+}  // namespace
+
+QString Language::bestMatch(const QStringList& preferred) {
+    for (const QString& wanted : preferred) {
         const QLocale locale(wanted);
         for (const QString& known : Settings::languages())
             if (QLocale(known).language() == locale.language() && QLocale(known).script() == locale.script())
@@ -28,8 +30,6 @@ QString preferredBySystem() {
     }
     return QStringLiteral("en");
 }
-
-}  // namespace
 
 Language::Language() {
     if (m_english.load(fileOf(QStringLiteral("en")))) QCoreApplication::installTranslator(&m_english);
@@ -44,7 +44,7 @@ Language::~Language() {
 }
 
 void Language::use(const QString& name) {
-    const QString language = name.isEmpty() ? preferredBySystem() : name;
+    const QString language = name.isEmpty() ? bestMatch(QLocale::system().uiLanguages()) : name;
     m_name = language;
     currentLanguage() = language;
     if (language == QLatin1String("en"))

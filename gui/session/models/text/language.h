@@ -6,6 +6,7 @@
 #pragma once
 
 #include <QString>
+#include <QStringList>
 #include <QTranslator>
 
 #include <memory>
@@ -27,6 +28,9 @@ public:
     const QString& name() const { return m_name; }  // "en", "zh_CN"
     // The code of the language in use. Unlike Settings::language(), it is never empty and respects --language.
     static QString current();
+    // Returns the first of these tags, such as "zh-CN", whose language and script the app has, or else "en". The result
+    // is one of Settings::languages().
+    static QString bestMatch(const QStringList& preferred);
 
 private:
     void install(std::unique_ptr<QTranslator> translator);
