@@ -91,7 +91,9 @@ struct Gateway::Parts {
         control::Fd socket = connectTo(options.vncSocket);
         if (!socket) return HttpResponse::error(503, "The VNC server is not running.");
         const auto forget = [this](const Relay& destroyed) {
-            if (relay == &destroyed) relay = nullptr;
+            if (relay != &destroyed) return;
+            relay = nullptr;
+            if (options.disconnected) options.disconnected();
         };
         auto opened = std::make_unique<Relay>(host, request.headers, std::move(socket),
                                               Relay::Callbacks{options.textReceived, forget});

@@ -26,6 +26,8 @@ struct GatewayOptions {
     std::map<std::string, std::string> files{};  // by path: the page as "/", and its scripts
     // Is called on the gateway's thread, before any input that the page sent later reaches the VNC server.
     std::function<void(std::string)> textReceived{};
+    // Is called on the gateway's thread when the page has gone, unless another page has replaced it.
+    std::function<void()> disconnected{};
 };
 
 class Gateway {

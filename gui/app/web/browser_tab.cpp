@@ -101,6 +101,7 @@ base::Status BrowserTab::start() {
         const QJsonObject message = QJsonDocument::fromJson(QByteArray::fromStdString(text)).object();
         QMetaObject::invokeMethod(this, [this, message] { receive(message); });
     };
+    gateway.disconnected = [this] { QMetaObject::invokeMethod(this, [this] { m_stateTimer.stop(); }); };
     auto started = vnc::Gateway::start(std::move(gateway));
     if (!started) return started.error();
     m_gateway = std::move(*started);
@@ -119,8 +120,6 @@ base::Status BrowserTab::start() {
         if (!m_inserting) send({{"copy", QGuiApplication::clipboard()->text()}});
     });
     qGuiApp->installEventFilter(this);
-    constexpr int kStateIntervalMs = 50;
-    m_stateTimer.start(kStateIntervalMs);  // Qt does not signal every change, such as the deletion of a focused field
     return {};
 }
 
@@ -182,6 +181,9 @@ void BrowserTab::receive(const QJsonObject& message) {
     if (message.contains(u"connected")) {
         m_pendingText.clear();
         m_sentState = {};
+        // Qt does not signal every change, such as the deletion of a focused field.
+        constexpr int kStateIntervalMs = 50;
+        m_stateTimer.start(kStateIntervalMs);
         if (m_onLanguage) m_onLanguage(message[u"language"].toString());
     }
     if (message.contains(u"text")) m_pendingText.append(message[u"text"].toString());
