@@ -26,14 +26,7 @@ struct ClassServer::Parts {
         const int first = options.port == 0 ? kDefaultPort : options.port,
                   last = first + (options.port == 0 && options.publicUrl.empty() ? kOtherPorts : 0);
         for (base::Url url{"http", options.address, first};; ++url.port) {
-            const base::Status opened = server.open({.flag = "listen",
-                                                     .url = url.address(),
-                                                     .address = url,
-                                                     .tls = nullptr,
-                                                     .grpc = false,
-                                                     .routes = &http,
-                                                     .policy = &policy},
-                                                    {});
+            const base::Status opened = server.open(rpc::EdgePort::plainHttp("listen", url, http, policy), {});
             if (opened) return url;
             if (url.port == last)
                 return base::sayError(

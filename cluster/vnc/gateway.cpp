@@ -47,14 +47,7 @@ control::Fd connectTo(const std::string& path) {
 struct Gateway::Parts {
     base::Status listen(int port) {
         const base::Url url{"http", options.address, port};
-        return server.open({.flag = "--browser",
-                            .url = url.address(),
-                            .address = url,
-                            .tls = nullptr,
-                            .grpc = false,
-                            .routes = &routes,
-                            .policy = &policy},
-                           {});
+        return server.open(rpc::EdgePort::plainHttp("--browser", url, routes, policy), {});
     }
 
     std::optional<HttpResponse> rejectToken(const rpc::HttpRequest& request) const {

@@ -37,6 +37,18 @@ struct EdgePort {
     const HttpRoutes* routes = nullptr;  // null: no HTTP
     const HttpPolicy* policy = nullptr;  // with routes
 
+    // Returns a port that serves only HTTP, without TLS. `served` and `rules` must outlive the server.
+    static EdgePort plainHttp(const std::string& name, const base::Url& where, const HttpRoutes& served,
+                              const HttpPolicy& rules) {
+        return {.flag = name,
+                .url = where.address(),
+                .address = where,
+                .tls = nullptr,
+                .grpc = false,
+                .routes = &served,
+                .policy = &rules};
+    }
+
     // The same clients get the same.
     bool servesAs(const EdgePort& other) const {
         return flag == other.flag && plain == other.plain && tls == other.tls;
