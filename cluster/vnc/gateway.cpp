@@ -30,8 +30,7 @@ constexpr const char* kWrongHost =
     "Raftarium 不接受此主机名。请打开它在终端中输出的地址。";
 
 std::optional<HttpResponse> rejectOtherOrigin(const rpc::HttpRequest& request) {
-    const std::string_view origin = request.header("origin");
-    if (origin.empty() || origin == "http://" + request.host) return std::nullopt;
+    if (!rpc::isCrossOrigin(request)) return std::nullopt;
     return HttpResponse::error(403, "Requests from other pages are not allowed.");
 }
 

@@ -52,12 +52,15 @@ std::optional<HttpResponse> rejectHost(const HttpPolicy& policy, const HttpReque
 
 }  // namespace
 
+bool isCrossOrigin(const HttpRequest& request) {
+    const std::string_view origin = request.header("origin");
+    return !origin.empty() && origin != (request.peer->tls ? "https://" : "http://") + request.host;
+}
+
 std::optional<HttpResponse> rejectWebSocket(const HttpPolicy& policy, const HttpRequest& request) {
     if (auto rejection = rejectHost(policy, request)) return rejection;
     const std::string_view origin = request.header("origin");
-    const std::string ownOrigin = (request.peer->tls ? "https://" : "http://") + request.host;
-    if (origin.empty() || origin == ownOrigin || contains(policy.corsOrigins, "*") ||
-        contains(policy.corsOrigins, origin))
+    if (!isCrossOrigin(request) || contains(policy.corsOrigins, "*") || contains(policy.corsOrigins, origin))
         return std::nullopt;
     return HttpResponse::error(
         403, "origin " + std::string(origin) + " is not allowed to open a WebSocket; add it to --cors");

@@ -25,6 +25,9 @@ struct HttpPolicy {
 // `routes`. For HTTP/1.1 and HTTP/2. Edge thread.
 void serveHttp(const HttpRoutes& routes, const HttpPolicy& policy, HttpExchangePtr exchange);
 
+// Returns true if a page of another origin sent the request. A request without an Origin header does not count.
+bool isCrossOrigin(const HttpRequest& request);
+
 // Returns the response to a WebSocket upgrade that the policy forbids. Browsers do not apply CORS to WebSockets, so the
 // server has to check the origin itself. etcd does not.
 std::optional<HttpResponse> rejectWebSocket(const HttpPolicy& policy, const HttpRequest& request);
