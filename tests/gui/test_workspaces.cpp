@@ -130,7 +130,11 @@ void TestWorkspaces::linksLeadToOtherWorkspacesAndBack() {
     QCOMPARE(workspace(), "cluster");
     QCOMPARE(m_window->shown()["tab"].toString(), "log");
     press(Qt::Key_Left, Qt::AltModifier);
-    press(Qt::Key_Left, Qt::AltModifier);
+    QCOMPARE(workspace(), "wal");
+    window()->grabWindow();  // finishes the layout
+    const auto* const back = qobject_cast<QQuickItem*>(named("linkBack"));
+    QVERIFY(back != nullptr && back->isVisible());
+    QTest::mouseClick(window(), Qt::LeftButton, {}, back->mapToScene(back->boundingRect().center()).toPoint());
     QCOMPARE(workspace(), "keys");
     QVERIFY(m_session->selection()->subject() == observe::Subject(observe::RevisionRef{5, 0}));
     QVERIFY(!navigator->canGoBack());
