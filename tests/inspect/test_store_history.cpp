@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the history of a store against a replay of the whole log. test_ctl_history lets real etcd judge it.
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "tests/inspect/history_check.h"
@@ -239,6 +240,17 @@ private slots:
         const UsageFinding& remedy = report.findings.at(1);
         QVERIFY2(remedy.title.english().ends_with("about 1.2 MiB."), remedy.title.english().c_str());
         QVERIFY(remedy.target.find("--command-timeout 1h compact --physical 101; ") != std::string::npos);
+    }
+
+    void aDoubtHidesASecretThatCannotBeDecoded() {
+        const auto shows = [](const std::string& key) {
+            KeyDoubt doubt{key};
+            doubt.others.push_back({std::string("hunter2"), 0});
+            return otherStatesText(doubt).english().find("hunter2") != std::string::npos;
+        };
+        QVERIFY(shows("/app/motto"));
+        QVERIFY(!shows("/registry/secrets/shop/db"));
+        QVERIFY(!shows("/other-prefix/secrets/shop/db"));
     }
 
     void diffHidesSecrets() {

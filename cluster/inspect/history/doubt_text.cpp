@@ -5,7 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/history/usage_report.h"
-#include "cluster/inspect/values/value_format.h"
+#include "cluster/inspect/values/kubernetes_object.h"
 
 namespace raftarium::inspect {
 
@@ -15,7 +15,7 @@ base::Text otherStatesText(const KeyDoubt& doubt) {
     for (std::size_t i = 0; i < std::min(doubt.others.size(), kMaxStates); ++i) {
         const auto& [value, index] = doubt.others[i];
         base::Text text{RAFTARIUM_TEXT("History", "absent"), {}};
-        if (value && identifyValue(*value).kind.empty())
+        if (value && !mayBeSecret(doubt.key, *value))
             text = {RAFTARIUM_TEXT("History", "\"{0}\""), {base::byteTextEnds(*value, kMaxValueBytes)}};
         else if (value)
             text = {RAFTARIUM_TEXT("History", "another version ({0})"), {binarySize(value->size())}};

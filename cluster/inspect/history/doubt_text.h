@@ -10,7 +10,7 @@
 namespace raftarium::inspect {
 
 // Returns a list such as: "good" (WAL entry 83), absent, or a value that the files do not show. It shortens long
-// values, and gives only the size of a Kubernetes object, which may be a Secret.
+// values, and gives only the size of a value that may be a Kubernetes Secret.
 base::Text otherStatesText(const KeyDoubt& doubt);
 
 }  // namespace raftarium::inspect

@@ -48,9 +48,8 @@ QString excerptOf(const std::string& bytes, std::size_t maxBytes) {
 
 // A Kubernetes object may be a Secret, so only its kind is shown.
 QString valueExcerptOf(const std::string& key, const std::string& value, std::size_t maxBytes) {
-    const std::string kind = inspect::identifyValue(value).kind;
-    if (kind.empty() && key.find("/secrets/") != std::string::npos) return {};
-    return kind.empty() ? excerptOf(value, maxBytes) : textOfBytes(kind);
+    return inspect::mayBeSecret(key, value) ? textOfBytes(inspect::identifyValue(value).kind)
+                                            : excerptOf(value, maxBytes);
 }
 
 std::string userOfEntry(const inspect::StoreHistory& history, const std::string& key, std::uint64_t index) {
