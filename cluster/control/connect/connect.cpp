@@ -30,22 +30,6 @@ ConnectResult invalidConnectRequest(base::Error error) {
     return {nullptr, ConnectFailure::invalidRequest, std::move(error)};
 }
 
-base::Result<client::Servers> serversToConnect(const ConnectRequest& request) {
-    if (request.urls.empty() || request.urls.size() > kMaxGivenUrls)
-        return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Connect", "enter between 1 and {0} client URLs"), {kMaxGivenUrls}});
-    client::Servers servers{{}, request.credentials};
-    servers.credentials.readOnly = true;
-    if (servers.credentials.maxRequestsPerSecond <= 0)
-        servers.credentials.maxRequestsPerSecond = kDefaultRequestsPerSecond;
-    for (const std::string& text : request.urls) {
-        auto url = canonicalUrl(text, request.credentials);
-        if (!url) return url.error();
-        if (std::ranges::count(servers.endpoints, *url) == 0) servers.endpoints.push_back(std::move(*url));
-    }
-    return servers;
-}
-
 // Contacts all URLs at once and anonymously. Those that have responded come first in the result.
 base::Result<std::vector<FirstContact>> contactAll(const client::Servers& servers,
                                                    const std::shared_ptr<client::ClientGroup>& group) {
@@ -140,6 +124,22 @@ MemberTable firstMemberTable(const std::vector<FirstContact>& contacts, const st
 }
 
 }  // namespace
+
+base::Result<client::Servers> serversToConnect(const ConnectRequest& request) {
+    if (request.urls.empty() || request.urls.size() > kMaxGivenUrls)
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Connect", "enter between 1 and {0} client URLs"), {kMaxGivenUrls}});
+    client::Servers servers{{}, request.credentials};
+    servers.credentials.readOnly = true;
+    if (servers.credentials.maxRequestsPerSecond <= 0)
+        servers.credentials.maxRequestsPerSecond = kDefaultRequestsPerSecond;
+    for (const std::string& text : request.urls) {
+        auto url = canonicalUrl(text, request.credentials);
+        if (!url) return url.error();
+        if (std::ranges::count(servers.endpoints, *url) == 0) servers.endpoints.push_back(std::move(*url));
+    }
+    return servers;
+}
 
 ConnectResult connectCluster(const ConnectRequest& request) {
     const auto servers = serversToConnect(request);

@@ -9,6 +9,9 @@
 
 namespace raftarium::control {
 
+// Returns the request's URLs in canonical form, with credentials that are read-only and have a rate limit.
+base::Result<client::Servers> serversToConnect(const ConnectRequest& request);
+
 // Blocks for a few seconds at most. The cluster's spec has `joined` set with `hasLearner` false, no directory, and only
 // foreign nodes. A node's `clientUrls` holds the URL at which that member has responded from here, which may be one of
 // the request's; it is empty if there is none. Clients get their credentials from ClusterSpec::credentials().

@@ -3,7 +3,7 @@
 
 #include "gui/app/opening/target_chooser.h"
 
-#include "cluster/control/connect/member_table.h"
+#include "cluster/control/connect/connect.h"
 #include "cluster/control/store/servers.h"
 #include "gui/session/models/text/say.h"
 
@@ -35,14 +35,12 @@ base::Result<WriteTarget::Connection> localConnection(const QString& name) {
 
 base::Result<WriteTarget::Connection> remoteConnection(const control::ConnectRequest& request,
                                                        const std::string& name) {
+    const auto servers = control::serversToConnect(request);
+    if (!servers) return servers.error();
     WriteTarget::Connection connection{QString::fromStdString(name), {}};
-    connection.servers.credentials = request.credentials;
-    connection.servers.credentials.maxRequestsPerSecond = control::kDefaultRequestsPerSecond;
-    for (const std::string& typed : request.urls) {
-        auto url = control::canonicalUrl(typed, request.credentials);
-        if (!url) return url.error();
-        connection.servers.endpoints.push_back(std::move(*url));
-    }
+    connection.servers.endpoints = servers->endpoints;
+    connection.servers.credentials = servers->credentials;
+    connection.servers.credentials.readOnly = request.credentials.readOnly;
     return connection;
 }
 
