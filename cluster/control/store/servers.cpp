@@ -11,7 +11,6 @@ namespace raftarium::control {
 namespace {
 
 constexpr std::int64_t kStatusWithinMs = 2000;
-constexpr std::int64_t kWriteWithinMs = 15'000;  // in classroom pace a write takes seconds
 
 }  // namespace
 

@@ -15,6 +15,8 @@
 
 namespace raftarium::control {
 
+inline constexpr std::int64_t kWriteWithinMs = 15'000;  // at the classroom pace, a write takes seconds
+
 // 0: it knows of none, or does not answer.
 std::uint64_t leaderSeenBy(const NodeSpec& node, const client::Credentials& credentials, const NodeAccess& access);
 

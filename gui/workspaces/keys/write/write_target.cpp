@@ -3,6 +3,8 @@
 
 #include "gui/workspaces/keys/write/write_target.h"
 
+#include "cluster/control/store/servers.h"
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -20,12 +22,11 @@ QString WriteTarget::name() const {
 }
 
 WriteTarget::Connection WriteTarget::connection() const {
-    constexpr std::int64_t kTimeoutMs = 15'000;  // at the classroom pace, a write takes seconds
     const auto isLocal = [](const Roster::Endpoint& member) { return member.can().localProcess; };
     Connection connection = m_other ? *m_other
                                     : Connection{name(), session()->api()->clientOptions(),
                                                  std::ranges::all_of(session()->roster()->endpoints(), isLocal)};
-    connection.servers.requestTimeoutMs = kTimeoutMs;
+    connection.servers.requestTimeoutMs = control::kWriteWithinMs;
     return connection;
 }
 
