@@ -4,6 +4,7 @@
 // This file implements "raftariumctl make-mirror". It copies the current keys, then mirrors each revision in one
 // transaction.
 #include "cluster/client/files_check.h"
+#include "cluster/client/paged_range.h"
 #include "cluster/client/txn.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_password.h"
@@ -20,7 +21,6 @@ namespace {
 
 using client::EtcdClient;
 
-constexpr std::int64_t kPageKeys = 1000;
 constexpr std::size_t kBatchOps = 100, kBatchBytes = 1 << 20;  // below a server's limits for one request
 constexpr std::chrono::seconds kTellEvery{30};
 
@@ -84,20 +84,15 @@ private:
     base::Result<std::int64_t> copyAll() {
         client::RangeOptions options;
         options.rangeEnd = rangeEnd();
-        options.limit = kPageKeys;
-        std::string key = firstKey();
-        for (bool more = true; more;) {
-            const auto page = m_from.range(key, options);
-            if (!page) return page.error();
-            if (options.revision == 0) options.revision = page->header.revision;
-            for (const client::KeyValue& kv : page->kvs)
-                if (auto put = add(client::TxnPut{m_arguments.keyThere(kv.key), kv.value, {}}); !put)
-                    return put.error();
-            more = page->more && !page->kvs.empty();
-            if (more) key = page->kvs.back().key + '\0';
-        }
+        const auto read = [this](const std::string& key, const client::RangeOptions& page) {
+            return m_from.range(key, page);
+        };
+        const auto revision = client::visitRange(read, firstKey(), options, [this](client::KeyValue&& stored) {
+            return add(client::TxnPut{m_arguments.keyThere(stored.key), std::move(stored.value), {}});
+        });
+        if (!revision) return revision.error();
         if (auto sent = send(); !sent) return sent.error();
-        return options.revision;
+        return *revision;
     }
 
     base::Status follow(std::int64_t revision) {
