@@ -6,6 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/base/odd_characters.h"
+#include "cluster/base/text_encoding.h"
 #include "cluster/control/json_text.h"
 
 #include <absl/strings/escaping.h>
@@ -24,22 +25,6 @@ namespace raftarium::control {
 namespace {
 
 using nlohmann::json;
-
-bool isUtf8(std::string_view bytes) {
-    try {
-        (void)json(std::string(bytes)).dump();  // refuses what is none
-        return true;
-    } catch (const json::exception&) {
-        return false;
-    }
-}
-
-void setBytes(json& object, const std::string& name, std::string_view bytes) {
-    if (isUtf8(bytes))
-        object[name] = std::string(bytes);
-    else
-        object[name + "64"] = absl::Base64Escape({bytes.data(), bytes.size()});
-}
 
 // What an encoder made of some bytes; many a short word could be that, too.
 std::optional<std::string> strictBase64(const std::string& text) {
@@ -276,7 +261,7 @@ bool RowReader::finish() {
     for (const std::size_t at : m_fromEtcd) {
         StoredKey& one = m_out[at];
         std::string key = *strictBase64(one.key);
-        if (!isUtf8(key))
+        if (!base::isValidUtf8(key))
             return refuse(m_text.line(), {RAFTARIUM_TEXT("Control",
                                                          "cannot tell whether the key \"{0}\" is plain text or Base64; "
                                                          "import etcdctl's complete output, including \"kvs\""),
@@ -331,10 +316,15 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
 
 }  // namespace
 
+BytesField bytesField(const std::string& name, std::string_view bytes) {
+    if (base::isValidUtf8(bytes)) return {name, std::string(bytes)};
+    return {name + "64", absl::Base64Escape({bytes.data(), bytes.size()})};
+}
+
 std::string keyFileLine(std::string_view key, std::string_view value, std::int64_t lease) {
     json object = json::object();
-    setBytes(object, "key", key);
-    setBytes(object, "value", value);
+    bytesField("key", key).addTo(object);
+    bytesField("value", value).addTo(object);
     if (lease != 0) object["lease"] = lease;
     return object.dump() + "\n";
 }

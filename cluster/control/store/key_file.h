@@ -30,6 +30,17 @@ struct StoredKey {
     }
 };
 
+// A BytesField holds any bytes in a JSON string. If they are not UTF-8, the text is Base64 and the name ends in 64.
+struct BytesField {
+    template <typename Json>
+    void addTo(Json& object) const {
+        object[name] = text;
+    }
+
+    std::string name, text;
+};
+BytesField bytesField(const std::string& name, std::string_view bytes);
+
 std::string keyFileLine(std::string_view key, std::string_view value, std::int64_t lease);  // with its newline
 // The whole file, or an error that names the line, what is wrong with it, and what can be read. `truncated` is set if
 // etcdctl printed only some of the keys.

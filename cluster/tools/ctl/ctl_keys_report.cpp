@@ -6,8 +6,8 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/control/plan/plan_text.h"
+#include "cluster/control/store/key_file.h"
 
-#include <absl/strings/escaping.h>
 #include <absl/strings/str_join.h>
 #include <nlohmann/json.hpp>
 
@@ -23,16 +23,6 @@ constexpr std::array<const char*, control::kWriteKinds> kJsonActions{
     "create", "overwrite", "delete", "unchanged", "exists", "changed", "undecided", "unknown_value"};
 constexpr std::array<const char*, control::kWriteOutcomes> kJsonOutcomes{"not_written", "written", "conflict",
                                                                          "unknown"};
-
-// Bytes that are not UTF-8 go into a field whose name ends in 64, as in key_file.h.
-void setKeyField(ReportJson& row, const std::string& name, const std::string& key) {
-    try {
-        (void)ReportJson(key).dump();
-        row[name] = key;
-    } catch (const ReportJson::type_error&) {
-        row[name + "64"] = absl::Base64Escape(key);
-    }
-}
 
 std::vector<std::string> notesOfReport(const KeysReport& report) {
     std::vector<std::string> notes;
@@ -82,8 +72,8 @@ std::string KeysReport::json() const {
         const char* const outcome =
             control::isWritten(kind) ? kJsonOutcomes[static_cast<std::size_t>(step.outcome)] : "skipped";
         ReportJson& row = keys.emplace_back(ReportJson::object());
-        setKeyField(row, "key", step.key);
-        if (!step.sourceKey.empty()) setKeyField(row, "source", step.sourceKey);
+        control::bytesField("key", step.key).addTo(row);
+        if (!step.sourceKey.empty()) control::bytesField("source", step.sourceKey).addTo(row);
         row["action"] = action;
         if (!dryRun) row["outcome"] = outcome;
         const char* const group = dryRun ? action : outcome;
