@@ -3,10 +3,7 @@
 
 #include "cluster/client/key_writer.h"
 
-#include "cluster/client/etcd_calls_internal.h"
-#include "cluster/client/etcd_connection.h"
 #include "cluster/client/txn.h"
-#include "proto/etcd/rpc.grpc.pb.h"
 
 namespace raftarium::client {
 
@@ -30,26 +27,22 @@ base::Result<std::int64_t> writeKeys(const ClientOptions& options, const std::ve
 
 base::Result<SpansDeleted> deleteSpans(const ClientOptions& options, const std::vector<KeySpan>& spans,
                                        std::int64_t unchangedSince) {
-    etcdserverpb::TxnRequest txn;
+    Txn txn;
     for (const KeySpan& span : spans) {
-        if (unchangedSince != 0) {
-            etcdserverpb::Compare& compare = *txn.add_compare();
-            compare.set_target(etcdserverpb::Compare::MOD);
-            compare.set_result(etcdserverpb::Compare::LESS);
-            compare.set_key(span.key);
-            compare.set_range_end(span.rangeEnd);
-            compare.set_mod_revision(unchangedSince + 1);
-        }
-        etcdserverpb::DeleteRangeRequest& gone = *txn.add_success()->mutable_request_delete_range();
-        gone.set_key(span.key);
-        gone.set_range_end(span.rangeEnd);
+        if (unchangedSince != 0)
+            txn.compares.push_back({span.key,
+                                    TxnCompare::Target::modified,
+                                    TxnCompare::Result::less,
+                                    unchangedSince + 1,
+                                    {},
+                                    span.rangeEnd});
+        txn.success.emplace_back(TxnDelete{span.key, span.rangeEnd});
     }
-    Endpoints endpoints(Servers{options.endpoints, options.credentials}, Probe::yes, options.dialTimeoutMs);
-    const auto answer =
-        callEtcd<etcdserverpb::KV>(endpoints, options, Retry::writes, &etcdserverpb::KV::Stub::Txn, txn);
-    if (!answer.ok()) return answer.error();
-    SpansDeleted out{answer->header().revision(), 0, !answer->succeeded()};
-    for (const auto& one : answer->responses()) out.keys += one.response_delete_range().deleted();
+    const auto response = TxnClient::create(options)->run(txn);
+    if (!response) return response.error();
+    SpansDeleted out{response->header.revision, 0, !response->succeeded};
+    for (const auto& each : response->responses)
+        if (const auto* deletion = std::get_if<DeleteResult>(&each)) out.keys += deletion->deleted;
     return out;
 }
 

@@ -19,6 +19,7 @@ namespace pb = etcdserverpb;
 void addCompare(pb::TxnRequest& request, const TxnCompare& from) {
     pb::Compare& compare = *request.add_compare();
     compare.set_key(from.key);
+    compare.set_range_end(from.rangeEnd);
     compare.set_target(static_cast<pb::Compare::CompareTarget>(from.target));
     compare.set_result(static_cast<pb::Compare::CompareResult>(from.result));
     switch (from.target) {

@@ -24,6 +24,7 @@ struct TxnCompare {
     Result result = Result::equal;
     std::int64_t number = 0;  // all but values
     std::string value;
+    std::string rangeEnd{};  // if set, the comparison must hold for every key in the range
 };
 struct TxnGet {
     std::string key;
