@@ -14,10 +14,11 @@ base::Status KeyExporter::add(std::string_view key, std::string_view value, std:
     return m_format == Format::json ? m_sink(control::keyFileLine(key, value, lease)) : base::Status();
 }
 
-base::Status KeyExporter::add(const inspect::ChangeSet& set, const inspect::KeyChange& change) {
+base::Result<std::optional<inspect::KeyDoubt>> KeyExporter::add(const inspect::ChangeSet& set,
+                                                                const inspect::KeyChange& change) {
     if (!change.recovered) {
         skipUnknown(change.key);
-        return {};
+        return std::optional<inspect::KeyDoubt>();
     }
     const inspect::StoreHistory& history = set.ownerOfRecovered(change);
     const auto value = history.value(*change.recovered);
@@ -25,13 +26,13 @@ base::Status KeyExporter::add(const inspect::ChangeSet& set, const inspect::KeyC
     const inspect::HistoryVersion* lastPut = m_format == Format::json ? nullptr : set.lastPutOf(change);
     const auto laterValue = lastPut && lastPut != change.recovered ? set.newer->value(*lastPut) : std::string();
     if (!laterValue) return laterValue.error();
-    const auto doubt = set.doubtOf(change);
+    auto doubt = set.doubtOf(change);
     if (!doubt) return doubt.error();
     const auto added =
         addRecovered(change.key, *value, history.lease(*change.recovered), *laterValue, doubt->has_value());
     if (!added) return added.error();
     if (*added && !change.recoveredIsAtA) ++m_lastKnown;
-    return {};
+    return doubt;
 }
 
 base::Status KeyExporter::add(const control::WriteStep& step) {

@@ -20,8 +20,9 @@ public:
 
     base::Status add(std::string_view key, std::string_view value, std::int64_t lease,
                      const inspect::ObjectFate& fate = {});
-    base::Status add(const inspect::ChangeSet& set, const inspect::KeyChange& change);  // its recovered value
-    base::Status add(const control::WriteStep& step);                                   // its wanted value
+    // Adds the change's recovered value, and returns the doubt about that value, if there is any.
+    base::Result<std::optional<inspect::KeyDoubt>> add(const inspect::ChangeSet& set, const inspect::KeyChange& change);
+    base::Status add(const control::WriteStep& step);  // its wanted value
     base::Status finish() const { return m_manifest.write(m_sink); }
 
     std::size_t count() const { return m_count; }  // without the skipped keys

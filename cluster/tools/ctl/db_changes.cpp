@@ -165,10 +165,9 @@ base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArgume
     for (const KeyChange& change : set.changes) {
         const std::size_t before = exporter.count();
         const bool skips = change.recovered && !change.isProven() && !arguments.includeUncertain;
-        if (auto added = skips ? base::Status() : exporter.add(set, change); !added) return added.error();
-        if (!skips && exporter.count() == before) continue;
-        auto doubt = set.doubtOf(change);
+        auto doubt = skips ? set.doubtOf(change) : exporter.add(set, change);
         if (!doubt) return doubt.error();
+        if (!skips && exporter.count() == before) continue;
         if (skips) {
             ++uncertain;
             // The export lacks the key, so its likeliest value is one of the other possibilities too.

@@ -23,7 +23,8 @@ base::Status exportChanges(keys::KeyExporter& exporter, const KeyScope::Request&
                            const control::Progress& progress) {
     for (const std::uint32_t position : request.selected) {
         if (!progress(static_cast<std::int64_t>(exporter.count()), 0)) return control::previewCanceled();
-        if (auto added = exporter.add(*request.changes, request.changes->changes[position]); !added) return added;
+        if (auto added = exporter.add(*request.changes, request.changes->changes[position]); !added)
+            return added.error();
     }
     return {};
 }
