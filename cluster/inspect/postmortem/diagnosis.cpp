@@ -13,7 +13,8 @@ namespace raftarium::inspect {
 namespace {
 
 Diagnosis diagnosisForRelease(const MemberEvidence& member, int minor, bool etcd) {
-    std::map<int, Diagnosis> releases = predictStartup(member);
+    StartupPrediction prediction = predictStartup(member);
+    std::map<int, Diagnosis>& releases = prediction.releases;
     const int closest = !etcd || minor == 0 ? 5 : std::clamp(minor, kOldestEtcdMinor, kNewestEtcdMinor);
     Diagnosis diagnosis = releases.at(closest);
     if (!etcd) {
@@ -22,11 +23,9 @@ Diagnosis diagnosisForRelease(const MemberEvidence& member, int minor, bool etcd
         return diagnosis;
     }
     // Newer releases reject the v2 data of almost every older member, which is no news about a member that starts.
-    if (diagnosis.verdict == StartVerdict::willStart) {
-        const std::map<int, Diagnosis> withoutV2 = predictStartup(member, false);
+    if (diagnosis.verdict == StartVerdict::willStart)
         std::erase_if(releases,
-                      [&](const auto& each) { return each.second.verdict != withoutV2.at(each.first).verdict; });
-    }
+                      [&](const auto& each) { return each.second.verdict != prediction.withoutV2.at(each.first); });
     std::vector<std::string> starting, failing;
     for (const auto& [release, other] : releases)
         if (other.verdict != StartVerdict::unknown)

@@ -259,12 +259,14 @@ private:
 }  // namespace
 }  // namespace startup
 
-std::map<int, Diagnosis> predictStartup(const MemberEvidence& member, bool checksV2Data) {
+StartupPrediction predictStartup(const MemberEvidence& member) {
     const startup::Bootstrap bootstrap(member);
-    std::map<int, Diagnosis> releases;
-    for (int minor = kOldestEtcdMinor; minor <= kNewestEtcdMinor; ++minor)
-        releases[minor] = bootstrap.run(minor, checksV2Data);
-    return releases;
+    StartupPrediction prediction;
+    for (int minor = kOldestEtcdMinor; minor <= kNewestEtcdMinor; ++minor) {
+        prediction.releases[minor] = bootstrap.run(minor, true);
+        prediction.withoutV2[minor] = bootstrap.run(minor, false).verdict;
+    }
+    return prediction;
 }
 
 }  // namespace raftarium::inspect

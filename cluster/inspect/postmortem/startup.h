@@ -13,7 +13,12 @@ namespace raftarium::inspect {
 
 inline constexpr int kOldestEtcdMinor = 4, kNewestEtcdMinor = 7;
 
-// Returns a diagnosis for each minor release. It does not cover the data, or what other members expect.
-std::map<int, Diagnosis> predictStartup(const MemberEvidence& member, bool checksV2Data = true);
+struct StartupPrediction {
+    std::map<int, Diagnosis> releases;      // by minor release
+    std::map<int, StartVerdict> withoutV2;  // the verdicts if no release checked for v2 data
+};
+
+// The prediction does not cover the data, or what other members expect.
+StartupPrediction predictStartup(const MemberEvidence& member);
 
 }  // namespace raftarium::inspect
