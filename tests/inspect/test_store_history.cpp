@@ -91,6 +91,9 @@ private slots:
         fixture::FakeMember{.log = theirs.log, .commit = 12}.writeWal(path + "/member/wal/");
         const std::shared_ptr<const OfflineStore> store = OfflineStore::load(path).value();
         const auto history = readHistory(store, {}).value();
+        QVERIFY(history->info().otherUsage.has_value());
+        const auto unmeasured = readHistory(store, {.measuresOtherUsage = false}).value();
+        QVERIFY(!unmeasured->info().otherUsage.has_value());
         QCOMPARE(history->info().warnings.size(), std::size_t{1});
         QCOMPARE(std::ranges::count_if(history->versions(0), &HistoryVersion::exact), 1);
         QCOMPARE(readHistory(store, {}, [](const LoadProgress&) { return false; }).error().code, base::Errc::aborted);

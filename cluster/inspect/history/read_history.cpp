@@ -56,7 +56,7 @@ public:
         m_info.compactRevision = m_files.compactRevision;
         m_info.databaseRevision = m_store->options().backup.empty() ? m_files.databaseRevision : 0;
         m_info.size = m_files.size;
-        m_info.otherUsage = measureOtherUsage(*m_store);
+        if (options.measuresOtherUsage) m_info.otherUsage = measureOtherUsage(*m_store);
         m_info.quotaBytes = options.quotaBytes;
         m_info.partial = m_files.incomplete;
         (void)m_store->withStore([this](ReplayedStore& replayed) {

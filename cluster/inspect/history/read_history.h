@@ -14,6 +14,7 @@ struct HistoryOptions {
     std::string backup{};                // an older snapshot of the same cluster
     std::int64_t committedRevision = 0;  // as a running member reported it, whose WAL records its commit index late
     std::int64_t quotaBytes = 0;         // likewise; no file records it
+    bool measuresOtherUsage = true;      // a usage report needs this, and it walks the whole data directory
 };
 
 using SharedHistory = std::shared_ptr<const StoreHistory>;

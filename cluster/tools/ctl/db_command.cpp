@@ -97,8 +97,8 @@ base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const Arguments& 
     return store;
 }
 
-base::Result<LoadedHistory> loadHistory(Arguments arguments) {
-    inspect::HistoryOptions options{arguments.fromWal};
+base::Result<LoadedHistory> loadHistory(Arguments arguments, bool measuresOtherUsage) {
+    inspect::HistoryOptions options{.fromWal = arguments.fromWal, .measuresOtherUsage = measuresOtherUsage};
     if (arguments.fromWal && !arguments.source.repair) options.backup.swap(arguments.source.backup);
     auto store = loadStore(arguments);
     if (!options.backup.empty() && (!store || (*store)->info().incomplete)) {

@@ -33,7 +33,7 @@ struct LoadedHistory {
 };
 base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const Arguments& arguments,
                                                                std::int64_t stopRevision = 0);
-base::Result<LoadedHistory> loadHistory(Arguments arguments);
+base::Result<LoadedHistory> loadHistory(Arguments arguments, bool measuresOtherUsage = false);
 
 void printNote(const std::string& text);
 std::string printedBytes(const std::string& bytes, const Arguments& arguments);

@@ -80,7 +80,7 @@ base::Status runUsage(const UsageArguments& arguments) {
     if (auto printed = early ? print(inspect::usageHeadline(early->info().size.bytes, *quota)) : base::Status();
         !printed)
         return printed;
-    const auto loaded = loadHistory(arguments);
+    const auto loaded = loadHistory(arguments, /*measuresOtherUsage=*/true);
     if (!loaded) return loaded.error();
     const inspect::UsageReport report = inspect::reportUsage(*loaded->history, arguments.key, arguments.limit);
     const inspect::HistoryInfo& info = loaded->history->info();
