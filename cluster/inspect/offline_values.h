@@ -103,6 +103,8 @@ struct KeyDoubt {
 };
 
 struct RangeQuery {
+    static RangeQuery allKeys() { return {std::string(1, '\0'), std::string(1, '\0')}; }
+
     std::string key;
     std::string rangeEnd{};     // as in etcd's API: empty for one key, and "\0" for all keys from `key` on
     std::int64_t revision = 0;  // 0 for the latest

@@ -35,8 +35,7 @@ Facts ofFile(const control::ClusterSpec& cluster, const std::string& name) {
     const std::uintmax_t bytes = std::filesystem::file_size(path, error);
     const auto store = inspect::OfflineStore::open(path);
     if (error || !store) return {};
-    inspect::RangeQuery query;
-    query.key = query.rangeEnd = std::string(1, '\0');
+    inspect::RangeQuery query = inspect::RangeQuery::allKeys();
     query.limit = 3;
     const auto count = (*store)->count(query);
     const auto page = (*store)->range(query);

@@ -145,8 +145,7 @@ private:
     base::Status markDoubtfulRows() {
         std::vector<HistoryVersion*> last(m_builder.keyCount());
         for (HistoryVersion& row : m_builder.versions()) last[row.keyId] = &row;
-        const std::string all(1, '\0');
-        return m_store->visitDoubts({all, all}, [&](const KeyDoubt& doubt) {
+        return m_store->visitDoubts(RangeQuery::allKeys(), [&](const KeyDoubt& doubt) {
             const auto id = m_builder.findKey(doubt.key);
             if (id && last[*id] && last[*id]->revision > m_files.databaseRevision) last[*id]->uncertain = true;
         });

@@ -12,7 +12,8 @@ void noteContent(Examination& exam, const OfflineStore& store) {
     exam.hasLeases = exam.hasLeases || store.info().leases > 0;
     // This looks at the first key of each folder.
     constexpr int kMaxSamples = 100;
-    RangeQuery query{.key = std::string(1, '\0'), .rangeEnd = std::string(1, '\0'), .limit = 1};
+    RangeQuery query = RangeQuery::allKeys();
+    query.limit = 1;
     for (int samples = 0; samples < kMaxSamples && !exam.isKubernetes; ++samples) {
         const auto page = store.range(query);
         if (!page || page->versions.empty()) break;

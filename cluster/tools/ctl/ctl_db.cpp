@@ -303,8 +303,7 @@ base::Status runExport(const Arguments& arguments) {
         return written;
     noteLosses(arguments, info, revision);
     DoubtPrinter doubts(arguments);
-    const std::string all(1, '\0');
-    if (auto added = doubts.addAll(**store, {all, all}); !added) return added;
+    if (auto added = doubts.addAll(**store, inspect::RangeQuery::allKeys()); !added) return added;
     const std::string doubtful = doubts.finish();
     if (arguments.json) {
         std::string line =
