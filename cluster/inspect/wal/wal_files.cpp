@@ -60,18 +60,15 @@ base::Result<WalRecordInfo> readSeen(const WalSeen& seen) {
 
 base::Result<WalRead> readWalRecords(base::FileSystem& fs, const std::string& directory, const WalPosition& from,
                                      std::size_t recordsMax) {
-    WalRead read;
+    std::vector<WalRecordInfo> records;
     auto walked = walkWal(fs, directory, from, recordsMax, [&](const WalSeen& seen) -> base::Result<WalNext> {
         auto record = readSeen(seen);
         if (!record) return record.error();
-        read.records.push_back(std::move(*record));
+        records.push_back(std::move(*record));
         return WalNext::goOn;
     });
     if (!walked) return walked.error();
-    read.problems = std::move(walked->problems);
-    read.next = walked->next;
-    read.more = walked->more;
-    return read;
+    return WalRead{std::move(*walked), std::move(records)};
 }
 
 base::Text recordsBeyondText(const storage::WalRecordsBeyond& beyond, OffsetFormat format) {

@@ -18,11 +18,8 @@
 
 namespace raftarium::inspect {
 
-struct WalRead {
+struct WalRead : WalWalked {
     std::vector<WalRecordInfo> records;
-    std::vector<WalProblem> problems;
-    WalPosition next;
-    bool more = false;  // recordsMax was reached; call again from `next`
 };
 
 // The segments in the order of their sequence numbers, then what is reserved for the next one. How far they are filled

@@ -55,16 +55,13 @@ WalMark markOf(const WalSeen& seen) {
 
 base::Result<WalMarks> readWalMarks(base::FileSystem& fs, const std::string& directory, const WalPosition& from,
                                     std::size_t recordsMax) {
-    WalMarks read;
-    auto walked = walkWal(fs, directory, from, recordsMax, [&read](const WalSeen& seen) -> base::Result<WalNext> {
-        read.marks.push_back(markOf(seen));
+    std::vector<WalMark> marks;
+    auto walked = walkWal(fs, directory, from, recordsMax, [&marks](const WalSeen& seen) -> base::Result<WalNext> {
+        marks.push_back(markOf(seen));
         return WalNext::goOn;
     });
     if (!walked) return walked.error();
-    read.problems = std::move(walked->problems);
-    read.next = walked->next;
-    read.more = walked->more;
-    return read;
+    return WalMarks{std::move(*walked), std::move(marks)};
 }
 
 WalPosition positionOf(const WalMark& mark, const WalMark* before) {

@@ -32,11 +32,8 @@ struct WalMark {
     friend bool operator==(const WalMark&, const WalMark&) = default;
 };
 
-struct WalMarks {
+struct WalMarks : WalWalked {
     std::vector<WalMark> marks;
-    std::vector<WalProblem> problems;
-    WalPosition next;
-    bool more = false;  // recordsMax was reached; call again from `next`
 };
 
 WalMark markOf(const WalSeen& seen);
