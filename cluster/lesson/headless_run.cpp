@@ -84,6 +84,7 @@ HeadlessRun::HeadlessRun(const Lesson& lesson, HeadlessOptions options, std::uni
       m_run(withLongerTimeouts(lesson)) {
     m_run.setFastForward(m_options.recording.empty());
     m_run.useRealTimeForTimeouts();
+    m_run.setChecker(m_cluster->checker());
 }
 
 HeadlessRun::~HeadlessRun() = default;
@@ -92,7 +93,6 @@ void HeadlessRun::advance(const std::function<void(const observe::Event&)>& onEv
     m_cluster->poll(onEvent);
     const observe::ClusterState* const beside = m_beside ? &m_beside->poll() : nullptr;
     const RunTime time = now();
-    m_run.setChecker(m_cluster->checker());
     m_run.update(state(), time, beside);
     if (m_run.phase() == Run::Phase::caption) m_untrueCaption = m_run.problem();
     if (m_pauses->mayContinue(m_run, time.clusterNs)) actAsStudent();
