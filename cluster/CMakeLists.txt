@@ -10,6 +10,7 @@ target_precompile_headers(raftarium_services PRIVATE ${RAFTARIUM_COMMON_HEADERS}
 
 # In the order of the layers: each links only to those above it.
 add_subdirectory(base)
+add_subdirectory(os)
 add_subdirectory(clock)
 add_subdirectory(archive)
 add_subdirectory(yaml)

@@ -7,15 +7,13 @@
 #include "cluster/control/controller.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/text_blocks.h"
+#include "cluster/os/atomic_write.h"
 
 #include <absl/strings/escaping.h>
 #include <nlohmann/json.hpp>
 
-#include <cerrno>
 #include <chrono>
-#include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <thread>
 
 namespace raftarium::exercise {
@@ -121,11 +119,8 @@ base::Result<Progress> read(const std::filesystem::path& directory) {
 }
 
 base::Status write(const std::string& directory, const Progress& progress) {
-    const std::string path = fileIn(directory), temporary = path + ".new";
     const std::string text = toJson(progress).dump(-1, ' ', false, json::error_handler_t::replace);
-    if (!(std::ofstream(temporary) << text).flush() || std::rename(temporary.c_str(), path.c_str()) != 0)
-        return control::ioError("cannot write " + path, errno);
-    return {};
+    return os::writeTextAtomically(fileIn(directory), text);
 }
 
 // Unfinished attempts are kept, because recoverAttempts() needs their seals.

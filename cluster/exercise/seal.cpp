@@ -8,10 +8,10 @@
 #include "cluster/exercise/digest.h"
 #include "cluster/observe/trace/trace_format.h"
 #include "cluster/observe/trace/trace_records.h"
+#include "cluster/os/atomic_write.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <cerrno>
-#include <cstdio>
 #include <fstream>
 #include <optional>
 
@@ -104,13 +104,11 @@ base::Status addSeal(const std::string& recording, const Seal& seal) {
 }
 
 base::Status saveSealedCopy(const std::string& recording, const Seal& seal, const std::string& destination) {
-    const std::string partial = destination + ".partial";
-    base::Status saved = copyWholeFrames(recording, partial);
-    if (saved && !readSeal({partial, {}})) saved = addSeal(partial, seal);
-    if (saved && std::rename(partial.c_str(), destination.c_str()) != 0)
-        saved = control::ioError("cannot write " + destination, errno);
-    if (!saved) std::remove(partial.c_str());
-    return saved;
+    const auto copyAndSeal = [&](const std::string& partial) -> base::Status {
+        if (auto copied = copyWholeFrames(recording, partial); !copied) return copied;
+        return readSeal({partial, {}}) ? base::Status() : addSeal(partial, seal);
+    };
+    return os::writeAtomically(destination, copyAndSeal, {.durable = true});
 }
 
 base::Result<Seal> readSeal(const InputFile& recording) {

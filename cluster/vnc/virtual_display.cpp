@@ -4,36 +4,23 @@
 #include "cluster/vnc/virtual_display.h"
 
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/supervisor/node_command.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/tls/random_text.h"
 
 #include <chrono>
 #include <cmath>
 #include <csignal>
 #include <filesystem>
-#include <fstream>
 #include <future>
 #include <random>
-#include <sstream>
 
 namespace raftarium::vnc {
 namespace {
 
 using namespace std::chrono_literals;
 
-base::Status writeFile(const std::string& path, const std::string& bytes) {
-    const std::string partial = path + ".part";
-    std::ofstream out(partial, std::ios::binary);
-    out << bytes;
-    out.close();
-    if (!out || std::rename(partial.c_str(), path.c_str()) != 0) return control::ioError("cannot write " + path, errno);
-    return {};
-}
-
-std::string readFile(const std::string& path) {
-    std::ostringstream text;
-    text << std::ifstream(path).rdbuf();
-    return text.str();
-}
+constexpr std::size_t kMaxLogBytes = 1 << 20;
 
 // The format is that of xauth(1): an address family, then four fields that each start with a 16-bit length.
 std::string authorityEntry(const std::string& displayNumber) {
@@ -60,7 +47,8 @@ base::Result<std::unique_ptr<VirtualDisplay>> VirtualDisplay::start(const Displa
     std::unique_ptr<VirtualDisplay> display(new VirtualDisplay(folder));
     const std::string number = randomDisplayNumber();
     display->m_name = ":" + number;
-    if (auto written = writeFile(display->authorityFile(), authorityEntry(number)); !written) return written.error();
+    if (auto written = os::writeTextAtomically(display->authorityFile(), authorityEntry(number)); !written)
+        return written.error();
     if (auto written = display->setScale(1); !written) return written.error();
 
     // clang-format off
@@ -101,11 +89,11 @@ base::Result<pid_t> VirtualDisplay::run(const std::string& program, std::vector<
                            .onExited = [exited](int, int) { exited->set_value(); }});
     if (!launched) return launched.error();
     const auto deadline = std::chrono::steady_clock::now() + 60s;
-    while (readFile(log).find(readyText) == std::string::npos) {
+    while (control::readTail(log, kMaxLogBytes).find(readyText) == std::string::npos) {
         if (exit.wait_for(10ms) == std::future_status::ready || std::chrono::steady_clock::now() > deadline)
-            return base::sayError(
-                base::Errc::unavailable,
-                {RAFTARIUM_TEXT("Browser", "{0} did not start. Its output was:\n{1}"), {program, readFile(log)}});
+            return base::sayError(base::Errc::unavailable,
+                                  {RAFTARIUM_TEXT("Browser", "{0} did not start. Its output was:\n{1}"),
+                                   {program, control::readTail(log, kMaxLogBytes)}});
     }
     return pid;
 }
@@ -113,7 +101,7 @@ base::Result<pid_t> VirtualDisplay::run(const std::string& program, std::vector<
 base::Status VirtualDisplay::setScale(double scale) {
     // The unit is 1/1024 of a dot per inch. Subpixel antialiasing is off, because the browser's screen is unknown.
     const std::string settings = "Xft/DPI " + std::to_string(std::lround(scale * 96 * 1024)) + "\nXft/RGBA \"none\"\n";
-    const base::Status written = writeFile(m_folder + "/settings", settings);
+    const base::Status written = os::writeTextAtomically(m_folder + "/settings", settings);
     if (written) m_launcher.signal(m_settingsPid, SIGHUP);
     return written;
 }

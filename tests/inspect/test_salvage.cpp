@@ -5,7 +5,6 @@
 #include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/postmortem/report_format.h"
-#include "cluster/storage/files/atomic_write.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 
@@ -371,19 +370,6 @@ private slots:
         QVERIFY(examineCluster({path("server")}).error().text.find("SQLite") != std::string::npos);
         QVERIFY(OfflineStore::load(path("server/db/state.db")).error().text.find("SQLite") != std::string::npos);
         QVERIFY(OfflineStore::load(path("notes.db")).error().text.ends_with("the file contains text"));
-    }
-
-    void aFailedExportLeavesNoFile() {
-        const auto failHalfway = [&](const std::string& partial) -> base::Status {
-            fixture::writeWholeFile(partial, "half");
-            return base::Error{std::filesystem::exists(path("out")) ? base::Errc::exists : base::Errc::aborted, {}};
-        };
-        QCOMPARE(storage::writeAtomically(path("out"), failHalfway).error().code, base::Errc::aborted);
-        QVERIFY(std::filesystem::is_empty(path()));
-        QVERIFY(storage::writeTextAtomically(path("out"), "old").ok());
-        std::filesystem::create_symlink(path("out"), path("link"));
-        QVERIFY(storage::writeTextAtomically(path("link"), "new").ok());
-        QCOMPARE(fixture::readWholeFile(path("out")), "new");
     }
 };
 

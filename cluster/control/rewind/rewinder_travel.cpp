@@ -6,6 +6,7 @@
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
+#include "cluster/os/atomic_write.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -93,7 +94,8 @@ base::Status Rewinder::resumeSituation() {
 // killed as inputs of the old run, which lets that run go on from its disks if the replay fails.
 base::Status Rewinder::replaceRun(const Target& target, const Run& current, base::Nanoseconds forkStampNs) {
     const std::string session = sessionDirectory(m_directory);
-    if (auto written = writeSyncedFile(runFileOf(session), encodeRun(current)); !written) return written;
+    if (auto written = os::writeTextAtomically(runFileOf(session), encodeRun(current), {.durable = true}); !written)
+        return written;
     const Past::Restart restartBefore = m_restart;
     const bool wasRunning = !m_clock.isPaused();
     flushRecording();

@@ -5,18 +5,18 @@
 
 #include "cluster/base/json_limits.h"
 #include "cluster/base/numbers.h"
-#include "cluster/control/fd.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/node_command.h"
+#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <fcntl.h>
+#include <cerrno>
+#include <cstdio>
 #include <filesystem>
-#include <fstream>
 
 namespace raftarium::control {
 
@@ -38,14 +38,9 @@ bool isThere(const std::string& path) {
     return fs::exists(path, error);
 }
 
-base::Status syncPath(const std::string& path) {
-    const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    return file && ::fsync(file.get()) == 0 ? base::Status() : base::Status(ioError("cannot sync " + path, errno));
-}
-
 base::Status moveDurably(const std::string& from, const std::string& to) {
     if (::rename(from.c_str(), to.c_str()) != 0) return ioError("cannot rename " + from + " to " + to, errno);
-    return syncPath(fs::path(to).parent_path());
+    return os::syncDirectory(fs::path(to).parent_path());
 }
 
 base::Status discard(const std::string& cluster, const std::string& directory) {
@@ -110,14 +105,6 @@ std::optional<Branch> readBranch(const std::string& directory, int number) {
 
 }  // namespace
 }  // namespace run_files
-
-base::Status writeSyncedFile(const std::string& path, const std::string& content) {
-    const std::string temporary = path + ".new";
-    std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
-    if (!file.write(content.data(), std::ssize(content)).flush()) return ioError("cannot write " + temporary, errno);
-    if (auto synced = run_files::syncPath(temporary); !synced) return synced;
-    return run_files::moveDurably(temporary, path);
-}
 
 base::Status removeTree(const std::string& path) {
     std::error_code error;
@@ -208,8 +195,8 @@ base::Status updateBranch(const Branch& branch) {
                                 {"forkNs", branch.forkNs},
                                 {"endNs", branch.endNs},
                                 {"seed", branch.seed}};
-    return writeSyncedFile(branch.directory + "/branch.json",
-                           object.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+    const std::string text = object.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+    return os::writeTextAtomically(branch.directory + "/branch.json", text, {.durable = true});
 }
 
 base::Result<Branch> findBranch(const std::string& cluster, int number) {

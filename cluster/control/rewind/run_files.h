@@ -24,7 +24,6 @@ inline std::string runFileOf(const std::string& runDirectory) { return runDirect
 // This file exists while the session is a saved situation that has not been opened yet.
 inline std::string resumeMarkerOf(const std::string& cluster) { return sessionDirectory(cluster) + "/resume"; }
 
-base::Status writeSyncedFile(const std::string& path, const std::string& content);
 base::Status removeTree(const std::string& path);
 
 // Replaces session/ with one that starts from the cluster's present disks. No node may be running.

@@ -6,8 +6,8 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/control/action/action.h"
-#include "cluster/control/spec/paths.h"
 #include "cluster/observe/trace/trace_records.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 
@@ -85,14 +85,17 @@ std::string commandOf(const observe::Event& event, const SharedPast& past) {
 
 base::Result<std::unique_ptr<RunRecorder>> RunRecorder::create(const std::string& path, const std::string& cluster,
                                                                const clock::ClockPtr& clock, const SharedPast& past) {
-    const std::string temporary = path + ".new";
-    auto writer = observe::TraceWriter::create(temporary, cluster, clock->wallNow(), clock->monotonicNow());
-    if (!writer) return writer.error();
-    if (const auto records = observe::TraceRecords::open(past.recording))
-        if (auto copied = run_recorder::copyPast(**records, past, **writer); !copied) return copied.error();
-    if (auto flushed = (*writer)->flush(); !flushed) return flushed.error();
-    if (::rename(temporary.c_str(), path.c_str()) != 0) return ioError("cannot rename " + temporary, errno);
-    return std::unique_ptr<RunRecorder>(new RunRecorder(std::move(*writer), clock));
+    std::unique_ptr<observe::TraceWriter> writer;  // it keeps the file open across the rename
+    const base::Status written = os::writeAtomically(path, [&](const std::string& partial) -> base::Status {
+        auto created = observe::TraceWriter::create(partial, cluster, clock->wallNow(), clock->monotonicNow());
+        if (!created) return created.error();
+        writer = std::move(*created);
+        if (const auto records = observe::TraceRecords::open(past.recording))
+            if (auto copied = run_recorder::copyPast(**records, past, *writer); !copied) return copied;
+        return writer->flush();
+    });
+    if (!written) return written.error();
+    return std::unique_ptr<RunRecorder>(new RunRecorder(std::move(writer), clock));
 }
 
 // A recording that cannot be written only ends early. The run and its disks do not depend on it.

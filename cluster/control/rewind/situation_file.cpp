@@ -13,6 +13,7 @@
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
+#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 
@@ -149,7 +150,7 @@ base::Status moveIntoCluster(const std::string& unpacked, const ClusterSpec& clu
     if (auto removed = removeTree(lastDisksOf(unpacked)); !removed) return removed;
     if (::rename(unpacked.c_str(), sessionDirectory(cluster.directory).c_str()) != 0)
         return ioError("cannot rename " + unpacked, errno);
-    return writeSyncedFile(resumeMarkerOf(cluster.directory), {});
+    return os::writeTextAtomically(resumeMarkerOf(cluster.directory), "", {.durable = true});
 }
 
 base::Status createFrom(const std::string& path, const std::string& name, const std::string& scratch) {

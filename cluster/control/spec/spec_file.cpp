@@ -10,17 +10,16 @@
 #include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"
-#include "cluster/control/fd.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/text_blocks.h"
+#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cstdio>
-#include <fcntl.h>
 #include <fstream>
 #include <set>
 #include <sstream>
@@ -398,24 +397,7 @@ base::Result<ClusterSpec> readSpec(const std::string& directory) {
 }
 
 base::Status writeSpec(const ClusterSpec& spec) {
-    const std::string path = specFile(spec.directory);
-    const std::string fresh = path + ".new";
-    const std::string text = encodeSpec(spec);
-    {
-        const Fd file(::open(fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-        if (!file) return ioError("cannot write " + fresh, errno);
-        for (std::size_t done = 0; done < text.size();) {
-            const ssize_t count = ::write(file.get(), text.data() + done, text.size() - done);
-            if (count < 0 && errno == EINTR) continue;
-            if (count < 0) return ioError("cannot write " + fresh, errno);
-            done += static_cast<std::size_t>(count);
-        }
-        if (::fsync(file.get()) != 0) return ioError("cannot sync " + fresh, errno);
-    }
-    if (::rename(fresh.c_str(), path.c_str()) != 0) return ioError("cannot rename " + fresh + " to " + path, errno);
-    const Fd directory(::open(spec.directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!directory || ::fsync(directory.get()) != 0) return ioError("cannot sync " + spec.directory, errno);
-    return {};
+    return os::writeTextAtomically(specFile(spec.directory), encodeSpec(spec), {.durable = true, .isPrivate = true});
 }
 
 }  // namespace raftarium::control

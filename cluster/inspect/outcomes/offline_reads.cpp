@@ -6,7 +6,7 @@
 #include "cluster/inspect/outcomes/offline_store_state.h"
 #include "cluster/inspect/outcomes/rewound_view.h"
 #include "cluster/mvcc/index/row_key.h"
-#include "cluster/storage/files/atomic_write.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
 
@@ -186,7 +186,7 @@ base::Status OfflineStore::writeSnapshot(const std::string& path, std::int64_t r
     const auto view =
         revision == 0 ? m_state->replayed->backend().readView() : RewoundView::of(*m_state->replayed, revision);
     if (!view) return m_state->explain(view.error(), revision);
-    return storage::writeAtomically(path, [&](const std::string& partial) {
+    return os::writeAtomically(path, [&](const std::string& partial) {
         const auto written = storage::writeSnapshotDatabase(**view, fs, partial);
         return written ? m_state->databaseStatus() : m_state->explain(written.error(), 0);
     });

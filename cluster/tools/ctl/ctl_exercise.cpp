@@ -9,7 +9,7 @@
 #include "cluster/exercise/exercise_file.h"
 #include "cluster/exercise/results.h"
 #include "cluster/exercise/submissions.h"
-#include "cluster/storage/files/atomic_write.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -175,7 +175,7 @@ base::Status gradeExercise(const ExerciseArguments& arguments) {
          {std::pair{arguments.gradescope, exercise::resultsGradescope(best, arguments.language)},
           {arguments.junit, exercise::resultsJunit(grades, arguments.language)},
           {arguments.csv, exercise::resultsCsv(grades, arguments.language)}})
-        if (auto saved = path.empty() ? base::Status() : storage::writeTextAtomically(path, text); !saved) return saved;
+        if (auto saved = path.empty() ? base::Status() : os::writeTextAtomically(path, text); !saved) return saved;
     if (auto printed = print(exercise::resultsText(grades, arguments.language)); !printed) return printed;
     const auto total = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return !grade.skipped; });
     const auto passed = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return grade.passed(); });

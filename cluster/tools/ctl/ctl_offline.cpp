@@ -3,6 +3,7 @@
 
 #include "cluster/tools/ctl/ctl_offline.h"
 
+#include "cluster/os/atomic_write.h"
 #include "cluster/storage/backend/lmdb_backend.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/bbolt/bbolt_writer.h"
@@ -56,18 +57,14 @@ base::Status rewrite(base::FileSystem& fs, const std::string& from, const std::s
         if (!copied) return copied;
     }
     if (const auto finished = writer.finish(); !finished) return finished.error();
-    return (*file)->sync();
+    return {};
 }
 
 base::Status defragmentEtcds(base::FileSystem& fs, const std::string& path) {
     const EtcdLock lock(path);
     if (!lock.taken()) return runs(path);
-    const std::string temporary = path + ".defrag";
-    base::Status status = rewrite(fs, path, temporary);
-    if (status) status = fs.rename(temporary, path);
-    if (status) return fs.syncDirectory(base::parentDirectory(path));
-    static_cast<void>(fs.remove(temporary));
-    return status;
+    return os::writeAtomically(path, [&](const std::string& partial) { return rewrite(fs, path, partial); },
+                               {.durable = true, .isPrivate = true});
 }
 
 base::Status defragmentOurs(const std::string& path) {

@@ -5,8 +5,8 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/temporary_cluster.h"
 #include "cluster/laboratory/player.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/schedule/schedule_file.h"
-#include "cluster/storage/files/atomic_write.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <absl/strings/ascii.h>
@@ -93,7 +93,7 @@ base::Status recordSteps(laboratory::Player& player, const std::string& file) {
         if (!report->happened) continue;
         written.steps.push_back(*step);
         written.breaks = report->broken ? std::optional(report->broken->property) : std::nullopt;
-        if (auto saved = storage::writeTextAtomically(file, schedule::writeSchedule(written)); !saved) return saved;
+        if (auto saved = os::writeTextAtomically(file, schedule::writeSchedule(written)); !saved) return saved;
     }
     if (written.steps.empty()) return usage("no steps were recorded, so " + file + " was not written");
     return print(absl::StrCat(file, ": ", written.steps.size(), " steps\n"));

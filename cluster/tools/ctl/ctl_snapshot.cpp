@@ -5,6 +5,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/backup_file.h"
 #include "cluster/node/start/restore.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
 #include "cluster/tools/ctl/ctl_command.h"
@@ -18,12 +19,7 @@ namespace {
 
 constexpr std::size_t kSyncEveryBytes = 64 << 20;  // so that the last sync of a large file does not take minutes
 
-std::string parentOf(const std::string& path) {
-    const std::size_t slash = path.rfind('/');
-    return slash == std::string::npos ? "." : slash == 0 ? "/" : path.substr(0, slash);
-}
-
-// Into `path`, which holds nothing of worth yet; synced and checked.
+// Into `path`, which holds nothing of worth yet; checked.
 base::Status receive(client::EtcdClient& client, base::FileSystem& fs, const std::string& path,
                      std::int64_t timeoutMs) {
     {
@@ -41,7 +37,6 @@ base::Status receive(client::EtcdClient& client, base::FileSystem& fs, const std
             },
             timeoutMs);
         if (!received) return received;
-        if (auto status = (*file)->sync(); !status) return status;
     }
     const auto checked = storage::checkSnapshotHash(fs, path);
     if (checked || checked.error().code != base::Errc::notFound) return checked;
@@ -66,13 +61,11 @@ base::Status save(Commands& commands, const std::string& path) {
     }
     auto client = commands.clientOf(endpoints->front());
     if (!client) return client.error();
-    base::FileSystem& fs = storage::posixFileSystem();
-    const std::string partial = path + ".part";
-    auto status = receive(**client, fs, partial, timeoutMs);
-    if (status) status = fs.rename(partial, path);
-    if (status) status = fs.syncDirectory(parentOf(path));
+    const auto download = [&](const std::string& partial) {
+        return receive(**client, storage::posixFileSystem(), partial, timeoutMs);
+    };
+    const auto status = os::writeAtomically(path, download, {.durable = true, .isPrivate = true});
     if (status) return print("Snapshot saved at " + path + "\n");
-    static_cast<void>(fs.remove(partial));
     return exitingWith(status.error(), Exit::interrupted);
 }
 

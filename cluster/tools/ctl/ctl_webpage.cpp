@@ -7,8 +7,8 @@
 
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/library.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/page/page.h"
-#include "cluster/storage/files/atomic_write.h"
 #include "cluster/tools/ctl/ctl_page_pictures.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -69,7 +69,7 @@ base::Status makePage(const PageArguments& arguments) {
     if (arguments.output == "-") return print(*page);
     std::string output = arguments.output;
     if (output.empty()) output = std::filesystem::path(arguments.recording).replace_extension(".html").string();
-    if (auto saved = storage::writeTextAtomically(output, *page); !saved) return saved;
+    if (auto saved = os::writeTextAtomically(output, *page); !saved) return saved;
     return print("wrote " + output + ", " + std::to_string((page->size() + 1023) / 1024) +
                  " KiB; open it in any browser\n");
 }

@@ -8,7 +8,7 @@
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/keys/key_exporter.h"
-#include "cluster/storage/files/atomic_write.h"
+#include "cluster/os/atomic_write.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/db_command.h"
 #include "cluster/tools/ctl/doubt_printer.h"
@@ -194,7 +194,7 @@ base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArgume
 base::Status exportChanges(const ChangeSet& set, const ChangesArguments& arguments, keys::KeyExporter::Format format) {
     DoubtPrinter doubts(arguments);
     std::size_t count = 0;
-    base::Status status = storage::writeAtomically(arguments.output, [&](const std::string& path) -> base::Status {
+    base::Status status = os::writeAtomically(arguments.output, [&](const std::string& path) -> base::Status {
         const auto written = writeChanges(set, arguments, format, path, doubts);
         if (!written) return written.error();
         count = *written;

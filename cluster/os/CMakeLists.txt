@@ -1,0 +1,1 @@
+raftarium_layer(os DEPS raftarium_base)

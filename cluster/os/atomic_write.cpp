@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/os/atomic_write.h"
+
+#include "cluster/base/file_system.h"
+
+#include <cerrno>
+#include <fcntl.h>
+#include <filesystem>
+#include <system_error>
+#include <unistd.h>
+
+namespace raftarium::os {
+namespace {
+
+base::Error systemError(const std::string& what, int number) {
+    const base::Errc code = number == ENOSPC || number == EDQUOT ? base::Errc::noSpace : base::Errc::ioError;
+    return {code, what + ": " + std::generic_category().message(number)};
+}
+
+// These two return 0 or an errno value.
+int syncPath(const std::string& path) {
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    if (file < 0) return errno;
+    const int failure = ::fsync(file) == 0 ? 0 : errno;
+    ::close(file);
+    return failure;
+}
+
+int writeText(const std::string& path, std::string_view text, mode_t mode) {
+    const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode);
+    if (file < 0) return errno;
+    int failure = 0;
+    while (!text.empty() && failure == 0) {
+        const ssize_t count = ::write(file, text.data(), text.size());
+        if (count >= 0)
+            text.remove_prefix(static_cast<std::size_t>(count));
+        else if (errno != EINTR)
+            failure = errno;
+    }
+    if (::close(file) != 0 && failure == 0) failure = errno;
+    return failure;
+}
+
+base::Status moveIntoPlace(const std::string& partial, const std::string& target, WriteOptions options) {
+    namespace fs = std::filesystem;
+    if (const int failure = options.durable ? syncPath(partial) : 0; failure != 0)
+        return systemError("cannot sync " + partial, failure);
+    std::error_code error;  // some file systems have no permissions
+    if (options.isPrivate)
+        fs::permissions(partial, fs::perms::owner_read | fs::perms::owner_write, error);
+    else if (const fs::file_status existing = fs::status(target, error); fs::exists(existing))
+        fs::permissions(partial, existing.permissions(), error);
+    fs::rename(partial, target, error);
+    if (error) return systemError("cannot write " + target, error.value());
+    return options.durable ? syncDirectory(base::parentDirectory(target)) : base::Status();
+}
+
+}  // namespace
+
+base::Status writeAtomically(const std::string& path, const std::function<base::Status(const std::string&)>& write,
+                             WriteOptions options) {
+    namespace fs = std::filesystem;
+    std::error_code error;
+    const fs::file_status existing = fs::status(path, error);
+    // Standard output may be redirected to a regular file, which must stay the one that the shell opened.
+    const bool isDescriptor =
+        path.starts_with("/dev/std") || path.starts_with("/dev/fd/") || path.starts_with("/proc/");
+    if (isDescriptor || (fs::exists(existing) && !fs::is_regular_file(existing))) {
+        if (!options.durable) return write(path);
+        return base::Error{base::Errc::ioError, "cannot write " + path + ": it is not a regular file"};
+    }
+    // Renaming over a symbolic link would replace the link instead of its target.
+    const fs::path linked = fs::is_symlink(path, error) ? fs::canonical(path, error) : fs::path();
+    const std::string target = linked.empty() ? path : linked.string(), partial = target + ".part";
+    fs::remove(partial, error);
+    base::Status status = write(partial);
+    if (status) status = moveIntoPlace(partial, target, options);
+    if (!status) fs::remove(partial, error);
+    return status;
+}
+
+base::Status writeTextAtomically(const std::string& path, std::string_view text, WriteOptions options) {
+    const auto writeAll = [&](const std::string& name) -> base::Status {
+        const int failure = writeText(name, text, options.isPrivate ? 0600U : 0666U);
+        if (failure == 0) return {};
+        return systemError("cannot write " + path, failure);
+    };
+    return writeAtomically(path, writeAll, options);
+}
+
+base::Status syncDirectory(const std::string& path) {
+    const int failure = syncPath(path);
+    if (failure == 0 || failure == EACCES || failure == EINVAL) return {};
+    return systemError("cannot sync " + path, failure);
+}
+
+}  // namespace raftarium::os

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests cover cluster/os.
+#include "cluster/os/atomic_write.h"
+#include "tests/runner/test_class.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <sys/stat.h>
+
+namespace raftarium::os {
+
+class TestOs : public QObject {
+    Q_OBJECT
+
+    std::optional<QTemporaryDir> m_folder;
+
+    std::string path(const std::string& name) const { return m_folder->path().toStdString() + "/" + name; }
+    std::string firstLineOf(const std::string& name) const {
+        std::ifstream file(path(name));
+        std::string line;
+        std::getline(file, line);
+        return line;
+    }
+
+private slots:
+    void init() { m_folder.emplace(); }
+
+    void aFailedWriteLeavesNoFile() {
+        const auto failHalfway = [&](const std::string& partial) -> base::Status {
+            std::ofstream(partial) << "half";
+            return base::Error{std::filesystem::exists(path("out")) ? base::Errc::exists : base::Errc::aborted, {}};
+        };
+        QCOMPARE(writeAtomically(path("out"), failHalfway).error().code, base::Errc::aborted);
+        QVERIFY(std::filesystem::is_empty(path("")));
+    }
+
+    void aSymbolicLinkIsFollowed() {
+        QVERIFY(writeTextAtomically(path("out"), "old").ok());
+        std::filesystem::create_symlink(path("out"), path("link"));
+        QVERIFY(writeTextAtomically(path("link"), "new").ok());
+        QCOMPARE(firstLineOf("out"), std::string("new"));
+    }
+
+    void onlyAPrivateFileDropsTheOldPermissions() {
+        using std::filesystem::perms;
+        const perms own = perms::owner_read | perms::owner_write;
+        QVERIFY(writeTextAtomically(path("out"), "old").ok());
+        std::filesystem::permissions(path("out"), own | perms::others_read);
+        QVERIFY(writeTextAtomically(path("out"), "public").ok());
+        QVERIFY(std::filesystem::status(path("out")).permissions() == (own | perms::others_read));
+        QVERIFY(writeTextAtomically(path("out"), "secret", {.durable = true, .isPrivate = true}).ok());
+        QVERIFY(std::filesystem::status(path("out")).permissions() == own);
+        QCOMPARE(firstLineOf("out"), std::string("secret"));
+    }
+
+    void aDurableWriteNeedsARegularFile() {
+        QCOMPARE(::mkfifo(path("pipe").c_str(), 0600), 0);
+        int writes = 0;
+        const auto count = [&writes](const std::string&) {
+            ++writes;
+            return base::Status();
+        };
+        QVERIFY(writeAtomically(path("pipe"), count).ok());
+        QVERIFY(!writeAtomically(path("pipe"), count, {.durable = true}).ok());
+        QCOMPARE(writes, 1);
+        QVERIFY(std::filesystem::is_fifo(path("pipe")));
+    }
+};
+
+}  // namespace raftarium::os
+
+using raftarium::os::TestOs;
+RAFTARIUM_TEST_CLASS(TestOs)
+#include "test_os.moc"
