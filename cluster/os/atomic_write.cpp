@@ -5,7 +5,13 @@
 
 #include "cluster/base/file_system.h"
 
+#include <climits>
+
+#include <array>
+#include <atomic>
 #include <cerrno>
+#include <csignal>
+#include <cstring>
 #include <fcntl.h>
 #include <filesystem>
 #include <system_error>
@@ -43,6 +49,39 @@ int writeText(const std::string& path, std::string_view text, mode_t mode) {
     return failure;
 }
 
+// A signal handler can use only memory that is never freed, so this has room for one path. A program that writes
+// several files at once deletes only the first.
+struct PartialFileSlot {
+    std::atomic<bool> isTaken = false, isReady = false;
+    std::array<char, PATH_MAX> path{};
+};
+PartialFileSlot partialFileSlot;
+
+class DeletedOnSignal {
+public:
+    explicit DeletedOnSignal(const std::string& path)
+        : m_hasSlot(path.size() < partialFileSlot.path.size() && !partialFileSlot.isTaken.exchange(true)) {
+        if (!m_hasSlot) return;
+        std::memcpy(partialFileSlot.path.data(), path.c_str(), path.size() + 1);
+        partialFileSlot.isReady = true;
+    }
+    ~DeletedOnSignal() {
+        // If the handler has taken the path, the slot stays taken until the process ends.
+        if (m_hasSlot && partialFileSlot.isReady.exchange(false)) partialFileSlot.isTaken = false;
+    }
+    DeletedOnSignal(const DeletedOnSignal&) = delete;
+    DeletedOnSignal& operator=(const DeletedOnSignal&) = delete;
+
+private:
+    const bool m_hasSlot;
+};
+
+void deletePartialFileAndExit(int number) {
+    if (partialFileSlot.isReady.exchange(false)) ::unlink(partialFileSlot.path.data());
+    ::raise(number);
+    ::_exit(128 + number);  // a container's first process ignores the default action
+}
+
 base::Status moveIntoPlace(const std::string& partial, const std::string& target, WriteOptions options) {
     namespace fs = std::filesystem;
     if (const int failure = options.durable ? syncPath(partial) : 0; failure != 0)
@@ -75,6 +114,7 @@ base::Status writeAtomically(const std::string& path, const std::function<base::
     const fs::path linked = fs::is_symlink(path, error) ? fs::canonical(path, error) : fs::path();
     const std::string target = linked.empty() ? path : linked.string(), partial = target + ".part";
     fs::remove(partial, error);
+    const DeletedOnSignal deletedOnSignal(partial);
     base::Status status = write(partial);
     if (status) status = moveIntoPlace(partial, target, options);
     if (!status) fs::remove(partial, error);
@@ -88,6 +128,17 @@ base::Status writeTextAtomically(const std::string& path, std::string_view text,
         return systemError("cannot write " + path, failure);
     };
     return writeAtomically(path, writeAll, options);
+}
+
+void deletePartialFileOnSignals() {
+    struct sigaction action {};
+    action.sa_handler = deletePartialFileAndExit;
+    action.sa_flags = static_cast<int>(SA_RESETHAND | SA_NODEFER);
+    for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
+        struct sigaction before {};
+        if (::sigaction(number, nullptr, &before) == 0 && before.sa_handler == SIG_DFL)
+            ::sigaction(number, &action, nullptr);
+    }
 }
 
 base::Status syncDirectory(const std::string& path) {

@@ -21,6 +21,9 @@ struct WriteOptions {
 base::Status writeAtomically(const std::string& path, const std::function<base::Status(const std::string&)>& write,
                              WriteOptions options = {});
 base::Status writeTextAtomically(const std::string& path, std::string_view text, WriteOptions options = {});
+// From now on, SIGINT, SIGTERM and SIGHUP delete PATH.part before they end the process. A signal that is ignored or
+// already has a handler is left alone.
+void deletePartialFileOnSignals();
 
 // Makes the names in a directory durable. It skips a directory that is write-only, or whose file system cannot do that.
 base::Status syncDirectory(const std::string& path);

@@ -8,10 +8,13 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <optional>
 #include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 namespace raftarium::os {
 
@@ -37,6 +40,24 @@ private slots:
             return base::Error{std::filesystem::exists(path("out")) ? base::Errc::exists : base::Errc::aborted, {}};
         };
         QCOMPARE(writeAtomically(path("out"), failHalfway).error().code, base::Errc::aborted);
+        QVERIFY(std::filesystem::is_empty(path("")));
+    }
+
+    void ctrlCLeavesNoFile() {
+        const pid_t child = ::fork();
+        QVERIFY(child >= 0);
+        if (child == 0) {
+            std::signal(SIGINT, SIG_DFL);  // Qt Test has a handler
+            deletePartialFileOnSignals();
+            (void)writeAtomically(path("out"), [](const std::string& partial) {
+                if ((std::ofstream(partial) << "half").flush()) std::raise(SIGINT);
+                return base::Status();
+            });
+            ::_exit(0);
+        }
+        int result = 0;
+        QCOMPARE(::waitpid(child, &result, 0), child);
+        QVERIFY(WIFSIGNALED(result) && WTERMSIG(result) == SIGINT);
         QVERIFY(std::filesystem::is_empty(path("")));
     }
 

@@ -3,6 +3,7 @@
 
 // raftariumctl: etcdctl's and etcdutl's commands and formats, and commands for local clusters and files. Called by the
 // name of one of those, it is that program alone.
+#include "cluster/os/atomic_write.h"
 #include "cluster/tools/ctl/ctl_endpoint_flags.h"
 #include "cluster/tools/ctl/ctl_usage.h"
 
@@ -16,6 +17,7 @@ int main(int argc, char** argv) {
     tools::Commands commands(app, program);
     tools::addProgram(commands);
     if (const int code = tools::parse(commands, tools::typedWords(argc, argv)); code >= 0) return code;
+    os::deletePartialFileOnSignals();
     base::Status done = tools::checkEndpointFlags(commands);
     if (done) done = commands.run();
     if (done) return 0;
