@@ -6,10 +6,10 @@
 #include "cluster/base/clock.h"
 #include "cluster/control/action/action.h"
 #include "cluster/exercise/forbidden_actions.h"
+#include "cluster/os/process_stat.h"
 
 #include <nlohmann/json.hpp>
 
-#include <fstream>
 #include <sys/stat.h>
 #include <utility>
 
@@ -22,11 +22,8 @@ constexpr observe::TimeNs kSnapshotReportNs = 400 * base::kMillisecond, kSnapsho
 
 // Returns the state letter from proc(5), or 'X' if the process is gone.
 char processStateOf(int pid) {
-    std::ifstream file("/proc/" + std::to_string(pid) + "/stat");
-    std::string line;
-    std::getline(file, line);
-    const std::size_t nameEnd = line.rfind(") ");
-    return nameEnd == std::string::npos ? 'X' : line[nameEnd + 2];
+    const auto process = os::readProcessStat(pid);
+    return process ? process->state : 'X';
 }
 
 observe::Event observedAction(const control::Action& action, observe::NodeId node, observe::TimeNs atNs) {

@@ -3,6 +3,8 @@
 
 #include "cluster/proxy/process_watch.h"
 
+#include "cluster/os/process_stat.h"
+
 #include <array>
 #include <fcntl.h>
 #include <string>
@@ -25,16 +27,13 @@ ProcessWatch::~ProcessWatch() {
 
 ProcessStatus ProcessWatch::status() const {
     if (m_pid == 0) return ProcessStatus::running;
-    std::array<char, 128> buffer;
+    std::array<char, 1024> buffer;
     const ssize_t count = m_statFile < 0 ? 0 : pread(m_statFile, buffer.data(), buffer.size(), 0);
     if (count <= 0) return ProcessStatus::exited;
-    // The line begins with "PID (NAME) STATE", and the name may contain parentheses.
-    const std::string_view line(buffer.data(), static_cast<std::size_t>(count));
-    const std::size_t nameEnd = line.rfind(')');
-    if (nameEnd == std::string_view::npos || nameEnd + 2 >= line.size()) return ProcessStatus::running;
-    const char state = line[nameEnd + 2];
-    if (state == 'Z' || state == 'X') return ProcessStatus::exited;
-    return state == 'T' ? ProcessStatus::paused : ProcessStatus::running;
+    const auto process = os::parseProcessStat(std::string_view(buffer.data(), static_cast<std::size_t>(count)));
+    if (!process) return ProcessStatus::running;
+    if (process->state == 'Z' || process->state == 'X') return ProcessStatus::exited;
+    return process->state == 'T' ? ProcessStatus::paused : ProcessStatus::running;
 }
 
 }  // namespace raftarium::proxy

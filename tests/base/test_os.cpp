@@ -3,6 +3,7 @@
 
 // These tests cover cluster/os.
 #include "cluster/os/atomic_write.h"
+#include "cluster/os/process_stat.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
@@ -91,6 +92,17 @@ private slots:
         QVERIFY(!writeAtomically(path("pipe"), count, {.durable = true}).ok());
         QCOMPARE(writes, 1);
         QVERIFY(std::filesystem::is_fifo(path("pipe")));
+    }
+
+    void aProcessNameMayLookLikeFields() {
+        const auto process =
+            parseProcessStat("1 (a) R (b) T 4 5 6 7 8 9 10 11 12 13 14 15 16 17 -18 19 20 21 22 23 24 25\n");
+        QVERIFY(process.has_value());
+        QCOMPARE(process->state, 'T');
+        QVERIFY(process->userTicks == 14 && process->systemTicks == 15 && process->startTicks == 22);
+        QVERIFY(process->virtualBytes == 23 && process->residentPages == 24);
+        QVERIFY(!parseProcessStat("1 (a) R 4 5") && !parseProcessStat("") && !readProcessStat(-1));
+        QVERIFY(readProcessStat(::getpid()).has_value() && readOwnProcessStat().has_value());
     }
 };
 

@@ -3,7 +3,8 @@
 
 #include "cluster/rpc/http/process_figures.h"
 
-#include <algorithm>
+#include "cluster/os/process_stat.h"
+
 #include <ctime>
 #include <dirent.h>
 #include <fstream>
@@ -57,17 +58,11 @@ ProcessFigures readProcessFigures() {
     if (clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used) == 0)
         out.cpuSeconds = static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) * 1e-9;
 
-    // proc(5): the name of the program, in brackets, may hold blanks. Behind it are the fields from the third one on;
-    // the 22nd is the start in clock ticks since boot, the 23rd the virtual size, the 24th the resident pages.
-    const std::string stat = readFile("/proc/self/stat");
-    std::istringstream fields(stat.substr(std::min(stat.rfind(')'), stat.size() - 1) + 1));
-    std::string skipped;
-    for (int field = 3; field < 22; ++field) fields >> skipped;
-    std::uint64_t startTicks = 0, residentPages = 0;
-    if (fields >> startTicks >> out.virtualBytes >> residentPages) {
-        out.residentBytes = residentPages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+    if (const auto process = os::readOwnProcessStat()) {
+        out.virtualBytes = process->virtualBytes;
+        out.residentBytes = process->residentPages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
         out.startUnixSeconds =
-            unixSecondsOfBoot() + static_cast<double>(startTicks) / static_cast<double>(sysconf(_SC_CLK_TCK));
+            unixSecondsOfBoot() + static_cast<double>(process->startTicks) / static_cast<double>(sysconf(_SC_CLK_TCK));
     }
     out.virtualBytesMax = limitOf(RLIMIT_AS);
     out.openFiles = countOpenFiles();

@@ -4,6 +4,7 @@
 #include "gui/panels/node/process_figures.h"
 
 #include "cluster/control/spec/paths.h"
+#include "cluster/os/process_stat.h"
 
 #include <QFile>
 
@@ -33,19 +34,17 @@ QString outputTail(const QString& path) {
 
 }  // namespace
 
-// The fields of /proc/PID/stat are counted after the name, which is in brackets and may hold anything (proc(5)).
 std::optional<ProcessFigures> readProcess(int pid) {
-    const QByteArray stat = procContent(QStringLiteral("/proc/%1/stat").arg(pid));
-    const QList<QByteArray> fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
+    const auto process = os::readProcessStat(pid);
     const QList<QByteArray> uptime = procContent(QStringLiteral("/proc/uptime")).split(' ');
-    constexpr int kUserTime = 11, kSystemTime = 12, kStarted = 19, kResidentPages = 21;
-    if (fields.size() <= kResidentPages || uptime.isEmpty()) return std::nullopt;
+    if (!process || uptime.isEmpty()) return std::nullopt;
     const qint64 ticks = std::max<qint64>(1, ::sysconf(_SC_CLK_TCK));
+    const auto milliseconds = [ticks](std::uint64_t count) { return static_cast<qint64>(count) * 1000 / ticks; };
     ProcessFigures figures;
-    figures.upMs = static_cast<qint64>(uptime.front().toDouble() * 1000) - fields[kStarted].toLongLong() * 1000 / ticks;
+    figures.upMs = static_cast<qint64>(uptime.front().toDouble() * 1000) - milliseconds(process->startTicks);
     figures.upMs = std::max<qint64>(0, figures.upMs);
-    figures.residentBytes = fields[kResidentPages].toLongLong() * ::sysconf(_SC_PAGESIZE);
-    figures.cpuMs = (fields[kUserTime].toLongLong() + fields[kSystemTime].toLongLong()) * 1000 / ticks;
+    figures.residentBytes = static_cast<qint64>(process->residentPages) * ::sysconf(_SC_PAGESIZE);
+    figures.cpuMs = milliseconds(process->userTicks + process->systemTicks);
     return figures;
 }
 
