@@ -15388,18 +15388,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
             <numerusform>%n&#xa0;字节</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 KiB</source>
-        <translation>%1 KiB</translation>
-    </message>
-    <message>
-        <source>%1 MiB</source>
-        <translation>%1 MiB</translation>
-    </message>
-    <message>
-        <source>%1 GiB</source>
-        <translation>%1 GiB</translation>
-    </message>
 </context>
 <context>
     <name>Snapshot</name>

@@ -3,6 +3,7 @@
 
 // Numbers and versions that come from outside as texts.
 
+#include "cluster/base/binary_size.h"
 #include "cluster/base/numbers.h"
 #include "cluster/base/version.h"
 #include "tests/runner/test_class.h"
@@ -24,6 +25,15 @@ private slots:
         for (const char* text : {"", " 1", "1 ", "+1", "-1", "0x10", "1.0", "18446744073709551616", "one"})
             QVERIFY2(!base::parseNumber<std::uint64_t>(text), text);
         QVERIFY(!base::parseNumber<std::uint8_t>("256"));
+    }
+
+    void aSizeHasAtMostThreeDigitsBeforeItsUnit() {
+        QCOMPARE(base::binarySize(999), std::string("999 B"));
+        QCOMPARE(base::binarySize(1280), std::string("1.3 KiB"));
+        QCOMPARE(base::binarySize(10'230), std::string("10 KiB"));
+        QCOMPARE(base::binarySize(1'023'700), std::string("1.0 MiB"));
+        QCOMPARE(base::binarySize(std::uint64_t{8} << 30), std::string("8.0 GiB"));
+        QCOMPARE(base::binarySize(15'781'069, true), std::string("15.05 MiB"));
     }
 
     void versionsCompareByTheirNumbers() {

@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/history/doubt_text.h"
 
+#include "cluster/base/binary_size.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/values/kubernetes_object.h"
@@ -18,7 +19,7 @@ base::Text otherStatesText(const KeyDoubt& doubt) {
         if (value && !mayBeSecret(doubt.key, *value))
             text = {RAFTARIUM_TEXT("History", "\"{0}\""), {base::byteTextEnds(*value, kMaxValueBytes)}};
         else if (value)
-            text = {RAFTARIUM_TEXT("History", "another version ({0})"), {binarySize(value->size())}};
+            text = {RAFTARIUM_TEXT("History", "another version ({0})"), {base::binarySize(value->size())}};
         states.push_back(index == 0 ? text
                                     : base::Text{RAFTARIUM_TEXT("History", "{0} (WAL entry {1})"), {text, index}});
     }

@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/history/usage_report.h"
 
+#include "cluster/base/binary_size.h"
 #include "cluster/base/byte_text.h"
 
 #include <algorithm>
@@ -78,12 +79,12 @@ void addReclaimable(const HistoryInfo& info, const Usage& all, UsageReport& repo
          {compacts
               ? RAFTARIUM_TEXT("History", "Compacting and then defragmenting would shrink the database to about {0}.")
               : RAFTARIUM_TEXT("History", "Defragmenting would shrink the database to about {0}."),
-          {binarySize(kept)}},
+          {base::binarySize(kept)}},
          {compacts ? RAFTARIUM_TEXT("History",
                                     "Old versions take up {0}, and free pages {1}. Compacting discards the history, so "
                                     "save a snapshot first.")
                    : RAFTARIUM_TEXT("History", "Old versions take up {0}, and free pages {1}."),
-          {binarySize(all.oldBytes), binarySize(*report.freeBytes)}},
+          {base::binarySize(all.oldBytes), base::binarySize(*report.freeBytes)}},
          (compacts ? etcdctl + "compact --physical " + std::to_string(info.revision) + "; " : "") + etcdctl + "defrag" +
              (info.noSpaceAlarm ? " && " + etcdctl + "alarm disarm" : "")});
 }
@@ -98,31 +99,31 @@ void noteOtherUsage(const OtherUsage& other, UsageReport& report) {
         report.notes.push_back({RAFTARIUM_TEXT("History",
                                                "{0} leases take up at least {1} of “Other”. Compacting does not remove "
                                                "them; they have to expire or be revoked."),
-                                {other.leases, binarySize(other.leaseBytes)}});
+                                {other.leases, base::binarySize(other.leaseBytes)}});
     if (isLarge(other.userBytes))
         report.notes.push_back(
             {RAFTARIUM_TEXT("History",
                             "Users and roles take up at least {0} of “Other”. Compacting does not remove them."),
-             {binarySize(other.userBytes)}});
+             {base::binarySize(other.userBytes)}});
     if (isLarge(other.memberBytes))
         report.notes.push_back(
             {RAFTARIUM_TEXT("History",
                             "Members and alarms take up at least {0} of “Other”. Compacting does not remove them."),
-             {binarySize(other.memberBytes)}});
+             {base::binarySize(other.memberBytes)}});
     constexpr std::uint64_t kUsualWalBytes = 7 * 64'000'000;  // five segments, the open one and a spare
     if (other.walBytes > kUsualWalBytes)
         report.notes.push_back(
             {RAFTARIUM_TEXT("History",
                             "The WAL takes up another {0}, which neither the quota nor a compaction affects."),
-             {binarySize(other.walBytes)}});
+             {base::binarySize(other.walBytes)}});
     if (other.snapBytes >= kLargeFileBytes)
         report.notes.push_back(
             {RAFTARIUM_TEXT("History", "The .snap files, which hold the keys of the v2 API, take up another {0}."),
-             {binarySize(other.snapBytes)}});
+             {base::binarySize(other.snapBytes)}});
     if (other.otherFileBytes >= kLargeFileBytes)
         report.notes.push_back(
             {RAFTARIUM_TEXT("History", "Other files in the data directory take up {0}. The largest is {1}."),
-             {binarySize(other.otherFileBytes), base::byteText(other.largestOtherFile)}});
+             {base::binarySize(other.otherFileBytes), base::byteText(other.largestOtherFile)}});
 }
 
 void addFindings(const StoreHistory& history, const Usage& all, UsageReport& report) {
@@ -136,8 +137,8 @@ void addFindings(const StoreHistory& history, const Usage& all, UsageReport& rep
              {RAFTARIUM_TEXT("History", "One key takes up {0}% of the database."),
               {percent(key.usage.bytes(), report.sizeBytes)}},
              {RAFTARIUM_TEXT("History", "The latest version of {0} takes up {1}, and its old versions {2}."),
-              {base::byteTextEnds(key.name, kKeyBytes), binarySize(key.usage.latestBytes),
-               binarySize(key.usage.oldBytes)}},
+              {base::byteTextEnds(key.name, kKeyBytes), base::binarySize(key.usage.latestBytes),
+               base::binarySize(key.usage.oldBytes)}},
              key.name});
     }
     addReclaimable(history.info(), all, report);
@@ -150,7 +151,7 @@ void addFindings(const StoreHistory& history, const Usage& all, UsageReport& rep
               {base::byteTextEnds(name, kKeyBytes), percent(usage.keys, all.keys),
                percent(usage.bytes(), report.sizeBytes)}},
              {RAFTARIUM_TEXT("History", "Its {0} keys and their old versions take up {1}."),
-              {usage.keys, binarySize(usage.bytes())}},
+              {usage.keys, base::binarySize(usage.bytes())}},
              std::string(name)});
     });
 }
@@ -161,8 +162,8 @@ std::string cell(const std::string& text) {
 }
 
 std::string row(const Usage& usage, const std::string& name) {
-    return cell(binarySize(usage.latestBytes)) + cell(binarySize(usage.oldBytes)) + cell(std::to_string(usage.keys)) +
-           cell(std::to_string(usage.writes)) + "  " + name + "\n";
+    return cell(base::binarySize(usage.latestBytes)) + cell(base::binarySize(usage.oldBytes)) +
+           cell(std::to_string(usage.keys)) + cell(std::to_string(usage.writes)) + "  " + name + "\n";
 }
 
 std::string table(const std::string& title, const std::vector<UsageItem>& items) {
@@ -220,25 +221,26 @@ std::string usageHeadline(std::uint64_t sizeBytes, std::int64_t quotaBytes) {
     const auto quota = static_cast<std::uint64_t>(quotaBytes > 0 ? quotaBytes : kDefaultQuotaBytes);
     const std::string share = (100 * sizeBytes < quota ? "under 1" : std::to_string(usage::percent(sizeBytes, quota))) +
                               (quotaBytes == 0 ? "% of the assumed default quota of " : "% of the quota of ") +
-                              binarySize(quota);
-    return "The database is " + binarySize(sizeBytes) + (quotaBytes < 0 ? "" : ", " + share) + ".\n";
+                              base::binarySize(quota);
+    return "The database is " + base::binarySize(sizeBytes) + (quotaBytes < 0 ? "" : ", " + share) + ".\n";
 }
 
 std::string usageText(const UsageReport& report, const HistoryInfo& info) {
     const std::string atLeast = info.partial || info.hasOtherKeys ? "at least " : "";
     std::string text =
-        "  Latest versions  " + atLeast + binarySize(report.latestBytes) + "\n  Old versions     " + atLeast +
-        binarySize(report.oldBytes) + "\n  Other            " +
-        (info.size.bytes > 0 ? binarySize(report.otherBytes) : "unknown") + "\n  Free pages       " +
-        (report.freeBytes ? binarySize(*report.freeBytes) : "unknown") + "\n\nKeys" +
+        "  Latest versions  " + atLeast + base::binarySize(report.latestBytes) + "\n  Old versions     " + atLeast +
+        base::binarySize(report.oldBytes) + "\n  Other            " +
+        (info.size.bytes > 0 ? base::binarySize(report.otherBytes) : "unknown") + "\n  Free pages       " +
+        (report.freeBytes ? base::binarySize(*report.freeBytes) : "unknown") + "\n\nKeys" +
         (report.prefix.empty() ? "" : " with the prefix " + base::byteText(report.prefix)) + " at revision " +
         std::to_string(info.revision) + ": " + atLeast + std::to_string(report.total.keys) + " (" +
-        binarySize(report.total.bytes()) + " with old versions)\nWrites" +
+        base::binarySize(report.total.bytes()) + " with old versions)\nWrites" +
         (info.compactRevision > 0 ? " since the compaction at revision " + std::to_string(info.compactRevision) : "") +
         ": " + atLeast + std::to_string(report.total.writes) + "\n";
     if (const auto& other = info.otherUsage; other && other->walBytes > 0)
-        text += "Besides the database: " + binarySize(other->walBytes) + " of WAL, " + binarySize(other->snapBytes) +
-                " of .snap files, and " + binarySize(other->otherFileBytes) + " of other files\n";
+        text += "Besides the database: " + base::binarySize(other->walBytes) + " of WAL, " +
+                base::binarySize(other->snapBytes) + " of .snap files, and " + base::binarySize(other->otherFileBytes) +
+                " of other files\n";
     for (const base::Text& note : report.notes) text += note.english() + "\n";
     for (const UsageFinding& finding : report.findings)
         text += "\n" + finding.title.english() + "\n  " + finding.evidence.english() +
@@ -251,15 +253,6 @@ std::string usageText(const UsageReport& report, const HistoryInfo& info) {
     }
     return text + usage::table("Largest keys", report.largestKeys) +
            usage::table("Most written keys", report.mostWrittenKeys);
-}
-
-std::string binarySize(std::uint64_t bytes) {
-    if (bytes < 1024) return std::to_string(bytes) + " B";
-    const unsigned unit = bytes >> 20 >= 1000 ? 3 : bytes >> 10 >= 1000 ? 2 : 1;
-    const std::uint64_t tenths = ((20 * bytes >> 10 * unit) + 1) / 2;
-    return (tenths < 100 ? std::to_string(tenths / 10) + "." + std::to_string(tenths % 10)
-                         : std::to_string(((2 * bytes >> 10 * unit) + 1) / 2)) +
-           " " + " KMG"[unit] + "iB";
 }
 
 std::optional<std::int64_t> parseBinarySize(std::string_view text) {

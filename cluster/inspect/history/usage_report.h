@@ -43,7 +43,6 @@ UsageReport reportUsage(const StoreHistory& history, const std::string& prefix, 
 // `quotaBytes` is 0 to assume the default, and negative if there is no quota.
 std::string usageHeadline(std::uint64_t sizeBytes, std::int64_t quotaBytes);
 std::string usageText(const UsageReport& report, const HistoryInfo& info);  // follows the headline
-std::string binarySize(std::uint64_t bytes);                                // "1.5 MiB"
 std::optional<std::int64_t> parseBinarySize(std::string_view text);         // "8GiB", "8 G" or "8589934592"
 
 }  // namespace raftarium::inspect

@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/overview/store_overview.h"
 
+#include "cluster/base/binary_size.h"
 #include "gui/kit/canvas/size_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -16,7 +17,7 @@ UsageRow usageRow(const inspect::UsageItem& item, std::size_t parentBytes) {
             .name = QString::fromStdString(
                 base::byteTextEnds(item.name.substr(parentBytes < item.name.size() ? parentBytes : 0), kNameBytes)),
             .count = item.branch ? countText(usage.keys) : QString(),
-            .size = QString::fromStdString(inspect::binarySize(usage.bytes())),
+            .size = QString::fromStdString(base::binarySize(usage.bytes())),
             .writes = countText(usage.writes),
             .branch = item.branch,
             .bar = {static_cast<double>(usage.latestBytes), static_cast<double>(usage.oldBytes)}};
@@ -120,7 +121,7 @@ void StoreOverview::assumeQuota(double bytes) {
 }
 
 QString StoreOverview::size(double bytes) {
-    return QString::fromStdString(inspect::binarySize(static_cast<std::uint64_t>(std::max(0.0, bytes))));
+    return QString::fromStdString(base::binarySize(static_cast<std::uint64_t>(std::max(0.0, bytes))));
 }
 double StoreOverview::parseSize(const QString& text) {
     return static_cast<double>(inspect::parseBinarySize(text.toStdString()).value_or(0));

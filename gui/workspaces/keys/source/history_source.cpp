@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/source/history_source.h"
 
+#include "cluster/base/binary_size.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/keys/live_history.h"
 #include "gui/kit/canvas/size_text.h"
@@ -192,7 +193,7 @@ QStringList HistorySource::usageOf(const QByteArray& key, bool branch) const {
     const inspect::Usage usage =
         complete() ? history()->usage(history()->find(key.toStdString(), branch)) : inspect::Usage();
     if (usage.bytes() == 0) return {QString(), QString()};
-    return {QString::fromStdString(inspect::binarySize(usage.bytes())), countText(usage.writes)};
+    return {QString::fromStdString(base::binarySize(usage.bytes())), countText(usage.writes)};
 }
 
 }  // namespace raftarium::gui

@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/write/write_rows.h"
 
+#include "cluster/base/binary_size.h"
 #include "cluster/control/plan/plan_text.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/values/change_summary.h"
@@ -98,7 +99,7 @@ QVariant WriteRows::data(const QModelIndex& index, int role) const {
     if (row.writes && value && inspect::isTerminating(*value)) details << tr("marked for deletion");
     if (m_plan->losesLease(*step)) details << tr("loses its lease");
     if (step->deletedAt != 0) details << tr("deleted at %1").arg(step->deletedAt);
-    if (value) details << QString::fromStdString(inspect::binarySize(value->size()));
+    if (value) details << QString::fromStdString(base::binarySize(value->size()));
     if (value) row.value = valueExcerptOf(step->key, *value, kMaxValueBytes);
     row.detail = details.join(QStringLiteral(" · "));
     return QVariant::fromValue(row);
@@ -117,7 +118,7 @@ QVariantList WriteRows::choicesOf(const control::WriteStep& step, const inspect:
         QString text = tr("(the key does not exist)");
         if (state.value) {
             text = valueExcerptOf(step.key, *state.value, kMaxValueBytes);
-            details << QString::fromStdString(inspect::binarySize(state.value->size()));
+            details << QString::fromStdString(base::binarySize(state.value->size()));
             const bool isAbridged = state.value->size() > kMaxValueBytes / 4;
             if (i > 0 && step.wanted.value && isAbridged)
                 details << say(inspect::summarizeChange(*step.wanted.value, *state.value));
