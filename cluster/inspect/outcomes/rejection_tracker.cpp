@@ -14,7 +14,19 @@ namespace {
 // Authentication needs the user root with the role root, which takes two changes. A request can name a user before
 // that, because etcd also records the common name of a client certificate.
 constexpr std::uint64_t kMinRevisionWithAuth = 3;
-constexpr std::size_t kRequestsForFreshRevision = 10, kWritesToRefuteAlarm = 100;
+// Requests that were in flight during a change carry the old auth revision. After this many, a rejected client would
+// have tried again, so the highest revision among them is the current one.
+constexpr std::size_t kRequestsForFreshRevision = 10;
+// Only the writes before an alarm let a database refute the assumption that the alarm was not active yet. This many or
+// fewer could agree with the database by chance.
+constexpr std::size_t kWritesToRefuteAlarm = 100;
+
+// Returns the position of the period that contains the entry. The first period starts at 0, so there always is one.
+template <typename Period>
+std::size_t positionOfPeriod(const std::vector<Period>& periods, std::uint32_t entryId) {
+    const auto next = std::ranges::upper_bound(periods, entryId, {}, &Period::firstId);
+    return static_cast<std::size_t>(next - periods.begin()) - 1;
+}
 
 Known isDenied(const ReplayedStore& store, const wire::DecodedRequest& request) {
     const auth::Caller caller{request.caller.user, UINT64_MAX};
@@ -52,8 +64,7 @@ void RejectionTracker::note(std::uint32_t entryId, const wire::DecodedRequest& r
     Period& period = m_periods.back();
     if (const auth::Caller& caller = request.caller; caller.revision > 0 && caller.revision >= period.seenRevision) {
         period.seenRevision = caller.revision;
-        // A request that was in flight during the change has the old revision, but one that follows a login does not,
-        // and after many requests, a rejected client would have tried again.
+        // A request that follows a login cannot have been in flight during the change.
         period.seenIsFresh = period.seenIsFresh || ++period.seenCount >= rejections::kRequestsForFreshRevision ||
                              m_authenticated.contains(caller.user);
     }
@@ -111,42 +122,61 @@ RejectionTracker::Check RejectionTracker::check(const wire::DecodedRequest& requ
 // --- Drawing conclusions from the whole log --------------------------------------------------------------------------
 
 std::size_t RejectionTracker::periodOf(std::uint32_t entryId) const {
-    return static_cast<std::size_t>(std::ranges::upper_bound(m_periods, entryId, {}, &Period::firstId) -
-                                    m_periods.begin() - 1);
+    return rejections::positionOfPeriod(m_periods, entryId);
 }
 
 void RejectionTracker::finish(std::uint32_t lastJudgedId) {
-    findEnabled(periodOf(lastJudgedId));
+    const std::size_t lastJudged = periodOf(lastJudgedId);
+    findEnabled(lastJudged);
     m_earlierApplies = m_evidence.startsEmpty || (m_evidence.assumes && agreesWithEarlier());
-    if (!m_earlierApplies) findRevisions(periodOf(lastJudgedId));
-    for (Period& period : m_periods) {
-        if (!m_earlierApplies) break;
-        period.enabled = period.enabledEarlier ? Known::yes : Known::no;
-        period.minRevision = period.maxRevision = period.earlierRevision;
+    if (m_earlierApplies) {
+        for (Period& period : m_periods) {
+            period.enabled = period.enabledEarlier ? Known::yes : Known::no;
+            period.minRevision = period.maxRevision = period.earlierRevision;
+        }
+    } else {
+        findRevisions(lastJudged);
     }
     findAlarms();
 }
 
 // Only enabling and disabling change the flag, so what is known about one period holds up to the next of those.
 void RejectionTracker::findEnabled(std::size_t lastJudged) {
-    const auto toggles = [](const Period& period) { return period.start != Period::Start::change; };
-    for (auto first = m_periods.begin(); first != m_periods.end();) {
-        const auto end = std::find_if(first + 1, m_periods.end(), toggles);
-        const bool isFirst = first == m_periods.begin(), isLast = end == m_periods.end();
-        const bool hasUsers = std::any_of(
-            first, end, [](const Period& each) { return each.seenRevision >= rejections::kMinRevisionWithAuth; });
-        const bool endsWithFirstEnabling = !isLast && end->start == Period::Start::enabling && end->byAnonymous;
-        Known enabled = Known::maybe;
-        if (m_evidence.later && isLast && first - m_periods.begin() <= static_cast<std::ptrdiff_t>(lastJudged))
-            enabled = m_evidence.later->authEnabled() ? Known::yes : Known::no;
-        else if (std::any_of(first, end, [](const Period& each) { return each.enabled == Known::yes; }))
-            enabled = Known::yes;
-        else if (first->start == Period::Start::disabling && first->byRoot)
-            enabled = Known::no;
-        else if (m_evidence.assumes && isFirst && (endsWithFirstEnabling || (!hasUsers && !first->enabledEarlier)))
-            enabled = Known::no;
-        for (; first != end; ++first) first->enabled = enabled;
+    std::size_t first = 0;
+    while (first < m_periods.size()) {
+        std::size_t end = first + 1;
+        while (end < m_periods.size() && m_periods[end].start == Period::Start::change) ++end;
+        const Known enabled = wasEnabled(first, end, lastJudged);
+        for (std::size_t i = first; i < end; ++i) m_periods[i].enabled = enabled;
+        first = end;
     }
+}
+
+// Decides the flag for the periods from `first` to before `end`, which share it. The strongest evidence comes first.
+Known RejectionTracker::wasEnabled(std::size_t first, std::size_t end, std::size_t lastJudged) const {
+    const bool reachesEndOfLog = end == m_periods.size();
+    // The later store is from after the last judged write, so it is from one of these periods.
+    if (m_evidence.later && reachesEndOfLog && first <= lastJudged)
+        return m_evidence.later->authEnabled() ? Known::yes : Known::no;
+
+    bool hasLogin = false, namesUser = false;
+    for (std::size_t i = first; i < end; ++i) {
+        if (m_periods[i].enabled == Known::yes) hasLogin = true;
+        if (m_periods[i].seenRevision >= rejections::kMinRevisionWithAuth) namesUser = true;
+    }
+    // A login reaches the log only while authentication is enabled.
+    if (hasLogin) return Known::yes;
+    // Root is permitted to disable authentication, but another user's request may have been rejected.
+    if (m_periods[first].start == Period::Start::disabling && m_periods[first].byRoot) return Known::no;
+
+    // The remaining rules are assumptions about the start of the log.
+    if (!m_evidence.assumes || first != 0) return Known::maybe;
+    // A client would have had to log in to enable authentication a second time.
+    if (!reachesEndOfLog && m_periods[end].start == Period::Start::enabling && m_periods[end].byAnonymous)
+        return Known::no;
+    // Neither the requests nor the earlier store show any sign of authentication.
+    if (!namesUser && !m_periods[first].enabledEarlier) return Known::no;
+    return Known::maybe;
 }
 
 // Every change raises the auth revision, so an equal revision means equal users. Enabling is the one exception.
@@ -154,71 +184,90 @@ bool RejectionTracker::agreesWithEarlier() const {
     const auto firstSeen = std::ranges::find_if(m_periods, [](const Period& each) { return each.seenRevision > 0; });
     if (firstSeen == m_periods.end() || firstSeen->seenRevision != firstSeen->earlierRevision) return false;
     if (m_evidence.later && m_evidence.later->users().revision() > m_periods.back().earlierRevision) return false;
-    return std::ranges::all_of(m_periods, [](const Period& each) {
-        return each.seenRevision <= each.earlierRevision &&
-               (each.enabledEarlier ? each.enabled != Known::no : each.enabled == Known::no);
-    });
+    for (const Period& period : m_periods) {
+        if (period.seenRevision > period.earlierRevision) return false;
+        // Here, "maybe" fits only an earlier store that has authentication enabled.
+        const bool mayBeEnabled = period.enabled != Known::no;
+        if (mayBeEnabled != period.enabledEarlier) return false;
+    }
+    return true;
 }
 
-// A change raises the revision by one, or by nothing if it fails.
+// Bounds the auth revision of each period. The revision never decreases, and rises by at most one between two periods.
 void RejectionTracker::findRevisions(std::size_t lastJudged) {
-    const auto step = [this](std::size_t i) -> std::uint64_t { return m_periods[i].start != Period::Start::enabling; };
+    // The later store is from between the last judged write and the end of the log.
     if (m_evidence.later) {
         m_periods.back().minRevision = m_evidence.later->users().revision();
         m_periods[lastJudged].maxRevision = m_evidence.later->users().revision();
     }
-    for (std::size_t i = m_periods.size(); i-- > 0;) {
-        Period& period = m_periods[i];
-        period.minRevision = std::max(period.minRevision, period.seenRevision);
-        if (i == 0) break;
-        m_periods[i - 1].minRevision = std::max<std::uint64_t>(1, period.minRevision - step(i));
-        m_periods[i - 1].maxRevision = std::min(m_periods[i - 1].maxRevision, period.maxRevision);
+    // A request cannot carry a revision that did not exist yet.
+    for (Period& period : m_periods) period.minRevision = std::max(period.minRevision, period.seenRevision);
+
+    // Each period bounds the one before it.
+    for (std::size_t i = m_periods.size() - 1; i > 0; --i) {
+        const Period& period = m_periods[i];
+        Period& previous = m_periods[i - 1];
+        previous.minRevision = std::max(previous.minRevision, period.minRevision - period.maxRise());
+        previous.maxRevision = std::min(previous.maxRevision, period.maxRevision);
     }
-    bool isFirstSeen = true;
+
+    // Each period bounds the one after it, and so do the assumptions about it.
+    bool hasSeenRevision = false;
     for (std::size_t i = 0; i < m_periods.size(); ++i) {
         Period& period = m_periods[i];
         if (i > 0) {
             period.minRevision = std::max(period.minRevision, m_periods[i - 1].minRevision);
-            period.maxRevision = std::min(period.maxRevision, m_periods[i - 1].maxRevision + step(i));
+            period.maxRevision = std::min(period.maxRevision, m_periods[i - 1].maxRevision + period.maxRise());
         }
         if (period.seenRevision == 0) continue;
-        if (m_evidence.assumes && (isFirstSeen || period.seenIsFresh)) period.maxRevision = period.minRevision;
-        isFirstSeen = false;
+        // The revision in the log's first requests is assumed to be current, and so is a fresh one.
+        if (m_evidence.assumes && (!hasSeenRevision || period.seenIsFresh)) period.maxRevision = period.minRevision;
+        hasSeenRevision = true;
     }
 }
 
-void RejectionTracker::findAlarms() {
-    using Id = std::pair<mvcc::AlarmType, std::uint64_t>;
-    std::map<Id, Known> active;
+// `firstChanges` has the log's first action on each alarm.
+RejectionTracker::AlarmStates RejectionTracker::alarmsBeforeLog(const AlarmActions& firstChanges) const {
+    AlarmStates states;
+    if (m_evidence.startsEmpty) return states;
     // An alarm that the log does not change is as in the later store. The earlier one's may have been disarmed since.
     const ReplayedStore& nearest = m_evidence.later ? *m_evidence.later : *m_evidence.earlier;
     for (const mvcc::Alarm& alarm : nearest.store().alarms())
-        active[{alarm.type, alarm.member}] = m_evidence.later ? Known::yes : Known::maybe;
-    // An alarm is assumed to start where the log first activates it, unless a database could say so only by chance.
+        states[{alarm.type, alarm.member}] = m_evidence.later ? Known::yes : Known::maybe;
+    // An alarm can be activated twice, or disarmed while it is not active, so its first change proves nothing. It is
+    // assumed to start where the log first activates it, unless a database could say so only by chance.
     const bool startsInLog =
         m_evidence.assumes && (!m_evidence.later || m_writesBeforeAlarms > rejections::kWritesToRefuteAlarm);
-    std::set<Id> disarmedFirst;
-    for (auto change = m_alarmChanges.rbegin(); change != m_alarmChanges.rend(); ++change) {
-        const Id id{change->second.alarm, change->second.member};
-        const bool activates = change->second.action == mvcc::AlarmAction::activate;
-        active[id] = activates && startsInLog ? Known::no : Known::maybe;
-        activates ? void(disarmedFirst.erase(id)) : void(disarmedFirst.insert(id));
-    }
-    if (m_evidence.startsEmpty) active.clear();
+    for (const auto& [id, action] : firstChanges)
+        states[id] = action == mvcc::AlarmAction::activate && startsInLog ? Known::no : Known::maybe;
+    return states;
+}
 
+// The changes to alarms divide the log into periods too.
+void RejectionTracker::findAlarms() {
+    AlarmActions firstChanges;
+    for (const auto& [entryId, change] : m_alarmChanges)
+        firstChanges.try_emplace(AlarmId{change.alarm, change.member}, change.action);
+    AlarmStates states = alarmsBeforeLog(firstChanges);
+    // People rarely disarm an alarm that is not active, so these alarms probably were active until their first change.
+    std::set<AlarmId> probablyActive;
+    for (const auto& [id, action] : firstChanges)
+        if (action != mvcc::AlarmAction::activate) probablyActive.insert(id);
+
+    // One member's alarm is enough for the whole cluster to reject writes.
     const auto addPeriod = [&](std::uint32_t firstId) {
-        AlarmPeriod& period =
-            m_alarms.emplace_back(AlarmPeriod{.firstId = firstId, .isProbable = !disarmedFirst.empty()});
-        for (const auto& [id, state] : active) {
+        AlarmPeriod period{.firstId = firstId, .isProbable = !probablyActive.empty()};
+        for (const auto& [id, state] : states) {
             if (id.first == mvcc::AlarmType::noSpace) period.noSpace = rejections::stronger(period.noSpace, state);
             if (id.first == mvcc::AlarmType::corrupt) period.corrupt = rejections::stronger(period.corrupt, state);
         }
+        m_alarms.push_back(period);
     };
     addPeriod(0);
     for (const auto& [entryId, change] : m_alarmChanges) {
-        const Id id{change.alarm, change.member};
-        change.action == mvcc::AlarmAction::activate ? void(active[id] = Known::yes) : void(active.erase(id));
-        disarmedFirst.erase(id);
+        const AlarmId id{change.alarm, change.member};
+        states[id] = change.action == mvcc::AlarmAction::activate ? Known::yes : Known::no;
+        probablyActive.erase(id);
         addPeriod(entryId);
     }
 }
@@ -258,7 +307,7 @@ RejectionTracker::Verdict RejectionTracker::judgePermission(std::uint32_t entryI
 }
 
 RejectionTracker::Verdict RejectionTracker::judgeAlarms(std::uint32_t entryId, bool grows) const {
-    const AlarmPeriod& period = std::ranges::upper_bound(m_alarms, entryId, {}, &AlarmPeriod::firstId)[-1];
+    const AlarmPeriod& period = m_alarms[rejections::positionOfPeriod(m_alarms, entryId)];
     const Known rejected = rejections::stronger(period.corrupt, grows ? period.noSpace : Known::no);
     return {rejected, period.corrupt == Known::yes ? base::ApiError::corrupt : base::ApiError::noSpace,
             rejected == Known::maybe && period.isProbable};

@@ -61,6 +61,9 @@ public:
 private:
     struct Period {
         enum class Start : std::uint8_t { change, enabling, disabling };
+        // A change raises the auth revision by one, or by nothing if it fails. Enabling never raises it.
+        std::uint64_t maxRise() const { return start == Start::enabling ? 0U : 1U; }
+
         std::uint32_t firstId = 0;
         Start start = Start::change;
         bool byRoot = false, byAnonymous = false;  // who sent the request that started the period
@@ -76,12 +79,17 @@ private:
         Known noSpace = Known::no, corrupt = Known::no;
         bool isProbable = false;
     };
+    using AlarmId = std::pair<mvcc::AlarmType, std::uint64_t>;  // the number is the member that raised it
+    using AlarmStates = std::map<AlarmId, Known>;               // whether each is active
+    using AlarmActions = std::map<AlarmId, mvcc::AlarmAction>;
 
     void noteChange(std::uint32_t entryId, const wire::DecodedRequest& request);
     std::size_t periodOf(std::uint32_t entryId) const;
     void findEnabled(std::size_t lastJudged);
+    Known wasEnabled(std::size_t first, std::size_t end, std::size_t lastJudged) const;
     bool agreesWithEarlier() const;
     void findRevisions(std::size_t lastJudged);
+    AlarmStates alarmsBeforeLog(const AlarmActions& firstChanges) const;
     void findAlarms();
     bool changesLater(const std::string& user, std::uint32_t entryId) const;
     Verdict judgePermission(std::uint32_t entryId, const std::string& user, const Check& check) const;
