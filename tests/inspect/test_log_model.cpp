@@ -5,6 +5,7 @@
 // and alarms. test_recovery_rule lets real etcd judge the same.
 #include "cluster/inspect/history/read_history.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
+#include "cluster/inspect/outcomes/write_log_audit.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/inspect/history_check.h"
 #include "tests/inspect/random_log.h"
@@ -112,6 +113,32 @@ class TestLogModel : public QObject {
     }
 
 private slots:
+    void theAuditsRejectImpossibleConclusions() {
+        // Returns the store at revision 5 or 6, and one write after it.
+        const auto logWith = [](Known changed, std::int64_t minRevision, std::int64_t maxRevision) {
+            std::deque<WriteEntry> entries(2);
+            entries[0].minRevision = 5;
+            entries[0].maxRevision = 6;
+            entries[1].changed = changed;
+            entries[1].minRevision = minRevision;
+            entries[1].maxRevision = maxRevision;
+            return entries;
+        };
+        const auto unknown = logWith(Known::maybe, 5, 7), wrote = logWith(Known::yes, 6, 7);
+        QVERIFY(auditRevisions(unknown).ok() && auditRevisions(wrote).ok());
+        QVERIFY(!auditRevisions(logWith(Known::maybe, 4, 7)).ok());
+        QVERIFY(!auditRevisions(logWith(Known::maybe, 5, 8)).ok());
+        QVERIFY(!auditRevisions(logWith(Known::yes, 5, 7)).ok());
+        QVERIFY(!auditRevisions(logWith(Known::no, 5, 7)).ok());
+
+        QVERIFY(auditNarrowing(unknown, wrote).ok());
+        QVERIFY(!auditNarrowing(wrote, logWith(Known::yes, 5, 7)).ok());
+        QVERIFY(!auditNarrowing(wrote, logWith(Known::maybe, 6, 7)).ok());
+        auto mayBeRejected = wrote;
+        mayBeRejected[1].outcomes = kSuccess | kRejected;
+        QVERIFY(!auditNarrowing(wrote, mayBeRejected).ok());
+    }
+
     void everyKeyIsRightOrDoubtful_data() {
         QTest::addColumn<bool>("hasUsers");
         QTest::addColumn<bool>("onlySwaps");

@@ -3,6 +3,9 @@
 
 #include "cluster/inspect/outcomes/inference.h"
 
+#include "cluster/base/audit.h"
+#include "cluster/inspect/outcomes/write_log_audit.h"
+
 #include <algorithm>
 #include <numeric>
 
@@ -63,6 +66,7 @@ bool Inference::converge(const ProgressCallback& progress) {
         forward();
         backward();
     }
+    if (!m_contradiction && !m_learned) RAFTARIUM_AUDIT(auditRevisions(m_entries));
     return true;
 }
 
@@ -111,7 +115,10 @@ bool Inference::assumeGuardRuns(const ProgressCallback& progress) {
         narrow(m_ops[op].entry, revision, revision);
     }
     if (!converge(progress)) return false;
-    if (!std::exchange(m_contradiction, false)) return true;
+    if (!std::exchange(m_contradiction, false)) {
+        RAFTARIUM_AUDIT(auditNarrowing(provenEntries, m_entries));
+        return true;
+    }
     m_entries = std::move(provenEntries);
     for (std::size_t i = 0; i < m_ops.size(); ++i) m_ops[i].found = provenOps[i];
     return true;
