@@ -4,8 +4,10 @@
 #include "cluster/control/plan/plan_comparison.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/base/audit.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/client/txn.h"
+#include "cluster/control/plan/plan_audit.h"
 #include "cluster/control/plan/plan_sources.h"
 
 #include <algorithm>
@@ -135,6 +137,7 @@ private:
 
 base::Status compareWithCluster(WritePlan& plan, const client::ClientOptions& servers, bool serializable,
                                 const Progress& progress) {
+    RAFTARIUM_AUDIT(auditPlanSteps(plan));
     return PlanComparison(plan, servers, serializable).run(progress);
 }
 

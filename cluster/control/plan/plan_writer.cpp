@@ -4,8 +4,10 @@
 #include "cluster/control/plan/plan_writer.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/base/audit.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/client/txn.h"
+#include "cluster/control/plan/plan_audit.h"
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/spec/paths.h"
 
@@ -128,6 +130,7 @@ private:
 
     base::Status send(Batch batch) {
         const client::Txn txn = transactionOf(batch);
+        if (moves()) RAFTARIUM_AUDIT(auditMoveOrder(batch, txn));
         m_sent = false;
         const auto response = m_client->run(txn);
         if (!response) return handleError(batch, response.error());
@@ -254,7 +257,10 @@ base::Status checkWritable(const WritePlan& plan) {
 WriteResult writePlan(WritePlan& plan, const client::ClientOptions& servers, const Progress& progress,
                       OnConflict onConflict) {
     if (auto writable = checkWritable(plan); !writable) return {writable};
-    return PlanWriter(plan, servers, onConflict).run(progress);
+    RAFTARIUM_AUDIT(auditPlanSteps(plan));
+    WriteResult result = PlanWriter(plan, servers, onConflict).run(progress);
+    if (result.status) RAFTARIUM_AUDIT(auditFinalCounts(plan.counts(), plan.steps.size()));
+    return result;
 }
 
 }  // namespace raftarium::control
