@@ -3,6 +3,8 @@
 
 #include "cluster/clock/clock_owner.h"
 
+#include "cluster/clock/clock_audit.h"
+
 #include <algorithm>
 #include <chrono>
 #include <fstream>
@@ -85,10 +87,15 @@ void ClockOwner::takeOver() {
     for (std::size_t index = 0; index < ClockFile::kSlots; ++index) clearSlot(*m_file, index);
 }
 
+void ClockOwner::change(const ClockState& state, Nanoseconds realNs) {
+    RAFTARIUM_AUDIT(auditClockChange(m_file->read(), state, realNs));
+    m_file->write(state);
+}
+
 void ClockOwner::set(bool running, double speed) {
     const Nanoseconds realNs = m_clock->realNow();
     const ClockState state = m_file->read();
-    m_file->write({state.timeAt(realNs), realNs, speed, running, state.limitNs});
+    change({state.timeAt(realNs), realNs, speed, running, state.limitNs}, realNs);
     if (!m_file->lockstep) wakeNodes(kNever);
 }
 
@@ -171,9 +178,12 @@ void ClockOwner::hopTo(Nanoseconds time) {
     ClockState state = m_file->read();
     const Nanoseconds realNs = m_clock->realNow();
     if (!m_file->lockstep) {
-        m_file->write({std::max(time, state.clusterNs), realNs, state.speed, false});
+        const Nanoseconds nextNs = std::max(time, state.clusterNs);
+        RAFTARIUM_AUDIT(auditHop(state.timeAt(realNs), nextNs));
+        m_file->write({nextNs, realNs, state.speed, false});
         return wakeNodes(time);
     }
+    RAFTARIUM_AUDIT(auditHop(m_file->instantNs, time));
     state.limitNs = time;
     if (state.timeAt(realNs) < time) state = {time, realNs, state.speed, state.running, time};
     m_file->write(state);
@@ -192,10 +202,15 @@ void ClockOwner::beginLockstep(Nanoseconds originNs, Nanoseconds nowNs, std::uin
     m_file->rewindable = m_file->lockstep = true;
 }
 
+void ClockOwner::continueStampsAfter(Nanoseconds stampNs) {
+    RAFTARIUM_AUDIT(auditLastStamp(m_file->lastStampNs, stampNs, m_clock->isRewinding()));
+    m_file->lastStampNs = stampNs;
+}
+
 void ClockOwner::endLockstep() {
     const ClockState state = m_file->read();
     const Nanoseconds realNs = m_clock->realNow();
-    m_file->write({state.timeAt(realNs), realNs, state.speed, state.running});
+    change({state.timeAt(realNs), realNs, state.speed, state.running}, realNs);
     m_file->lockstep = false;
     wakeNodes(kNever);
 }
@@ -205,7 +220,7 @@ void ClockOwner::setLimit(Nanoseconds limitNs) {
     const Nanoseconds realNs = m_clock->realNow(), nowNs = state.timeAt(realNs);
     if (state.unlimitedTimeAt(realNs - kMaxCatchUpNs) > nowNs) state = {nowNs, realNs, state.speed, state.running};
     state.limitNs = std::max(limitNs, instantAtOrAfter(nowNs));
-    m_file->write(state);
+    change(state, realNs);
 }
 
 // A node keeps its entry while it is up, because the others may be reading the list.

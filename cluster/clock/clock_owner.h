@@ -47,6 +47,7 @@ public:
     // --- Lockstep
     // Sets the time, which may go back, and pauses the clock. No node may be running.
     void beginLockstep(Nanoseconds originNs, Nanoseconds nowNs, std::uint64_t seed);
+    void continueStampsAfter(Nanoseconds stampNs);  // at the end of a replay
     void endLockstep();
     // Lets a running clock move up to `limitNs`, but no further. A limit in the past stops the time where it is.
     void setLimit(Nanoseconds limitNs);
@@ -57,6 +58,7 @@ private:
     struct Scan;
 
     explicit ClockOwner(ClockPtr clock) : m_clock(std::move(clock)), m_file(m_clock->file()) {}
+    void change(const ClockState& state, Nanoseconds realNs);
     Scan scan(const std::vector<int>& pids) const;
     std::optional<Settled> awaitIdle(const RunningPids& pids);
     void wakeNodes(Nanoseconds dueByNs);

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the shared clock within one process, which plays the supervisor, a node and an observer.
+#include "cluster/clock/clock_audit.h"
 #include "cluster/clock/clock_owner.h"
 #include "cluster/clock/event_horizon.h"
 #include "cluster/clock/node_slot.h"
@@ -57,6 +58,17 @@ private slots:
         for (int change = 0; change < 100'000; ++change) m_owner->set(change % 3 != 0, change % 2 == 0 ? 4 : 0.01);
         reader = {};
         QVERIFY(!wentBack);
+    }
+
+    void theAuditsRejectJumpsAndRepeatedStamps() {
+        const clock::ClockState running{.clusterNs = 1000, .realNs = 50};
+        const auto pausedAt = [](Nanoseconds timeNs) { return clock::ClockState{timeNs, 60, 1, false}; };
+        QVERIFY(clock::auditClockChange(running, pausedAt(1010), 60).ok());
+        QVERIFY(!clock::auditClockChange(running, pausedAt(1000), 60).ok());
+        QVERIFY(clock::auditClockChange(pausedAt(1010), running, 60).ok());
+        QVERIFY(!clock::auditClockChange(pausedAt(1010), running, 70).ok());
+        QVERIFY(clock::auditHop(5, 5).ok() && !clock::auditHop(5, 4).ok());
+        QVERIFY(clock::auditLastStamp(5, 4, true).ok() && !clock::auditLastStamp(5, 4, false).ok());
     }
 
     void stampsAreUniqueDuringAPause() {

@@ -168,7 +168,7 @@ base::Status Rewinder::enter(const Target& target) {
         }
         if (status) {
             if (target.mayRestart) m_restart = Past::Restart::none;
-            m_clock.file()->lastStampNs = target.past.lastStampNs;
+            m_parts.clock.owner().continueStampsAfter(target.past.lastStampNs);
             return startRecording(target.past);
         }
         const base::Errc code = status.error().code;
