@@ -40,7 +40,16 @@ bool isThere(const std::string& path) {
 
 base::Status moveDurably(const std::string& from, const std::string& to) {
     if (::rename(from.c_str(), to.c_str()) != 0) return ioError("cannot rename " + from + " to " + to, errno);
-    return os::syncDirectory(fs::path(to).parent_path());
+    const fs::path oldParent = fs::path(from).parent_path(), newParent = fs::path(to).parent_path();
+    if (auto synced = os::syncDirectory(newParent); !synced) return synced;
+    return oldParent == newParent ? base::Status() : os::syncDirectory(oldParent);
+}
+
+// A power failure must not lose the directory after disks have been moved into it.
+base::Status makeDirectoryDurably(const std::string& path) {
+    if (isThere(path)) return {};
+    if (auto made = makeDirectory(path); !made) return made;
+    return os::syncDirectory(fs::path(path).parent_path());
 }
 
 base::Status discard(const std::string& cluster, const std::string& directory) {
@@ -83,7 +92,7 @@ base::Status copySpec(const std::string& from, const std::string& to) {
     auto spec = readSpec(from);
     if (!spec) return spec.error();
     spec->directory = to;
-    if (auto made = makeDirectory(to); !made) return made;
+    if (auto made = makeDirectoryDurably(to); !made) return made;
     return writeSpec(*spec);
 }
 
@@ -148,7 +157,7 @@ base::Result<int> keepParkedRun(const std::string& cluster, const Branch& branch
     int number = branch.number;
     while (isThere(branchesDirectory(cluster) + "/" + std::to_string(number))) ++number;
     base::Status status = updateBranch(parked);
-    if (status) status = makeDirectory(branchesDirectory(cluster));
+    if (status) status = makeDirectoryDurably(branchesDirectory(cluster));
     if (status) status = moveDurably(parked.directory, branchesDirectory(cluster) + "/" + std::to_string(number));
     if (!status) return status.error();
     return number;

@@ -7,8 +7,9 @@
 //   branches/N/   a run that was set aside: the same, and also disks/, run and branch.json
 //
 // A rewind first moves the current run and its disks into parked/, and ends by renaming that to branches/N. Until then,
-// returnToParkedRun() undoes everything, and it is called whenever a cluster is opened. So after a crash at any point,
-// the cluster has the whole disks of either the old run or the new one.
+// returnToParkedRun() undoes everything, and it is called whenever a cluster is opened. Each step is durable before the
+// next one begins. So after a crash or a power failure at any point, the cluster has the whole disks of either the old
+// run or the new one.
 #pragma once
 
 #include "cluster/control/rewind/run.h"

@@ -30,7 +30,7 @@ base::Result<ClusterSpec> copyAnyCluster(const ClusterSpec& from, const std::str
 // The instance of an opened situation, and of its copies, starts with this. Its nodes then connect only to 127.0.0.1.
 inline constexpr const char* kSituationInstance = "situation-";
 
-// Files and directories below; holes stay holes, locks of databases are left out.
+// Files and directories below; holes stay holes, locks of databases are left out. The copy is durable.
 base::Status copyTree(const std::string& from, const std::string& to);
 
 }  // namespace raftarium::control

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/base/file_system.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/os/atomic_write.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -66,6 +68,7 @@ base::Status copyFile(const std::string& from, const std::string& to, std::vecto
 
 base::Status copyTree(const std::string& from, const std::string& to) {
     if (auto made = makeDirectory(to); !made) return made;
+    std::vector<std::string> directories{base::parentDirectory(to), to};
     std::vector<char> piece(kPieceBytes);
     std::error_code error;
     fs::recursive_directory_iterator it(from, error);
@@ -74,11 +77,16 @@ base::Status copyTree(const std::string& from, const std::string& to) {
         std::error_code unknown;
         if (it->is_directory(unknown)) {
             if (auto made = makeDirectory(target); !made) return made;
+            directories.push_back(target);
         } else if (it->is_regular_file(unknown) && !target.ends_with("-lock")) {
             if (auto copied = copyFile(it->path().string(), target, piece); !copied) return copied;
         }
     }
-    return error ? base::Status(ioError("cannot copy " + from, error.value())) : base::Status();
+    if (error) return ioError("cannot copy " + from, error.value());
+    // Syncing a file does not make its name durable, and the caller may delete the original next.
+    for (const std::string& directory : directories)
+        if (auto synced = os::syncDirectory(directory); !synced) return synced;
+    return {};
 }
 
 }  // namespace raftarium::control
