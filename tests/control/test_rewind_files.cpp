@@ -78,6 +78,39 @@ private slots:
         QVERIFY(control::keepParkedRun(m_spec.directory, branch).ok());
         QVERIFY(wasSynced("") && wasSynced("/branches"));
     }
+
+    void exactlyOneRunIsCurrent() {
+        QVERIFY(control::auditOneCurrentRun(m_spec.directory).ok());
+        QVERIFY(control::parkRun(m_spec.directory).ok());
+        QVERIFY(!control::auditOneCurrentRun(m_spec.directory).ok());
+        QVERIFY(control::createSession(m_spec).ok());
+        QVERIFY(!control::auditOneCurrentRun(m_spec.directory).ok());
+        QVERIFY(control::returnToParkedRun(m_spec.directory).ok());
+        QVERIFY(control::auditOneCurrentRun(m_spec.directory).ok());
+    }
+
+    void parkedDisksAreComplete() {
+        const std::vector<std::string> disks{"n1"};
+        QVERIFY(!control::auditParkedRun(m_spec.directory).ok());
+        QVERIFY(control::parkRun(m_spec.directory).ok());
+        QVERIFY(control::auditParkedRun(m_spec.directory, disks).ok());
+        std::filesystem::remove_all(path("/parked/disks/n1"));
+        QVERIFY(!control::auditParkedRun(m_spec.directory, disks).ok());
+    }
+
+    void inputsAndDigestsAreOrdered() {
+        control::Run run;
+        run.beginNs = 1000;
+        run.inputs.resize(2);
+        run.digests.resize(2);
+        QVERIFY(!control::auditRunOrder(run).ok());
+        run.inputs[0].atNs = 2000;
+        QVERIFY(!control::auditRunOrder(run).ok());
+        run.inputs[1].atNs = 2000;
+        QVERIFY(control::auditRunOrder(run).ok());
+        run.digests[0].atNs = 2000;
+        QVERIFY(!control::auditRunOrder(run).ok());
+    }
 };
 
 }  // namespace rewind_files_test

@@ -4,6 +4,7 @@
 // This file has the session of a rewindable cluster. rewinder_travel.cpp moves the cluster to other moments.
 #include "cluster/control/rewind/rewinder.h"
 
+#include "cluster/base/audit.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
 
@@ -119,6 +120,7 @@ Past Rewinder::past() {
 
 Run Rewinder::runUpToNow() {
     Run run = m_driver.run();
+    RAFTARIUM_AUDIT(auditRunOrder(run));
     if (run.cutoff) run.endNs = clock::instantAtOrAfter(m_clock.latest());
     run.restartActions = restartActionsOf(m_parts.table, m_parts.settings);
     return run;

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file moves a rewindable cluster to another moment: an earlier one, the end of a branch, or a saved situation.
+#include "cluster/base/audit.h"
 #include "cluster/control/rewind/rewinder.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
@@ -82,6 +83,7 @@ base::Status Rewinder::resumeSituation() {
     base::Status status = parkRun(m_directory);
     if (status) status = enter({parked, std::move(*run), past, true});
     if (status) status = discardParkedRun(m_directory);
+    if (status) RAFTARIUM_AUDIT(auditOneCurrentRun(m_directory));
     if (!status) {
         killNodes();
         (void)returnToParkedRun(m_directory);
@@ -114,6 +116,7 @@ base::Status Rewinder::replaceRun(const Target& target, const Run& current, base
                             lastStampOf(clock::instantAtOrBefore(forkStampNs)), forkStampNs};
     if (status) status = keepAsBranch(current, shared);
     if (status) {
+        RAFTARIUM_AUDIT(auditOneCurrentRun(m_directory));
         flushRecording();  // so that the recorder is listening before anything else happens
         setRewinding(false);
         return {};
@@ -123,6 +126,7 @@ base::Status Rewinder::replaceRun(const Target& target, const Run& current, base
     killNodes();
     base::Status returned = returnToParkedRun(m_directory);
     if (returned) {
+        RAFTARIUM_AUDIT(auditOneCurrentRun(m_directory));
         if (const auto spec = readSpec(m_directory)) useSpec(*spec);
         m_restart = restartBefore;
         m_driver.begin(std::move(killed), lastOthersWriteNs);

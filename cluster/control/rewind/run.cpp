@@ -3,6 +3,7 @@
 
 #include "cluster/control/rewind/run.h"
 
+#include "cluster/base/audit.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/clock/clock_file.h"
 #include "cluster/control/spec/paths.h"
@@ -107,6 +108,16 @@ std::optional<Cutoff::Reason> cutoffAfter(const Action& action) {
     if (isOneOf<PauseNode, ResumeNode>(action)) return Cutoff::Reason::frozenNode;
     if (isOneOf<StopAll>(action)) return Cutoff::Reason::externalStop;
     return std::nullopt;
+}
+
+base::Status auditRunOrder(const Run& run) {
+    if (!run.inputs.empty() && run.inputs.front().atNs < run.beginNs)
+        return base::brokenInvariant("an input precedes the beginning of its run");
+    if (!std::ranges::is_sorted(run.inputs, {}, &RunInput::atNs))
+        return base::brokenInvariant("the inputs of a run are out of order");
+    if (!std::ranges::is_sorted(run.digests, {}, &RunDigest::atNs))
+        return base::brokenInvariant("the digests of a run are out of order");
+    return {};
 }
 
 std::string encodeRun(const Run& run) {

@@ -45,6 +45,9 @@ bool isRunInput(const Action& action);
 // Returns why a run cannot be repeated after this action, if it cannot.
 std::optional<Cutoff::Reason> cutoffAfter(const Action& action);
 
+// Inputs and digests are in the order of their times, which upTo() and a replay rely on.
+base::Status auditRunOrder(const Run& run);
+
 std::string encodeRun(const Run& run);
 base::Result<Run> readRun(const std::string& path);  // the file is untrusted
 

@@ -3,6 +3,7 @@
 
 #include "cluster/control/rewind/run_files.h"
 
+#include "cluster/base/audit.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/base/numbers.h"
 #include "cluster/control/spec/copy_cluster.h"
@@ -131,10 +132,13 @@ base::Status createSession(const ClusterSpec& spec) {
 base::Status parkRun(const std::string& cluster) {
     using namespace run_files;
     const std::string parking = parkingDirectory(cluster);
+    const std::vector<std::string> disks = dataDirectoriesIn(cluster);
     base::Status status = copySpec(cluster, lastDisksOf(sessionDirectory(cluster)));
     if (status) status = moveDurably(sessionDirectory(cluster), parking);
     if (status) status = forEachDisk(cluster, lastDisksOf(parking), moveDurably);
-    return status ? moveDurably(parking, parkedDirectory(cluster)) : status;
+    if (status) status = moveDurably(parking, parkedDirectory(cluster));
+    if (status) RAFTARIUM_AUDIT(auditParkedRun(cluster, disks));
+    return status;
 }
 
 base::Result<ClusterSpec> installDisks(const ClusterSpec& current, const std::string& from) {
@@ -143,6 +147,7 @@ base::Result<ClusterSpec> installDisks(const ClusterSpec& current, const std::st
     spec->name = current.name;
     spec->directory = current.directory;
     for (NodeSpec& node : spec->nodes) node.dataDir = current.directory + "/" + node.name;
+    RAFTARIUM_AUDIT(auditParkedRun(current.directory));
     base::Status status = run_files::removeDisks(current.directory);
     if (status) status = writeSpec(*spec);
     if (status) status = run_files::forEachDisk(from, current.directory, copyTree);
@@ -181,6 +186,23 @@ base::Status returnToParkedRun(const std::string& cluster) {
     if (!status || !isThere(parking)) return status;
     status = forEachDisk(lastDisksOf(parking), cluster, moveDurably);
     return status ? moveDurably(parking, sessionDirectory(cluster)) : status;
+}
+
+base::Status auditOneCurrentRun(const std::string& cluster) {
+    if (!run_files::isThere(sessionDirectory(cluster))) return base::brokenInvariant(cluster + " has no current run");
+    if (run_files::isThere(parkedDirectory(cluster)) || run_files::isThere(run_files::parkingDirectory(cluster)))
+        return base::brokenInvariant(cluster + " still has a parked run, which would replace the current one");
+    return {};
+}
+
+base::Status auditParkedRun(const std::string& cluster, const std::vector<std::string>& disks) {
+    const std::string parkedDisks = lastDisksOf(parkedDirectory(cluster));
+    if (run_files::isThere(run_files::parkingDirectory(cluster)) || !run_files::isThere(specFile(parkedDisks)))
+        return base::brokenInvariant("the run of " + cluster + " has not been parked");
+    for (const std::string& name : disks)
+        if (!run_files::isThere(std::filesystem::path(parkedDisks) / name))
+            return base::brokenInvariant("the parked run lacks the disk of " + name);
+    return {};
 }
 
 std::vector<Branch> listBranches(const std::string& cluster) {

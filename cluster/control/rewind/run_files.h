@@ -38,6 +38,11 @@ base::Result<int> keepParkedRun(const std::string& cluster, const Branch& branch
 base::Status discardParkedRun(const std::string& cluster);
 base::Status returnToParkedRun(const std::string& cluster);  // does nothing if no run is parked
 
+// --- Audits
+base::Status auditOneCurrentRun(const std::string& cluster);  // between rewinds, there is a session and no parked run
+// Before the cluster's disks are deleted, the parked run has a spec and each of `disks`, and no move is unfinished.
+base::Status auditParkedRun(const std::string& cluster, const std::vector<std::string>& disks = {});
+
 // --- Branches
 std::vector<Branch> listBranches(const std::string& cluster);  // by number
 base::Status updateBranch(const Branch& branch);
