@@ -30,6 +30,7 @@ enum class Errc : std::uint8_t {
     aborted,
     unimplemented,
     internal,
+    needsConfirmation,  // nothing was done; ask the user, and then repeat the request with their consent
 };
 
 struct Error {

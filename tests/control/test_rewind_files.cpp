@@ -4,6 +4,7 @@
 // These tests take a cluster's files through the steps of a rewind, without any node.
 #include "cluster/control/controller.h"
 #include "cluster/control/rewind/run_files.h"
+#include "cluster/control/socket/rewind_protocol.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
@@ -96,6 +97,15 @@ private slots:
         QVERIFY(control::auditParkedRun(m_spec.directory, disks).ok());
         std::filesystem::remove_all(path("/parked/disks/n1"));
         QVERIFY(!control::auditParkedRun(m_spec.directory, disks).ok());
+    }
+
+    void onlyAConfirmationIsSentAsExists() {
+        using base::Errc;
+        const base::Status asks = control::rewindStatusToProtocol(base::Error{Errc::needsConfirmation, {}});
+        QCOMPARE(asks.error().code, Errc::exists);
+        QCOMPARE(control::rewindStatusFromProtocol(asks).error().code, Errc::needsConfirmation);
+        const base::Status failed = control::rewindStatusToProtocol(base::Error{Errc::exists, {}});
+        QCOMPARE(control::rewindStatusFromProtocol(failed).error().code, Errc::ioError);
     }
 
     void inputsAndDigestsAreOrdered() {

@@ -52,7 +52,7 @@ private slots:
         QVERIFY(fixture.apply(control::KillNode{leader}) && fixture.apply(control::HealAll{}));
         QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
         const std::string later = fixture.describe();
-        QCOMPARE(fixture.cluster->rewind({thenNs, 0, false}).error().code, base::Errc::exists);
+        QCOMPARE(fixture.cluster->rewind({thenNs, 0, false}).error().code, base::Errc::needsConfirmation);
         QCOMPARE(fixture.describe(), later);
 
         VERIFY_OK(fixture.cluster->rewind({thenNs}));
@@ -62,7 +62,7 @@ private slots:
         QVERIFY(fixture.apply(control::HealAll{}) && fixture.write("3") && fixture.awaitEverywhere("3"));
         QCOMPARE(fixture.leaderAmong(fixture.up()), leader);
 
-        QCOMPARE(fixture.cluster->rewind({0, 1, false}).error().code, base::Errc::exists);
+        QCOMPARE(fixture.cluster->rewind({0, 1, false}).error().code, base::Errc::needsConfirmation);
         VERIFY_OK(fixture.cluster->rewind({0, 1}));
         QCOMPARE(fixture.describe(), later);
         QCOMPARE(fixture.past().branches.size(), 1U);

@@ -65,7 +65,8 @@ struct Past {
 struct RewindRequest {
     base::Nanoseconds toNs = 0;
     int branch = 0;  // if it is not 0, the cluster goes to the end of this branch instead
-    // If this is false and the rewind would undo a write that no client on the stage made, it fails with Errc::exists.
+    // If this is false and the rewind would undo a write that no client on the stage made, it fails with
+    // Errc::needsConfirmation.
     bool mayUndoOthersWrites = true;
 };
 

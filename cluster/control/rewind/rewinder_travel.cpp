@@ -19,7 +19,7 @@ namespace {
 base::Nanoseconds lastStampOf(base::Nanoseconds instantNs) { return instantNs + clock::kInstantNs - 1; }
 
 base::Error wouldUndoOthersWrites() {
-    return base::sayError(base::Errc::exists,
+    return base::sayError(base::Errc::needsConfirmation,
                           {RAFTARIUM_TEXT("Control", "going back would undo the writes of another program"), {}});
 }
 
@@ -137,7 +137,7 @@ base::Status Rewinder::replaceRun(const Target& target, const Run& current, base
     setRewinding(false);
     if (!returned) return returned;
     return base::sayError(
-        status.error().code == base::Errc::exists ? base::Errc::ioError : status.error().code,
+        status.error().code,
         {RAFTARIUM_TEXT("Control", "{0}; nothing was lost, but the nodes have restarted from their present disks"),
          {textOf(status.error())}});
 }

@@ -231,10 +231,10 @@ base::Status RemoteCluster::callAndWait(const json& request) {
 }
 
 base::Status RemoteCluster::rewind(const RewindRequest& request) {
-    return callAndWait({{"op", "rewind"},
-                        {"toNs", request.toNs},
-                        {"branch", request.branch},
-                        {"mayUndoOthersWrites", request.mayUndoOthersWrites}});
+    return rewindStatusFromProtocol(callAndWait({{"op", "rewind"},
+                                                 {"toNs", request.toNs},
+                                                 {"branch", request.branch},
+                                                 {"mayUndoOthersWrites", request.mayUndoOthersWrites}}));
 }
 
 base::Status RemoteCluster::deleteBranch(int number) {

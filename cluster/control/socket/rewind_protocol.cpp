@@ -57,6 +57,23 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
     }
 }
 
+base::Status rewindStatusToProtocol(const base::Status& status) {
+    if (status) return status;
+    base::Error error = status.error();
+    if (error.code == base::Errc::exists)
+        error.code = base::Errc::ioError;
+    else if (error.code == base::Errc::needsConfirmation)
+        error.code = base::Errc::exists;
+    return error;
+}
+
+base::Status rewindStatusFromProtocol(const base::Status& status) {
+    if (status || status.error().code != base::Errc::exists) return status;
+    base::Error error = status.error();
+    error.code = base::Errc::needsConfirmation;
+    return error;
+}
+
 std::optional<base::Result<nlohmann::json>> answerRewindRequest(Cluster& cluster, const nlohmann::json& request) {
     using Response = base::Result<nlohmann::json>;
     const auto op = request.at("op").get<std::string>();
@@ -66,8 +83,9 @@ std::optional<base::Result<nlohmann::json>> answerRewindRequest(Cluster& cluster
         return past ? Response(nlohmann::json{{"ok", true}, {"past", pastToJson(*past)}}) : Response(past.error());
     }
     if (op == "rewind")
-        status = cluster.rewind({request.at("toNs").get<base::Nanoseconds>(), request.at("branch").get<int>(),
-                                 request.at("mayUndoOthersWrites").get<bool>()});
+        status = rewindStatusToProtocol(
+            cluster.rewind({request.at("toNs").get<base::Nanoseconds>(), request.at("branch").get<int>(),
+                            request.at("mayUndoOthersWrites").get<bool>()}));
     else if (op == "deleteBranch")
         status = cluster.deleteBranch(request.at("number").get<int>());
     else if (op == "save")

@@ -105,6 +105,7 @@ CallStatus toStatus(const base::Error& error) {
         case base::Errc::noSpace:
             return {StatusCode::resourceExhausted, error.text};
         case base::Errc::aborted:
+        case base::Errc::needsConfirmation:
             return {StatusCode::aborted, error.text};
         case base::Errc::unimplemented:
             return {StatusCode::unimplemented, error.text};

@@ -171,7 +171,7 @@ void RewindControl::start(const control::RewindRequest& request) {
         },
         [this](const base::Status& status) {
             m_work.end();
-            if (!status && status.error().code == base::Errc::exists) {
+            if (!status && status.error().code == base::Errc::needsConfirmation) {
                 refreshHint();
                 return emit undoConfirmationRequested();
             }
