@@ -246,6 +246,21 @@ private slots:
         QVERIFY(!telling.checker.violation());
     }
 
+    // Node 1 commits alone, which is right if the lost events made it the only voter.
+    void theVotersAreUnknownAfterLostEvents() {
+        for (const bool isSampled : {true, false}) {
+            Telling telling;
+            telling.tell(1, Lost{12, isSampled});
+            telling.lead(1, 1);
+            telling.append(1, 1, 1);
+            for (const NodeId peer : {1, 2, 3})
+                telling.tell(1, ProgressChanged{{peer, ProgressState::replicate, peer == 1 ? 1U : 0U, 1}});
+            telling.commit(1, 1, 1);
+            telling.heartbeat(1);
+            QCOMPARE(telling.checker.violation().has_value(), isSampled);  // sampling never drops a membership change
+        }
+    }
+
     // The same events get the same verdict at the same event, however much cluster time passes between them.
     void theMajorityCheckDoesNotDependOnTime() {
         constexpr std::uint64_t kEntries = 10;

@@ -159,10 +159,12 @@ struct Checker::Visitor {
     MaybeViolation operator()(const ReadServed& read) const { return c.m_calls.read(event, read, nameOf); }
 
     MaybeViolation operator()(const Lost& lost) const {
-        if (lost.sampled)
+        if (lost.sampled) {
             c.m_calls.lost(event.atNs);
-        else
+        } else {
             c.silent(member, event.atNs, lost.count);
+            takeConfiguration(Configuration());  // a membership change may be among the lost events
+        }
         return std::nullopt;
     }
     MaybeViolation operator()(const StreamEnded&) const {
