@@ -26,6 +26,8 @@ struct Flight {
     TimeNs heldNs = 0;        // since when it waited, or had waited; 0: never
     bool duplicated = false;  // it arrived twice
     UntoldEnd untold = UntoldEnd::none;
+    // The node that holds or delays the message, if any does.
+    NodeId holder() const { return droppedAtReceiver ? message.to : message.from; }
     friend bool operator==(const Flight&, const Flight&) = default;
 };
 

@@ -49,6 +49,17 @@ void FlightIndex::addHeld(const Message& message, NodeId holder, TimeNs at) {
     flight.droppedAtReceiver = holder == message.to;
 }
 
+void FlightIndex::endUnlisted(const std::vector<Message>& listed, NodeId holder, TimeNs at) {
+    std::set<MessageKey> keys;
+    for (const Message& message : listed) keys.insert(message.key);
+    std::vector<Kept*> released;
+    for (const auto& [link, open] : m_open)
+        for (const auto& [key, flight] : open)
+            if (flight->held && flight->heldNs < at && flight->holder() == holder && !keys.contains(key))
+                released.push_back(flight);
+    for (Kept* flight : released) end(*flight, FlightEnd::unknown, at);
+}
+
 void FlightIndex::end(Kept& flight, FlightEnd how, TimeNs at) {
     const bool wasOpen = flight.end == FlightEnd::flying;
     flight.end = how;
@@ -84,8 +95,7 @@ void FlightIndex::receiverEnded(NodeId node, TimeNs at) {
     for (auto& [link, open] : m_open) {
         std::vector<Kept*> cutOff, gone;
         for (const auto& [key, flight] : open) {
-            const NodeId keeper = flight->droppedAtReceiver ? link.second : link.first;
-            if (died && keeper == node && (flight->held || flight->endNs > at))
+            if (died && flight->holder() == node && (flight->held || flight->endNs > at))
                 gone.push_back(flight);
             else if (link.second == node && !flight->held && flight->sentNs <= at)
                 cutOff.push_back(flight);
@@ -156,6 +166,7 @@ void FlightIndex::add(const Event& event) {
         m_stoppedNs.erase(event.node);
         setEvidence(event.node, (*full)->evidence);
         for (const Message& message : (*full)->held) addHeld(message, event.node, event.atNs);
+        if ((*full)->heldIsComplete) endUnlisted((*full)->held, event.node, event.atNs);
     }
 }
 

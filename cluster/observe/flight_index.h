@@ -25,7 +25,8 @@ namespace raftarium::observe {
 // for a member without the messages facet. A proxy sees only the connections to its own member, so it also holds for a
 // message that bypassed the proxy on its way between a proxied member and one without a proxy.
 //
-// A held message that is known only from a full state counts as sent and held at the time of that state.
+// A held message that is known only from a full state counts as sent and held at the time of that state. One that is
+// missing from its holder's complete list has left unobserved, so its end is unknown.
 class FlightIndex {
 public:
     void add(const Event& event);
@@ -57,6 +58,7 @@ private:
 
     Kept& flightOf(const Message& message, TimeNs at);
     void addHeld(const Message& message, NodeId holder, TimeNs at);
+    void endUnlisted(const std::vector<Message>& listed, NodeId holder, TimeNs at);
     void end(Kept& flight, FlightEnd how, TimeNs at);
     void passed(const Message& arrived, TimeNs at);
     void receiverEnded(NodeId node, TimeNs at);

@@ -93,6 +93,7 @@ private:
         telemetry::FullState state = m_observer->state();
         state.faults = m_router->gate().faults();
         state.held = m_router->gate().heldUpTo(telemetry::kMaxHeldInFullState);
+        state.heldIsComplete = state.held.size() < telemetry::kMaxHeldInFullState;
         return state;
     }
 

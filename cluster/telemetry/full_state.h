@@ -46,9 +46,9 @@ struct FullState {
     std::optional<BackendSaved> backend;
     std::vector<WatchQueue> watchQueues;
     Holds holds;
-    Evidence evidence;  // the fields of an unknown facet are zero and mean nothing
-    // The messages that the node's fault gate holds. The list can be incomplete, and is empty in older recordings.
-    std::vector<Message> held;
+    Evidence evidence;            // the fields of an unknown facet are zero and mean nothing
+    std::vector<Message> held;    // by the node's fault gate
+    bool heldIsComplete = false;  // otherwise, the node may also hold messages that are not listed
     friend bool operator==(const FullState&, const FullState&) = default;
 };
 

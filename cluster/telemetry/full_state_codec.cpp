@@ -76,6 +76,7 @@ void encodeFullState(const Event& full, const Describer& describer, v1::EventBat
     out.set_compact_revision(state.compactRevision);
     for (const LinkFaults& link : state.faults) toProto(link, *out.add_faults());
     for (const Message& message : state.held) toProto(message, *out.add_held());
+    out.set_held_is_complete(state.heldIsComplete);
     toProto(state.pace, *out.mutable_pace());
     if (!state.disk.none()) toProto(state.disk, *out.mutable_disk());
     encodeStorageState(state, out);
@@ -129,6 +130,7 @@ FullState decode(const v1::FullState& in, const v1::NodeIdentity& identity) {
     out.compactRevision = in.compact_revision();
     for (const auto& link : in.faults()) out.faults.push_back(fromProto(link));
     for (const auto& message : in.held()) out.held.push_back(fromProto(message));
+    out.heldIsComplete = in.held_is_complete();
     out.pace = fromProto(in.pace());
     out.disk = fromProto(in.disk());
     for (const auto& watcher : in.watchers()) out.watchers.push_back(decode(watcher));

@@ -71,6 +71,7 @@ private slots:
     void flightsWithoutAWordOfTheReceiver();
     void whatAMemberKeptBackDiesWithIt();
     void aFullStateAddsEachHeldMessageOnce();
+    void onlyACompleteListEndsAHeldMessage();
     void flightsToAndFromSilentMembers();
     void oldestGo();
     void oldOnesGoIntoAFile();
@@ -440,6 +441,34 @@ void TestHistory::aFullStateAddsEachHeldMessageOnce() {
     flights = history.flights(5500 * kMs, 5500 * kMs);
     QCOMPARE(flights.size(), 3U);
     QVERIFY(flights[2].end == FlightEnd::received && !flights[2].held && !flights[2].duplicated);
+}
+
+void TestHistory::onlyACompleteListEndsAHeldMessage() {
+    constexpr TimeNs kMs = 1'000'000;
+    const auto message = [](NodeId from, std::uint64_t counter) {
+        Message out;
+        out.key = {from, 1, counter};
+        out.from = from;
+        out.to = 3;
+        return out;
+    };
+    FullState state;
+    state.held = {message(1, 2)};
+    History history;
+    history.append({
+        {1000 * kMs, 1, 1, MessageDelayed{message(1, 1), 0, false}},
+        {1001 * kMs, 1, 2, MessageDelayed{message(1, 2), 0, false}},
+        {1002 * kMs, 2, 1, MessageDelayed{message(2, 1), 0, false}},
+        {3000 * kMs, 1, 8, Shared<FullState>(state)},
+    });
+    QCOMPARE(history.flights(3500 * kMs, 3500 * kMs).size(), 3U);
+
+    state.heldIsComplete = true;
+    history.append({{4000 * kMs, 1, 9, Shared<FullState>(state)}});
+    const std::vector<Flight> flights = history.flights(3500 * kMs, 4500 * kMs);
+    QCOMPARE(flights.size(), 3U);
+    QVERIFY(!flights[0].held && flights[0].end == FlightEnd::unknown && flights[0].endNs == 4000 * kMs);
+    QVERIFY(flights[1].held && flights[2].held);
 }
 
 void TestHistory::oldestGo() {

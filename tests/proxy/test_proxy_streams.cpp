@@ -107,6 +107,7 @@ private slots:
             if (flight.held) seen.push_back(flight.message);
         QCOMPARE(seen.size(), 2U);
         QVERIFY(seen == m_a->admin->held());
+        QVERIFY(std::get<telemetry::Shared<telemetry::FullState>>(late.events().front().kind)->heldIsComplete);
     }
 
     void aOneWayCutLeavesTheOtherDirection() {

@@ -164,6 +164,7 @@ telemetry::Event Loop::fullState() {
     state.compactRevision = m_store.compactRevision();
     state.faults = m_faults.links();
     state.held = m_faults.heldUpTo(telemetry::kMaxHeldInFullState);
+    state.heldIsComplete = state.held.size() < telemetry::kMaxHeldInFullState;
     state.pace = m_ticker.pace();
     state.disk = diskFaults();
     for (const mvcc::WatcherView& view : m_store.watchers()) state.watchers.push_back(valueOf(view));
