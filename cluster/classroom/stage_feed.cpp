@@ -12,13 +12,25 @@ namespace raftarium::classroom {
 
 namespace {
 
+bool isRoutineMessage(const observe::Message& message) {
+    return message.kind == observe::MessageKind::heartbeat || message.kind == observe::MessageKind::heartbeatAck;
+}
+
 // Drops the heartbeats, and the reports of fired rules, which no view draws.
 void dropRoutineEvents(std::vector<observe::Event>& events, observe::TimeNs beforeNs) {
+    // A heartbeat that a full state lists as held would stay so forever, because its arrival is dropped too.
+    for (observe::Event& event : events) {
+        const auto* full = std::get_if<observe::Shared<observe::FullState>>(&event.kind);
+        if (full == nullptr || event.atNs >= beforeNs) continue;
+        observe::FullState thinned = **full;
+        if (std::erase_if(thinned.held, isRoutineMessage) == 0) continue;
+        thinned.heldIsComplete = false;
+        event.kind = observe::Shared<observe::FullState>(std::move(thinned));
+    }
     std::erase_if(events, [&](const observe::Event& event) {
         const auto isRoutine = []<typename Kind>(const Kind& kind) {
             if constexpr (requires { kind.message.kind; })
-                return kind.message.kind == observe::MessageKind::heartbeat ||
-                       kind.message.kind == observe::MessageKind::heartbeatAck;
+                return isRoutineMessage(kind.message);
             else
                 return std::is_same_v<Kind, observe::RuleFired>;
         };
@@ -55,8 +67,10 @@ void StageFeed::clearChunks() {
 void StageFeed::checkpoint() {
     clearChunks();
     m_beginNs = m_endNs;
-    m_old.push_back(encode(m_state.keyCount() <= kMaxChunkEvents / 4 ? m_state.events(m_endNs)
-                                                                     : observe::eventsOf(m_state.cluster(), m_endNs)));
+    std::vector<observe::Event> events =
+        m_state.keyCount() <= kMaxChunkEvents / 4 ? m_state.events(m_endNs) : m_state.eventsWithoutKeys(m_endNs);
+    dropRoutineEvents(events, INT64_MAX);
+    m_old.push_back(encode(events));
 }
 
 void StageFeed::restart(std::vector<observe::Event> history) {

@@ -77,6 +77,42 @@ private slots:
         QCOMPARE(feed.beginNs(), teacher.endNs());
         QCOMPARE(stateOf(student), stateOf(teacher));
     }
+
+    void aCheckpointListsTheMessagesThatAreStillHeld() {
+        constexpr observe::TimeNs kStartNs = 1'000'000'000;
+        const auto messageOf = [](observe::NodeId from, std::uint64_t counter, std::uint8_t type) {
+            observe::Message message;
+            message.key = {from, 1, counter};
+            message.type = type;
+            message.kind = observe::messageKindOf(type, false);
+            message.from = from;
+            message.to = 3;
+            return message;
+        };
+        constexpr std::uint8_t kMsgApp = 3, kMsgHeartbeat = 8;
+        const observe::Message waiting = messageOf(1, 1, kMsgApp), delivered = messageOf(1, 2, kMsgApp);
+        std::vector<observe::Event> events;
+        const auto add = [&](observe::NodeId node, observe::EventKind kind) {
+            events.push_back({kStartNs + static_cast<observe::TimeNs>(events.size()), node, 0, std::move(kind)});
+        };
+        observe::FullState started;
+        started.incarnation = 1;
+        add(1, observe::Shared<observe::FullState>(std::move(started)));
+        for (const auto& held : {waiting, delivered, messageOf(1, 3, kMsgHeartbeat), messageOf(2, 1, kMsgApp)})
+            add(held.from, observe::MessageDelayed{held, 0, false});
+        add(3, observe::MessageReceived{delivered});
+        add(2, observe::ProcessChanged{observe::ProcessState::stopped, "n2", 0, 0, {}});
+        while (events.size() <= StageFeed::kMaxChunkEvents) add(1, observe::Compacted{});
+        StageFeed feed;
+        feed.append(std::move(events));
+        feed.flush();
+
+        observe::History student;
+        receive(feed.chunksFrom(0), student);
+        const std::vector<observe::Flight> flights = student.flights(kStartNs, feed.beginNs());
+        QCOMPARE(flights.size(), 1U);
+        QVERIFY(flights[0].held && flights[0].message.key == waiting.key);
+    }
 };
 
 RAFTARIUM_TEST_CLASS(TestStageFeed)

@@ -6,14 +6,35 @@
 #include "cluster/observe/full_state_of.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raftarium::observe {
 
-std::vector<Event> eventsOf(const ClusterState& state, TimeNs at) {
+namespace {
+
+// As in a node's own list, heartbeats are the first to be left out.
+std::vector<Message> messagesHeldBy(NodeId holder, TimeNs at, const std::vector<Flight>& flights) {
+    std::vector<Message> held;
+    for (const Flight& flight : flights) {
+        const bool isHeld = flight.heldNs != 0 && flight.heldNs <= at && (flight.held || flight.endNs >= at);
+        if (isHeld && flight.holder() == holder) held.push_back(flight.message);
+    }
+    std::stable_partition(held.begin(), held.end(), [](const Message& message) {
+        return message.kind != MessageKind::heartbeat && message.kind != MessageKind::heartbeatAck;
+    });
+    held.resize(std::min(held.size(), kMaxHeldInFullState));
+    return held;
+}
+
+}  // namespace
+
+std::vector<Event> eventsOf(const ClusterState& state, TimeNs at, const std::vector<Flight>& flights) {
     std::vector<Event> events;
     for (const auto& [id, node] : state.nodes) {
         // A node that is down gets a full state too, because its log is still on disk.
-        events.push_back({at - 3, id, 0, Shared<FullState>(fullStateOf(node))});
+        FullState full = fullStateOf(node);
+        full.held = messagesHeldBy(id, at, flights);
+        events.push_back({at - 3, id, 0, Shared<FullState>(std::move(full))});
         if (!node.known) events.push_back({at - 2, id, 0, StreamEnded{}});
         if (node.process != ProcessState::running)
             events.push_back(

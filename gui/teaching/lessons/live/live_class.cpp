@@ -49,8 +49,11 @@ classroom::RevealedLesson revealedLesson(const lesson::Run& run, std::uint64_t i
 std::vector<observe::Event> eventsSoFar(const observe::History& history) {
     constexpr std::size_t kMaxEvents = 150'000;  // older ones would have to be read from a file
     const std::size_t first = history.size() - std::min(history.size(), kMaxEvents);
-    auto events = first == 0 ? std::vector<observe::Event>()
-                             : observe::eventsOf(history.stateBefore(first), history.at(first).atNs);
+    std::vector<observe::Event> events;
+    if (first > 0) {
+        const observe::TimeNs firstNs = history.at(first).atNs;
+        events = observe::eventsOf(history.stateBefore(first), firstNs, history.flights(firstNs, firstNs));
+    }
     events.reserve(events.size() + history.size() - first);
     for (std::size_t i = first; i < history.size(); ++i) events.push_back(history.at(i));
     return events;
