@@ -117,6 +117,11 @@ private slots:
         QVERIFY(user.control("goToNow") == nullptr);
         QVERIFY(user.click("backButton"));
         QVERIFY(user.gestures() <= kMaxGestures);
+        // The cluster kept running, so a newer caption may have come before the click.
+        if (user.caption().contains(caption)) {
+            QCOMPARE(nodeOf(user, follower).log.lastIndex, last);
+            QVERIFY(user.click("backButton"));
+        }
         QVERIFY2(!user.caption().contains(caption), qPrintable(user.caption()));
         QVERIFY(nodeOf(user, follower).log.lastIndex < last);
         QCOMPARE(user.control("timeState")->property("text"), "in the past");
