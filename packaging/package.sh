@@ -4,20 +4,27 @@
 #   package.sh BUILD OUTPUT [--quick] [--require-schemas] [archive] [deb] [image]      (default: all three)
 # --quick compresses less and includes the whole Chinese font. Use it for testing.
 # --require-schemas fails if the programs were built without the optional Kubernetes schemas. Use it for releases.
+# With --check-arguments in place of BUILD and OUTPUT, it only checks the other arguments.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
-[[ $# -ge 2 && -f $1/CMakeCache.txt ]] || { echo "package: name a build directory and an output folder, or run ./dev package" >&2; exit 2; }
-build=$(readlink -f "$1") output=$2
-shift 2
+if [[ ${1:-} == --check-arguments ]]; then
+  build=''
+  shift
+else
+  [[ $# -ge 2 && -f $1/CMakeCache.txt ]] || { echo "package: name a build directory and an output folder, or run ./dev package" >&2; exit 2; }
+  build=$(readlink -f "$1") output=$2
+  shift 2
+fi
 quick='' require_schemas='' kinds=()
 for word in "$@"; do
   case $word in
     --quick) quick=$word ;;
     --require-schemas) require_schemas=yes ;;
     archive | deb | image) kinds+=("$word") ;;
-    *) echo "package: unknown package type \"$word\"; choose archive, deb or image" >&2; exit 2 ;;
+    *) echo "package: unknown argument \"$word\"; choose from archive, deb, image, --quick and --require-schemas" >&2; exit 2 ;;
   esac
 done
+[[ -n $build ]] || exit 0
 ((${#kinds[@]})) || kinds=(archive deb image)
 # The programs are searched, because the build continues if the schemas can't be downloaded or compiled.
 for program in ${require_schemas:+raftarium raftariumctl}; do
