@@ -130,6 +130,9 @@ function(raftarium_moc target)
   set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/moc.sh)
 endfunction()
 
+# What ./dev build adds to "all": see raftarium_not_for_tests.
+add_custom_target(extras)
+
 add_subdirectory(proto)
 add_subdirectory(cluster)
 if(RAFTARIUM_GUI)

@@ -25,9 +25,17 @@ target_link_libraries(raftarium_test_services PUBLIC Qt6::Test raftarium_proto_s
 target_precompile_headers(raftarium_test_services PRIVATE ${TEST_HEADERS} <grpcpp/grpcpp.h> <grpcpp/generic/generic_stub.h>
   <proto/etcd/rpc.grpc.pb.h> <proto/raftarium/control.grpc.pb.h> <proto/raftarium/telemetry.grpc.pb.h>)
 
+include(runner/entries.cmake)
+
 # This target builds the programs that the tests with the label "unit" run.
 add_custom_target(unit_tests)
-add_dependencies(unit_tests raftarium-node raftarium-node-mutant raftariumctl)
+add_dependencies(unit_tests raftarium-node raftarium-node-mutant raftariumctl record_time)
+
+# raftarium_not_for_tests(TARGET...) marks benchmarks and tools that no test runs. ./dev build builds them, and ./dev test does not.
+function(raftarium_not_for_tests)
+  set_target_properties(${ARGN} PROPERTIES EXCLUDE_FROM_ALL ON)
+  add_dependencies(extras ${ARGN})
+endfunction()
 
 # raftarium_test_library(NAME SOURCES ... DEPS ...): what several test programs share.
 function(raftarium_test_library name)
@@ -40,11 +48,13 @@ function(raftarium_test_library name)
 endfunction()
 
 # raftarium_tests(FOLDER LABEL unit|conformance|sim|e2e|gui SOURCES ... DEPS ... [PRECOMPILED runner|services|gui] [OPTIMISED]
-#   [MAIN main.cpp] [TIMEOUT s] [WAITS] [ENVIRONMENT ...]): the test program of a folder. Each source with a RAFTARIUM_TEST_CLASS
-# becomes one CTest entry, named like the source (test_ stands before it if it doesn't yet). PRECOMPILED names the raftarium_test_
-# library whose precompiled headers the sources start from.
+#   [MAIN main.cpp] [TIMEOUT s] [WAITS] [ENVIRONMENT ...] [EACH_FILE TEST VARIABLE PATTERN]): the test program of a folder. Each source with
+# a RAFTARIUM_TEST_CLASS becomes one CTest entry, named like the source, with the prefix test_. PRECOMPILED names the raftarium_test_
+# library whose precompiled headers the sources start from. EACH_FILE splits TEST into an entry TEST.STEM for each file that matches
+# PATTERN, with the file's path in the environment VARIABLE.
 function(raftarium_tests folder)
-  cmake_parse_arguments(ARG "OPTIMISED;WAITS" "LABEL;TIMEOUT;MAIN;PRECOMPILED" "SOURCES;DEPS;ENVIRONMENT" ${ARGN})
+  cmake_parse_arguments(ARG "OPTIMISED;WAITS" "LABEL;TIMEOUT;MAIN;PRECOMPILED" "SOURCES;DEPS;ENVIRONMENT;EACH_FILE" ${ARGN})
+  list(POP_FRONT ARG_EACH_FILE each_test each_variable each_pattern)
   if(NOT ARG_TIMEOUT)
     set(ARG_TIMEOUT 300)
   endif()
@@ -86,29 +96,25 @@ function(raftarium_tests folder)
     if(NOT test MATCHES "^(test|paper)_")
       set(test test_${test})
     endif()
-    add_test(NAME ${test} COMMAND ${program} ${class})
-    set_tests_properties(${test} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${places}
-      COST ${ARG_TIMEOUT}  # those that may take longest begin first, where no earlier run tells how long they take
-      ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000;${ARG_ENVIRONMENT}")
+    set(environment RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} QT_QPA_PLATFORM=offscreen QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000 ${ARG_ENVIRONMENT})
+    set(entry COMMAND ${program} ${class} USES ${source} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${places})
+    if(NOT test STREQUAL "${each_test}")
+      raftarium_test(${test} ${entry})
+      set_property(TEST ${test} PROPERTY ENVIRONMENT ${environment})
+      continue()
+    endif()
+    file(GLOB files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${each_pattern})
+    foreach(file IN LISTS files)
+      cmake_path(GET file STEM stem)
+      raftarium_test(${test}.${stem} ${entry})
+      set_property(TEST ${test}.${stem} PROPERTY ENVIRONMENT ${environment} ${each_variable}=${file})
+    endforeach()
   endforeach()
 endfunction()
 
 # raftarium_tests_wait(TEST...) applies WAITS to single tests.
 function(raftarium_tests_wait)
   set_tests_properties(${ARGN} PROPERTIES PROCESSORS 1)
-endfunction()
-
-# raftarium_test_on_new_etcd(TEST PROGRAM CLASS [FUNCTION...]) repeats a test on etcd 3.6 and 3.7, as TEST_etcd36 and TEST_etcd37.
-function(raftarium_test_on_new_etcd test program)
-  foreach(release 36 37)
-    set(name ${test}_etcd${release})
-    add_test(NAME ${name} COMMAND ${PROJECT_SOURCE_DIR}/tests/runner/with_etcd.sh RAFTARIUM_ETCD${release} $<TARGET_FILE:${program}> ${ARGN})
-    foreach(property ENVIRONMENT LABELS PROCESSORS TIMEOUT)
-      get_test_property(${test} ${property} value)
-      set_property(TEST ${name} PROPERTY ${property} ${value})
-    endforeach()
-    set_property(TEST ${name} PROPERTY SKIP_RETURN_CODE 77)
-  endforeach()
 endfunction()
 
 foreach(area support ports base clock tls raft mvcc auth telemetry wire storage node rpc observe page classroom inspect client evidence control plan schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui web bench layers build)

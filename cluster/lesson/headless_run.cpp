@@ -6,7 +6,6 @@
 #include "cluster/base/clock.h"
 #include "cluster/lesson/caption_log.h"
 #include "cluster/lesson/etcd_support.h"
-#include "cluster/lesson/guessing.h"
 
 #include <utility>
 
@@ -139,13 +138,7 @@ base::Result<std::vector<Answer>> runHeadless(const Lesson& lesson, const Headle
     HeadlessRun& headless = **started;
     while (!headless.isOver()) headless.advance();
     if (auto finished = headless.finish(); !finished) return finished.error();
-    for (const Answer& answer : headless.run().answers()) {
-        const Step& step = lesson.steps[answer.step];
-        if (answer.actual && answer.actual != expectedChoice(step).value_or(*answer.actual))
-            return base::Error{base::Errc::aborted,
-                               lesson.name + ".yaml:" + std::to_string(step.fileLine) + ": the correct choice was \"" +
-                                   answer.choices[*answer.actual].en + "\", which is not the \"expected\" one"};
-    }
+    if (auto expected = headless.run().checkExpectedChoices(); !expected) return expected.error();
     return headless.run().answers();
 }
 

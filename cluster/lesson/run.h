@@ -96,6 +96,8 @@ public:
     const observe::ViewChoice& viewChoice() const { return m_viewChoice; }
     const std::vector<Answer>& answers() const { return m_answers; }
     const Answer* currentAnswer() const;  // null if this step has no question
+    // Fails if the correct choice of a question turned out to differ from the one that the author expects.
+    base::Status checkExpectedChoices() const;
     const Names& names() const { return m_names; }
     // True once all commands of the task's solution have run and their effects have been observed.
     bool solutionFinished() const { return m_solving && !hasCommands() && isFresh(); }

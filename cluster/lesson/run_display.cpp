@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of Run that the student sees: texts, the view, hints, and questions with their answers.
+#include "cluster/lesson/guessing.h"
 #include "cluster/lesson/placeholders.h"
 #include "cluster/lesson/run.h"
 #include "cluster/observe/checks/light_history.h"
@@ -105,6 +106,18 @@ std::optional<LocalizedText> Run::hint() const {
 
 const Answer* Run::currentAnswer() const {
     return m_answers.empty() || m_answers.back().step != m_step ? nullptr : &m_answers.back();
+}
+
+base::Status Run::checkExpectedChoices() const {
+    for (const Answer& given : m_answers) {
+        const Step& asked = m_lesson.steps[given.step];
+        if (given.actual && given.actual != expectedChoice(asked).value_or(*given.actual))
+            return base::Error{base::Errc::aborted, m_lesson.name + ".yaml:" + std::to_string(asked.fileLine) +
+                                                        ": the correct choice was \"" +
+                                                        given.choices[*given.actual].en +
+                                                        "\", which is not the \"expected\" one"};
+    }
+    return {};
 }
 
 void Run::openQuestion() {

@@ -2,15 +2,18 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This test plays the solutions and mistakes of every built-in exercise on real processes and checks their grades.
-// RAFTARIUM_LONG=1 plays each one 20 times.
+// RAFTARIUM_EXERCISE=FILE tests only the exercise that is built from that file. RAFTARIUM_LONG=1 plays each attempt 20
+// times.
 #include "cluster/exercise/attempt.h"
 #include "cluster/exercise/exercise_file.h"
 #include "tests/runner/test_class.h"
 
+#include <QFileInfo>
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <future>
+#include <utility>
 
 using namespace raftarium;
 
@@ -21,7 +24,11 @@ private slots:
 
     void solutionsPassAndMistakesFail_data() {
         QTest::addColumn<QString>("name");
-        for (const yaml::EmbeddedFile& file : exercise::embeddedFiles()) QTest::newRow(file.name) << file.name;
+        QStringList names;
+        for (const yaml::EmbeddedFile& file : exercise::embeddedFiles()) names.append(QString::fromUtf8(file.name));
+        if (qEnvironmentVariableIsSet("RAFTARIUM_EXERCISE"))
+            names = QStringList(QFileInfo(qEnvironmentVariable("RAFTARIUM_EXERCISE")).baseName());
+        for (const QString& name : std::as_const(names)) QTest::newRow(qPrintable(name)) << name;
     }
     void solutionsPassAndMistakesFail() {
         QFETCH(QString, name);

@@ -7,6 +7,7 @@ remove_definitions(-DQT_NO_EMIT)
 qt_add_executable(show_synthetic show_synthetic.cpp)
 set_target_properties(show_synthetic PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic raftarium_warnings)
+raftarium_not_for_tests(show_synthetic)
 
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
@@ -98,7 +99,6 @@ set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_le
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
 raftarium_tests_wait(test_cluster_link test_copied_commands test_free_play test_free_play_controls test_free_play_rewind test_wide_stage test_lesson_flow test_paused_cluster test_recordings test_user_watch)
-set_tests_properties(test_gui_window PROPERTIES COST 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
@@ -107,8 +107,8 @@ add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftari
 add_subdirectory(layout)
 add_subdirectory(views)
 
-add_test(NAME test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow
-  -platform offscreen:configfile=${CMAKE_CURRENT_SOURCE_DIR}/two_screens.json)
+raftarium_test(test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow
+  -platform offscreen:configfile=${CMAKE_CURRENT_SOURCE_DIR}/two_screens.json USES test_guidance.cpp)
 set_tests_properties(test_two_screens PROPERTIES LABELS gui)
 
 # Qt Quick Test: the views, driven with clicks and keys; its main is Qt's.
@@ -120,8 +120,8 @@ target_link_libraries(test_quick PRIVATE raftarium_gui raftarium_synthetic Qt6::
 target_compile_options(test_quick PRIVATE -fPIC)
 target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
 add_dependencies(test_quick raftarium-node raftariumctl)
-add_test(NAME test_quick COMMAND test_quick)
-set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2 COST 600
+raftarium_test(test_quick COMMAND test_quick USES quick/main.cpp)
+set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2
   ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen")
 
 # The QML sources with no finding of qmllint: as the one of Debian 12 and Ubuntu 24.04 has it, others find other things. The last
@@ -131,10 +131,10 @@ if(Qt6_VERSION VERSION_LESS 6.5)
   get_property(areas GLOBAL PROPERTY RAFTARIUM_QML_AREAS)
   foreach(area IN LISTS areas)
     set(of TARGET_PROPERTY:raftarium_gui_${area})
-    add_test(NAME qml_${area} COMMAND ${lint} "--resource;$<JOIN:$<${of},_qt_generated_qrc_files>,;--resource;>"
-      "$<${of},QT_QML_LINT_FILES>" COMMAND_EXPAND_LISTS)
+    raftarium_test(qml_${area} COMMAND ${lint} "--resource;$<JOIN:$<${of},_qt_generated_qrc_files>,;--resource;>"
+      "$<${of},QT_QML_LINT_FILES>")
     set_tests_properties(qml_${area} PROPERTIES LABELS gui PROCESSORS 2)
   endforeach()
-  add_test(NAME qml_check_fails COMMAND ${lint} ${CMAKE_CURRENT_SOURCE_DIR}/bad/Unqualified.qml)
+  raftarium_test(qml_check_fails COMMAND ${lint} ${CMAKE_CURRENT_SOURCE_DIR}/bad/Unqualified.qml)
   set_tests_properties(qml_check_fails PROPERTIES LABELS gui PASS_REGULAR_EXPRESSION "Unqualified access")
 endif()

@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This program plays lessons in the real window, without a display. At every announcement, caption, question and task,
-// it checks the window's layout at two sizes and in both languages. It prints the faults and fails if there are any.
+// it checks the window's layout at two sizes and in both languages. It prints the faults and fails if there are any,
+// or if the correct answer to a question is not the expected one.
 #include "gui/app/startup/application.h"
 #include "gui/kit/theme/theme.h"
 #include "tests/gui/layout/lesson_driver.h"
@@ -12,6 +13,7 @@
 
 #include <QDeadlineTimer>
 #include <QDir>
+#include <QEventLoop>
 #include <QGuiApplication>
 #include <QQuickItem>
 #include <QTemporaryDir>
@@ -25,13 +27,12 @@ namespace {
 using namespace raftarium;
 
 constexpr const char* kUsage =
-    R"(Usage: show_lesson [FOLDER] (--lesson NAME... | --shard K/N) [options of raftarium]
+    R"(Usage: show_lesson [FOLDER] --lesson NAME... [options of raftarium]
   FOLDER            save a screenshot of every stop here
   --lesson NAME     play this lesson; may be repeated
-  --shard K/N       play every Nth lesson, starting with number K
   --only TEXT       save only the screenshots that show a fault or whose names contain TEXT, such as en-720
   --rest MS         stay this long at each caption before checking it, as a class would
-  --language CODE   check only this language, which is much faster than switching at every stop
+  --language CODE   check only this language
 )";
 
 // Rendering takes most of the time of a frame, and only screenshots need it.
@@ -95,14 +96,24 @@ private:
         return faults;
     }
 
+    // Timers do not fire meanwhile. On a busy machine, the lesson would otherwise leave an announcement between checks.
+    bool resize(const QSize& size) {
+        constexpr int kTimeoutMs = 60'000;
+        const QDeadlineTimer deadline(kTimeoutMs);
+        m_window.resize(size);
+        while (m_window.contentItem()->size() != QSizeF(size)) {
+            if (deadline.hasExpired()) return false;
+            QCoreApplication::processEvents(QEventLoop::X11ExcludeTimers);
+        }
+        return true;
+    }
+
     void check(const QString& name, const Variant& variant) {
         if (std::exchange(m_shownLanguage, variant.language) != variant.language) {
             m_language.use(variant.language);
             m_driver.setLanguage(variant.language);
         }
-        m_window.resize(variant.size);
-        const bool resized = QTest::qWaitFor([&] { return m_window.contentItem()->size() == QSizeF(variant.size); });
-        const QStringList faults = resized ? faultsAtRest() : QStringList("the window was not resized");
+        const QStringList faults = resize(variant.size) ? faultsAtRest() : QStringList("the window was not resized");
         for (const QString& fault : faults) std::printf("FAIL %s: %s\n", qPrintable(name), qPrintable(fault));
         m_faults += faults.size();
         const bool showsNewFault = !faults.isEmpty() && faults != std::exchange(m_lastPictured, faults);
@@ -131,15 +142,6 @@ QString takeOption(QStringList& arguments, const char* name) {
     return arguments.takeAt(at);
 }
 
-QStringList lessonsOfShard(const QString& shard) {
-    const int first = shard.section('/', 0, 0).toInt(), count = shard.section('/', 1).toInt();
-    if (first < 1 || first > count) return {};
-    const QStringList all = test::LessonDriver::lessonNames();
-    QStringList lessons;
-    for (qsizetype i = first - 1; i < all.size(); i += count) lessons.append(all[i]);
-    return lessons;
-}
-
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -155,8 +157,7 @@ int main(int argc, char** argv) {
     const QGuiApplication app(argc, argv);
     QGuiApplication::setOrganizationName(QStringLiteral("raftarium"));
     QStringList arguments = QGuiApplication::arguments();
-    const QString shard = takeOption(arguments, "--shard");
-    QStringList lessons = lessonsOfShard(shard);
+    QStringList lessons;
     while (arguments.count("--lesson") > 1) lessons.append(takeOption(arguments, "--lesson"));
     Screenshots screenshots{{}, takeOption(arguments, "--only"), takeOption(arguments, "--rest").toInt()};
     if (arguments.size() > 1 && !arguments[1].startsWith('-')) screenshots.folder = arguments.takeAt(1);

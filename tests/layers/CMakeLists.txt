@@ -5,21 +5,21 @@ add_custom_target(check_layers ALL
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/check_circles.cmake
   COMMENT "Checking the layers")
-add_test(NAME layers COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR}
+raftarium_test(layers COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake)
-add_test(NAME layers_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
+raftarium_test(layers_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake)
 set_tests_properties(layers layers_check_fails PROPERTIES LABELS unit)
 set_tests_properties(layers_check_fails PROPERTIES
   PASS_REGULAR_EXPRESSION "gateway.h includes[^:]*: a service's[ \n]+header.*include[^:]*wal.h: layer raft must[ \n]+not[^:]*storage.*includes thread: layer raft is pure.*tests/raft/test_call.cpp includes gRPC")
-add_test(NAME gui_groups_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
+raftarium_test(gui_groups_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake)
 set_tests_properties(gui_groups_check_fails PROPERTIES LABELS unit PASS_REGULAR_EXPRESSION
   "kit/upward.h has #include.*stray/file.h is in none.*views/Upward.qml has import")
 # As above, for files that include each other in a circle.
-add_test(NAME circles COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR}
+raftarium_test(circles COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_circles.cmake)
-add_test(NAME circles_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad_circle
+raftarium_test(circles_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad_circle
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_circles.cmake)
 set_tests_properties(circles circles_check_fails PROPERTIES LABELS unit)
 set_tests_properties(circles_check_fails PROPERTIES

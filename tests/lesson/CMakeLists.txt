@@ -3,7 +3,8 @@ raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp te
   test_lesson_tasks.cpp test_etcd_support.cpp test_guessing.cpp
   test_lesson_show.cpp DEPS raftarium_lesson)
 
-# Every lesson to its end, on real processes.
-raftarium_tests(lessons LABEL e2e TIMEOUT 1800 WAITS SOURCES test_lessons.cpp DEPS raftarium_lesson)
+# These tests play lessons on real processes, without a window.
+raftarium_tests(lessons LABEL e2e TIMEOUT 900 WAITS SOURCES test_headless_run.cpp test_lessons.cpp DEPS raftarium_lesson
+  EACH_FILE test_lessons RAFTARIUM_LESSON resources/lessons/*.yaml)
 add_dependencies(test_lessons raftarium-node raftarium-node-mutant raftariumctl)
-set_property(TEST test_lessons APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1700000)
+target_compile_definitions(test_lessons PRIVATE RAFTARIUM_HAS_LAYOUT_TESTS=$<BOOL:${RAFTARIUM_GUI}>)

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These tests play each lesson to its end on real processes, every second one with wrong answers, and check that its
-// tasks reject their mistakes. Some lessons also pause at each step, because captions must stay true while they are
-// shown. RAFTARIUM_LESSONS=a.yaml,b.yaml plays these files instead and prints their captions, and
-// RAFTARIUM_LESSONS_TALK=MS pauses that long at each step of every lesson. All but five lessons run on a fast clock.
+// These tests check on real processes that each lesson's tasks reject their mistakes, which plays the lesson up to each
+// task. All but five lessons run on a fast clock. The layout tests (tests/gui/layout) play every lesson to its end and
+// check its answers, so only some lessons are played to their end here.
+//
+// RAFTARIUM_LESSON=FILE tests only that file. RAFTARIUM_LONG=1 plays every lesson to its end, and
+// RAFTARIUM_LESSONS_TALK=MS also pauses that long at each step, because captions must stay true while they are shown.
 #include "cluster/control/etcd_program.h"
 #include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/headless_run.h"
-#include "cluster/lesson/lesson_file.h"
 #include "cluster/lesson/library.h"
 #include "cluster/lesson/mistakes.h"
 #include "tests/runner/test_class.h"
@@ -18,6 +19,7 @@
 
 #include <algorithm>
 #include <future>
+#include <vector>
 
 using namespace raftarium;
 
@@ -28,137 +30,87 @@ private slots:
         QVERIFY(m_directory.isValid());
         qputenv("XDG_DATA_HOME", m_directory.path().toUtf8());
         qputenv("XDG_RUNTIME_DIR", m_directory.path().toUtf8());
+        if (const std::string file = qEnvironmentVariable("RAFTARIUM_LESSON").toStdString(); !file.empty()) {
+            const auto found = lesson::findLesson(file);
+            QVERIFY2(found.ok(), found ? "" : found.error().text.c_str());
+            m_lessons.push_back(*found);
+        } else {
+            auto all = lesson::allLessons();
+            QVERIFY2(all.ok(), all ? "" : all.error().text.c_str());
+            m_lessons = std::move(*all);
+        }
     }
 
-    void reachesItsEnd_data() {
-        QTest::addColumn<QString>("name");
-        for (const QString& file : qEnvironmentVariable("RAFTARIUM_LESSONS").split(',', Qt::SkipEmptyParts))
-            QTest::newRow(qPrintable(file)) << file;
-        if (qEnvironmentVariableIsSet("RAFTARIUM_LESSONS")) return;
-        const auto all = lesson::allLessons();
-        QVERIFY2(all.ok(), all ? "" : all.error().text.c_str());
-        for (const lesson::Lesson& one : *all) QTest::newRow(one.name.c_str()) << QString::fromStdString(one.name);
+    void plays_data() {
+        QTest::addColumn<int>("index");
+        int index = 0;
+        for (const lesson::Lesson& one : m_lessons) QTest::newRow(one.name.c_str()) << index++;
     }
-    void reachesItsEnd() {
-        QFETCH(QString, name);
-        const auto found = lesson::findLesson(name.toStdString());
-        QVERIFY2(found.ok(), found ? "" : found.error().text.c_str());
-        RAFTARIUM_SKIP_WITHOUT(!found->usesEtcd() || control::etcdVersion({}).ok(), "etcd is not installed");
-        lesson::HeadlessOptions options;
-        if (qEnvironmentVariableIsSet("RAFTARIUM_LESSONS")) {
-            options.onCommand = [](const std::string& line) { qInfo("    $ %s", line.c_str()); };
-            options.onCaption = [](const lesson::Run& run) { qInfo("%zu %s", run.step() + 1, run.text().en.c_str()); };
-        }
-        options.nodeProgram = nodeProgram();
-        options.wrongAnswers = found->number % 2 == 0;
-        options.pauseMs = qEnvironmentVariableIntValue("RAFTARIUM_LESSONS_TALK");
-        if (options.pauseMs == 0 && (name == "opener" || name == "split-vote")) {
-            options.pace = {50, 500, 0};
-            options.pauseMs = 1100;
-        } else if (!QStringList{"election", "leases", "slow-disk"}.contains(name)) {
-            options.pace = {200, 2000, 0};  // at this speed, a stall of half a second still causes no election
-            options.speed = 4;
-        }
+    void plays() {
+        QFETCH(int, index);
+        const lesson::Lesson& one = m_lessons[static_cast<std::size_t>(index)];
+        RAFTARIUM_SKIP_WITHOUT(!one.usesEtcd() || control::etcdVersion({}).ok(), "etcd is not installed");
+        const lesson::HeadlessOptions options = optionsFor(one);
         // The mistakes run on their own clusters at the same time, so they add little to the duration of the test.
-        auto mistakes = std::async(std::launch::async, lesson::playMistakes, *found, options);
-        const auto answers = lesson::runHeadless(*found, options);
-        QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
-        QCOMPARE(answers->size(), found->questions());
-        QVERIFY(std::all_of(answers->begin(), answers->end(),
-                            [](const lesson::Answer& answer) { return answer.chosen && answer.actual; }));
+        auto mistakes = std::async(std::launch::async, lesson::playMistakes, one, options);
+        if (needsWholePlay(one, options)) playToTheEnd(one, options);
         for (const lesson::MistakeResult& mistake : mistakes.get())
             QVERIFY2(mistake.status.ok(), mistake.status ? "" : mistake.status.error().text.c_str());
     }
 
     // RAFTARIUM_LONG plays every lesson that is offered on etcd.
     void runsOnEtcd() {
-        RAFTARIUM_SKIP_WITHOUT(control::etcdVersion({}).ok(), "etcd is not installed");
-        auto all = lesson::allLessons();
-        int played = 0;
-        for (lesson::Lesson& one : *all) {
-            if (one.name != "https" && !qEnvironmentVariableIsSet("RAFTARIUM_LONG")) continue;
-            if (one.usesEtcd() || !lesson::useEtcd(one, {})) continue;
+        for (lesson::Lesson one : m_lessons) {
+            const bool required = one.name == "https";
+            if (one.usesEtcd() || (!required && !qEnvironmentVariableIsSet("RAFTARIUM_LONG"))) continue;
+            RAFTARIUM_SKIP_WITHOUT(control::etcdVersion({}).ok(), "etcd is not installed");
+            const base::Status offered = lesson::useEtcd(one, {});
+            if (!offered && !required) continue;
+            QVERIFY2(offered.ok(), offered ? "" : offered.error().text.c_str());
             lesson::HeadlessOptions options;
             options.nodeProgram = nodeProgram();
-            const auto answers = lesson::runHeadless(one, options);
-            QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
-            ++played;
+            playToTheEnd(one, options);
         }
-        QVERIFY(played > 0);
-    }
-
-    void aLooseTaskIsFound() {
-        const auto loose = lesson::parseLesson(R"yaml(
-title: T
-about: A
-cluster: {nodes: 3}
-steps:
-  - wait: "calm and running == 3"
-  - remember: {old: leader}
-    task: Write x
-    solution: ["put x 1"]
-    mistakes: [["put y 1"], ["at {old} put x 1", "del x"], ["partition {old}"], ["at n1 cancel w"]]
-    wait: "exists(old, 'x') or (in_touch(old) == 1 and leader != '' and leader != old)"
-)yaml",
-                                               "loose.yaml", "loose", lesson::Languages::oneIsEnough);
-        QVERIFY2(loose.ok(), loose ? "" : loose.error().text.c_str());
-        lesson::HeadlessOptions options;
-        options.nodeProgram = nodeProgram();
-        QStringList errors;
-        for (const lesson::MistakeResult& result : lesson::playMistakes(*loose, options))
-            errors.append(result.status ? "" : result.status.error().text.c_str());
-        QCOMPARE(errors.size(), 4);
-        QCOMPARE(errors[0], QString());
-        QVERIFY2(errors[1].contains("(line 10): the task accepts"), qPrintable(errors[1]));  // only briefly
-        QVERIFY2(errors[2].contains("(line 10): the task accepts"), qPrintable(errors[2]));  // only after an election
-        QVERIFY2(errors[3].startsWith("cannot play the mistake"), qPrintable(errors[3]));
-    }
-
-    void aWrongExpectationFailsTheRun() {
-        const auto wrong = lesson::parseLesson(R"yaml(
-title: T
-about: A
-cluster: {nodes: 1}
-steps:
-  - ask: How many members are there?
-    choices: [{en: One, right: members == 1}, {en: Two, right: members == 2, expected: true}]
-    wait: "members == 1"
-    say: One
-)yaml",
-                                               "wrong.yaml", "wrong", lesson::Languages::oneIsEnough);
-        QVERIFY2(wrong.ok(), wrong ? "" : wrong.error().text.c_str());
-        lesson::HeadlessOptions options;
-        options.nodeProgram = nodeProgram();
-        const auto answers = lesson::runHeadless(*wrong, options);
-        QVERIFY(!answers.ok());
-        QVERIFY2(answers.error().text.starts_with("wrong.yaml:6: the correct choice was \"One\""),
-                 answers.error().text.c_str());
-    }
-
-    void aWriteThatTimesOutStopsWaiting() {
-        const auto stuck = lesson::parseLesson(R"yaml(
-title: T
-about: A
-cluster: {nodes: 3, check-quorum: off}
-steps:
-  - wait: "calm and running == 3"
-  - remember: {boss: leader, a: follower(1), b: follower(2)}
-    do: ["kill {a}", "kill {b}", {background: "at {boss} put x 1"}, {until: "waiting == 1"}]
-    wait: "waiting == 0 and last(boss) > commit(boss)"
-    say: The node reported the timeout
-)yaml",
-                                               "stuck.yaml", "stuck", lesson::Languages::oneIsEnough);
-        QVERIFY2(stuck.ok(), stuck ? "" : stuck.error().text.c_str());
-        lesson::HeadlessOptions options;
-        options.nodeProgram = nodeProgram();
-        const auto answers = lesson::runHeadless(*stuck, options);
-        QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
     }
 
 private:
     static std::string nodeProgram() { return qEnvironmentVariable("RAFTARIUM_BIN").toStdString() + "/raftarium-node"; }
 
+    static lesson::HeadlessOptions optionsFor(const lesson::Lesson& one) {
+        lesson::HeadlessOptions options;
+        options.onCommand = [](const std::string& line) { qInfo("    $ %s", line.c_str()); };
+        options.onCaption = [](const lesson::Run& run) { qInfo("%zu %s", run.step() + 1, run.text().en.c_str()); };
+        options.nodeProgram = nodeProgram();
+        options.wrongAnswers = one.number % 2 == 0;
+        options.pauseMs = qEnvironmentVariableIntValue("RAFTARIUM_LESSONS_TALK");
+        if (options.pauseMs == 0 && (one.name == "opener" || one.name == "split-vote")) {
+            options.pace = {50, 500, 0};
+            options.pauseMs = 1100;
+        } else if (one.name != "election" && one.name != "leases" && one.name != "slow-disk") {
+            options.pace = {200, 2000, 0};  // at this speed, a stall of half a second still causes no election
+            options.speed = 4;
+        }
+        return options;
+    }
+
+    // The layout tests make no pauses, and a lesson without mistakes would otherwise never be played without a window.
+    static bool needsWholePlay(const lesson::Lesson& one, const lesson::HeadlessOptions& options) {
+        constexpr bool kHasLayoutTests = RAFTARIUM_HAS_LAYOUT_TESTS != 0;
+        const auto hasMistakes = [](const lesson::Step& step) { return !step.mistakes.empty(); };
+        return !kHasLayoutTests || qEnvironmentVariableIsSet("RAFTARIUM_LONG") || options.pauseMs > 0 ||
+               std::none_of(one.steps.begin(), one.steps.end(), hasMistakes);
+    }
+
+    static void playToTheEnd(const lesson::Lesson& one, const lesson::HeadlessOptions& options) {
+        const auto answers = lesson::runHeadless(one, options);
+        QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
+        QCOMPARE(answers->size(), one.questions());
+        QVERIFY(std::all_of(answers->begin(), answers->end(),
+                            [](const lesson::Answer& answer) { return answer.chosen && answer.actual; }));
+    }
+
     QTemporaryDir m_directory;
+    std::vector<lesson::Lesson> m_lessons;
 };
 
 RAFTARIUM_TEST_CLASS(TestLessons)

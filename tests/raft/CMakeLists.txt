@@ -4,6 +4,7 @@ raftarium_link_first(raftarium_core_simulation)
 add_executable(core_simulation core_simulation_main.cpp)
 target_link_libraries(core_simulation PRIVATE raftarium_core_simulation raftarium_warnings)
 set_target_properties(core_simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+raftarium_not_for_tests(core_simulation)
 
 raftarium_test_library(raftarium_raft_group SOURCES group.cpp stale_read.cpp DEPS raftarium_test_support)
 raftarium_tests(raft LABEL unit SOURCES paper_election.cpp paper_membership.cpp paper_replication.cpp test_foreign_messages.cpp

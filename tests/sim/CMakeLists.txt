@@ -8,12 +8,12 @@ add_executable(simulate simulate_main.cpp)
 target_link_libraries(simulate PRIVATE raftarium_sim CLI11::CLI11 raftarium_warnings)
 set_target_properties(simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_unoptimized(simulate)
-add_test(NAME simulate_seeds COMMAND simulate --seeds 300 --seconds 60 --replay-with "./dev sim")
-set_tests_properties(simulate_seeds PROPERTIES LABELS sim COST 300 TIMEOUT 300 PROCESSORS 2)
+raftarium_test(simulate_seeds COMMAND simulate --seeds 300 --seconds 60 --replay-with "./dev sim")
+set_tests_properties(simulate_seeds PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
 # A seed that found a fault: a leader that removed itself fell silent before the one left knew.
-add_test(NAME simulate_found COMMAND simulate --from 2479 --seeds 1 --replay-with "./dev sim")
+raftarium_test(simulate_found COMMAND simulate --from 2479 --seeds 1 --replay-with "./dev sim")
 # And one that found the check too strict: an acknowledgement of entries that a later leader replaced before they were written.
-add_test(NAME simulate_replaced COMMAND simulate --from 2426 --seeds 1 --replay-with "./dev sim")
+raftarium_test(simulate_replaced COMMAND simulate --from 2426 --seeds 1 --replay-with "./dev sim")
 set_tests_properties(simulate_found simulate_replaced PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
 raftarium_tests(sim LABEL sim OPTIMISED SOURCES test_lights.cpp test_mutants.cpp test_one_election.cpp test_power_loss.cpp test_rules.cpp test_sim.cpp test_sim_leases.cpp
   DEPS raftarium_sim)

@@ -13,7 +13,10 @@ target_compile_options(show_lesson PRIVATE -fPIC)
 target_precompile_headers(show_lesson REUSE_FROM raftarium_test_gui)
 add_dependencies(show_lesson raftarium-node raftarium-node-mutant)
 
-# The layout at every step of every lesson. Playing a lesson once per language costs less than switching at every step.
-add_test(NAME test_lesson_layout COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run_shards.sh $<TARGET_FILE:show_lesson>)
-set_tests_properties(test_lesson_layout PROPERTIES LABELS gui TIMEOUT 2400 COST 4000 PROCESSORS 2
-  ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+# Each test plays one lesson and checks the layout at every stop. It takes one slot, because it often waits for the cluster.
+file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.yaml)
+foreach(file IN LISTS lessons)
+  get_filename_component(lesson ${file} NAME_WE)
+  raftarium_test(test_lesson_layout.${lesson} COMMAND show_lesson --lesson ${lesson} USES ../show_lesson.cpp
+    PROPERTIES LABELS gui TIMEOUT 900 PROCESSORS 1 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+endforeach()

@@ -3,7 +3,6 @@
 
 #include "tests/gui/layout/lesson_driver.h"
 
-#include "cluster/lesson/library.h"
 #include "gui/session/models/time/frame_pulse.h"
 #include "gui/teaching/lessons/lesson_player.h"
 
@@ -21,13 +20,6 @@ LessonDriver::LessonDriver(QQuickWindow& window)
     : m_lessons(*window.property("lessons").value<LessonPlayer*>()),
       m_session(*window.property("session").value<gui::Session*>()) {
     for (gui::FramePulse* pulse : window.findChildren<gui::FramePulse*>()) pulse->setSession(nullptr);
-}
-
-QStringList LessonDriver::lessonNames() {
-    QStringList names;
-    if (const auto all = lesson::allLessons())
-        for (const lesson::Lesson& one : *all) names.append(QString::fromStdString(one.name));
-    return names;
 }
 
 QString LessonDriver::name() const { return m_lessons.name(); }
@@ -88,6 +80,19 @@ QString LessonDriver::describeFailure(const QString& reason) const {
     return text;
 }
 
+// The questions before `firstStep` were replayed, so they need not have a chosen answer.
+QString LessonDriver::checkAnswers(int firstStep) const {
+    const lesson::Run& run = *m_lessons.run();
+    if (run.answers().size() != run.lesson().questions()) return QStringLiteral("not every question was asked");
+    for (const lesson::Answer& answer : run.answers()) {
+        const int step = static_cast<int>(answer.step) + 1;
+        if (!answer.actual || (!answer.chosen && step >= firstStep))
+            return QStringLiteral("step %1: the question was not answered and graded").arg(step);
+    }
+    const base::Status expected = run.checkExpectedChoices();
+    return expected ? QString() : QString::fromStdString(expected.error().text);
+}
+
 QString LessonDriver::play(const QString& lesson, int firstStep, const std::function<void(const Stop&)>& onStop) {
     if (const auto opened = m_lessons.tryOpen(lesson, firstStep); !opened)
         return QString::fromStdString(opened.error().text);
@@ -104,7 +109,7 @@ QString LessonDriver::play(const QString& lesson, int firstStep, const std::func
         if (state == LessonPlayer::Failed) return describeFailure(m_lessons.caption());
         if (!rest(state == LessonPlayer::Reading ? m_restMs : 0)) break;
         onStop({step, state == LessonPlayer::Asking ? m_lessons.question()->text() : m_lessons.caption()});
-        if (state == LessonPlayer::Finished) return {};
+        if (state == LessonPlayer::Finished) return checkAnswers(firstStep);
         if (position() == last) proceed();
     }
     return describeFailure("the lesson is stuck. " + m_session.phaseText());

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <QString>
-#include <QStringList>
 
 #include <functional>
 
@@ -29,7 +28,6 @@ public:
     // From now on, the picture in `window` changes only while the driver waits for the next stop.
     explicit LessonDriver(QQuickWindow& window);
 
-    static QStringList lessonNames();
     QString name() const;
     void setLanguage(const QString& language);
     void setRestMs(int restMs) { m_restMs = restMs; }  // the time that passes before a caption is checked
@@ -37,7 +35,7 @@ public:
 
     // Lets the cluster and the picture run without leaving the current stop.
     bool rest(int ms);
-    // Returns why the lesson did not reach its end, or an empty string.
+    // Returns why the lesson did not reach its end with the expected answers, or an empty string.
     QString play(const QString& lesson, int firstStep, const std::function<void(const Stop&)>& onStop);
 
 private:
@@ -45,6 +43,7 @@ private:
     bool catchUp();
     void proceed();
     QString describeFailure(const QString& reason) const;
+    QString checkAnswers(int firstStep) const;
 
     gui::LessonPlayer& m_lessons;
     gui::Session& m_session;

@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# Runs the tests that are already built, for ./dev test and ./dev check. Usage: run.sh PRESET CORES [arguments of ctest]
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+preset=$1 cores=$2
+shift 2
+build=build/$preset
+times=$build/Testing/times.tsv
+mkdir -p "$build/Testing"
+rm -f "$times"
+
+status=0
+# Each core has three slots. tests/CMakeLists.txt says how many a test takes.
+ctest --preset "$preset" -j $((3 * cores)) "$@" || status=$?
+[[ -s $times ]] || exit "$status"
+
+# CTest counts a class as passed even if Qt Test skipped some of its functions, so list them with their reasons.
+skipped=$(sed -n 's/^SKIP *: /  /p' "$build/Testing/Temporary/LastTest.log")
+[[ -z $skipped ]] || printf '\nSkipped test functions (%d):\n%s\n' "$(wc -l <<<"$skipped")" "$skipped"
+
+LC_ALL=C sort -o "$times" "$times"
+LC_ALL=C awk -v file="$times" '{ sum += $2 } END { printf "\nCPU time: %d s (each test is in %s)\n", sum, file }' "$times"
+exit "$status"
