@@ -84,12 +84,12 @@ run_dev() {
 
 case $1 in
   run) shift; run_app "$@" ;;
-  test | build | sim | fuzz | bench | format | lint | pictures | opener) run_dev "$@" ;;
+  test | check | build | sim | fuzz | bench | format | lint | pictures | opener) run_dev "$@" ;;
   '' | help | --help)
     echo "On $(uname -s), ./dev runs these commands in a container, with Docker or Podman:"
     echo "  run     build the app, start it, and print the address to open in a browser; arguments go to the app"
     echo "  test    build and run every test; arguments go to ctest"
-    echo "  build, sim, fuzz, bench, format, lint, pictures and opener work as CONTRIBUTING.md describes"
+    echo "  check, build, sim, fuzz, bench, format, lint, pictures and opener work as CONTRIBUTING.md describes"
     ;;
   *) die "$1 is not a command on $(uname -s); see ./dev help" ;;
 esac

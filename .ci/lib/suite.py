@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Reads the tests from CTest, and what they are built from out of Ninja's graph."""
+import json
+import os
+import re
+from collections import defaultdict
+from dataclasses import dataclass
+
+from project import BUILD, includes, output, reachable, relative, text_of
+
+QUICK_CPU_SECONDS = 2.0
+
+
+@dataclass(frozen=True)
+class Test:
+    number: int  # as in ctest -I
+    name: str
+    folder: str  # of the CMakeLists.txt that declares the test
+    files: frozenset[str]  # the programs, scripts and sources that its command and REQUIRED_FILES name
+    cpu_seconds: float  # from tests/times.tsv, or 0 for a test that is not listed there yet
+
+    @property
+    def is_quick(self) -> bool:
+        return self.cpu_seconds < QUICK_CPU_SECONDS
+
+
+def read_tests() -> list[Test]:
+    rows = (line.split("\t") for line in text_of("tests/times.tsv").splitlines() if not line.startswith("#"))
+    cpu_seconds = {row[0]: float(row[1]) for row in rows}
+    tests = []
+    for number, test in enumerate(json.loads(output("ctest", "--test-dir", BUILD, "--show-only=json-v1"))["tests"], 1):
+        properties = {row["name"]: row["value"] for row in test["properties"]}
+        paths = [word for word in test["command"] + properties.get("REQUIRED_FILES", []) if os.path.isabs(word)]
+        folder = os.path.relpath(properties["WORKING_DIRECTORY"], BUILD)
+        tests.append(Test(number, test["name"], folder, frozenset(map(relative, paths)), cpu_seconds.get(test["name"], 0)))
+    return tests
+
+
+@dataclass
+class BuildGraph:
+    """Knows which files are made from a file, or include it."""
+    users: dict[str, set[str]]
+    outputs: set[str]
+
+    def affected_by(self, files: list[str]) -> set[str]:
+        return reachable(files, lambda file: self.users.get(file, ()))
+
+
+def read_build_graph() -> BuildGraph:
+    dot = output("ninja", "-C", BUILD, "-t", "graph")
+    # A step with several inputs is a node of its own, which keeps its address as its name.
+    names = {address: relative(label) for address, label in re.findall(r'^"(\w+)" \[label="(.*)"\]$', dot, re.MULTILINE)}
+    graph = BuildGraph(defaultdict(set), set())
+    for tail, head in re.findall(r'^"(\w+)" -> "(\w+)"', dot, re.MULTILINE):
+        graph.users[names.get(tail, tail)].add(names.get(head, head))
+        graph.outputs.add(names.get(head, head))
+    # Ninja learns about headers only while it compiles.
+    for file in reachable((name for name in names.values() if name.endswith((".cpp", ".hxx"))), includes):
+        for included in includes(file):
+            graph.users[included].add(file)
+    return graph

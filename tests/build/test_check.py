@@ -1,0 +1,143 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Checks which tests ./dev check selects in the real build, the keys in .ci/tidied, and the build's time estimate.
+
+Usage: test_check.py [arguments of unittest], with RAFTARIUM_PRESET naming the build.
+"""
+import random
+import re
+import sys
+import tempfile
+import unittest
+from fnmatch import fnmatchcase
+from pathlib import Path
+from unittest import mock
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / ".ci/lib"), str(ROOT / "packaging")]
+import project  # noqa: E402
+import tidy_record  # noqa: E402
+from build_with_estimate import seconds_left  # noqa: E402
+from selection import Selector, parse_rules  # noqa: E402
+from suite import read_build_graph, read_tests  # noqa: E402
+
+
+class TestSelection(unittest.TestCase):
+    selector: Selector
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.selector = Selector(read_tests(), read_build_graph(), parse_rules(project.text_of("tests/coverage.txt")))
+
+    def selected(self, *changed: str) -> set[str]:
+        selection = self.selector.select(list(changed))
+        self.assertEqual(selection.unmapped, [])
+        self.assertFalse(selection.tests & selection.left_out)
+        return {test.name for test in selection.tests}
+
+    def test_a_change_that_cannot_be_mapped_runs_everything(self) -> None:
+        for file in ("CMakeLists.txt", "cluster/raft/CMakeLists.txt", "cluster/new_layer/new.cpp", "unknown.txt", "proto/etcd/rpc.proto",
+                     "tests/CMakeLists.txt", "tests/runner/claims.cpp", "tests/new_folder/data.bin"):
+            selection = self.selector.select(["README.md", file])
+            self.assertEqual((selection.unmapped, selection.tests, selection.left_out), ([file], set(self.selector.tests), set()))
+
+    def test_a_test_selects_itself_and_no_neighbor(self) -> None:
+        names = self.selected("tests/auth/test_password.cpp")
+        self.assertIn("test_password", names)
+        self.assertNotIn("test_user_store", names)
+
+    def test_a_helper_selects_the_tests_that_use_it(self) -> None:
+        names = self.selected("tests/e2e/caption_checker.cpp")
+        self.assertIn("test_cluster_captions", names)
+        self.assertNotIn("test_node_api", names)
+        self.assertIn("test_supervisor_processes", self.selected("tests/control/fake_node.cpp"))
+
+    def test_data_selects_its_readers(self) -> None:
+        self.assertIn("test_mvcc_conformance", self.selected("tests/mvcc/data/new.json"))
+        self.assertIn("test_live_class", self.selected("tests/page/phone.py"))
+
+    def test_a_lesson_selects_only_its_own_plays(self) -> None:
+        names = self.selected("resources/lessons/quota.yaml")
+        self.assertEqual({name for name in names if "." in name}, {"test_lessons.quota", "test_lesson_layout.quota"})
+        self.assertIn("test_lesson_file", names)
+        self.assertNotIn("test_raft_log", names)
+
+    def test_a_panel_selects_no_test_of_the_node(self) -> None:
+        names = self.selected("gui/panels/members/MembersPanel.qml")
+        self.assertLessEqual({"qml_panels", "test_member_panels"}, names)
+        self.assertFalse({"test_wal", "test_node_api"} & names)
+
+    def test_a_header_selects_the_quick_tests_of_the_layers_above(self) -> None:
+        self.assertIn("test_wal_fields", self.selected("cluster/raft/types.h"))
+
+    def test_a_deleted_source_selects_the_tests_of_its_folder(self) -> None:
+        self.assertIn("test_password", self.selected("cluster/auth/deleted.cpp"))
+
+    def test_slow_tests_that_are_left_out_are_reported(self) -> None:
+        selection = self.selector.select(["cluster/observe/caption/state_caption.cpp"])
+        self.assertIn("test_cluster_captions", {test.name for test in selection.tests})
+        self.assertIn("test_cluster_ctl", {test.name for test in selection.left_out})
+
+    def test_every_pattern_matches_something(self) -> None:
+        files = [str(path.relative_to(ROOT)) for top in ROOT.iterdir() if top.name not in ("build", ".git") for path in (top, *top.rglob("*"))]
+        for rule in self.selector.rules:
+            for pattern in rule.files:
+                self.assertTrue(any(fnmatchcase(file, pattern) for file in files), f"tests/coverage.txt: no file matches {pattern}")
+        for pattern in {pattern for rule in self.selector.rules for pattern in rule.tests}:
+            self.assertTrue(self.selector.matching([pattern.removesuffix("?")], "*"), f"tests/coverage.txt: no test matches {pattern}")
+
+    def test_every_slow_test_covers_something(self) -> None:
+        patterns = [pattern for rule in self.selector.rules for pattern in rule.tests if pattern != "*"]
+        listed = self.selector.matching([pattern.removesuffix("?") for pattern in patterns], "*")
+        missing = [test.name for test in self.selector.tests if not test.is_quick and test not in listed]
+        self.assertEqual(missing, [], "add these tests to tests/coverage.txt")
+
+    def test_every_test_records_its_time(self) -> None:
+        missing = [test.name for test in self.selector.tests if project.relative("tests/record_time") not in test.files]
+        self.assertEqual(missing, [], "use raftarium_test instead of add_test")
+
+
+class TestTidyKey(unittest.TestCase):
+    FILES = {
+        ".clang-tidy": "Checks: a", "gui/.clang-tidy": "Checks: b", "cluster/.clang-tidy": "Checks: c",
+        "gui/a/user.cpp": '#include "user.h"\n#include <vector>\n',
+        "gui/a/user.h": '#include "cluster/deep.h"\n',
+        "cluster/deep.h": '#include "gui/a/user.h"\n#include <proto/outer.grpc.pb.h>\n',
+        "cluster/unrelated.h": "",
+        "proto/outer.proto": 'import "proto/inner.proto";\n',
+        "proto/inner.proto": "",
+    }
+
+    def key(self, edited: str = "", settings: str = "14", reported: str = "none") -> str:
+        with tempfile.TemporaryDirectory() as folder, mock.patch.object(project, "ROOT", Path(folder)):
+            for name, text in self.FILES.items():
+                path = Path(folder, name)
+                path.parent.mkdir(parents=True, exist_ok=True)
+                path.write_text(text + "// NOLINT\n" * (name == edited))
+            self.forget_files()
+            self.addCleanup(self.forget_files)
+            return tidy_record.key_of("gui/a/user.cpp", [settings], re.compile(reported))
+
+    def forget_files(self) -> None:
+        for cached in (project.text_of, project.includes, tidy_record.digest_of):
+            cached.cache_clear()
+
+    def test_the_key_changes_with_exactly_the_files_that_matter(self) -> None:
+        self.assertEqual({name for name in self.FILES if self.key(name) == self.key()}, {"cluster/.clang-tidy", "cluster/unrelated.h"})
+
+    def test_the_key_changes_with_the_settings(self) -> None:
+        self.assertEqual(len({self.key(), self.key(settings="15"), self.key(reported="/cluster/deep.h$")}), 3)
+
+
+class TestEstimate(unittest.TestCase):
+    def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
+        generator = random.Random(1)
+        for _ in range(100):
+            jobs, slowness = generator.choice((1, 2, 4)), generator.uniform(0.5, 3)
+            total = 2000.0
+            duration = total * slowness / jobs
+            self.assertAlmostEqual(seconds_left(total, total / 2, duration / 2, jobs) / (duration / 2), 1, delta=0.1)
+
+
+if __name__ == "__main__":
+    unittest.main()
