@@ -19,6 +19,7 @@ PaintedRectangle::PaintedRectangle(QQuickItem* parent) : QQuickItem(parent) {
     connect(this, &PaintedRectangle::changed, this, &QQuickItem::update);
     connect(this, &QQuickItem::widthChanged, this, &QQuickItem::update);
     connect(this, &QQuickItem::heightChanged, this, &QQuickItem::update);
+    connect(this, &QQuickItem::visibleChanged, this, &QQuickItem::update);
 }
 
 QImage PaintedRectangle::paint(qreal ratio) const {
@@ -46,6 +47,7 @@ QImage PaintedRectangle::paint(qreal ratio) const {
 
 QSGNode* PaintedRectangle::updatePaintNode(QSGNode* old, UpdatePaintNodeData*) {
     delete old;
+    if (!isVisible()) return nullptr;  // Qt also asks hidden items, at every change of their size
     const qreal screenRatio = window()->effectiveDevicePixelRatio(), ratio = screenRatio * m_zoom;
     const QImage image = paint(ratio);
     if (image.isNull()) return nullptr;
