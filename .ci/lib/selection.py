@@ -6,7 +6,7 @@ from fnmatch import fnmatchcase
 from pathlib import PurePath
 
 from project import includes, reachable, text_of
-from suite import BuildGraph, Test
+from suite import BuildGraph, Test, on_default_etcd
 
 
 @dataclass(frozen=True)
@@ -110,9 +110,9 @@ class Selector:
 
     def readers_of(self, file: str) -> set[Test]:
         """A script, a data file or a CMakeLists.txt belongs to the nearest folder that declares tests, and to tests that name it."""
-        folders = {test.folder for test in self.tests}
+        folders = {test.folder for test in self.tests} - {"tests"}
         nearest = next((str(folder) for folder in PurePath(file).parents if str(folder) in folders), None)
-        return {test for test in self.tests if nearest in (test.folder, *map(str, PurePath(test.folder).parents)) or self.names(test, file)}
+        return {test for test in self.tests if test.folder == nearest or self.names(test, file)}
 
     def names(self, test: Test, name: str) -> bool:
         return any(f'"{name}"' in text_of(file) for file in self.code[test] if file.startswith("tests/"))
@@ -121,6 +121,6 @@ class Selector:
         found = set()
         for pattern in set(patterns):
             wanted = pattern.removesuffix("?").replace("{}", stem)
-            tests = {test for test in self.tests if fnmatchcase(test.name, wanted) or test.folder == wanted}
+            tests = {test for test in self.tests if fnmatchcase(on_default_etcd(test.name), wanted) or test.folder == wanted}
             found |= {test for test in tests if self.names(test, stem)} if pattern.endswith("?") else tests
         return found

@@ -21,7 +21,13 @@ class Test:
 
     @property
     def is_quick(self) -> bool:
-        return self.cpu_seconds < QUICK_CPU_SECONDS
+        """The entries for single lessons, exercises and schedules are slow together, and mostly concern their own files."""
+        return self.cpu_seconds < QUICK_CPU_SECONDS and "." not in self.name
+
+
+def on_default_etcd(name: str) -> str:
+    """A test's repetitions on newer etcd releases are selected with it."""
+    return re.sub(r"_etcd3\d$", "", name)
 
 
 def read_tests() -> list[Test]:
@@ -32,7 +38,7 @@ def read_tests() -> list[Test]:
         properties = {row["name"]: row["value"] for row in test["properties"]}
         paths = [word for word in test["command"] + properties.get("REQUIRED_FILES", []) if os.path.isabs(word)]
         folder = os.path.relpath(properties["WORKING_DIRECTORY"], BUILD)
-        tests.append(Test(number, test["name"], folder, frozenset(map(relative, paths)), cpu_seconds.get(test["name"], 0)))
+        tests.append(Test(number, test["name"], folder, frozenset(map(relative, paths)), cpu_seconds.get(on_default_etcd(test["name"]), 0)))
     return tests
 
 

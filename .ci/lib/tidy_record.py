@@ -23,6 +23,11 @@ def key_of(source: str, settings: list[str], reported: re.Pattern[str]) -> str:
     return hashlib.sha256("\n".join(parts).encode()).hexdigest()[:16]
 
 
+def is_unchanged(source: str) -> bool:
+    """A key was computed before clang-tidy read the files, so it is valid only if nobody has edited them since."""
+    return all(text_of.__wrapped__(file) == text_of(file) for file in with_headers(source))
+
+
 def read_keys(path: Path) -> set[str]:
     lines = path.read_text().splitlines() if path.exists() else []
     return {line.partition(" ")[0] for line in lines}

@@ -37,7 +37,7 @@ class TestSelection(unittest.TestCase):
 
     def test_a_change_that_cannot_be_mapped_runs_everything(self) -> None:
         for file in ("CMakeLists.txt", "cluster/raft/CMakeLists.txt", "cluster/new_layer/new.cpp", "unknown.txt", "proto/etcd/rpc.proto",
-                     "tests/CMakeLists.txt", "tests/runner/claims.cpp", "tests/new_folder/data.bin"):
+                     "tests/CMakeLists.txt", "tests/runner/claims.cpp", str(Path("tests", "new_folder", "data.bin"))):
             selection = self.selector.select(["README.md", file])
             self.assertEqual((selection.unmapped, selection.tests, selection.left_out), ([file], set(self.selector.tests), set()))
 
@@ -119,8 +119,9 @@ class TestTidyKey(unittest.TestCase):
             return tidy_record.key_of("gui/a/user.cpp", [settings], re.compile(reported))
 
     def forget_files(self) -> None:
-        for cached in (project.text_of, project.includes, tidy_record.digest_of):
-            cached.cache_clear()
+        project.text_of.cache_clear()
+        project.includes.cache_clear()
+        tidy_record.digest_of.cache_clear()
 
     def test_the_key_changes_with_exactly_the_files_that_matter(self) -> None:
         self.assertEqual({name for name in self.FILES if self.key(name) == self.key()}, {"cluster/.clang-tidy", "cluster/unrelated.h"})
