@@ -47,6 +47,8 @@ def tls_context(ca: str, cert: str | None, key: str | None, alpn: tuple[str, ...
     """Connections share their context, because loading the certificates takes longer than a handshake."""
     context = ssl.create_default_context(cafile=ca)
     context.check_hostname = False
+    # Some systems prefer P-384, which makes a handshake four times as expensive in OpenSSL 3.0.
+    context.set_ecdh_curve("prime256v1")
     if cert:
         context.load_cert_chain(cert, key)
     if alpn:

@@ -19,7 +19,7 @@ import threading
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "frames"))
 from etcd_messages import PUT, RANGE, STATUS, WATCH, framed, get, parse, put, watch  # noqa: E402
 from server import Server, call_headers  # noqa: E402
-from wire import DATA, END_HEADERS, END_STREAM, HEADERS, PREFACE, SETTINGS, WITHIN_S, raw_frame  # noqa: E402
+from wire import DATA, END_HEADERS, END_STREAM, HEADERS, PREFACE, SETTINGS, WITHIN_S, raw_frame, tls_context  # noqa: E402
 
 MIB = 1 << 20
 
@@ -131,8 +131,7 @@ def stalled_readers(server, scale):
 
 def handshakes_at_once(server, scale):
     """1,000 TLS handshakes at once, every other of which stops half-way."""
-    context = ssl.create_default_context(cafile=server.address.ca)
-    context.check_hostname = False
+    context = tls_context(server.address.ca, None, None, ())
     sockets = []
     for i in range(1000 * scale):
         raw = socket.create_connection((server.address.host, server.address.port), timeout=WITHIN_S)
