@@ -82,7 +82,7 @@ private slots:
     void initTestCase() {
         m_python = pythonWith(QStringLiteral("h2"));
         RAFTARIUM_SKIP_WITHOUT(!m_python.isEmpty(), "needs Python with h2 (package python3-h2)");
-        m_haveCertificates = !makeCertificates(m_certificates.path()).isEmpty();
+        m_haveCertificates = !makeCertificates(m_certificates.path(), CertificateKey::rsa).isEmpty();
     }
 
     void grpcio_data() { eachTransport(); }

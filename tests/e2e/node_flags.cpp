@@ -38,7 +38,7 @@ private slots:
     void kubeadmCommandLine() {
         QFETCH(QString, more);
         QTemporaryDir directory;
-        const QString files = makeCertificates(directory.path());
+        const QString files = makeCertificates(directory.path(), CertificateKey::rsa);  // kubeadm's default
         RAFTARIUM_SKIP_WITHOUT(!files.isEmpty(), "openssl is not there");
         const std::vector<Ports> ports = findPorts(2);
         QString line = kCommon + more;

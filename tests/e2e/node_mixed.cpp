@@ -250,7 +250,7 @@ private slots:
         QFETCH(QString, members);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members), "this version of etcd is not there");
         QTemporaryDir directory;
-        const QString files = makeCertificates(directory.path());
+        const QString files = makeCertificates(directory.path(), CertificateKey::rsa);
         RAFTARIUM_SKIP_WITHOUT(!files.isEmpty(), "openssl is not there");
         NodeCluster cluster(Engine::raftarium, findPorts(static_cast<int>(members.size())));
         cluster.usePeerTls({"--peer-cert-file=" + files + "/server.pem", "--peer-key-file=" + files + "/server.key",

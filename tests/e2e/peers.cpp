@@ -57,7 +57,7 @@ QString etcdctl35() {
     return program;
 }
 
-QString makeCertificates(const QString& folder) {
+QString makeCertificates(const QString& folder, CertificateKey key) {
     const auto path = [&](const char* name) { return folder + QLatin1Char('/') + QLatin1String(name); };
     const auto openssl = [](const QStringList& arguments) {
         return runProgram(QStringLiteral("openssl"), arguments).exitCode == 0;
@@ -65,7 +65,9 @@ QString makeCertificates(const QString& folder) {
     const auto words = [](const char* text) { return QString::fromLatin1(text).split(QLatin1Char(' ')); };
     writeFile(path("extensions"),
               "subjectAltName=DNS:localhost,IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n");
-    QStringList newKey = words("req -newkey rsa:2048 -nodes -keyout");
+    const QStringList newKey =
+        words(key == CertificateKey::rsa ? "req -newkey rsa:2048 -nodes -keyout"
+                                         : "req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout");
     if (!openssl(newKey + QStringList{path("ca.key"), QStringLiteral("-x509"), QStringLiteral("-days"),
                                       QStringLiteral("2"), QStringLiteral("-subj"),
                                       QStringLiteral("/CN=test authority"), QStringLiteral("-out"), path("ca.pem")}))
