@@ -12,6 +12,7 @@ import socket
 import ssl
 import struct
 import time
+from collections.abc import Iterable
 
 import hpack
 from hyperframe import frame as frames
@@ -40,6 +41,16 @@ def raw_frame(kind, flags, stream, payload=b"", length=None):
 
 def setting(key, value):
     return struct.pack(">HI", key, value)
+
+
+def encode_unindexed(encoder: hpack.Encoder, headers: Iterable[tuple]) -> bytes:
+    return encoder.encode([hpack.NeverIndexedHeaderTuple(*each) for each in headers], huffman=False)
+
+
+@functools.lru_cache(maxsize=16)
+def stateless_block(headers: tuple[tuple, ...]) -> bytes:
+    """Returns the block that an unused encoder produces. It is cached because floods repeat it thousands of times."""
+    return encode_unindexed(hpack.Encoder(), headers)
 
 
 @functools.cache
@@ -237,7 +248,10 @@ class Connection:
 
     def block(self, headers):
         """A header block without indexing, so that rows do not depend on each other's table."""
-        return self.encoder.encode([hpack.NeverIndexedHeaderTuple(*each) for each in headers], huffman=False)
+        table = self.encoder.header_table
+        if table.resized or table.dynamic_entries:
+            return encode_unindexed(self.encoder, headers)
+        return stateless_block(tuple(map(tuple, headers)))
 
     def open(self, headers, end=False, stream=None):
         stream = self.take_id() if stream is None else stream
