@@ -17,7 +17,8 @@ class TestNodeGateway : public QObject {
 private:
     QString m_python;
 
-    void runBeside(Engine engine, const QStringList& flags, const char* script, const QStringList& options) {
+    void runBeside(Engine engine, QStringList flags, const char* script, const QStringList& options) {
+        flags << QStringLiteral("--bcrypt-cost=4");
         const std::vector<Ports> ports = findPorts(2);
         NodeCluster ours(Engine::raftarium, {ports[0]}, flags);
         NodeCluster theirs(engine, {ports[1]}, flags);

@@ -39,7 +39,7 @@ def end_with_parent() -> None:
 class Lane:
     def __init__(self, etcdctl: str, etcdutl: str, server: str) -> None:
         self.tools = {"etcdctl": etcdctl, "etcdutl": etcdutl}
-        self.server = Server.start(server, ["--unsafe-no-fsync"])
+        self.server = Server.start(server, ["--unsafe-no-fsync", "--bcrypt-cost=4"])
         if self.server is None:
             raise RuntimeError(f"{server} does not start")
         self.folder = tempfile.TemporaryDirectory(prefix="rft-")
