@@ -49,7 +49,7 @@ private slots:
                 }
                 // The writes are paced, because most of a replacement is etcd's wait of five seconds.
                 Writer writer(cluster->endpoint(asked), "k" + std::to_string(cluster->size()) + "-", 4,
-                              std::chrono::milliseconds(20));
+                              std::chrono::milliseconds(50));
                 QVERIFY2(waitUntil([&] { return writer.count() > 100; }), logsOf(*cluster));
                 replace(*cluster, members[i], asked, next);
                 if (QTest::currentTestFailed()) return;
