@@ -7,6 +7,7 @@
 #include "cluster/storage/wal/wal_reader.h"
 
 #include <algorithm>
+#include <string_view>
 
 namespace raftarium::storage {
 namespace {
@@ -14,14 +15,19 @@ namespace {
 constexpr std::size_t kFrameAlignment = 8;
 constexpr std::size_t kReadBytes = 1 << 16;
 
+// Compares the bytes with themselves, shifted by one. On a preallocated segment, memcmp is much faster than a search.
+bool containsOnlyZeros(std::string_view bytes) {
+    return bytes.empty() || (bytes.front() == '\0' && bytes.substr(1) == bytes.substr(0, bytes.size() - 1));
+}
+
 // The next place at or behind `offset` where a frame may begin: eight bytes, not all zero.
 base::Result<std::uint64_t> nextCandidate(WalBytes& bytes, std::uint64_t offset) {
     while (offset < bytes.size()) {
         const auto part = bytes.read(offset, kReadBytes);
         if (!part) return part.error();
         if (part->empty()) break;
-        const std::size_t at = part->find_first_not_of('\0');
-        if (at != std::string_view::npos) return (offset + at) / kFrameAlignment * kFrameAlignment;
+        if (!containsOnlyZeros(*part))
+            return (offset + part->find_first_not_of('\0')) / kFrameAlignment * kFrameAlignment;
         offset += part->size();
     }
     return bytes.size();
