@@ -21,7 +21,11 @@ import time
 from typing import Any
 
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-         "--disable-component-update", "--disable-sync", "--hide-scrollbars", "--remote-debugging-pipe"]
+         "--disable-component-update", "--disable-sync", "--hide-scrollbars", "--remote-debugging-pipe",
+         "--disable-software-rasterizer", "--disable-extensions", "--disable-component-extensions-with-background-pages",
+         # Chromium otherwise preloads parts of its own interface as web pages, which nearly doubles the cost of starting it.
+         "--disable-features=PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,"
+         "SpareRendererForSitePerProcess"]
 PATIENCE_S = 60.0
 
 
