@@ -4,13 +4,30 @@ import shutil
 import sys
 import tempfile
 import unittest
+from collections.abc import Callable
 from pathlib import Path
+from typing import TypeVar
+from unittest import mock
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "gui/export/page"))
 import player_inputs  # noqa: E402
 
 CHINESE = "resources/translations/raftarium_zh_CN.ts"
+T = TypeVar("T")
+
+
+def cached_by_content(function: Callable[..., T]) -> Callable[..., T]:
+    """Calls `function` again only if the file in its last argument has changed. These tests never add or remove a file."""
+    results: dict[tuple[Path, bytes], T] = {}
+
+    def cached(*paths: Path) -> T:
+        key = paths[-1], paths[-1].read_bytes()
+        if key not in results:
+            results[key] = function(*paths)
+        return results[key]
+
+    return cached
 
 
 class PlayerInputsTest(unittest.TestCase):
@@ -23,6 +40,8 @@ class PlayerInputsTest(unittest.TestCase):
         cls.addClassCleanup(shutil.rmtree, cls.root)
         for folder in ("cluster", "gui", "proto", "resources/translations"):
             shutil.copytree(ROOT / folder, cls.root / folder)
+        cls.enterClassContext(mock.patch.object(player_inputs, "included_files", cached_by_content(player_inputs.included_files)))
+        cls.enterClassContext(mock.patch.object(player_inputs, "significant_text", cached_by_content(player_inputs.significant_text)))
         cls.original = player_inputs.checksum(cls.root)
 
     def changes_checksum(self, name: str, old: str, new: str) -> bool:
