@@ -4,6 +4,7 @@
 #include "cluster/wire/members/snapshot_membership.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/wire/members/go_json.h"
 #include "cluster/wire/members/membership_json.h"
 
@@ -131,12 +132,16 @@ std::string membershipToV2Json(const Membership& membership) {
 }
 
 base::Result<Membership> membershipFromV2Json(std::string_view text) {
-    auto json = parseObject("snapshot membership", text);
-    if (!json) return json.error();
-    const auto root = json->find("Root");
-    if (root == json->end() || !root->is_object()) return malformedJson("snapshot membership", "no \"Root\"");
+    // The text is parsed into sorted objects, because an ordered object copies its values whenever it grows, and the
+    // event history has 1,000 items.
+    const auto json = base::parseLimitedJson<nlohmann::json>(text);
+    if (json.is_discarded()) return malformedJson("snapshot membership", "invalid JSON");
+    if (!json.is_object()) return malformedJson("snapshot membership", "not a JSON object");
+    const auto found = json.find("Root");
+    if (found == json.end() || !found->is_object()) return malformedJson("snapshot membership", "no \"Root\"");
+    const Json root(*found);
     Membership out;
-    const Json* cluster = child(*root, "0");
+    const Json* cluster = child(root, "0");
     if (!cluster) return out;
     if (const Json* members = children(child(*cluster, "members"))) {
         for (const auto& [hex, node] : members->items())
