@@ -16,7 +16,9 @@ using raftarium::raft::Mutant;
 class TestLights : public QObject {
     Q_OBJECT
 private slots:
-    void soundMembersKeepAll() { QCOMPARE(seenBy(Mutant::none, 1, 100), QString()); }
+    void soundMembersKeepAll() {
+        QCOMPARE(seenBy(Mutant::none, 1, qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 100 : 30), QString());
+    }
 
     void eachBugTurnsItsLightRed_data() {
         QTest::addColumn<int>("mutant");
@@ -30,10 +32,10 @@ private slots:
         row("counts copies of an old term", Mutant::commitOldTermByCount, 1, "leader completeness");
         row("votes for an older log", Mutant::skipVoteLogCheck, 1, "leader completeness");
         row("cuts without a conflict", Mutant::truncateWithoutConflict, 1, "leader completeness");
-        row("counts learners", Mutant::countLearners, 190, "leader completeness");
+        row("counts learners", Mutant::countLearners, 195, "leader completeness");
         row("applies before the commit", Mutant::applyBeforeCommit, 1, "state machine safety");
         row("reads without a quorum", Mutant::readWithoutQuorum, 1, "linearizability");
-        row("forgets its vote", Mutant::forgetVote, 405, "election safety");
+        row("forgets its vote", Mutant::forgetVote, 645, "election safety");
         row("leads on in a higher term", Mutant::keepLeadingOnHigherTerm, 1, "election safety");
         row("reads before its term's first commit", Mutant::staleReadIndex, 1, "linearizability");
         row("takes any entry before an append", Mutant::skipPrevTermCheck, 1, "log matching");

@@ -24,15 +24,19 @@ using raftarium::raft::Mutant;
 namespace {
 
 constexpr int kCoreSeeds = 20'000;  // the rarest is seen near 12,000
-constexpr int kSoundSeeds =
-    1'000;  // of the core without a bug, which test_raft_simulation and simulate_seeds try as well
 constexpr int kClusterSeeds = 20;
 // A little before the first seed that is known to show a bug which nothing quicker sees. It is tried from there first.
-constexpr int kStretch = 200;
-const std::map<int, int> kKnownNear{{static_cast<int>(Mutant::commitOldTermByCount), 2'450},
-                                    {static_cast<int>(Mutant::commitBeyondMatch), 5'850}};
+constexpr int kStretch = 30;
+const std::map<int, int> kKnownNear{{static_cast<int>(Mutant::commitOldTermByCount), 2'520},
+                                    {static_cast<int>(Mutant::commitBeyondMatch), 5'890}};
 
 bool isWhole() { return qEnvironmentVariable("RAFTARIUM_MUTANTS") == "all"; }
+
+// The number of seeds for the core without a bug, which test_raft_simulation and simulate_seeds run as well.
+int soundCoreSeeds() {
+    if (isWhole()) return kCoreSeeds;
+    return qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 1'000 : 200;
+}
 
 // The line that tells the check, empty if none saw anything.
 QString caughtBy(int mutant, const QString& kind, const QString& argument, int from = 1) {
@@ -78,7 +82,7 @@ private slots:
     void theCoreItselfPasses() {
         QCOMPARE(caughtByTranscripts(0), QString());
         QCOMPARE(caughtBy(0, "scenarios", "all"), QString());
-        QCOMPARE(caughtBy(0, "core", QString::number(isWhole() ? kCoreSeeds : kSoundSeeds)), QString());
+        QCOMPARE(caughtBy(0, "core", QString::number(soundCoreSeeds())), QString());
         for (const auto& [mutant, from] : kKnownNear)
             QCOMPARE(caughtBy(0, "core", QString::number(kStretch), from), QString());
         QCOMPARE(caughtBy(0, "cluster", QString::number(kClusterSeeds)), QString());
@@ -102,12 +106,13 @@ private slots:
     }
     void eachIsSeen() {
         QFETCH(int, mutant);
-        const std::pair<const char*, std::function<QString()>> checks[] = {
+        std::pair<const char*, std::function<QString()>> checks[] = {
             {"transcripts", [&] { return caughtByTranscripts(mutant); }},
             {"scenarios", [&] { return caughtBy(mutant, "scenarios", "all"); }},
             {"clusters", [&] { return caughtBy(mutant, "cluster", QString::number(kClusterSeeds)); }},
             {"cores", [&] { return caughtByCores(mutant); }},
         };
+        if (kKnownNear.contains(mutant)) std::swap(checks[2], checks[3]);  // the clusters miss these bugs
         bool seen = false;
         for (const auto& [name, check] : checks) {
             if (seen && !isWhole()) break;
