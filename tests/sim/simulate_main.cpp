@@ -10,6 +10,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <optional>
 #include <string>
 #include <unistd.h>
@@ -67,6 +68,7 @@ int runOne(std::uint64_t seed, const std::string& trace) {
 int main(int argc, char** argv) {
     CLI::App app{"Deterministic simulation of whole clusters"};
     std::uint64_t count = 300;
+    std::uint64_t longCount = 0;
     std::uint64_t first = 1;
     double seconds = 0;
     std::optional<std::uint64_t> single;
@@ -75,6 +77,7 @@ int main(int argc, char** argv) {
     bool keepGoing = false;
     bool each = false;
     app.add_option("--seeds", count, "how many seeds to run (default 300)");
+    app.add_option("--long-seeds", longCount, "how many seeds to run instead if RAFTARIUM_LONG is set");
     app.add_option("--from", first, "the first seed (default 1)");
     app.add_option("--seconds", seconds, "stop after this time, however many seeds are left");
     app.add_option("--seed", single, "run this seed alone and tell what happens");
@@ -83,6 +86,7 @@ int main(int argc, char** argv) {
     app.add_flag("--each", each, "a line for each seed");
     app.add_option("--replay-with", replayWith, "the command to print for a replay");
     CLI11_PARSE(app, argc, argv);
+    if (longCount > 0 && std::getenv("RAFTARIUM_LONG") != nullptr) count = longCount;
     if (!replayWith.ends_with(' ')) replayWith += ' ';
     std::snprintf(replayText, sizeof replayText, "%s", replayWith.c_str());
     base::setAuditsEnabled(true);

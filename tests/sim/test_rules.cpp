@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The rule-book tells the truth: over a million events of clusters under faults, every rule that fired is computed anew
+// The rule-book tells the truth: over many events of clusters under faults, every rule that fired is computed anew
 // from the events before it, and every vote and commit is what the rules allowed.
 #include "cluster/observe/rules/rule_check.h"
 #include "cluster/observe/trace/trace_file.h"
@@ -16,7 +16,18 @@ using namespace raftarium::observe;
 
 namespace {
 
-constexpr std::size_t kEvents = 1'000'000;
+constexpr std::size_t kMaxEvents = 1'000'000;
+
+// Returns the first rule that has been checked too rarely.
+std::optional<Rule> rarelyCheckedRule(const RuleCheck& check) {
+    if (check.checked(Rule::conflictTruncated) == 0) return Rule::conflictTruncated;
+    for (const Rule rule :
+         {Rule::higherTermStepsDown, Rule::oneVotePerTerm, Rule::logUpToDate, Rule::leaderLease, Rule::logMatching,
+          Rule::commitOwnTermOnly, Rule::majorityCommits, Rule::checkQuorum, Rule::oldTermIgnored,
+          Rule::readNeedsOwnTerm, Rule::answerMovesMatch, Rule::followLeadersCommit, Rule::committedStays})
+        if (check.checked(rule) <= 100) return rule;
+    return std::nullopt;
+}
 
 std::vector<Event> eventsOfRun(std::uint64_t seed) {
     const QTemporaryDir directory;
@@ -42,11 +53,12 @@ std::optional<RuleCheck::Fault> firstFault(RuleCheck& check, const std::vector<E
 class TestRules : public QObject {
     Q_OBJECT
 private slots:
-    void aMillionEventsAgree() {
+    void simulatedEventsAgree() {
+        const std::size_t minEvents = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? kMaxEvents : kMaxEvents / 4;
         RuleCheck check;
         std::size_t events = 0;
         std::uint64_t seed = 1;
-        for (; events < kEvents; ++seed) {
+        for (; events < minEvents || (events < kMaxEvents && rarelyCheckedRule(check)); ++seed) {
             const std::vector<Event> run = eventsOfRun(seed);
             QVERIFY2(!run.empty(), qPrintable(QStringLiteral("seed %1 has a fault of its own").arg(seed)));
             events += run.size();
@@ -61,12 +73,8 @@ private slots:
         }
         qInfo("%zu events of %llu runs: %llu values computed anew", events, static_cast<unsigned long long>(seed - 1),
               static_cast<unsigned long long>(check.checkedValues()));
-        QVERIFY(check.checked(Rule::conflictTruncated) > 0);
-        for (const Rule rule :
-             {Rule::higherTermStepsDown, Rule::oneVotePerTerm, Rule::logUpToDate, Rule::leaderLease, Rule::logMatching,
-              Rule::commitOwnTermOnly, Rule::majorityCommits, Rule::checkQuorum, Rule::oldTermIgnored,
-              Rule::readNeedsOwnTerm, Rule::answerMovesMatch, Rule::followLeadersCommit, Rule::committedStays})
-            QVERIFY2(check.checked(rule) > 100, qPrintable(QStringLiteral("rule %1").arg(static_cast<int>(rule))));
+        const auto rare = rarelyCheckedRule(check);
+        QVERIFY2(!rare, rare ? qPrintable(QStringLiteral("rule %1").arg(static_cast<int>(*rare))) : "");
     }
 
     // Each rule whose values the events tell: one of them a little wrong, and it is found.
