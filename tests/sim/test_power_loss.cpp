@@ -280,8 +280,9 @@ private slots:
         const Reference reference = undisturbed(members, 5);
         QVERIFY(reference.events > 0);
         std::size_t runs = 0;
-        // Three members have many more moments, most of them alike: every seventh.
-        const std::size_t stride = members == 1 ? 1 : 7;
+        // Three members have many more moments, most of them alike, so only a sample is tried.
+        const std::size_t sampleStride = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 7 : 21;
+        const std::size_t stride = members == 1 ? 1 : sampleStride;
         for (std::size_t at = 1 + static_cast<std::size_t>(mode); at < reference.events; at += stride) {
             Work work(members, 5);
             work.start();
