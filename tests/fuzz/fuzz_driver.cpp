@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Runs a fuzz target without libFuzzer: its seeds, the files given (inputs that were findings once), and mutations of
-// both, always the same ones.
+// both, always the same ones. RAFTARIUM_LONG runs four times as many mutations.
 //
 //   fuzz_wal_regression [--rounds N] [--seed N] [--write-seeds DIRECTORY] [FILE...]
 
@@ -10,6 +10,7 @@
 #include "cluster/base/rng.h"
 #include "tests/fuzz/fuzz_target.h"
 
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <iterator>
@@ -91,6 +92,7 @@ int main(int argc, char** argv) {
             corpus.push_back(contentOf(argv[i]));
         }
     }
+    if (std::getenv("RAFTARIUM_LONG") != nullptr) rounds *= 4;
     for (const std::string& input : corpus) run(input);
     Rng rng(seed);
     for (std::uint64_t round = 0; round < rounds; ++round) run(mutated(corpus[rng.below(corpus.size())], corpus, rng));

@@ -132,7 +132,8 @@ private slots:
     void randomOperations_data() {
         QTest::addColumn<int>("seed");
         QTest::addColumn<bool>("bounds");
-        for (int seed = 1; seed <= 24; ++seed) {
+        const int seeds = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 24 : 8;
+        for (int seed = 1; seed <= seeds; ++seed) {
             QTest::addRow("seed %d", seed) << seed << false;
             QTest::addRow("seed %d with version bounds", seed) << seed << true;
         }
@@ -182,7 +183,8 @@ private slots:
     // Members that crash, commit and compact at different times stay the same.
     void membersAgree_data() {
         QTest::addColumn<int>("seed");
-        for (int seed = 100; seed < 120; ++seed) QTest::addRow("seed %d", seed) << seed;
+        const int seeds = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 20 : 8;
+        for (int seed = 100; seed < 100 + seeds; ++seed) QTest::addRow("seed %d", seed) << seed;
     }
     void membersAgree() {
         QFETCH(int, seed);

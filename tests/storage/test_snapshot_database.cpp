@@ -98,7 +98,9 @@ private slots:
         QFETCH(int, valueMax);
         base::Rng rng(static_cast<std::uint64_t>(pairs));
         MemoryFileSystem fs;
-        for (int round = 0; round < 20; ++round) {
+        const int rounds =
+            qEnvironmentVariableIsSet("RAFTARIUM_LONG") || pairs < 100 ? 20 : 5;  // small files are cheap
+        for (int round = 0; round < rounds; ++round) {
             const Buckets buckets = randomBuckets(rng, round == 0 ? 0 : pairs, keyMax, valueMax);
             const std::uint64_t bytes = writeBuckets(fs, "/db", buckets);
             QCOMPARE(*(*fs.open("/db", base::OpenMode::read))->size(), bytes);
@@ -114,7 +116,8 @@ private slots:
         const std::uint64_t bytes = writeBuckets(fs, "/db", buckets);
         const std::string whole = *(*fs.open("/db", base::OpenMode::read))->readAt(0, bytes);
         int refused = 0;
-        for (int round = 0; round < 20'000; ++round) {
+        const int rounds = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 20'000 : 4'000;
+        for (int round = 0; round < rounds; ++round) {
             std::string bad = whole;
             for (std::uint64_t i = rng.below(3) + 1; i-- > 0;) {
                 const std::uint64_t page = rng.below(bytes / 4096);  // headers and elements rather than data
@@ -126,7 +129,7 @@ private slots:
             ++refused;
             QVERIFY(found.error().code == base::Errc::corruption);
         }
-        QVERIFY(refused > 1000);
+        QVERIFY(refused > rounds / 20);
         for (std::uint64_t length = 0; length < bytes; length += 97) {
             (*fs.open("/bad", base::OpenMode::createOrTruncate))->writeAt(0, whole.substr(0, length)).ok();
             QVERIFY(!readBuckets(fs, "/bad").ok());
