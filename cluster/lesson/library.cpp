@@ -13,10 +13,14 @@
 namespace raftarium::lesson {
 namespace {
 
+base::Result<Lesson> parseBuiltInLesson(const yaml::EmbeddedFile& file) {
+    return parseLesson(file.text, std::string(file.name) + ".yaml", file.name);
+}
+
 base::Result<std::vector<Lesson>> readAll() {
     std::vector<Lesson> out;
     for (const yaml::EmbeddedFile& one : lessonFiles()) {
-        auto lesson = parseLesson(one.text, std::string(one.name) + ".yaml", one.name);
+        auto lesson = parseBuiltInLesson(one);
         if (!lesson) return lesson.error();
         out.push_back(std::move(*lesson));
     }
@@ -39,11 +43,14 @@ base::Result<std::vector<Lesson>> allLessons() {
 
 base::Result<Lesson> findLesson(const std::string& wanted) {
     if (yaml::meansFile(wanted)) return readLesson(wanted);
+    // Parsing all lessons takes a noticeable time, and a name selects its file without that.
+    for (const yaml::EmbeddedFile& file : lessonFiles())
+        if (wanted == file.name) return parseBuiltInLesson(file);
     auto all = allLessons();
     if (!all) return all.error();
     std::string names;
     for (Lesson& lesson : *all) {
-        if (lesson.name == wanted || (!wanted.empty() && lesson.label() == wanted) ||
+        if ((!wanted.empty() && lesson.label() == wanted) ||
             (lesson.number != 0 && std::to_string(lesson.number) == wanted))
             return std::move(lesson);
         names += (names.empty() ? "" : ", ") + lesson.name;
