@@ -14,6 +14,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <functional>
+
 namespace raftarium::test {
 
 class MouseUser {
@@ -125,7 +127,8 @@ public:
     void useLanguage(const QString& name) { m_language.use(name); }
 
     // Checks both themes and languages, and saves the pictures if RAFTARIUM_SCREENSHOTS names a folder.
-    QString layoutFaults(const QString& name) {
+    // `checkEnglish` is called for each theme, once its English layout is finished.
+    QString layoutFaults(const QString& name, const std::function<void()>& checkEnglish = {}) {
         QStringList faults;
         QTest::mouseMove(window(), {1, 1});
         gui::Theme::instance()->setReducedMotion(true);
@@ -136,6 +139,7 @@ public:
                 gui::Theme::instance()->toggle();
                 const QString variant = QStringList{name, language, theme}.join('-');
                 for (const QString& fault : windowFaults(*window())) faults << variant + ": " + fault;
+                if (checkEnglish && qstrcmp(language, "en") == 0) checkEnglish();
                 if (const QString folder = qEnvironmentVariable("RAFTARIUM_SCREENSHOTS"); !folder.isEmpty())
                     window()->grabWindow().save(folder + '/' + variant + ".png");
             }

@@ -61,10 +61,7 @@ private slots:
         for (const QSize size : {QSize(1280, 720), QSize(1366, 768), QSize(1920, 1080), QSize(3840, 2160)}) {
             user.window()->resize(size);
             AWAIT(user.window()->contentItem()->size() == QSizeF(size));
-            VERIFY_LAYOUT(QString("wide-%1-%2").arg(nodes).arg(size.width()));
-            for (int theme = 0; theme < 2; ++theme) {
-                gui::Theme::instance()->toggle();
-                user.window()->grabWindow();
+            const auto verifyBoard = [&] {
                 const gui::BoardLayout* board = user.stage().scene().frame().board;
                 QVERIFY(board != nullptr);
                 for (const char* name : {"Alice", "Bob", "Carol", "Dave"}) QVERIFY(!user.card(name).isEmpty());
@@ -72,7 +69,10 @@ private slots:
                 const int minPixels = nodes <= 5 && size.width() >= 1366 ? 20 : 15;
                 QCOMPARE_GE(smallestPixels(user, "x = 2", board->logs), minPixels);
                 QCOMPARE_GE(smallestPixels(user, "done", board->clients), minPixels);
-            }
+            };
+            const QString faults = user.layoutFaults(QString("wide-%1-%2").arg(nodes).arg(size.width()), verifyBoard);
+            if (QTest::currentTestFailed()) return;
+            QVERIFY2(faults.isEmpty(), qPrintable(faults));
         }
     }
 
