@@ -325,42 +325,43 @@ void TestWindow::thePictureAlone() {
 
 void TestWindow::everythingFits_data() {
     QTest::addColumn<QSize>("size");
-    QTest::addColumn<double>("scale");
     for (const QSize size : {QSize(900, 600), QSize(1024, 640), QSize(1280, 800), QSize(1920, 1200)})
-        for (const double scale : {0.7, 1.0, 2.0})
-            QTest::addRow("%dx%d at %.1f", size.width(), size.height(), scale) << size << scale;
+        QTest::addRow("%dx%d", size.width(), size.height()) << size;
 }
 
 // Of header, caption and timeline: each text stands in the window, and none on another.
 void TestWindow::everythingFits() {
     QFETCH(QSize, size);
-    QFETCH(double, scale);
     Theme* theme = Theme::instance();
     const auto restore = qScopeGuard([theme] {
+        if (QTest::currentTestFailed()) qInfo("at scale %.1f", theme->scale());
         theme->setName(Theme::Night);
         theme->setScale(1);
     });
     window()->resize(size);
     QTRY_COMPARE_WITH_TIMEOUT(window()->size(), size, kWithinMs);
-    theme->setScale(scale);
-    for (const Theme::Name name : {Theme::Night, Theme::Projector}) {
-        theme->setName(name);
-        frame();
-        const QRectF bounds(QPointF(0, 0), QSizeF(size));
-        auto* stage = findItem<StageItem>(window()->contentItem());
-        QVERIFY2(stage->height() >= 0.42 * size.height(), "the stage has the room");
-        QList<std::pair<QRectF, QString>> texts;
-        forEachShown(window()->contentItem(), [&](QQuickItem* item) {
-            const QString text = item->property("text").toString();
-            if (!item->inherits("QQuickText") || text.isEmpty() || stage->isAncestorOf(item)) return;
-            const QRectF place = inScene(item);
-            QVERIFY2(bounds.contains(place), qPrintable(text));
-            for (const auto& [other, said] : texts)
-                QVERIFY2(!place.adjusted(1, 1, -1, -1).intersects(other),
-                         qPrintable(text + QStringLiteral(" on ") + said));
-            texts.emplace_back(place, text);
-        });
-        QVERIFY(texts.size() > 8);
+    for (const double scale : {0.7, 1.0, 2.0}) {
+        theme->setScale(scale);
+        for (const Theme::Name name : {Theme::Night, Theme::Projector}) {
+            theme->setName(name);
+            frame();
+            const QRectF bounds(QPointF(0, 0), QSizeF(size));
+            auto* stage = findItem<StageItem>(window()->contentItem());
+            QVERIFY2(stage->height() >= 0.42 * size.height(), "the stage has the room");
+            QList<std::pair<QRectF, QString>> texts;
+            forEachShown(window()->contentItem(), [&](QQuickItem* item) {
+                const QString text = item->property("text").toString();
+                if (!item->inherits("QQuickText") || text.isEmpty() || stage->isAncestorOf(item)) return;
+                const QRectF place = inScene(item);
+                QVERIFY2(bounds.contains(place), qPrintable(text));
+                for (const auto& [other, said] : texts)
+                    QVERIFY2(!place.adjusted(1, 1, -1, -1).intersects(other),
+                             qPrintable(text + QStringLiteral(" on ") + said));
+                texts.emplace_back(place, text);
+            });
+            QVERIFY(texts.size() > 8);
+            if (QTest::currentTestFailed()) return;
+        }
     }
 }
 
