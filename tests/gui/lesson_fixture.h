@@ -66,6 +66,7 @@ protected:
         QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
     }
     void closeWindow() {
+        if (!m_content) return;
         m_content->replace(WindowContent::Kind::none);
         m_window.reset();
         m_copy.reset();

@@ -5,6 +5,7 @@
 #include "gui/app/commands/key_places.h"
 #include "gui/app/window/awake.h"
 #include "gui/session/models/text/typed_path.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 
@@ -46,7 +47,9 @@ class TestClassroom : public WindowTest {
     Q_OBJECT
 
 private slots:
-    void init() { open(); }
+    void init() {
+        if (currentTestIsOneOf({"aFrenchDigitSelectsANode", "awakeInTheWindow"})) open();
+    }
     void cleanup() { close(); }
 
     void keysByTheirPlace_data() {

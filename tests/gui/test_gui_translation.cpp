@@ -14,6 +14,7 @@
 #include "gui/teaching/browser/browser_state.h"
 #include "gui/views/ring/stage_item.h"
 #include "gui/views/timeline/timeline_item.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/text_walk.h"
@@ -138,10 +139,11 @@ void TestTranslation::initTestCase() {
 void TestTranslation::init() {
     m_language = std::make_unique<Language>();
     QVERIFY(m_language->useFile(m_pseudo.qmFile));
-    if (QTest::currentDataTag() != nullptr) return;  // each row of walkFindsABadText() has a small window of its own
+    if (currentTestIsOneOf({"filesHoldAllTexts", "walkFindsABadText", "textsWithValues", "commandLine"})) return;
     m_session = std::make_unique<Session>([this] { return m_now; });
     m_opener = std::make_unique<ClusterOpener>();
     m_cluster = std::make_shared<testing::FakeCluster>();
+    if (currentTestIsOneOf({"everyPanelOfARealNode"})) return;  // opens a window on its own session
     m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1600, 1000));
     QVERIFY(m_window->window());
     QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
@@ -366,7 +368,6 @@ void TestTranslation::everyPanelOfARealNode() {
                            "raftarium-node is not built");
     qputenv("XDG_DATA_HOME", m_folder.filePath(QStringLiteral("data")).toUtf8());
     qputenv("XDG_RUNTIME_DIR", m_folder.path().toUtf8());
-    m_window.reset();
     m_session = std::make_unique<Session>([] { return base::SystemClock().monotonicNow(); });
     ClusterLink link(m_session.get());
     m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1600, 1000));

@@ -7,6 +7,7 @@
 #include "gui/teaching/guide/glossary.h"
 #include "gui/teaching/guide/term_pointer.h"
 #include "gui/views/ring/stage_item.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 
@@ -27,7 +28,9 @@ class TestGuidance : public WindowTest {
     Q_OBJECT
 
 private slots:
-    void init() { open(); }
+    void init() {
+        if (!currentTestIsOneOf({"fewLettersAreEnough", "theBestComesFirst", "glossarySearch"})) open();
+    }
     void cleanup() { close(); }
     void fewLettersAreEnough_data();
     void fewLettersAreEnough();

@@ -4,6 +4,7 @@
 // These tests play lessons in the window on real processes: by keyboard alone, resumed after leaving, with class votes,
 // and after a failed step.
 #include "gui/teaching/lessons/answer_sheet.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 
@@ -58,7 +59,9 @@ class TestLessonPlayer : public QObject, LessonFixture {
 
 private slots:
     void initTestCase();
-    void init() { openWindow(); }
+    void init() {
+        if (!currentTestIsOneOf({"badProgressCountsAsNone"})) openWindow();
+    }
     void cleanup() { closeWindow(); }
     void byKeyboardAlone();
     void leftAndTakenUpAgain();

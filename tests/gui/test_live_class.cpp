@@ -7,6 +7,7 @@
 #include "gui/teaching/lessons/live/qr_code_item.h"
 #include "tests/classroom/gunzip.h"
 #include "tests/classroom/http_student.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/gui/phone_browser.h"
 #include "tests/ports/free_ports.h"
@@ -93,6 +94,7 @@ private slots:
         useTemporaryHome();
     }
     void init() {
+        if (currentTestIsOneOf({"aPublicUrlIsWrittenAsBrowsersDo", "theQrCodeHasAMarginOfFourModules"})) return;
         openWindow();
         m_live = m_lessons->live();
         m_port = test::freePort();

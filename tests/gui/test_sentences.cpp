@@ -7,6 +7,7 @@
 #include "gui/app/header/leadership.h"
 #include "gui/views/ring/layout_search.h"
 #include "gui/views/ring/value_cells.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 
@@ -35,7 +36,9 @@ class TestSentences : public WindowTest {
     Q_OBJECT
 
 private slots:
-    void init() { open(); }
+    void init() {
+        if (currentTestIsOneOf({"fromOneToTheNext"})) open();
+    }
     void cleanup() { close(); }
 
     void fromOneToTheNext() {
