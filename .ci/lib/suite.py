@@ -31,12 +31,12 @@ def on_default_etcd(name: str) -> str:
 
 
 def read_tests() -> list[Test]:
-    rows = (line.split("\t") for line in text_of("tests/times.tsv").splitlines() if not line.startswith("#"))
+    rows = (line.split("\t") for line in text_of("tests/times.tsv").splitlines() if line)
     cpu_seconds = {row[0]: float(row[1]) for row in rows}
     tests = []
     for number, test in enumerate(json.loads(output("ctest", "--test-dir", BUILD, "--show-only=json-v1"))["tests"], 1):
         properties = {row["name"]: row["value"] for row in test["properties"]}
-        paths = [word for word in test["command"] + properties.get("REQUIRED_FILES", []) if os.path.isabs(word)]
+        paths = [word for word in test.get("command", []) + properties.get("REQUIRED_FILES", []) if os.path.isabs(word)]
         folder = os.path.relpath(properties["WORKING_DIRECTORY"], BUILD)
         tests.append(Test(number, test["name"], folder, frozenset(map(relative, paths)), cpu_seconds.get(on_default_etcd(test["name"]), 0)))
     return tests
@@ -47,6 +47,9 @@ class BuildGraph:
     """Knows which files are made from a file, or include it."""
     users: dict[str, set[str]]
     outputs: set[str]
+
+    def includers(self, file: str) -> list[str]:
+        return [user for user in self.users.get(file, ()) if file in includes(user)] if file.endswith((".h", ".inc")) else []
 
     def affected_by(self, files: list[str]) -> set[str]:
         return reachable(files, lambda file: self.users.get(file, ()))
