@@ -20,14 +20,14 @@ ROOT = Path(__file__).resolve().parent.parent
 MARK = "ninja step: "
 COMPILING = "Building CXX object "
 
-# A weight is a step's time in seconds on one core of the reference machine (tests/MEASUREMENTS.md), fitted to its .ninja_log.
+# A weight is a step's time in seconds on one core of the Xeon in tests/MEASUREMENTS.md, fitted to its .ninja_log.
 OTHER_STEP = 0.15
 EACH_OBJECT = 0.5
 PRECOMPILED_HEADER = 12.0
 OPTIMIZED_KIB = 0.3
 UNOPTIMIZED_KIB = 0.15
 MAX_GENERATED_KIB = 10  # generated sources are mostly data
-# The reference machine's speed counts as much as this many seconds of measurement, so that the first steps cannot mislead.
+# The Xeon's speed counts as much as this many seconds of measurement, so that the first steps cannot mislead.
 PRIOR_SECONDS = 20.0
 
 
