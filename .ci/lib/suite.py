@@ -3,8 +3,10 @@
 import json
 import os
 import re
+import tempfile
 from collections import defaultdict
 from dataclasses import dataclass
+from pathlib import Path
 
 from project import BUILD, includes, output, reachable, relative, text_of
 
@@ -33,8 +35,12 @@ def on_default_etcd(name: str) -> str:
 def read_tests() -> list[Test]:
     rows = (line.split("\t") for line in text_of("tests/times.tsv").splitlines() if line)
     cpu_seconds = {row[0]: float(row[1]) for row in rows}
+    # Listing the tests in the build directory itself would overwrite the log of a run there.
+    with tempfile.TemporaryDirectory() as scratch:
+        Path(scratch, "CTestTestfile.cmake").write_text(f"subdirs([==[{BUILD}]==])\n")
+        listed = json.loads(output("ctest", "--test-dir", scratch, "--show-only=json-v1"))["tests"]
     tests = []
-    for number, test in enumerate(json.loads(output("ctest", "--test-dir", BUILD, "--show-only=json-v1"))["tests"], 1):
+    for number, test in enumerate(listed, 1):
         properties = {row["name"]: row["value"] for row in test["properties"]}
         paths = [word for word in test.get("command", []) + properties.get("REQUIRED_FILES", []) if os.path.isabs(word)]
         folder = os.path.relpath(properties["WORKING_DIRECTORY"], BUILD)

@@ -92,6 +92,14 @@ class TestSelection(unittest.TestCase):
         missing = [test.name for test in self.selector.tests if not test.is_quick and test not in listed]
         self.assertEqual(missing, [], "add these tests to tests/coverage.txt")
 
+    def test_listing_the_tests_leaves_the_log_of_this_run_alone(self) -> None:
+        def logs() -> dict[str, int]:
+            return {path.name: path.stat().st_ino for path in (project.BUILD / "Testing/Temporary").glob("LastTest.log*")}
+
+        before = logs()
+        read_tests()
+        self.assertEqual(logs(), before)
+
     def test_every_test_records_its_time(self) -> None:
         missing = [test.name for test in self.selector.tests if project.relative("tests/record_time") not in test.files]
         self.assertEqual(missing, [], "use raftarium_test instead of add_test")
