@@ -192,11 +192,16 @@ private slots:
         QVERIFY(user.session().time()->autoSpeed());
         const auto other = otherProgramAt(user, workingLeader(user));
         const std::int64_t revision = user.session().view().revision;
-        const clock::ClockState before = clockOf(user).state();
+        const std::size_t eventsBefore = user.session().history().size();
         auto written = std::async(std::launch::async, [&other] { return other->put("other", "1").ok(); });
         AWAIT(isSettled(user) && user.session().view().revision > revision);
         QVERIFY(written.get());
-        QCOMPARE(clockOf(user).state().realNs, before.realNs);
+        QCOMPARE(clockOf(user).state().speed, 1.0);
+        const observe::History& history = user.session().history();
+        for (std::size_t i = eventsBefore; i < history.size(); ++i) {
+            const observe::Event event = history.at(i);
+            if (const auto* change = std::get_if<observe::ClockChanged>(&event.kind)) QCOMPARE(change->rate, 1.0);
+        }
 
         QVERIFY(user.click("barWrite"));
         AWAIT(clockOf(user).state().speed == observe::AutoSpeed::kSlowSpeed);
