@@ -10,7 +10,6 @@
 #include <QFile>
 #include <QProcess>
 #include <QQuickItem>
-#include <QSet>
 #include <QXmlStreamReader>
 #include <QXmlStreamWriter>
 
@@ -74,8 +73,9 @@ public:
                                        QString::fromLatin1(object->metaObject()->className()), part));
     }
     void item(QQuickItem* item) {
-        if (!item->isVisible()) return;
         const bool isData = item->property("isData").toBool();
+        if (!isData && item->objectName() == u"tooltip") check(item, "tooltip", item->property("text").toString());
+        if (!item->isVisible()) return;
         // What a script makes of a value that is not there.
         static const QRegularExpression kHole(QStringLiteral("\\bundefined\\b|\\bNaN\\b|\\[object "));
         if (const QString text = item->property("text").toString(); text.contains(kHole))
@@ -90,21 +90,12 @@ public:
         if (const auto* drawing = qobject_cast<const gui::ShapeItem*>(item))
             for (const gui::LetteredText& text : drawing->shapes().texts())
                 if (!text.look.isData) check(item, "drawn text", text.text);
-        tooltips(item);
         for (QQuickItem* child : item->childItems()) this->item(child);
-    }
-    void tooltips(QObject* object) {
-        for (QObject* child : object->children()) {
-            if (!child->inherits("QQuickToolTip") || m_seen.contains(child)) continue;
-            m_seen.insert(child);
-            if (!child->property("isData").toBool()) check(child, "tooltip", child->property("text").toString());
-        }
     }
     QStringList findings() const { return m_findings; }
 
 private:
     const QRegularExpression& m_data;
-    QSet<QObject*> m_seen;
     QStringList m_findings;
 };
 

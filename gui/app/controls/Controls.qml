@@ -28,42 +28,47 @@ Card {
         anchors { fill: parent; margins: Theme.gapLarge; rightMargin: 0 }
         contentHeight: groups.height
 
-        Column {
+        LazyLoader {
             id: groups
             width: scroll.innerWidth
-            spacing: Theme.gap + Theme.gapSmall
-            enabled: root.session.controllable
+            needed: root.visible
+            // qmllint disable unqualified
+            sourceComponent: Column {
+                spacing: Theme.gap + Theme.gapSmall
+                enabled: root.session.controllable
 
-            WriteGroup {
-                visible: root.offersWrite
-                session: root.session
+                WriteGroup {
+                    visible: root.offersWrite
+                    session: root.session
+                }
+                Footnote {
+                    objectName: "remoteNote"
+                    visible: can.remote
+                    text: can.linkFaults
+                          ? qsTr("This cluster runs elsewhere, so faults can affect only your own learner.")
+                          : qsTr("This cluster runs elsewhere, so its pace, links and disks cannot be controlled.")
+                }
+                LinksGroup {
+                    visible: can.linkFaults
+                    session: root.session
+                }
+                DiskGroup {
+                    visible: can.diskFaults || !can.remote
+                    session: root.session
+                    capabilities: can
+                }
+                PaceGroup {
+                    visible: !can.remote
+                    session: root.session
+                    capabilities: can
+                }
+                LoadGroup { session: root.session }
+                ChaosGroup {
+                    visible: !can.remote
+                    session: root.session
+                }
             }
-            Footnote {
-                objectName: "remoteNote"
-                visible: can.remote
-                text: can.linkFaults
-                      ? qsTr("This cluster runs elsewhere, so faults can affect only your own learner.")
-                      : qsTr("This cluster runs elsewhere, so its pace, links and disks cannot be controlled.")
-            }
-            LinksGroup {
-                visible: can.linkFaults
-                session: root.session
-            }
-            DiskGroup {
-                visible: can.diskFaults || !can.remote
-                session: root.session
-                capabilities: can
-            }
-            PaceGroup {
-                visible: !can.remote
-                session: root.session
-                capabilities: can
-            }
-            LoadGroup { session: root.session }
-            ChaosGroup {
-                visible: !can.remote
-                session: root.session
-            }
+            // qmllint enable unqualified
         }
     }
 }

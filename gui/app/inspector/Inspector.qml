@@ -129,13 +129,12 @@ Item {
     Page { tab: 8; panel: SecurityPanel { session: root.session } }
     Page { id: consolePage; tab: 9; panel: ConsolePanel { session: root.session } }
     Page { tab: 10; panel: RulebookPanel { session: root.session } }
-    // qmllint enable unqualified
 
-    SelectionFoot {
+    LazyLoader {
         id: selected
         anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
-        height: implicitHeight
-        room: root.height * 0.45
-        session: root.session
+        needed: root.visible
+        sourceComponent: SelectionFoot { room: root.height * 0.45; session: root.session }
     }
+    // qmllint enable unqualified
 }

@@ -19,14 +19,12 @@ Item {
     readonly property bool missing: asksCluster && session.phase === Session.Replay && !replays
 
     clip: true
-    onVisibleChanged: if (visible) loader.active = true
-    Component.onCompleted: loader.active = visible
 
-    Loader {
+    LazyLoader {
         id: loader
         anchors.fill: parent
         anchors.bottomMargin: expand.visible ? expand.height + Theme.gapSmall : 0
-        active: false
+        needed: root.visible
         visible: !root.missing
         sourceComponent: root.panel
     }

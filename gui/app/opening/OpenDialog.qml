@@ -41,6 +41,19 @@ T.Popup {
         open()
         focusPage()
     }
+    function showSnapshot(path: string) {
+        form.snapshot = path
+        show(OpenDialog.NewCluster)
+    }
+    function showPath(path: string) {
+        browser.text = path
+        show(OpenDialog.File)
+    }
+    function askForInput(input: int) {
+        show(OpenDialog.Address)
+        address.focusInput(input)
+        advice = address.adviceFor(input)
+    }
     function focusPage() {
         (page === OpenDialog.NewCluster ? fresh.first : page === OpenDialog.Saved ? saved.first
             : page === OpenDialog.File ? browser.field : address.first).forceActiveFocus(Qt.TabFocusReason)
@@ -83,11 +96,6 @@ T.Popup {
     }
 
     NewClusterForm { id: form }
-    Timer {  // shows a slow connection attempt that began elsewhere, so that the user can cancel it
-        interval: 400
-        running: root.opener.connecting && !(root.opened && root.page === OpenDialog.Address)
-        onTriggered: root.show(OpenDialog.Address)
-    }
     Connections {
         target: root.opener
         function onChanged() {
@@ -97,19 +105,6 @@ T.Popup {
         function onDone() {
             form.snapshot = ""  // the next cluster starts empty unless a snapshot is chosen again
             root.close()
-        }
-        function onSnapshotFound(path: string) {
-            form.snapshot = path
-            root.show(OpenDialog.NewCluster)
-        }
-        function onUnknownFound(path: string) {
-            browser.text = path
-            root.show(OpenDialog.File)
-        }
-        function onRemoteInputNeeded(input: int) {
-            root.show(OpenDialog.Address)
-            address.focusInput(input)
-            root.advice = address.adviceFor(input)
         }
     }
 

@@ -16,9 +16,10 @@ Item {
     required property ClusterOpener opener
 
     readonly property alias rights: remoteAccess
+    readonly property OpenDialog dialog: openDialog.item as OpenDialog  // null until it is first shown
 
-    function show(page: int) { dialog.show(page) }
-    function saveSnapshot() { snapshot.ask() }
+    function show(page: int) { openDialog.load().show(page) }
+    function saveSnapshot() { snapshotDialog.load().ask() }
     function saveSituation() {
         situationFile.text = session.rewind.suggestedFile()
         situation.open()
@@ -26,8 +27,21 @@ Item {
     }
     function askToWrite() { writing.open() }
 
-    OpenDialog { id: dialog; opener: root.opener }
-    SnapshotDialog { id: snapshot; session: root.session }
+    // qmllint disable unqualified
+    LazyLoader {
+        id: openDialog
+        sourceComponent: OpenDialog { opener: root.opener }
+    }
+    LazyLoader {
+        id: snapshotDialog
+        sourceComponent: SnapshotDialog { session: root.session }
+    }
+    // qmllint enable unqualified
+    Timer {  // shows a slow connection attempt that began elsewhere, so that the user can cancel it
+        interval: 400
+        running: root.opener.connecting && !(root.dialog?.opened && root.dialog.page === OpenDialog.Address)
+        onTriggered: root.show(OpenDialog.Address)
+    }
     Dialog {
         id: situation
         objectName: "situationDialog"
@@ -62,13 +76,16 @@ Item {
         onAccepted: remoteAccess.writes = true
     }
     RemoteAccess { id: remoteAccess; session: root.session }
-    Shortcut { sequence: "Ctrl+O"; onActivated: dialog.opened ? dialog.close() : dialog.show(OpenDialog.File) }
+    Shortcut { sequence: "Ctrl+O"; onActivated: root.dialog?.opened ? root.dialog.close() : root.show(OpenDialog.File) }
     Connections {
         target: root.opener
         function onChanged() {
-            if (root.opener.error.length > 0 && !dialog.opened)
+            if (root.opener.error.length > 0 && !root.dialog?.opened)
                 root.session.actions.say(root.opener.error, "", true)
         }
+        function onSnapshotFound(path: string) { openDialog.load().showSnapshot(path) }
+        function onUnknownFound(path: string) { openDialog.load().showPath(path) }
+        function onRemoteInputNeeded(input: int) { openDialog.load().askForInput(input) }
     }
     DropArea {
         id: area

@@ -114,7 +114,7 @@ Item {
                     font.pixelSize: Theme.smallSize
                 }
                 MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: trail.go(step.index) }
-                Hint { shown: area.containsMouse; text: step.instant.text; y: -height - Theme.gapSmall }
+                Hint { shown: area.containsMouse; text: step.instant.text; above: true }
             }
         }
     }

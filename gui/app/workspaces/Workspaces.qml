@@ -28,8 +28,8 @@ FocusScope {
         && (source.kind === OfflineSource.DataDirectory || !Array.from(source.paths).includes(source.path))
     readonly property bool placeholderShown: offline && (current === "keys" ? !hasKeys
         : current === "cluster" && !hasPostMortem)
-    readonly property Item currentItem: (keys.shown ? keys.item : wal.shown ? wal.item
-        : postMortem.shown ? postMortem.item : null) as Item
+    readonly property Item currentItem: (keys.needed ? keys.item : wal.needed ? wal.item
+        : postMortem.needed ? postMortem.item : null) as Item
     readonly property KeysWorkspace keysItem: currentItem as KeysWorkspace
     readonly property WalWorkspace walItem: currentItem as WalWorkspace
     readonly property PostMortemWorkspace postMortemItem: currentItem as PostMortemWorkspace
@@ -67,6 +67,12 @@ FocusScope {
             session.selection.clear()
     }
 
+    // A workspace is kept once it was shown, so that its state survives a switch.
+    component Workspace: LazyLoader {
+        anchors.fill: parent
+        visible: needed
+    }
+
     WorkspaceNavigator {
         id: navigator
         objectName: "navigator"
@@ -79,9 +85,9 @@ FocusScope {
             navigator.show(navigator.current)  // Alt+Left must not return to what was open before
         }
     }
-    TargetDialog {
+    LazyLoader {
         id: targetDialog
-        opener: root.opener
+        sourceComponent: TargetDialog { opener: root.opener }  // qmllint disable unqualified
     }
     OfflineBanner {
         id: banner
@@ -96,26 +102,26 @@ FocusScope {
 
         // In Qt 6.4 a Loader rejects the components of a file with bound ids.
         // qmllint disable unqualified
-        WorkspaceLoader {
+        Workspace {
             id: keys
-            shown: root.current === "keys" && !root.placeholderShown
+            needed: root.current === "keys" && !root.placeholderShown
             sourceComponent: KeysWorkspace {
                 session: root.session
                 onOpenRequested: root.openRequested()
-                onTargetRequested: target => targetDialog.ask(target)
+                onTargetRequested: target => targetDialog.load().ask(target)
             }
         }
-        WorkspaceLoader {
+        Workspace {
             id: wal
-            shown: root.current === "wal"
+            needed: root.current === "wal"
             sourceComponent: WalWorkspace {
                 session: root.session
                 onOpenRequested: root.openRequested()
             }
         }
-        WorkspaceLoader {
+        Workspace {
             id: postMortem
-            shown: root.current === "cluster" && root.offline && !root.placeholderShown
+            needed: root.current === "cluster" && root.offline && !root.placeholderShown
             sourceComponent: PostMortemWorkspace {
                 session: root.session
                 onClusterRequested: name => root.opener.openSaved(name)

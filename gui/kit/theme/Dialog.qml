@@ -21,18 +21,20 @@ T.Popup {
     property bool staysOpen: false  // after yes, to show progress; closing it then emits rejected()
     property real concerned: 0  // so many keys or other things
     readonly property bool counts: concerned > 100
-    readonly property bool counted: !counts || Number(number.text.replace(/[\s.,'’]/g, "")) === concerned
+    readonly property bool counted: !counts || Number(typedCount.replace(/[\s.,'’]/g, "")) === concerned
     default property alias inside: slot.data
     signal accepted()
     signal rejected()
 
     property bool answered: false
+    property string typedCount
+    signal focusRequested()
     function accept() {
         if (!ready || !counted || yes.length === 0)
             return
         answered = !staysOpen
         if (staysOpen)
-            number.clear()
+            typedCount = ""
         else
             close()
         accepted()
@@ -48,57 +50,99 @@ T.Popup {
     width: Math.min(480 * Theme.u, parent ? parent.width - 4 * Theme.gapLarge : 480)
     implicitHeight: contentItem.implicitHeight + topPadding + bottomPadding
     closePolicy: T.Popup.CloseOnEscape
-    onAboutToShow: number.clear()
+    onAboutToShow: typedCount = ""
     onOpened: {
         answered = false
-        if (counts)
-            number.forceActiveFocus()
-        else if (danger)
-            cancel.forceActiveFocus(Qt.TabFocusReason)
+        column.forceLayout()
+        focusRequested()
     }
     onClosed: if (!answered) rejected()
 
     T.Overlay.modal: Rectangle { color: Theme.color.scrim }
-    background: Card {}
+    // qmllint disable unqualified
+    background: LazyLoader {
+        needed: root.visible
+        sourceComponent: Card {}
+    }
     contentItem: Column {
+        id: column
         spacing: Theme.gapLarge
-        TextLabel { width: parent.width; text: root.title; font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold; wrapMode: Text.Wrap; elide: Text.ElideNone }
-        TextLabel { width: parent.width; text: root.body; wrapMode: Text.Wrap; elide: Text.ElideNone; visible: text.length > 0 }
-        CommandBox { width: parent.width; command: root.command; quiet: true; visible: command.length > 0 }
+        LazyLoader {
+            width: parent.width
+            needed: root.visible
+            sourceComponent: Column {
+                spacing: Theme.gapLarge
+                TextLabel {
+                    width: parent.width
+                    text: root.title
+                    font.pixelSize: Theme.headingSize
+                    font.weight: Font.DemiBold
+                    wrapMode: Text.Wrap
+                    elide: Text.ElideNone
+                }
+                TextLabel { width: parent.width; text: root.body; wrapMode: Text.Wrap; elide: Text.ElideNone; visible: text.length > 0 }
+                CommandBox { width: parent.width; command: root.command; quiet: true; visible: command.length > 0 }
+            }
+        }
         Column {
             id: slot
             width: parent.width
             spacing: Theme.gap
             visible: children.length > 0
         }
-        Row {
+        LazyLoader {
             width: parent.width
-            spacing: Theme.gap
-            visible: root.counts
-            TextLabel { id: ask; height: number.height; text: qsTr("To confirm, type %1:").arg(root.concerned) }
-            Field { id: number; width: Math.min(160 * Theme.u, parent.width - ask.width - Theme.gap); placeholderText: qsTr("number"); onAccepted: root.accept() }
-        }
-        Row {
-            anchors.right: parent.right
-            spacing: Theme.gap
-            PushButton {
-                id: cancel
-                text: root.cancelText
-                onClicked: root.close()
-                Keys.onReturnPressed: root.close()
-                Keys.onEnterPressed: root.close()
-            }
-            PushButton {
-                focus: true
-                visible: root.yes.length > 0
-                enabled: root.ready && root.counted
-                text: root.yes
-                primary: !root.danger
-                danger: root.danger
-                onClicked: root.accept()
-                Keys.onReturnPressed: root.accept()
-                Keys.onEnterPressed: root.accept()
+            focus: true
+            needed: root.visible
+            sourceComponent: Column {
+                spacing: Theme.gapLarge
+                Connections {
+                    target: root
+                    function onFocusRequested() {
+                        if (root.counts)
+                            number.forceActiveFocus()
+                        else if (root.danger)
+                            cancel.forceActiveFocus(Qt.TabFocusReason)
+                    }
+                }
+                Row {
+                    width: parent.width
+                    spacing: Theme.gap
+                    visible: root.counts
+                    TextLabel { id: ask; height: number.height; text: qsTr("To confirm, type %1:").arg(root.concerned) }
+                    Field {
+                        id: number
+                        width: Math.min(160 * Theme.u, parent.width - ask.width - Theme.gap)
+                        placeholderText: qsTr("number")
+                        text: root.typedCount
+                        onTextChanged: root.typedCount = text
+                        onAccepted: root.accept()
+                    }
+                }
+                Row {
+                    anchors.right: parent.right
+                    spacing: Theme.gap
+                    PushButton {
+                        id: cancel
+                        text: root.cancelText
+                        onClicked: root.close()
+                        Keys.onReturnPressed: root.close()
+                        Keys.onEnterPressed: root.close()
+                    }
+                    PushButton {
+                        focus: true
+                        visible: root.yes.length > 0
+                        enabled: root.ready && root.counted
+                        text: root.yes
+                        primary: !root.danger
+                        danger: root.danger
+                        onClicked: root.accept()
+                        Keys.onReturnPressed: root.accept()
+                        Keys.onEnterPressed: root.accept()
+                    }
+                }
             }
         }
     }
+    // qmllint enable unqualified
 }

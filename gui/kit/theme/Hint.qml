@@ -1,39 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The tooltip. A window has hundreds of them, so each creates its text only while it is wanted.
+// Hint is the tooltip of its parent. A window has hundreds of them, so each creates its popup only while it is shown.
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Theme
 
-T.ToolTip {
-    id: control
+Loader {
+    id: root
 
+    property string text
     property bool shown: false
     property bool isData: false  // see TextLabel
+    property int delay: 600
+    property int timeout: 8000
+    property bool above: false  // the parent, instead of below it
+    // An optional function that is given the tooltip's width, and returns its position in the parent.
+    property var place
 
-    visible: shown
-    delay: 600
-    timeout: 8000
-    x: parent ? Math.round((parent.width - width) / 2) : 0
-    y: parent ? parent.height + Theme.gapSmall : 0
-    margins: Theme.gap
-    padding: Theme.gap
-    implicitWidth: contentItem.implicitWidth + 2 * padding
-    implicitHeight: contentItem.implicitHeight + 2 * padding
+    objectName: "tooltip"
+    visible: false  // keeps it out of the parent's layout
+    active: shown
 
-    contentItem: Loader {
-        active: control.shown || control.visible
-        // qmllint disable unqualified
-        sourceComponent: Item {
-            implicitWidth: Math.min(Math.ceil(unwrapped.implicitWidth), 460 * Theme.u)
-            implicitHeight: wrapped.implicitHeight
+    // qmllint disable unqualified
+    sourceComponent: T.ToolTip {
+        readonly property point position: root.place?.(width)
+            ?? Qt.point(Math.round(((parent?.width ?? 0) - width) / 2),
+                        root.above ? -height - Theme.gapSmall : (parent?.height ?? 0) + Theme.gapSmall)
 
+        parent: root.parent
+        text: root.text
+        delay: root.delay
+        timeout: root.timeout
+        x: position.x
+        y: position.y
+        margins: Theme.gap
+        padding: Theme.gap
+        implicitWidth: Math.min(Math.ceil(unwrapped.implicitWidth), 460 * Theme.u) + 2 * padding
+        implicitHeight: wrapped.implicitHeight + 2 * padding
+        Component.onCompleted: open()
+
+        contentItem: Item {
             // The wrapped text cannot provide the width: resizing it updates its implicit width,
             // which is a binding loop.
             Text {
                 id: unwrapped
-                text: control.text
+                text: root.text
                 font: wrapped.font
                 textFormat: Text.PlainText
                 visible: false
@@ -41,7 +53,7 @@ T.ToolTip {
             Text {
                 id: wrapped
                 width: parent.width
-                text: control.text
+                text: root.text
                 wrapMode: Text.Wrap
                 font.family: Theme.sans
                 font.pixelSize: Theme.smallSize
@@ -49,11 +61,11 @@ T.ToolTip {
                 textFormat: Text.PlainText
             }
         }
-        // qmllint enable unqualified
+        background: Rectangle {
+            color: Theme.color.hover
+            border.color: Theme.color.strongLine
+            radius: Theme.radiusSmall
+        }
     }
-    background: Rectangle {
-        color: Theme.color.hover
-        border.color: Theme.color.strongLine
-        radius: Theme.radiusSmall
-    }
+    // qmllint enable unqualified
 }

@@ -30,40 +30,53 @@ T.MenuItem {
 
     TextMetrics { id: textMetrics; font.family: Theme.sans; font.pixelSize: Theme.bodySize; text: control.text }
     TextMetrics { id: keyMetrics; font.family: Theme.mono; font.pixelSize: Theme.smallSize; text: control.keys }
-    Shortcut {
-        enabled: control.enabled && control.keys.length > 0 && control.menu !== null && control.menu.opened
-        sequence: control.keys
-        onActivated: {
-            const menu = control.menu
-            control.triggered()
-            menu.dismiss()
-        }
-    }
-    MouseArea { anchors.fill: parent; visible: control.why.length > 0 }  // a click on what cannot be done leaves the menu open
-    HoverHandler { id: hover }  // a disabled entry is hovered, too
-    Hint { text: control.why.length > 0 ? control.why : control.hint; shown: hover.hovered && text.length > 0; x: control.width + Theme.gap; y: 0 }
 
-    contentItem: Item {
-        opacity: control.enabled ? 1 : 0.5
-        TextLabel {
-            anchors.verticalCenter: parent.verticalCenter
-            x: Theme.gap
-            text: control.text
-            isData: control.isData
-            color: control.danger ? Theme.color.danger : Theme.color.text
+    contentItem: LazyLoader {
+        needed: control.menu?.visible ?? false
+        // qmllint disable unqualified
+        sourceComponent: Rectangle {
+            radius: Theme.radiusSmall
+            color: control.enabled && control.why.length === 0 && (control.highlighted || control.hovered)
+                   ? Theme.color.hover : "transparent"
+
+            Shortcut {
+                enabled: control.enabled && control.keys.length > 0 && control.menu !== null && control.menu.opened
+                sequence: control.keys
+                onActivated: {
+                    const menu = control.menu
+                    control.triggered()
+                    menu.dismiss()
+                }
+            }
+            MouseArea {  // a click on what cannot be done leaves the menu open
+                anchors.fill: parent
+                visible: control.why.length > 0
+            }
+            HoverHandler { id: hover }  // a disabled entry is hovered, too
+            Hint {
+                text: control.why.length > 0 ? control.why : control.hint
+                shown: hover.hovered && text.length > 0
+                place: () => Qt.point(control.width + Theme.gap, 0)
+            }
+            TextLabel {
+                anchors.verticalCenter: parent.verticalCenter
+                x: Theme.gap
+                opacity: control.enabled ? 1 : 0.5
+                text: control.text
+                isData: control.isData
+                color: control.danger ? Theme.color.danger : Theme.color.text
+            }
+            TextLabel {
+                anchors { verticalCenter: parent.verticalCenter; right: parent.right; rightMargin: Theme.gap }
+                opacity: control.enabled ? 1 : 0.5
+                text: control.ticked ? "✓" : control.subMenu ? "▸" : control.keys
+                isData: true
+                fixed: true
+                quiet: !control.ticked
+                color: control.ticked ? Theme.color.accent : Theme.color.dim
+                font.pixelSize: Theme.smallSize
+            }
         }
-        TextLabel {
-            anchors { verticalCenter: parent.verticalCenter; right: parent.right; rightMargin: Theme.gap }
-            text: control.ticked ? "✓" : control.subMenu ? "▸" : control.keys
-            isData: true
-            fixed: true
-            quiet: !control.ticked
-            color: control.ticked ? Theme.color.accent : Theme.color.dim
-            font.pixelSize: Theme.smallSize
-        }
-    }
-    background: Rectangle {
-        radius: Theme.radiusSmall
-        color: control.enabled && control.why.length === 0 && (control.highlighted || control.hovered) ? Theme.color.hover : "transparent"
+        // qmllint enable unqualified
     }
 }

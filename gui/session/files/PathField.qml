@@ -20,8 +20,7 @@ FocusScope {
         field.forceActiveFocus()
     }
     function browse() {
-        dialog.active = true
-        const chooser = dialog.item as PathDialog
+        const chooser = dialog.load() as PathDialog
         chooser.ask(field.text)
     }
 
@@ -50,10 +49,8 @@ FocusScope {
                 root.take(decodeURIComponent(String(drop.urls[0]).replace(/^file:\/\//, "")))
         }
     }
-    Loader {
+    LazyLoader {
         id: dialog
-        objectName: "pathDialogLoader"
-        active: false
         // qmllint disable unqualified
         sourceComponent: PathDialog { saves: root.saves; onChosen: path => root.take(path) }
         // qmllint enable unqualified

@@ -52,7 +52,7 @@ bool speaksForItself(const QQuickItem* text) {
     for (const QQuickItem* item = text; item && levels-- > 0; item = item->parentItem()) {
         if (item->inherits("QQuickAbstractButton") || !item->property("hint").toString().isEmpty()) return true;
         for (const QObject* child : item->children())
-            if (child->inherits("QQuickToolTip") && !child->property("text").toString().isEmpty()) return true;
+            if (child->objectName() == u"tooltip" && !child->property("text").toString().isEmpty()) return true;
     }
     return false;
 }

@@ -56,8 +56,7 @@ SpaceTimeItem {
                 root.zoomBy(Math.pow(0.75, wheel.angleDelta.y / 120), wheel.x)
         }
         Hint {
-            x: Math.min(area.mouseX + 14, root.width - width)
-            y: area.mouseY + 18
+            place: width => Qt.point(Math.min(area.mouseX + 14, root.width - width), area.mouseY + 18)
             text: area.containsMouse && !area.pressed ? root.textAt(area.mouseX, area.mouseY) : ""
             shown: text.length > 0
         }

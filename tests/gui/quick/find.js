@@ -24,6 +24,13 @@ function first(item, fits) {
     return null
 }
 
+// Returns the popup that an item is in, or null.
+function popupOf(item) {
+    while (item && !String(item).startsWith("QQuickPopupItem"))
+        item = item.parent
+    return item
+}
+
 // Runs the layouts that would otherwise wait for the next frame.
 function finishLayout(item) {
     if (!item.visible)

@@ -90,9 +90,7 @@ Item {
         }
         // The label lies inside its popup, in the middle of the window.
         function isFramed(label) {
-            let frame = label
-            while (frame && String(frame).indexOf("QQuickPopupItem") !== 0)
-                frame = frame.parent
+            const frame = Find.popupOf(label)
             verify(frame !== null)
             const at = label.mapToItem(frame, 0, 0)
             verify(at.x >= 0 && at.y >= 0 && at.x + label.width <= frame.width && at.y + label.height <= frame.height,

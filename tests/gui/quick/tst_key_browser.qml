@@ -98,8 +98,7 @@ Item {
         function answer(title, yes) {
             let question = null
             tryVerify(() => {
-                const label = Find.beginning(Find.top(panel), title)
-                question = label ? label.parent : null
+                question = Find.popupOf(Find.beginning(Find.top(panel), title))
                 return question !== null
             }, patience, title)
             mouseClick(Find.button(question, yes))
@@ -273,7 +272,7 @@ Item {
             click("long")
             press("Delete")
             tryVerify(() => Find.beginning(Find.top(panel), "Delete long?") !== null, patience)
-            tryVerify(() => Find.button(Find.beginning(Find.top(panel), "Delete long?").parent, "Cancel").activeFocus, patience)
+            tryVerify(() => Find.button(Find.popupOf(Find.beginning(Find.top(panel), "Delete long?")), "Cancel").activeFocus, patience)
             keyClick(Qt.Key_Return)
             tryVerify(() => Find.beginning(Find.top(panel), "Delete long?") === null, patience)
             verify(row("long") !== null)
@@ -282,9 +281,9 @@ Item {
             tick("many/")
             press("Delete")
             tryVerify(() => Find.beginning(Find.top(panel), "Delete 120 keys?") !== null, patience)
-            const yes = Find.button(Find.beginning(Find.top(panel), "Delete 120 keys?").parent, "Delete")
+            const yes = Find.button(Find.popupOf(Find.beginning(Find.top(panel), "Delete 120 keys?")), "Delete")
             verify(!yes.enabled)
-            tryVerify(() => Find.first(Find.beginning(Find.top(panel), "Delete 120 keys?").parent,
+            tryVerify(() => Find.first(Find.popupOf(Find.beginning(Find.top(panel), "Delete 120 keys?")),
                                        item => item.activeFocus) !== null, patience)
             keyClick(Qt.Key_Return)
             verify(row("many/") !== null)

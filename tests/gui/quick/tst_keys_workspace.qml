@@ -220,7 +220,7 @@ Item {
         function test_transfer_3_restoreDeletedKeysAndARevision() {
             const before = bench.session.summary.newestRevision
             chooseFromMenu("room/", "Delete")
-            mouseClick(Find.button(shown("Delete 3 keys?").parent, "Delete"))
+            mouseClick(Find.button(Find.popupOf(shown("Delete 3 keys?")), "Delete"))
             tryVerify(() => bench.session.summary.newestRevision > before, patience)
             press("Restore…")
             confirm("Create (3)", "Restore", "Created (3)")

@@ -59,7 +59,7 @@ Item {
             let heading = null
             const isTitle = item => item.lineCount !== undefined && String(item.text).startsWith(title) && String(item.text).endsWith("?")
             tryVerify(() => { heading = Find.first(Find.top(panel), isTitle); return heading !== null }, patience, title)
-            press(heading.parent, text)
+            press(Find.popupOf(heading), text)
         }
 
         function test_1_watch() {

@@ -69,8 +69,7 @@ ReportCard {
             }
         }
         Hint {
-            x: mouse.mouseX - width / 2
-            y: mouse.mouseY + 1.5 * Theme.gapLarge
+            place: width => Qt.point(mouse.mouseX - width / 2, mouse.mouseY + 1.5 * Theme.gapLarge)
             text: mouse.containsMouse ? chart.textAt(Qt.point(mouse.mouseX, mouse.mouseY)) : ""
             shown: text.length > 0
         }

@@ -121,7 +121,7 @@ Item {
         id: hover
     }
     Hint {
-        y: -height - Theme.gapSmall
+        above: true
         delay: root.focused ? 0 : 400
         timeout: -1
         text: root.details()
