@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The rule-book tells the truth: over many events of clusters under faults, every rule that fired is computed anew
-// from the events before it, and every vote and commit is what the rules allowed.
+// These tests check the rulebook against simulated clusters with faults. They recompute each reported rule from the
+// preceding events, and verify that the rules allow every vote and commit.
 #include "cluster/observe/rules/rule_check.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "tests/runner/test_class.h"

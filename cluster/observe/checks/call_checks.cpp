@@ -12,8 +12,8 @@ namespace raftarium::observe {
 
 namespace {
 
-// Reads are told when they are answered, and some events come late. An event that is later still goes unchecked, but
-// cannot cause a violation.
+// A read is reported only when it completes, and events can be delayed, so the search waits kLateCallNs for them. An
+// event that arrives after that is not checked, and cannot cause a violation.
 constexpr TimeNs kLateCallNs = 1'500'000'000, kSearchAgainNs = 250'000'000;
 constexpr TimeNs kLookEveryNs = 50'000'000;  // often, so that little is to be searched at a time
 constexpr TimeNs kLongestCallNs = 10'000'000'000;
