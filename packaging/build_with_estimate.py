@@ -4,6 +4,7 @@
 Usage: build_with_estimate.py BUILD_DIRECTORY JOBS TARGET...
 
 Ninja's own percentage counts steps, although a few dozen of them take most of the time. Here, each step has a weight.
+If NINJA_STATUS is set, Ninja prints that status instead.
 """
 import json
 import math
@@ -97,12 +98,14 @@ def run(ninja: list[str], weights: dict[str, float], jobs: int) -> int:
 def main() -> int:
     build, jobs = Path(sys.argv[1]).resolve(), int(sys.argv[2])
     os.chdir(build)
+    ninja = ["ninja", "-j", str(jobs), *sys.argv[3:]]
+    if os.environ.get("NINJA_STATUS"):
+        os.execvp(ninja[0], ninja)
     os.environ["NINJA_STATUS"] = MARK
     regenerated = subprocess.run(["ninja", "build.ninja"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     if regenerated.returncode != 0:
         print(regenerated.stdout, file=sys.stderr)
         return regenerated.returncode
-    ninja = ["ninja", "-j", str(jobs), *sys.argv[3:]]
     return run(ninja, weights_of(pending_steps(ninja, build), build), jobs)
 
 

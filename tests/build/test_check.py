@@ -4,8 +4,10 @@
 
 Usage: test_check.py [arguments of unittest], with RAFTARIUM_PRESET naming the build.
 """
+import os
 import random
 import re
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -146,6 +148,14 @@ class TestEstimate(unittest.TestCase):
             total = 2000.0
             duration = total * slowness / jobs
             self.assertAlmostEqual(seconds_left(total, total / 2, duration / 2, jobs) / (duration / 2), 1, delta=0.1)
+
+    def test_the_users_status_replaces_the_estimate(self) -> None:
+        for status, expected in (("", r"^\[.* left\] Sample\n$"), ("step %f of %t: ", r"^step 1 of 1: Sample\n$")):
+            with tempfile.TemporaryDirectory() as build:
+                Path(build, "compile_commands.json").write_text("[]")
+                Path(build, "build.ninja").write_text("rule run\n command = true\n description = Sample\nbuild all: run\nbuild build.ninja: phony\n")
+                command = [sys.executable, "-B", str(ROOT / "packaging/build_with_estimate.py"), build, "1", "all"]
+                self.assertRegex(subprocess.check_output(command, env=os.environ | {"NINJA_STATUS": status}, text=True), expected)
 
 
 if __name__ == "__main__":
