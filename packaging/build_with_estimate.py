@@ -33,6 +33,8 @@ PRIOR_SECONDS = 20.0
 
 
 def source_kib(file: Path, build: Path) -> float:
+    if file.name.endswith(".pb.cc"):
+        return MAX_GENERATED_KIB  # these are large, and do not exist before the first build
     if not file.is_file():
         return 0
     if "_unity_" in file.name:

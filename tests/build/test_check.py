@@ -19,7 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / ".ci/lib"), str(ROOT / "packaging")]
 import project  # noqa: E402
 import tidy_record  # noqa: E402
-from build_with_estimate import seconds_left  # noqa: E402
+from build_with_estimate import MAX_GENERATED_KIB, seconds_left, source_kib  # noqa: E402
 from selection import Selector, parse_rules  # noqa: E402
 from suite import read_build_graph, read_tests  # noqa: E402
 
@@ -148,6 +148,12 @@ class TestEstimate(unittest.TestCase):
             total = 2000.0
             duration = total * slowness / jobs
             self.assertAlmostEqual(seconds_left(total, total / 2, duration / 2, jobs) / (duration / 2), 1, delta=0.1)
+
+    def test_protobuf_sources_have_a_weight_before_they_are_generated(self) -> None:
+        with tempfile.TemporaryDirectory() as build:
+            batch = Path(build, "proto_unity_0.cpp")
+            batch.write_text('#include "../generated/a.pb.cc"\n#include "../generated/b.pb.cc"\n')
+            self.assertEqual(source_kib(batch, Path(build)), 2 * MAX_GENERATED_KIB)
 
     def test_the_users_status_replaces_the_estimate(self) -> None:
         for status, expected in (("", r"^\[.* left\] Sample\n$"), ("step %f of %t: ", r"^step 1 of 1: Sample\n$")):
