@@ -72,9 +72,10 @@ def combined(units: list[Unit]) -> list[Unit]:
     return sorted([*joined, *left.values()], key=lambda unit: -len(unit.sources))
 
 
-def passes(command: list[str]) -> bool:
+def passes(command: list[str], stdin: str = "") -> bool:
     """Runs a command, and prints its output only if it fails."""
-    done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
+    done = subprocess.run(command, cwd=ROOT, input=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace",
+                          check=False)
     if done.returncode != 0:
         print(done.stdout, flush=True)
     return done.returncode == 0
