@@ -8,6 +8,10 @@ from pathlib import PurePath
 from project import includes, reachable, text_of
 from suite import BuildGraph, Test, on_default_etcd
 
+# The most elapsed seconds of a test in the first and the second round. A round ends only when its slowest test does.
+NEAR_SECONDS = 15.0
+SHORT_SECONDS = 3.0
+
 
 @dataclass(frozen=True)
 class Rule:
@@ -58,6 +62,13 @@ class Selection:
     left_out: set[Test] = field(default_factory=set)  # slow tests whose programs are built from a changed file
     unmapped: list[str] = field(default_factory=list)  # the files for which all tests run
     affected: set[str] = field(default_factory=set)  # everything that includes a changed file, or is built from one
+    near: set[Test] = field(default_factory=set)  # the tests that use a changed file directly, or are named after it or its folder
+
+    def rounds(self) -> list[set[Test]]:
+        """Splits the tests so that a failure comes early. Within a round, CTest starts the longest tests first."""
+        first = {test for test in self.tests & self.near if test.seconds <= NEAR_SECONDS}
+        second = {test for test in self.tests - first if test.seconds <= SHORT_SECONDS}
+        return [tests for tests in (first, second, self.tests - first - second) if tests]
 
 
 class Selector:
@@ -77,8 +88,14 @@ class Selector:
             selection.tests |= covering
             selection.left_out |= built
             selection.affected |= affected
+            selection.near |= {test for test in covering if self.is_near(test, file)}
         selection.left_out -= selection.tests
         return selection
+
+    def is_near(self, test: Test, file: str) -> bool:
+        path = PurePath(file)
+        uses_it = not self.code[test].isdisjoint((file, file.removesuffix(".cpp") + ".h"))
+        return uses_it or test.name.endswith(("_" + path.stem, "." + path.stem)) or PurePath(test.folder).name in path.parts[1:-1]
 
     def affected_by(self, file: str) -> set[str]:
         if file in self.graph.users or not file.endswith((".cpp", ".h", ".qml")):

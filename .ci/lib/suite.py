@@ -20,6 +20,7 @@ class Test:
     folder: str  # of the CMakeLists.txt that declares the test
     files: frozenset[str]  # the programs, scripts and sources that its command and REQUIRED_FILES name
     cpu_seconds: float  # from tests/times.tsv, or 0 for a test that is not listed there yet
+    seconds: float  # the elapsed time, likewise
 
     @property
     def is_quick(self) -> bool:
@@ -34,7 +35,7 @@ def on_default_etcd(name: str) -> str:
 
 def read_tests() -> list[Test]:
     rows = (line.split("\t") for line in text_of("tests/times.tsv").splitlines() if line)
-    cpu_seconds = {row[0]: float(row[1]) for row in rows}
+    times = {row[0]: (float(row[1]), float(row[2])) for row in rows}
     # Listing the tests in the build directory itself would overwrite the log of a run there.
     with tempfile.TemporaryDirectory() as scratch:
         Path(scratch, "CTestTestfile.cmake").write_text(f"subdirs([==[{BUILD}]==])\n")
@@ -44,7 +45,7 @@ def read_tests() -> list[Test]:
         properties = {row["name"]: row["value"] for row in test["properties"]}
         paths = [word for word in test.get("command", []) + properties.get("REQUIRED_FILES", []) if os.path.isabs(word)]
         folder = os.path.relpath(properties["WORKING_DIRECTORY"], BUILD)
-        tests.append(Test(number, test["name"], folder, frozenset(map(relative, paths)), cpu_seconds.get(on_default_etcd(test["name"]), 0)))
+        tests.append(Test(number, test["name"], folder, frozenset(map(relative, paths)), *times.get(on_default_etcd(test["name"]), (0, 0))))
     return tests
 
 

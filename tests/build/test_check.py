@@ -80,6 +80,15 @@ class TestSelection(unittest.TestCase):
         self.assertIn("test_cluster_captions", {test.name for test in selection.tests})
         self.assertIn("test_cluster_ctl", {test.name for test in selection.left_out})
 
+    def test_the_nearest_short_tests_run_first(self) -> None:
+        for file, expected in (("cluster/observe/caption/state_caption.cpp", ("test_state_caption", "test_session_parts", "test_free_play")),
+                               ("resources/lessons/leader-dies.yaml", ("test_lessons.leader-dies", "test_lesson_file", "test_browser"))):
+            selection = self.selector.select([file])
+            names = [test.name for tests in selection.rounds() for test in tests]
+            self.assertCountEqual(names, [test.name for test in selection.tests])
+            self.assertIn(expected[0], {test.name for test in selection.rounds()[0]})
+            self.assertEqual(sorted(expected, key=names.index), list(expected))
+
     def test_every_pattern_matches_something(self) -> None:
         files = [str(path.relative_to(ROOT)) for top in ROOT.iterdir() if top.name not in ("build", ".git") for path in (top, *top.rglob("*"))]
         for rule in self.selector.rules:
