@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Checks which tests ./dev check selects in the real build, the keys in .ci/tidied, and the build's time estimate.
+"""Checks which tests ./dev check selects in the real build, how it runs them, the keys in .ci/tidied, and the build's time estimate.
 
 Usage: test_check.py [arguments of unittest], with RAFTARIUM_PRESET naming the build.
 """
+import contextlib
+import io
 import os
 import random
 import re
@@ -13,6 +15,7 @@ import tempfile
 import unittest
 from fnmatch import fnmatchcase
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -20,8 +23,8 @@ sys.path[:0] = [str(ROOT / ".ci/lib"), str(ROOT / "packaging")]
 import project  # noqa: E402
 import tidy_record  # noqa: E402
 from build_with_estimate import MAX_GENERATED_KIB, seconds_left, source_kib  # noqa: E402
-from selection import Selector, parse_rules  # noqa: E402
-from suite import read_build_graph, read_tests  # noqa: E402
+from selection import Selection, Selector, parse_rules  # noqa: E402
+from suite import BuildGraph, Test, read_build_graph, read_tests  # noqa: E402
 
 
 class TestSelection(unittest.TestCase):
@@ -114,6 +117,85 @@ class TestSelection(unittest.TestCase):
     def test_every_test_records_its_time(self) -> None:
         missing = [test.name for test in self.selector.tests if project.relative("tests/record_time") not in test.files]
         self.assertEqual(missing, [], "use raftarium_test instead of add_test")
+
+
+class TestCommand(unittest.TestCase):
+    """Runs .ci/check on a made-up change, with mocks for the build, CTest, GCC and the lint."""
+    NEAR, SHORT, LONG = (Test(number, name, "tests/raft", frozenset(), seconds, seconds)
+                         for number, name, seconds in ((1, "test_near", 5), (2, "test_short", 1), (3, "test_long", 60)))
+
+    def setUp(self) -> None:
+        self.check: dict[str, Any] = {"__name__": "check", "__file__": str(ROOT / ".ci/check")}
+        exec((ROOT / ".ci/check").read_text(), self.check)  # the script has no extension, so it cannot be imported
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.printed = io.StringIO()
+        self.enterContext(contextlib.redirect_stdout(self.printed))
+        self.enterContext(contextlib.redirect_stderr(self.printed))
+
+    def run_check(self, *arguments: str, changed: str = "README.md", failing: Test | None = None) -> tuple[int, list[str]]:
+        """Returns the exit status, and the names of the tests that ran."""
+        tests = [self.NEAR, self.SHORT, self.LONG]
+        ran: list[str] = []
+
+        def run(command: list[str], **_: object) -> mock.Mock:
+            numbers = command[command.index("-I") + 1].split(",")[3:] if "-I" in command else []
+            chosen = [test for test in tests if str(test.number) in numbers]
+            if chosen:
+                self.assertEqual("--stop-on-failure" in command, "--keep-going" not in arguments)
+                (self.folder / "Testing/times.tsv").write_text("".join(f"{test.name}\t1\t1\n" for test in chosen))
+            ran.extend(test.name for test in chosen)
+            return mock.Mock(returncode=int(failing in chosen))
+
+        (self.folder / "Testing").mkdir()
+        (self.folder / "CMakeCache.txt").write_text(f"CMAKE_HOME_DIRECTORY:INTERNAL={self.folder}\n")
+        (self.folder / changed).parent.mkdir(parents=True, exist_ok=True)
+        (self.folder / changed).touch()
+        selector = mock.Mock(**{"return_value.select.return_value": Selection(set(tests), near={self.NEAR})})
+        self.check.update(ROOT=self.folder, BUILD=self.folder, Selector=selector, subprocess=mock.Mock(run=run), output=lambda *_: "",
+                          find_base=lambda _: ("main", "0"), git_files=lambda *_: [changed], read_tests=lambda: tests,
+                          read_build_graph=lambda: BuildGraph({}, set()), compile_with_gcc=lambda *_: True)
+        with mock.patch.object(sys, "argv", ["check", *arguments]):
+            return self.check["main"](), ran
+
+    def test_all_rounds_run_if_nothing_fails(self) -> None:
+        self.assertEqual(self.run_check(), (0, ["test_near", "test_short", "test_long"]))
+
+    def test_a_failure_stops_the_check_and_names_the_rest(self) -> None:
+        self.assertEqual(self.run_check(failing=self.NEAR), (1, ["test_near"]))
+        self.assertIn("did not finish: test_long test_short\n", self.printed.getvalue())
+
+    def test_later_rounds_do_not_hide_a_failure(self) -> None:
+        self.assertEqual(self.run_check("--keep-going", failing=self.NEAR), (1, ["test_near", "test_short", "test_long"]))
+
+    def test_a_compile_error_stops_the_lint_and_the_tests(self) -> None:
+        self.check.update(compile_with_gcc=lambda *_: False, passes=self.fail, run_round=self.fail)
+        self.assertEqual(self.check["check_sources"](["a.cpp"], ["a.cpp"], {"a.cpp"}, False), {"GCC": "FAILED", "lint": "stopped"})
+        self.assertEqual(self.check["run_tests"]([{self.NEAR}], [], False), ("stopped", {self.NEAR}))
+
+    def test_filters_that_would_shift_the_selected_tests_are_rejected(self) -> None:
+        for option in ("-R", "-E", "-LE", "--tests-regex", "--rerun-failed"):
+            with self.assertRaises(SystemExit), mock.patch.object(sys, "argv", ["check", "--", option, "wal"]):
+                self.check["parse_arguments"]()
+            self.assertIn(f"{option} selects tests", self.printed.getvalue())
+
+    def test_a_test_source_that_cmake_does_not_list_fails(self) -> None:
+        self.assertEqual(self.run_check(changed="tests/raft/test_forgotten.cpp"), (1, []))
+        self.assertIn("no CMakeLists.txt lists tests/raft/test_forgotten.cpp", self.printed.getvalue())
+
+    def test_a_new_header_is_linted_through_a_new_source(self) -> None:
+        graph = mock.Mock(includers=lambda file: ["a/old.cpp", "b/new.cpp"] if file == "a/new.h" else [])
+        (self.folder / "a").mkdir()
+        (self.folder / "a/old.cpp").touch()
+        self.check.update(ROOT=self.folder)
+        self.assertEqual(self.check["sources_for"](["a/new.h", "a/old.cpp"], graph, {"a/new.h", "b/new.cpp"}), ["a/old.cpp", "b/new.cpp"])
+
+    def test_the_upstream_branch_is_shown_by_its_name(self) -> None:
+        for command in ("init -b trunk", "commit --allow-empty -m First", "switch --track -c topic"):
+            subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false", *command.split()],
+                           cwd=self.folder, check=True, capture_output=True)
+        self.check.update(ROOT=self.folder)
+        with mock.patch.object(project, "ROOT", self.folder):
+            self.assertEqual(self.check["find_base"](None)[0], "trunk")
 
 
 class TestTidyKey(unittest.TestCase):
