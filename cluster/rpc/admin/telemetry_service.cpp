@@ -60,6 +60,7 @@ private:
     std::unique_ptr<EdgeTimer> m_timer;
     std::vector<telemetry::Event> m_events;  // read from the hub, but not written yet
     std::size_t m_lastBatchSize = 0;
+    std::uint64_t m_lastReadSequence = 0;
     std::atomic<bool> m_wakePosted{false};
     std::uint64_t m_skipUpTo = 0;  // events the full state already contains
     bool m_resumed = false;
@@ -156,6 +157,7 @@ void TelemetryStream::pump() {
             if (m_ending) finish({});
             return;
         }
+        m_lastReadSequence = m_events.back().sequence;
         if (m_skipUpTo != 0) {
             std::erase_if(m_events, [this](const auto& event) { return event.sequence <= m_skipUpTo; });
         }
@@ -195,6 +197,8 @@ void TelemetryStream::written() {
         m_begun = true;
     }
     if (m_ending || m_service.m_rates.gathered()) return pump();
+    // If there is nothing new, the hub's next wake-up starts the timer, which spares an idle node a wake-up per batch.
+    if (m_source.hub().lastSequence() <= m_lastReadSequence) return pump();
     // Reading until nothing is left is what arms the hub's wake-up again; a pause keeps the batches large.
     if (!m_timer->pending())
         m_timer->start(m_lastBatchSize >= kBatchEventsMax / 2 ? 0 : kBatchWait, [this] { pump(); });
