@@ -198,8 +198,11 @@ private slots:
         base::FileSystem& fs = posixFileSystem();
         EtcdProcess etcd(temporary.filePath("data"));
         QVERIFY(etcd.start());
-        for (int i = 0; i < 150; ++i) {
-            QCOMPARE(etcd.ctl({"put", "key" + QString::number(i % 40), QString(i * 7, 'v')}).exitCode, 0);
+        for (int first = 0; first < 150; first += 15) {
+            QByteArray commands;
+            for (int i = first; i < first + 15; ++i)
+                commands += "put key" + QByteArray::number(i % 40) + " \"" + QByteArray(i * 7, 'v') + "\"\n";
+            QCOMPARE(etcd.ctl({"txn"}, "\n" + commands + "\n\n").exitCode, 0);
         }
         QVERIFY(etcd.ctl({"lease", "grant", "600"}).exitCode == 0);
         QVERIFY(etcd.ctl({"del", "key3"}).exitCode == 0);
@@ -209,7 +212,8 @@ private slots:
         QVERIFY(etcd.ctl({"snapshot", "save", theirs}).exitCode == 0);
         const QString keys = etcd.ctl({"get", "", "--prefix", "-w", "fields"}).out.section("\"Revision\"", 1, 1);
         QVERIFY(keys.contains("\"key7\""));
-        const QString old = etcd.ctl({"get", "key7", "--rev", "60"}).out;
+        const QString old = etcd.ctl({"get", "key7", "--rev", "5"}).out;
+        QCOMPARE(old, "key7\n" + QString(47 * 7, 'v') + "\n");
         const QString users = etcd.ctl({"user", "list"}).out + etcd.ctl({"role", "list"}).out;
         const QString leases = etcd.ctl({"lease", "list"}).out;
         etcd.stop();
@@ -246,13 +250,17 @@ private slots:
         QCOMPARE(
             second.ctl({"get", "", "--prefix", "-w", "fields"}).out.section("\"Revision\"", 1, 1).section("\"Key\"", 1),
             keys.section("\"Key\"", 1));
-        QCOMPARE(second.ctl({"get", "key7", "--rev", "60"}).out, old);
+        QCOMPARE(second.ctl({"get", "key7", "--rev", "5"}).out, old);
         QCOMPARE(second.ctl({"user", "list"}).out + second.ctl({"role", "list"}).out, users);
         QCOMPARE(second.ctl({"lease", "list"}).out, leases);
         // It is an ordinary file to bbolt: written to, compacted and defragmented.
-        for (int i = 0; i < 100; ++i)
-            QCOMPARE(second.ctl({"put", "new" + QString::number(i), QString(900, 'n')}).exitCode, 0);
-        QCOMPARE(second.ctl({"compact", "200"}).exitCode, 0);
+        for (int first = 0; first < 100; first += 10) {
+            QByteArray commands;
+            for (int i = first; i < first + 10; ++i)
+                commands += "put new" + QByteArray::number(i) + " " + QByteArray(900, 'n') + "\n";
+            QCOMPARE(second.ctl({"txn"}, "\n" + commands + "\n\n").exitCode, 0);
+        }
+        QCOMPARE(second.ctl({"compact", "17"}).exitCode, 0);
         QCOMPARE(second.ctl({"defrag"}).exitCode, 0);
         QCOMPARE(second.ctl({"get", "new99"}).out, "new99\n" + QString(900, 'n') + "\n");
     }
