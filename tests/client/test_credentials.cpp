@@ -208,7 +208,9 @@ private slots:
             }
         });
         const std::string url = "https://127.0.0.1:" + std::to_string(ntohs(address.sin_port));
-        for (int i = 0; i < kTimes; ++i) QVERIFY(!tlsProblem(url, {}).empty());
+        Credentials trusting;  // without a CA file, each attempt would parse all of the system's certificates
+        trusting.caFile = path("ca.crt");
+        for (int i = 0; i < kTimes; ++i) QVERIFY(!tlsProblem(url, i == 0 ? Credentials() : trusting).empty());
         server.join();
         ::close(listener);
     }
