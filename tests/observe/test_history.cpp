@@ -528,6 +528,7 @@ void TestHistory::anExecutorPacksOldEvents() {
     testing::SyntheticOptions model;
     model.putsPerSecond = 200;
     const auto events = sorted(testing::synthesize(model));
+    const std::ptrdiff_t maxEvents = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? std::ssize(events) : 39'000;
     const QTemporaryDir folder;
     for (const bool runsJobs : {true, false}) {
         HistoryOptions options{500};
@@ -539,7 +540,7 @@ void TestHistory::anExecutorPacksOldEvents() {
         constexpr std::ptrdiff_t kBatch = 1500;
         auto next = events.begin() + kBatch;
         history.append({events.begin(), next});  // the first events share a timestamp, so their order is their arrival
-        for (; events.end() - next >= kBatch; next += kBatch) {
+        for (; events.end() - next >= kBatch && next - events.begin() < maxEvents; next += kBatch) {
             history.append({next + 1, next + kBatch});
             QVERIFY(!jobs.empty());
             for (const auto& job : std::exchange(jobs, {}))
