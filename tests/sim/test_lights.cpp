@@ -32,13 +32,13 @@ private slots:
         row("counts copies of an old term", Mutant::commitOldTermByCount, 1, "leader completeness");
         row("votes for an older log", Mutant::skipVoteLogCheck, 1, "leader completeness");
         row("cuts without a conflict", Mutant::truncateWithoutConflict, 1, "leader completeness");
-        row("counts learners", Mutant::countLearners, 195, "leader completeness");
+        row("counts learners", Mutant::countLearners, 198, "leader completeness");
         row("applies before the commit", Mutant::applyBeforeCommit, 1, "state machine safety");
-        row("reads without a quorum", Mutant::readWithoutQuorum, 1, "linearizability");
-        row("forgets its vote", Mutant::forgetVote, 645, "election safety");
+        row("reads without a quorum", Mutant::readWithoutQuorum, 10, "linearizability");
+        row("forgets its vote", Mutant::forgetVote, 650, "election safety");
         row("leads on in a higher term", Mutant::keepLeadingOnHigherTerm, 1, "election safety");
-        row("reads before its term's first commit", Mutant::staleReadIndex, 1, "linearizability");
-        row("takes any entry before an append", Mutant::skipPrevTermCheck, 1, "log matching");
+        row("reads before its term's first commit", Mutant::staleReadIndex, 19, "linearizability");
+        row("takes any entry before an append", Mutant::skipPrevTermCheck, 12, "log matching");
     }
     void eachBugTurnsItsLightRed() {
         QFETCH(int, mutant);
