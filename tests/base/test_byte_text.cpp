@@ -105,7 +105,8 @@ private slots:
     void roundTripOfRandomBytes() {
         Rng rng(5);
         std::map<QString, std::string> seen;
-        for (int round = 0; round < 200'000; ++round) {
+        const int rounds = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 200'000 : 50'000;
+        for (int round = 0; round < rounds; ++round) {
             const std::string bytes = randomBytes(rng);
             const std::string picture = byteText(bytes);
             QVERIFY2(QString::fromStdString(picture).toStdString() == picture, "not UTF-8");
@@ -162,7 +163,8 @@ private slots:
     }
     void shortFormsOfRandomBytes() {
         Rng rng(6);
-        for (int round = 0; round < 50'000; ++round) {
+        const int rounds = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 50'000 : 10'000;
+        for (int round = 0; round < rounds; ++round) {
             std::string bytes;
             for (int i = 0; i < 6; ++i) bytes += randomBytes(rng);
             const std::size_t most = 8 + rng.below(60);

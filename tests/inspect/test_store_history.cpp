@@ -41,7 +41,7 @@ private slots:
         QFETCH(bool, onlySwaps);
         QFETCH(double, minExactShare);
         fixture::HistoryCheck check;
-        for (unsigned seed = 0; seed < (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 10'000U : 150U); ++seed) {
+        for (unsigned seed = 0; seed < (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 10'000U : 50U); ++seed) {
             fixture::RandomLog random(seed);
             random.hasAlarms = random.below(4) == 0;
             for (int i = 40 + random.below(400); i > 0; --i) onlySwaps ? random.addSwap(false) : random.addAnyRequest();

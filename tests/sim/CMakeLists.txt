@@ -8,7 +8,7 @@ add_executable(simulate simulate_main.cpp)
 target_link_libraries(simulate PRIVATE raftarium_sim CLI11::CLI11 raftarium_warnings)
 set_target_properties(simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_unoptimized(simulate)
-raftarium_test(simulate_seeds COMMAND simulate --seeds 100 --long-seeds 300 --seconds 60 --replay-with "./dev sim")
+raftarium_test(simulate_seeds COMMAND simulate --seeds 40 --long-seeds 300 --seconds 60 --replay-with "./dev sim")
 set_tests_properties(simulate_seeds PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
 # A seed that found a fault: a leader that removed itself fell silent before the one left knew.
 raftarium_test(simulate_found COMMAND simulate --from 2479 --seeds 1 --replay-with "./dev sim")

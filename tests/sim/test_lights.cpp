@@ -17,7 +17,7 @@ class TestLights : public QObject {
     Q_OBJECT
 private slots:
     void soundMembersKeepAll() {
-        QCOMPARE(seenBy(Mutant::none, 1, qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 100 : 30), QString());
+        QCOMPARE(seenBy(Mutant::none, 1, qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 100 : 10), QString());
     }
 
     void eachBugTurnsItsLightRed_data() {

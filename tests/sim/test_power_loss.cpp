@@ -244,7 +244,8 @@ class TestPowerLoss : public QObject {
 private slots:
     void beforeEveryChangeOfTheDisk() {
         std::size_t runs = 0;
-        for (const std::uint64_t seed : {1, 2, 3}) {
+        const std::uint64_t seeds = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 3 : 1;
+        for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             const Reference reference = undisturbed(1, seed);
             QVERIFY(reference.events > 0);
             QVERIFY(reference.diskSteps > 100);

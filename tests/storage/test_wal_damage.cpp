@@ -331,7 +331,8 @@ private slots:
     }
     void crashAtEveryStep() {
         QFETCH(int, mode);
-        const int repeats = static_cast<CrashMode>(mode) == CrashMode::tear ? 30 : 1;
+        const int tears = qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 30 : 8;
+        const int repeats = static_cast<CrashMode>(mode) == CrashMode::tear ? tears : 1;
         base::Rng rng(17);
         for (std::uint64_t step = 0;; ++step) {
             bool finished = false;
