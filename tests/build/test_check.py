@@ -80,7 +80,7 @@ class TestSelection(unittest.TestCase):
 
     def test_slow_tests_that_are_left_out_are_reported(self) -> None:
         selection = self.selector.select(["cluster/observe/caption/state_caption.cpp"])
-        self.assertIn("test_cluster_captions", {test.name for test in selection.tests})
+        self.assertLessEqual({"test_cluster_captions", "test_free_play_controls"}, {test.name for test in selection.tests})
         self.assertIn("test_cluster_ctl", {test.name for test in selection.left_out})
 
     def test_the_nearest_short_tests_run_first(self) -> None:
