@@ -144,7 +144,6 @@ public:
                     window()->grabWindow().save(folder + '/' + variant + ".png");
             }
         }
-        gui::Theme::instance()->setReducedMotion(false);
         return faults.join('\n');
     }
 

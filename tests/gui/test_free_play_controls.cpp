@@ -126,7 +126,8 @@ private slots:
         QVERIFY(nodeOf(user, follower).log.lastIndex < last);
         QCOMPARE(user.control("timeState")->property("text"), "in the past");
 
-        // In the past, Auto slows the playhead down for a write.
+        // In the past, Auto slows the playhead down for a write. This part runs at the full frame rate.
+        gui::Theme::instance()->setReducedMotion(false);
         while (!user.caption().contains("appends x = 2")) {
             const observe::TimeNs before = user.session().player()->atNs();
             QVERIFY(user.click("backButton"));
