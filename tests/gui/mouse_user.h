@@ -135,8 +135,9 @@ public:
         for (const char* language : {"zh_CN", "en"}) {
             m_language.use(language);
             session().retranslate();
-            for (const char* theme : {"projector", "night"}) {
-                gui::Theme::instance()->toggle();
+            for (const bool switchesTheme : {false, true}) {
+                if (switchesTheme) gui::Theme::instance()->toggle();
+                const char* const theme = gui::Theme::instance()->dark() ? "night" : "projector";
                 const QString variant = QStringList{name, language, theme}.join('-');
                 for (const QString& fault : windowFaults(*window())) faults << variant + ": " + fault;
                 if (checkEnglish && qstrcmp(language, "en") == 0) checkEnglish();
