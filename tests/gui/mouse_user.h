@@ -114,12 +114,13 @@ public:
     }
     // Returns the lines of a client's row or card, as far as there is room for them.
     QString card(const QString& name) const {
-        const gui::StageFrame& frame = stage().scene().frame();
+        const gui::StageItem& item = stage();
+        const gui::StageFrame& frame = item.scene().frame();
         const auto& clients = frame.clients;
         const std::size_t rows =
             frame.board == nullptr ? 0 : gui::clientRowsOf(*frame.board, clients.size()).rows.size();
-        for (std::size_t i = 0; i < stage().layout().clients.size(); ++i)
-            if (clients[i].name == name && (i < rows || stage().layout().clients[i].detail == gui::CardDetail::full))
+        for (std::size_t i = 0; i < item.layout().clients.size(); ++i)
+            if (clients[i].name == name && (i < rows || item.layout().clients[i].detail == gui::CardDetail::full))
                 return QStringList{clients[i].request, clients[i].outcome.text, clients[i].outcome.detail}.join(" | ");
         return {};
     }
