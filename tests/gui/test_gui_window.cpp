@@ -13,7 +13,6 @@
 #include <QHash>
 #include <QImage>
 #include <QRegularExpression>
-#include <QScopeGuard>
 #include <QSet>
 #include <QSignalSpy>
 #include <QTest>
@@ -65,7 +64,12 @@ class TestWindow : public WindowTest {
 
 private slots:
     void init() { open(); }
-    void cleanup() { close(); }
+    void cleanup() {
+        close();
+        // This comes last, because an open window would lay out all of its texts again.
+        Theme::instance()->setName(Theme::Night);
+        Theme::instance()->setScale(1);
+    }
     void showsTheCluster();
     void keysMoveThePlayhead();
     void keysSelectAndKill();
@@ -73,7 +77,6 @@ private slots:
     void draggingDividesTheCluster();
     void clicksKillAndHold();
     void tapeScrubs();
-    void bothThemesAndSizesLoad_data();
     void bothThemesAndSizesLoad();
     void saysWhyNothingOpened();
     void typingEndsBesideTheField_data();
@@ -82,7 +85,6 @@ private slots:
     void aRecordingOffersNoActs();
     void nothingMovesWhenTextsChange();
     void thePictureAlone();
-    void everythingFits_data();
     void everythingFits();
     void textsCanBeRead_data();
     void textsCanBeRead();
@@ -93,6 +95,7 @@ private:
         QVERIFY(!window()->grabWindow().isNull());
     }
     QQuickItem* textField(const char* placeholder) const;
+    void verifyTextsFit(const QSize& size) const;
     QStringList hardToRead(bool night, int& count) const;  // of `count` texts on the screen
 };
 
@@ -195,23 +198,16 @@ void TestWindow::tapeScrubs() {
     QVERIFY(std::abs(tape->playheadX() - tape->width() * 0.4) < 3);
 }
 
-void TestWindow::bothThemesAndSizesLoad_data() {
-    QTest::addColumn<bool>("night");
-    QTest::addColumn<QSize>("size");
-    for (const bool night : {true, false})
-        for (const QSize size : {QSize(900, 600), QSize(1920, 1080)})
-            QTest::addRow("%s %d", night ? "night" : "projector", size.width()) << night << size;
-}
-
 void TestWindow::bothThemesAndSizesLoad() {
-    QFETCH(bool, night);
-    QFETCH(QSize, size);
-    Theme::instance()->setName(night ? Theme::Night : Theme::Projector);
-    window()->resize(size);
-    QTRY_COMPARE_WITH_TIMEOUT(window()->size(), size, kWithinMs);
-    const QImage image = window()->grabWindow();
-    QCOMPARE(image.pixelColor(2, size.height() - 2), Theme::instance()->color().window);
-    Theme::instance()->setName(Theme::Night);
+    for (const Theme::Name name : {Theme::Night, Theme::Projector}) {
+        Theme::instance()->setName(name);
+        for (const QSize size : {QSize(900, 600), QSize(1920, 1080)}) {
+            window()->resize(size);
+            QTRY_COMPARE_WITH_TIMEOUT(window()->size(), size, kWithinMs);
+            const QImage image = window()->grabWindow();
+            QCOMPARE(image.pixelColor(2, size.height() - 2), Theme::instance()->color().window);
+        }
+    }
 }
 
 void TestWindow::saysWhyNothingOpened() {
@@ -323,44 +319,41 @@ void TestWindow::thePictureAlone() {
     QCOMPARE(inScene(stage), before);
 }
 
-void TestWindow::everythingFits_data() {
-    QTest::addColumn<QSize>("size");
-    for (const QSize size : {QSize(900, 600), QSize(1024, 640), QSize(1280, 800), QSize(1920, 1200)})
-        QTest::addRow("%dx%d", size.width(), size.height()) << size;
+// Each text of the header, the caption and the timeline is inside the window, and none overlaps another.
+void TestWindow::verifyTextsFit(const QSize& size) const {
+    const QRectF bounds(QPointF(0, 0), QSizeF(size));
+    auto* stage = findItem<StageItem>(window()->contentItem());
+    QVERIFY2(stage->height() >= 0.42 * size.height(), "the stage has the room");
+    QList<std::pair<QRectF, QString>> texts;
+    forEachShown(window()->contentItem(), [&](QQuickItem* item) {
+        const QString text = item->property("text").toString();
+        if (!item->inherits("QQuickText") || text.isEmpty() || stage->isAncestorOf(item)) return;
+        const QRectF place = inScene(item);
+        QVERIFY2(bounds.contains(place), qPrintable(text));
+        for (const auto& [other, said] : texts)
+            QVERIFY2(!place.adjusted(1, 1, -1, -1).intersects(other), qPrintable(text + QStringLiteral(" on ") + said));
+        texts.emplace_back(place, text);
+    });
+    QVERIFY(texts.size() > 8);
 }
 
-// Of header, caption and timeline: each text stands in the window, and none on another.
+// Changing the scale or the theme is slow, so each combination starts with the theme of the previous one.
 void TestWindow::everythingFits() {
-    QFETCH(QSize, size);
     Theme* theme = Theme::instance();
-    const auto restore = qScopeGuard([theme] {
-        if (QTest::currentTestFailed()) qInfo("at scale %.1f", theme->scale());
-        theme->setName(Theme::Night);
-        theme->setScale(1);
-    });
-    window()->resize(size);
-    QTRY_COMPARE_WITH_TIMEOUT(window()->size(), size, kWithinMs);
-    for (const double scale : {0.7, 1.0, 2.0}) {
-        theme->setScale(scale);
-        for (const Theme::Name name : {Theme::Night, Theme::Projector}) {
-            theme->setName(name);
-            frame();
-            const QRectF bounds(QPointF(0, 0), QSizeF(size));
-            auto* stage = findItem<StageItem>(window()->contentItem());
-            QVERIFY2(stage->height() >= 0.42 * size.height(), "the stage has the room");
-            QList<std::pair<QRectF, QString>> texts;
-            forEachShown(window()->contentItem(), [&](QQuickItem* item) {
-                const QString text = item->property("text").toString();
-                if (!item->inherits("QQuickText") || text.isEmpty() || stage->isAncestorOf(item)) return;
-                const QRectF place = inScene(item);
-                QVERIFY2(bounds.contains(place), qPrintable(text));
-                for (const auto& [other, said] : texts)
-                    QVERIFY2(!place.adjusted(1, 1, -1, -1).intersects(other),
-                             qPrintable(text + QStringLiteral(" on ") + said));
-                texts.emplace_back(place, text);
-            });
-            QVERIFY(texts.size() > 8);
-            if (QTest::currentTestFailed()) return;
+    for (const QSize size : {QSize(900, 600), QSize(1024, 640), QSize(1280, 800), QSize(1920, 1200)}) {
+        window()->resize(size);
+        QTRY_COMPARE_WITH_TIMEOUT(window()->size(), size, kWithinMs);
+        for (const double scale : {0.7, 1.0, 2.0}) {
+            theme->setScale(scale);
+            for (const bool switchesTheme : {false, true}) {
+                if (switchesTheme) theme->toggle();
+                frame();
+                verifyTextsFit(size);
+                if (!QTest::currentTestFailed()) continue;
+                qInfo("at %dx%d, scale %.1f, %s", size.width(), size.height(), scale,
+                      theme->dark() ? "night" : "projector");
+                return;
+            }
         }
     }
 }
@@ -399,7 +392,6 @@ void TestWindow::textsCanBeRead_data() {
 void TestWindow::textsCanBeRead() {
     QFETCH(bool, night);
     QFETCH(QSize, size);
-    const auto restore = qScopeGuard([] { Theme::instance()->setName(Theme::Night); });
     Theme::instance()->setName(night ? Theme::Night : Theme::Projector);
     window()->resize(size);
     QTRY_COMPARE_WITH_TIMEOUT(window()->size(), size, kWithinMs);
