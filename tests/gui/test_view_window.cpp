@@ -6,6 +6,7 @@
 #include "gui/kit/theme/lettering.h"
 #include "gui/views/host/view_item.h"
 #include "gui/views/host/view_list.h"
+#include "tests/gui/current_test.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 
@@ -27,7 +28,9 @@ class TestViewWindow : public WindowTest {
     }
 
 private slots:
-    void init() { open(); }
+    void init() {
+        if (!currentTestIsOneOf({"hexIsNotShaped", "theFocusFollowsItsArea"})) open();
+    }
     void cleanup() { close(); }
 
     void everyViewOpensByName() {
