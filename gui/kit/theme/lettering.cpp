@@ -33,7 +33,7 @@ FittedText fitted(const LetteredText& text) {
         out.text = QFontMetricsF(out.font).elidedText(out.text, Qt::ElideRight, room);
     }
     const QFontMetricsF metrics(out.font);
-    width = metrics.horizontalAdvance(out.text);
+    if (width > room) width = metrics.horizontalAdvance(out.text);  // the font or the text has changed
     const qreal rest = text.box.width() - width;
     const Qt::AlignmentFlag across = text.look.across;
     const qreal left = text.box.left() + (across == Qt::AlignHCenter ? rest / 2 : across == Qt::AlignRight ? rest : 0);
