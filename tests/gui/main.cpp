@@ -13,5 +13,6 @@ int main(int argc, char** argv) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     raftarium::gui::chooseRenderer();
     QGuiApplication app(argc, argv);
+    const auto engine = raftarium::gui::windowEngine();  // shared by all test functions
     return raftarium::test::runTestClasses(argc, argv);
 }

@@ -106,11 +106,19 @@ FirstPlace firstPlaceIn(const QRect& room) {
     return {place, false};
 }
 
+std::shared_ptr<QQmlApplicationEngine> windowEngine() {
+    static std::weak_ptr<QQmlApplicationEngine> current;
+    if (auto engine = current.lock()) return engine;
+    auto engine = std::make_shared<QQmlApplicationEngine>();
+    engine->addImportPath(QStringLiteral("qrc:/qt/qml"));
+    current = engine;
+    return engine;
+}
+
 MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& size) : m_session(session) {
     QCoreApplication::instance()->installEventFilter(this);
     Clip::setRunnable(&Actions::runnable);
     if (forcesReducedMotion()) Theme::instance()->setReducedMotion(true);
-    m_engine.addImportPath(QStringLiteral("qrc:/qt/qml"));
     QVariantMap properties{{QStringLiteral("mainSession"), QVariant::fromValue(session)},
                            {QStringLiteral("opener"), QVariant::fromValue(opener)}};
     const auto set = [&properties](const char* name, int value) {
@@ -127,16 +135,25 @@ MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& siz
         set("height", first.place.height());
         if (first.filled) set("visibility", QWindow::Maximized);
     }
-    m_engine.setUiLanguage(Language::current());
-    m_engine.setInitialProperties(properties);
-    m_engine.load(QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
-    if (!m_engine.rootObjects().isEmpty()) m_window = qobject_cast<QQuickWindow*>(m_engine.rootObjects().first());
+    m_engine->setUiLanguage(Language::current());
+    m_engine->retranslate();  // singletons may be older than the language
+    m_engine->setInitialProperties(properties);
+    const qsizetype windowsBefore = m_engine->rootObjects().size();
+    m_engine->load(QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
+    const QList<QObject*> windows = m_engine->rootObjects();
+    if (windows.size() > windowsBefore) m_window = qobject_cast<QQuickWindow*>(windows.last());
+}
+
+MainWindow::~MainWindow() {
+    QCoreApplication::instance()->removeEventFilter(this);
+    delete m_window;
+    m_engine->collectGarbage();
 }
 
 bool MainWindow::eventFilter(QObject* object, QEvent* event) {
     if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance()) {
-        m_engine.setUiLanguage(Language::current());
-        m_engine.retranslate();
+        m_engine->setUiLanguage(Language::current());
+        m_engine->retranslate();
         m_session->retranslate();
         if (m_window) retranslateOtherSessions(*m_window, m_session);
     }

@@ -35,10 +35,14 @@ struct FirstPlace {
 };
 FirstPlace firstPlaceIn(const QRect& room);
 
+// Returns the engine of all main windows. As long as it is held, a new window need not load the QML types again.
+std::shared_ptr<QQmlApplicationEngine> windowEngine();
+
 class MainWindow : public QObject {
 public:
     // Without a valid size it is as large as is good to look at, or fills a smaller screen.
     MainWindow(Session* session, ClusterOpener* opener, const QSize& size);
+    ~MainWindow() override;
     QQuickWindow* window() const { return m_window; }  // null if the QML failed to load; the reason is on stderr
     base::Status save(const QString& path) const;
     // Returns "workspace", "view", "theme" and, if a panel or the Keys or WAL workspace is shown, "tab" for
@@ -53,7 +57,7 @@ protected:
 private:
     Session* const m_session;
     KeyPlaces m_places;
-    QQmlApplicationEngine m_engine;
+    const std::shared_ptr<QQmlApplicationEngine> m_engine = windowEngine();
     QQuickWindow* m_window = nullptr;
 };
 
