@@ -194,7 +194,8 @@ private slots:
     }
     void phonesTakeAWholeLesson() {
         RAFTARIUM_SKIP_WITHOUT(
-            !QStandardPaths::findExecutable(qEnvironmentVariable("RAFTARIUM_CHROMIUM", "chromium")).isEmpty(),
+            !QStandardPaths::findExecutable("chromium-headless-shell").isEmpty() ||
+                !QStandardPaths::findExecutable(qEnvironmentVariable("RAFTARIUM_CHROMIUM", "chromium")).isEmpty(),
             "needs chromium");
         QFETCH(QString, source);
         PhoneBrowser english("en-US"), chinese("zh-CN");

@@ -26,11 +26,16 @@ FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--d
          # Chromium otherwise preloads parts of its own interface as web pages, which nearly doubles the cost of starting it.
          "--disable-features=PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,"
          "SpareRendererForSitePerProcess"]
+# The headless shell is Chromium without its user interface, and starts in a third of the CPU time.
+PROGRAMS = ("chromium-headless-shell", "chromium", "google-chrome")
 PATIENCE_S = 60.0
 
 
 class Browser:
-    def __init__(self, program: str, folder: str) -> None:
+    def __init__(self, folder: str) -> None:
+        program = os.environ.get("RAFTARIUM_CHROMIUM") or next(filter(shutil.which, PROGRAMS), None)
+        if not program:
+            raise FileNotFoundError("Chromium is not on the PATH; run ./dev need test")
         command_out, self.commands = os.pipe()
         self.answers, answer_in = os.pipe()
         # The browser reads from descriptor 3 and writes to descriptor 4.
@@ -117,12 +122,9 @@ def main() -> None:
     parser.add_argument("--print", action="store_true")
     parser.add_argument("--picture", default="")
     arguments = parser.parse_args()
-    program = os.environ.get("RAFTARIUM_CHROMIUM") or shutil.which("chromium") or shutil.which("google-chrome")
-    if not program:
-        sys.exit("no chromium on the path")
     expressions: list[str] = json.load(sys.stdin)
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
-        browser = Browser(program, folder)
+        browser = Browser(folder)
         browser.call("Network.emulateNetworkConditions", offline=True, latency=0, downloadThroughput=0, uploadThroughput=0)
         browser.resize(arguments.size)
         browser.call("Emulation.setEmulatedMedia", media="print" if arguments.print else "screen",

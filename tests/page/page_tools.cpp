@@ -34,7 +34,10 @@ bool saveFile(const QString& path, const std::string& bytes) {
     return file.open(QIODevice::WriteOnly) && file.write(bytes.data(), static_cast<qint64>(bytes.size())) > 0;
 }
 
-bool hasBrowser() { return !QStandardPaths::findExecutable("chromium").isEmpty(); }
+bool hasBrowser() {
+    return !QStandardPaths::findExecutable("chromium-headless-shell").isEmpty() ||
+           !QStandardPaths::findExecutable("chromium").isEmpty();
+}
 
 QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size,
                    const QStringList& options) {

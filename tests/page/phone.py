@@ -7,7 +7,6 @@ A line is "open URL", "tap SELECTOR", "offline", "online", "dark", "screenshot F
 """
 import base64
 import json
-import os
 import sys
 import tempfile
 from pathlib import Path
@@ -39,7 +38,7 @@ def perform(browser: Browser, line: str) -> Any:
 
 def main() -> None:
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
-        browser = Browser(os.environ.get("RAFTARIUM_CHROMIUM", "chromium"), folder)
+        browser = Browser(folder)
         browser.resize("390x760")
         browser.call("Emulation.setUserAgentOverride", userAgent="phone", acceptLanguage=sys.argv[1])
         for line in sys.stdin:

@@ -64,7 +64,6 @@ def main() -> None:
         app = App(home, "--open", "bench")
         tab = Tab(home.folder / "chromium")
         try:
-            tab.call("Network.disable")
             tab.set_screen(1366, 768, ratio)
             tab.show(app.url)
             wait_for("a leader", home.leader)

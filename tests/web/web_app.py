@@ -98,10 +98,8 @@ class App:
 
 class Tab(Browser):
     def __init__(self, folder: Path) -> None:
-        program = os.environ.get("RAFTARIUM_CHROMIUM") or shutil.which("chromium") or shutil.which("google-chrome")
-        if not program:
-            raise FileNotFoundError("Chromium is not on the PATH; run ./dev need test")
-        super().__init__(program, str(folder))
+        super().__init__(str(folder))
+        self.call("Network.disable")  # it would copy every update of the display to the debugging pipe
         self.call("Emulation.setFocusEmulationEnabled", enabled=True)
 
     def set_screen(self, width: int, height: int, ratio: float = 1) -> None:
