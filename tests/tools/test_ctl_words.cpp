@@ -5,10 +5,13 @@
 #include "cluster/base/api_error.h"
 #include "cluster/tools/ctl/ctl_check.h"
 #include "cluster/tools/ctl/ctl_command.h"
+#include "cluster/tools/ctl/ctl_program.h"
 #include "cluster/tools/ctl/ctl_words.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
+
+#include <utility>
 
 using namespace raftarium;
 using namespace raftarium::tools;
@@ -58,16 +61,34 @@ private slots:
         const Program program = ours ? Program::raftariumctl : Program::etcdctl;
         CLI::App app("", nameOf(program));
         Commands commands(app, program);
-        addProgram(commands);
         std::vector<std::string> words;
         for (const QString& word : QString::fromUtf8(QTest::currentDataTag()).split(' '))
             words.push_back(word.toStdString());
         std::size_t flagsEnd = words.size();
+        addProgramFor(commands, {words, flagsEnd, false});
         normalizeArguments(app, words, flagsEnd);
         QString said;
         for (const std::string& word : words) said += (said.isEmpty() ? "" : " ") + QString::fromStdString(word);
         QCOMPARE(said, spelled);
         QCOMPARE(flagsEnd, words.size());
+    }
+
+    void onlyTheNamedCommandIsBuilt() {
+        for (const Program program : {Program::raftariumctl, Program::etcdctl, Program::etcdutl}) {
+            CLI::App whole("", nameOf(program));
+            Commands all(whole, program);
+            addProgram(all);
+            const auto every = std::as_const(whole).get_subcommands({});
+            for (const CLI::App* expected : every) {
+                const std::string& name = expected->get_name();
+                CLI::App part("", nameOf(program));
+                Commands some(part, program);
+                addProgramFor(some, {{"-w", "json", name}, 3, false});
+                QCOMPARE(part.get_subcommand(name)->help(), expected->help());
+                const bool isWhole = std::as_const(part).get_subcommands({}).size() == every.size();
+                QVERIFY2(isWhole == (name == "commands" || name == "completion"), name.c_str());
+            }
+        }
     }
 
     void programsByName() {

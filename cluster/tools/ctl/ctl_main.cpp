@@ -5,6 +5,7 @@
 // name of one of those, it is that program alone.
 #include "cluster/os/atomic_write.h"
 #include "cluster/tools/ctl/ctl_endpoint_flags.h"
+#include "cluster/tools/ctl/ctl_program.h"
 #include "cluster/tools/ctl/ctl_usage.h"
 
 #include <cstdio>
@@ -15,8 +16,9 @@ int main(int argc, char** argv) {
     const tools::Program program = tools::programFromPath(argc > 0 ? argv[0] : "");
     CLI::App app("", tools::nameOf(program));
     tools::Commands commands(app, program);
-    tools::addProgram(commands);
-    if (const int code = tools::parse(commands, tools::typedWords(argc, argv)); code >= 0) return code;
+    const tools::Typed typed = tools::typedWords(argc, argv);
+    tools::addProgramFor(commands, typed);
+    if (const int code = tools::parse(commands, typed); code >= 0) return code;
     os::deletePartialFileOnSignals();
     base::Status done = tools::checkEndpointFlags(commands);
     if (done) done = commands.run();

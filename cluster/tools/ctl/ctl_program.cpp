@@ -2,7 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file builds the command trees of raftariumctl, etcdctl and etcdutl.
-#include "cluster/tools/ctl/ctl_command.h"
+#include "cluster/tools/ctl/ctl_program.h"
+
+#include <algorithm>
 
 namespace raftarium::tools {
 namespace {
@@ -61,8 +63,8 @@ CLI::Option* addFormatFlag(CLI::App& app, Global& global) {
     return app.add_option("-w,--write-out", global.writeOut, "Output format: simple, json, table, fields or protobuf");
 }
 
-// Adds etcdctl's commands.
-void addClient(Commands& commands) {
+// Adds etcdctl's global flags.
+void addClientFlags(Commands& commands) {
     CLI::App& app = commands.app();
     Global& global = commands.global();
     addServerFlags(commands);
@@ -72,40 +74,10 @@ void addClient(Commands& commands) {
     app.add_flag("--debug")
         ->description("Accepted for compatibility with etcdctl; has no effect")
         ->envname("ETCDCTL_DEBUG");
-    addKeyCommands(commands);
-    addTxnCommand(commands);
-    addAuthCommands(commands);
-    addUserCommands(commands);
-    addRoleCommands(commands);
-    addWatchCommand(commands);
-    addLockCommand(commands);
-    addElectCommand(commands);
-    addMemberCommands(commands);
-    addEndpointCommands(commands);
-    addLeaseCommands(commands);
-    addMaintenanceCommands(commands);
-    addDowngradeCommands(commands);
-    addMirrorCommand(commands);
-    addCheckCommands(commands);
 }
 
-void addOwn(Commands& commands) {
-    addClusterCommands(commands);
-    addKeysCommands(commands);
-    addWalCommands(commands);
-    addPostMortemCommand(commands);
-    addTraceCommands(commands);
-    addBenchCommands(commands);
-    addLessonCommands(commands);
-    addScheduleCommands(commands);
-    addExerciseCommands(commands);
-    addProxyCommand(commands);
-    addCommandsCommand(commands);
-}
-
-}  // namespace
-
-void addProgram(Commands& commands) {
+// Adds everything but the commands.
+void addProgramRoot(Commands& commands) {
     CLI::App& app = commands.app();
     const Program program = commands.program();
     app.require_subcommand(1);
@@ -127,13 +99,82 @@ void addProgram(Commands& commands) {
     if (program == Program::etcdutl)
         addFormatFlag(app, commands.global());
     else
-        addClient(commands);
-    addDefragCommand(commands);
-    addSnapshotCommands(commands);
-    if (program != Program::etcdctl) addFileCommands(commands);
-    if (program == Program::raftariumctl) addOwn(commands);
-    addVersionCommand(commands);
-    addCompletionCommand(commands);
+        addClientFlags(commands);
+}
+
+struct CommandBuilder {
+    void (*add)(Commands&);
+    std::vector<std::string> names;  // the top-level commands that work without any other builder
+};
+
+// Returns the program's builders in the order of its help.
+std::vector<CommandBuilder> commandBuildersOf(Program program) {
+    std::vector<CommandBuilder> builders;
+    if (program != Program::etcdutl) {
+        builders = {{addKeyCommands, {"get", "put", "del"}},
+                    {addTxnCommand, {"txn"}},
+                    {addAuthCommands, {"auth"}},
+                    {addUserCommands, {"user"}},
+                    {addRoleCommands, {"role"}},
+                    {addWatchCommand, {"watch"}},
+                    {addLockCommand, {"lock"}},
+                    {addElectCommand, {"elect"}},
+                    {addMemberCommands, {"member"}},
+                    {addEndpointCommands, {"endpoint"}},
+                    {addLeaseCommands, {"lease"}},
+                    {addMaintenanceCommands, {"alarm", "compaction", "move-leader"}},
+                    {addDowngradeCommands, {"downgrade"}},
+                    {addMirrorCommand, {"make-mirror"}},
+                    {addCheckCommands, {"check"}}};
+    }
+    builders.push_back({addDefragCommand, {"defrag"}});
+    builders.push_back({addSnapshotCommands, {"snapshot"}});
+    if (program != Program::etcdctl) builders.push_back({addFileCommands, {"backup"}});
+    if (program == Program::raftariumctl) {
+        builders.push_back({addClusterCommands, {"cluster"}});
+        builders.push_back({addKeysCommands, {"keys"}});
+        builders.push_back({addWalCommands, {"wal", "db"}});
+        builders.push_back({addPostMortemCommand, {"postmortem"}});
+        builders.push_back({addTraceCommands, {"trace"}});
+        builders.push_back({addBenchCommands, {"bench"}});
+        builders.push_back({addLessonCommands, {"lesson"}});
+        builders.push_back({addScheduleCommands, {"schedule"}});
+        builders.push_back({addExerciseCommands, {"exercise"}});
+        builders.push_back({addProxyCommand, {"proxy"}});
+        builders.push_back({addCommandsCommand, {}});  // prints the whole tree
+    }
+    builders.push_back({addVersionCommand, {"version"}});
+    builders.push_back({addCompletionCommand, {}});  // prints the whole tree
+    return builders;
+}
+
+// Returns the first word after the global flags, or an empty string if there is none or another flag comes first.
+std::string wordAfterGlobalFlags(const CLI::App& root, const Typed& typed) {
+    for (std::size_t at = 0; at < typed.flagsEnd; ++at) {
+        const std::string& word = typed.words[at];
+        if (word.size() < 2 || word.front() != '-') return word;
+        const std::string flag = word.substr(0, word[1] == '-' ? word.find('=') : 2);
+        const CLI::Option* const option = root.get_option_no_throw(flag);
+        if (option == nullptr || option == root.get_help_ptr()) break;
+        if (flag == word && option->get_items_expected_max() > 0) ++at;
+    }
+    return {};
+}
+
+}  // namespace
+
+void addProgram(Commands& commands) { addProgramFor(commands, Typed()); }
+
+void addProgramFor(Commands& commands, const Typed& typed) {
+    addProgramRoot(commands);
+    const std::string name = wordAfterGlobalFlags(commands.app(), typed);
+    const std::vector<CommandBuilder> builders = commandBuildersOf(commands.program());
+    for (const CommandBuilder& builder : builders) {
+        if (std::ranges::count(builder.names, name) == 0) continue;
+        builder.add(commands);
+        return;
+    }
+    for (const CommandBuilder& builder : builders) builder.add(commands);
 }
 
 }  // namespace raftarium::tools
