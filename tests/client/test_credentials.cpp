@@ -87,7 +87,11 @@ private slots:
         QVERIFY(m_directory.isValid());
         const auto made = tls::CertificateAuthority::make("one");
         const auto other = tls::CertificateAuthority::make("another");
-        QVERIFY(made.ok() && other.ok());
+        const auto trusted = tls::CertificateAuthority::make("the system's");
+        QVERIFY(made.ok() && other.ok() && trusted.ok());
+        // OpenSSL would parse the system's whole CA bundle for every handshake without a CA file.
+        QVERIFY(trusted->write({path("system-ca.crt"), path("system-ca.key")}).ok());
+        qputenv("SSL_CERT_FILE", QByteArray::fromStdString(path("system-ca.crt")));
         QVERIFY(made->write({path("ca.crt"), path("ca.key")}).ok());
         QVERIFY(other->write({path("other-ca.crt"), path("other-ca.key")}).ok());
         tls::CertificateSpec server;
@@ -275,7 +279,10 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(client->range("k").ok(), 60'000);
     }
 
-    void cleanupTestCase() { m_server.reset(); }
+    void cleanupTestCase() {
+        m_server.reset();
+        qunsetenv("SSL_CERT_FILE");
+    }
 
 private:
     std::string path(const QString& name) const { return m_directory.filePath(name).toStdString(); }
