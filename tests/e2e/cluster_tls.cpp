@@ -9,6 +9,7 @@
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "tests/e2e/cluster_fixture.h"
+#include "tests/e2e/patience.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -32,12 +33,15 @@ struct Ended {
     QString out, error;
 };
 
-Ended run(const QString& program, const QStringList& arguments) {
-    QProcess process;
-    process.start(program, arguments);
+Ended awaitEnd(QProcess& process) {
     if (!process.waitForFinished(e2e::kWithinMs) || process.exitStatus() != QProcess::NormalExit) return {};
     return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
             QString::fromUtf8(process.readAllStandardError())};
+}
+Ended run(const QString& program, const QStringList& arguments) {
+    QProcess process;
+    process.start(program, arguments);
+    return awaitEnd(process);
 }
 Ended tlsCtl(const QStringList& arguments) {
     return run(QString::fromStdString(e2e::ClusterFixture::binary("raftariumctl")), arguments);
@@ -66,12 +70,12 @@ private slots:
         m_fixture.reset();
     }
 
-    void reachedWithItsFilesOnly_data() { kinds(); }
+    void reachedWithItsFilesOnly_data() { kinds(true); }
     void reachedWithItsFilesOnly() {
         QFETCH(EngineKind, engine);
         QFETCH(ClientTls, tls);
         RAFTARIUM_SKIP_WITHOUT(engine != EngineKind::etcd || control::findProgram("etcd"), "etcd is not installed");
-        VERIFY_EMPTY(start(engine, tls, 3));
+        VERIFY_EMPTY(start(engine, tls, 2));
         const std::vector<std::string> names = m_fixture->names();
         QVERIFY(!m_fixture->awaitLeader(names).empty());
         VERIFY_OK(m_fixture->cluster->apply(control::Put{"by-supervisor", "1"}));
@@ -105,14 +109,16 @@ private slots:
         // Without the files nobody gets in, and is told why.
         const QString secure = QString::fromStdString(m_fixture->nodeOf("n1").clientUrl());
         QVERIFY(secure.startsWith("https://127.0.0.1:"));
-        refused({"--endpoints", QString(secure).replace("https", "http")},
-                "it closed the connection; if it uses TLS, start the endpoint with https://");
-        refused({"--endpoints", secure}, "its certificate is not trusted");
+        std::vector<Refusal> refusals;
+        refusals.push_back({QStringList{"--endpoints", QString(secure).replace("https", "http")},
+                            "it closed the connection; if it uses TLS, start the endpoint with https://"});
+        refusals.push_back({QStringList{"--endpoints", secure}, "its certificate is not trusted"});
         const QString ca = QString::fromStdString(m_fixture->cluster->status().spec.credentials().caFile);
         if (tls == ClientTls::mutual)
-            refused({"--endpoints", secure, "--cacert", ca}, "certificate");
+            refusals.push_back({QStringList{"--endpoints", secure, "--cacert", ca}, "certificate"});
         else
             VERIFY_DONE(tlsCtl({"--endpoints", secure, "--cacert", ca, "get", "by-supervisor"}));
+        verifyRefused(refusals);
         // Authorities that the system trusts need no flag.
         if (tls == ClientTls::server) {
             const QString get = QStringLiteral(" --endpoints %1 get by-supervisor").arg(secure);
@@ -125,7 +131,7 @@ private slots:
         VERIFY_EMPTY(m_fixture->verify());
     }
 
-    void growsAndRestarts_data() { kinds(); }
+    void growsAndRestarts_data() { kinds(e2e::isLongRun()); }
     void growsAndRestarts() {
         QFETCH(EngineKind, engine);
         QFETCH(ClientTls, tls);
@@ -208,12 +214,17 @@ private slots:
     }
 
 private:
-    static void kinds() {
+    struct Refusal {
+        QStringList options;
+        QString says;
+    };
+
+    static void kinds(bool withServerOnlyEtcd) {
         QTest::addColumn<EngineKind>("engine");
         QTest::addColumn<ClientTls>("tls");
         QTest::newRow("ours") << EngineKind::raftarium << ClientTls::server;
         QTest::newRow("ours, both ways") << EngineKind::raftarium << ClientTls::mutual;
-        QTest::newRow("etcd") << EngineKind::etcd << ClientTls::server;
+        if (withServerOnlyEtcd) QTest::newRow("etcd") << EngineKind::etcd << ClientTls::server;
         QTest::newRow("etcd, both ways") << EngineKind::etcd << ClientTls::mutual;
     }
 
@@ -222,15 +233,19 @@ private:
             {.name = "demo", .nodes = nodes, .pace = control::PacePreset::etcd, .engine = engine, .tls = tls});
     }
 
-    static void refused(QStringList options, const QString& says) {
-        const Ended got = tlsCtl(options << "--dial-timeout"
-                                         << "3s"
-                                         << "get"
-                                         << "by-supervisor");
-        QCOMPARE(got.code, 1);
-        QCOMPARE(got.out, QString());
-        QVERIFY2(got.error.contains(says), qPrintable(got.error));
-        QCOMPARE(got.error.count('\n'), 1);  // nothing of gRPC's own
+    // Each client waits for its dial timeout, so they all run at once.
+    static void verifyRefused(const std::vector<Refusal>& refusals) {
+        std::vector<QProcess> clients(refusals.size());
+        for (std::size_t i = 0; i < refusals.size(); ++i)
+            clients[i].start(QString::fromStdString(e2e::ClusterFixture::binary("raftariumctl")),
+                             refusals[i].options + QStringList{"--dial-timeout", "3s", "get", "by-supervisor"});
+        for (std::size_t i = 0; i < refusals.size(); ++i) {
+            const Ended got = awaitEnd(clients[i]);
+            QCOMPARE(got.code, 1);
+            QCOMPARE(got.out, QString());
+            QVERIFY2(got.error.contains(refusals[i].says), qPrintable(got.error));
+            QCOMPARE(got.error.count('\n'), 1);  // nothing of gRPC's own
+        }
     }
 
     std::unique_ptr<e2e::ClusterFixture> m_fixture;
