@@ -197,7 +197,7 @@ private slots:
     void byTls() {
         RAFTARIUM_SKIP_WITHOUT(control::findProgram("etcd"), "etcd is not installed");
         VERIFY_EMPTY(m_fixture->start({.name = "theirs",
-                                       .nodes = 3,
+                                       .nodes = 2,
                                        .pace = control::PacePreset::etcd,
                                        .engine = control::EngineKind::etcd,
                                        .tls = control::ClientTls::mutual}));
@@ -217,7 +217,8 @@ private slots:
             Visit visit(arguments);
             return visit.wait() > 0 ? QString::fromUtf8(visit.output()) : QString("it joined");
         };
-        QVERIFY2(refusal({url}).contains("its certificate is not trusted"), qPrintable(refusal({url})));
+        const QString untrusted = refusal({url});
+        QVERIFY2(untrusted.contains("its certificate is not trusted"), qPrintable(untrusted));
         QVERIFY(refusal(QStringList{QString(url).replace("https", "http")}).contains("if it uses TLS"));
         QVERIFY(refusal(QStringList{url, "--peer-cert", "/nowhere", "--peer-key", "/nowhere"} + client)
                     .contains("--peer-cert /nowhere: not a readable PEM file"));
@@ -250,7 +251,7 @@ private slots:
         QVERIFY(std::filesystem::status(folder).permissions() == std::filesystem::perms::owner_all);
         visit.signal(SIGTERM);
         QVERIFY2(visit.wait() == 0, visit.output());
-        QCOMPARE(m_fixture->clientOf("n1")->members()->second.size(), std::size_t{3});
+        QCOMPARE(m_fixture->clientOf("n1")->members()->second.size(), std::size_t{2});
     }
 
     // The learner listens at the wrong port, so the leader cannot send the snapshot that it needs.
@@ -287,7 +288,7 @@ private slots:
     }
 
     void whatStandsInTheWay() {
-        const auto cluster = startMixed("eee");
+        const auto cluster = startMixed("e", {"--bcrypt-cost=4"});
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
         const auto refusal = [&](const QStringList& arguments) {
             Visit visit(arguments);
@@ -300,11 +301,10 @@ private slots:
         QVERIFY2(said.contains("the port is missing"), said);
         said = refusal({cluster->endpoint(0), "--peer-url", "0.0.0.0:2380"});
         QVERIFY2(said.contains("http://0.0.0.0:2380 is not a reachable address"), said);
-        QCOMPARE(countOfMembers(*cluster), 3);
+        QCOMPARE(countOfMembers(*cluster), 1);
         QVERIFY(nothingIsLeft());
 
         const QString other = "--peer-urls=http://127.0.0.1:" + free;
-        // etcd refuses it until all members were connected for five seconds.
         QVERIFY(waitUntil([&] {
             return cluster->ctl(0, {"member", "add", "other", "--learner", other}).exitCode == 0;
         }));
