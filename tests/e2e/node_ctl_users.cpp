@@ -3,6 +3,7 @@
 
 // raftariumctl beside the etcdctl of etcd 3.5 on one member, with users: the same output and the same refusals; how a
 // password is asked for; and our own commands on a cluster that checks its users.
+#include "cluster/client/users_client.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/spec/login.h"
 #include "tests/e2e/cluster_fixture.h"
@@ -15,6 +16,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <fcntl.h>
+#include <functional>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -111,13 +113,22 @@ class TestNodeCtlUsers : public QObject {
         m_cluster = startMixed(engine, {"--bcrypt-cost=4"});
         QVERIFY2(m_cluster->waitHealthy(), logsOf(*m_cluster));
     }
+    // Setting up through the API is much cheaper than starting a program.
+    std::unique_ptr<client::UsersClient> usersClient() const {
+        client::ClientOptions options;
+        options.endpoints = {m_cluster->endpoint(0).toStdString()};
+        options.dialTimeoutMs = options.requestTimeoutMs = kWithinMs;
+        return client::UsersClient::create(options);
+    }
     // root with the password top, and ada (love), who may read and write a.
     void checkUsers() {
-        for (const char* line : {"user add root:top", "user add ada:love", "role add some",
-                                 "role grant-permission some readwrite a", "user grant-role ada some", "auth enable"}) {
-            const Output said = ours(wordsOf(line));
-            QVERIFY2(said.exitCode == 0, said.err + line);
-        }
+        const auto users = usersClient();
+        VERIFY_OK(users->addUser("root", "top", false));
+        VERIFY_OK(users->addUser("ada", "love", false));
+        VERIFY_OK(users->addRole("some"));
+        VERIFY_OK(users->grantPermission("some", {client::KeyPermission::Access::readWrite, "a", ""}));
+        VERIFY_OK(users->grantRole("ada", "some"));
+        VERIFY_OK(client::enableWithRoot(*users));
     }
 
 private slots:
@@ -139,32 +150,40 @@ private slots:
               "role grant-permission some read k", "role grant-permission some read x --from-key",
               "user grant-role ada some", "user grant-role ada more"})
             QCOMPARE(etcdctl(wordsOf(line)).exitCode, 0);
-        const std::pair<const char*, const char*> lines[] = {
-            {"auth status", ""},
-            {"user list", ""},
-            {"user get ada", ""},
-            {"user get eve", ""},
-            {"user get ada --detail", ""},
-            {"role list", ""},
-            {"role get some", ""},
-            {"role get more", ""},
-            {"user add bob:x", "user delete bob"},
-            {"user add bob --new-user-password=x", "user delete bob"},
-            {"user add bob --no-password", "user delete bob"},
-            {"user add bob --interactive=false", "user delete bob"},
-            {"user delete eve", "user add eve:hate"},
-            {"user passwd eve --interactive=false", ""},
-            {"user grant-role eve some", "user revoke-role eve some"},
-            {"user revoke-role ada more", "user grant-role ada more"},
-            {"role add new", "role delete new"},
-            {"role delete more", "role add more"},
-            {"role grant-permission more READ k", "role revoke-permission more k"},
-            {"role grant-permission more write k l", "role revoke-permission more k l"},
-            {"role revoke-permission some a c", "role grant-permission some readwrite a c"},
-            {"role revoke-permission some --prefix w/", "role grant-permission some --prefix write w/"},
-            {"role revoke-permission some --from-key x", "role grant-permission some read x --from-key"},
-            {"role revoke-permission some k", "role grant-permission some read k"},
-            {"auth disable", ""},
+        using Access = client::KeyPermission::Access;
+        using Undo = std::function<base::Result<client::Header>()>;
+        const auto users = usersClient();
+        const Undo nothing;
+        const Undo deleteBob = [&] { return users->deleteUser("bob"); };
+        const auto grantSome = [&users](Access access, const std::string& key, const std::string& end) -> Undo {
+            return [&users, access, key, end] { return users->grantPermission("some", {access, key, end}); };
+        };
+        const std::pair<const char*, Undo> lines[] = {
+            {"auth status", nothing},
+            {"user list", nothing},
+            {"user get ada", nothing},
+            {"user get eve", nothing},
+            {"user get ada --detail", nothing},
+            {"role list", nothing},
+            {"role get some", nothing},
+            {"role get more", nothing},
+            {"user add bob:x", deleteBob},
+            {"user add bob --new-user-password=x", deleteBob},
+            {"user add bob --no-password", deleteBob},
+            {"user add bob --interactive=false", deleteBob},
+            {"user delete eve", [&] { return users->addUser("eve", "hate", false); }},
+            {"user passwd eve --interactive=false", nothing},
+            {"user grant-role eve some", [&] { return users->revokeRole("eve", "some"); }},
+            {"user revoke-role ada more", [&] { return users->grantRole("ada", "more"); }},
+            {"role add new", [&] { return users->deleteRole("new"); }},
+            {"role delete more", [&] { return users->addRole("more"); }},
+            {"role grant-permission more READ k", [&] { return users->revokePermission("more", "k", ""); }},
+            {"role grant-permission more write k l", [&] { return users->revokePermission("more", "k", "l"); }},
+            {"role revoke-permission some a c", grantSome(Access::readWrite, "a", "c")},
+            {"role revoke-permission some --prefix w/", grantSome(Access::write, "w/", "w0")},
+            {"role revoke-permission some --from-key x", grantSome(Access::read, "x", std::string(1, '\0'))},
+            {"role revoke-permission some k", grantSome(Access::read, "k", "")},
+            {"auth disable", nothing},
         };
         for (const auto& [line, undo] : lines) {
             for (const char* format : {"simple", "json", "fields", "table"}) {
@@ -172,14 +191,14 @@ private slots:
                 if (engine == "f" && *format != 'j') continue;
                 const QStringList words = wordsOf(line) + QStringList{"-w", format};
                 const Output etcd = etcdctl(words, "secret\n");
-                if (*undo != '\0') QCOMPARE(etcdctl(wordsOf(undo)).exitCode, 0);
+                if (undo) VERIFY_OK(undo());
                 const Output mine = ours(words, "secret\n");
                 const QByteArray where = QByteArray(line) + " -w " + format + "\n";
                 QVERIFY2((mine.exitCode == 0) == (etcd.exitCode == 0), where + mine.out + mine.err + etcd.err);
                 QVERIFY2(mine.out == etcd.out, where + mine.out + "etcdctl:\n" + etcd.out);
                 QVERIFY2(errorOf(mine) == errorOf(etcd), where + mine.err + "etcdctl:\n" + etcd.err);
                 // Ours refuses a format before it changes anything.
-                if (*undo != '\0' && mine.exitCode == 0) QCOMPARE(etcdctl(wordsOf(undo)).exitCode, 0);
+                if (undo && mine.exitCode == 0) VERIFY_OK(undo());
             }
         }
         QCOMPARE(etcdctl(wordsOf("user list")).out, QByteArray("ada\neve\n"));
@@ -385,7 +404,7 @@ private slots:
 
     void joining_data() {
         QTest::addColumn<QString>("members");
-        QTest::newRow("etcd 3.4") << "eee";
+        QTest::newRow("etcd 3.4") << (isLongRun() ? "eee" : "e");
         QTest::newRow("etcd 3.5") << "fff";
     }
     void joining() {
@@ -424,7 +443,7 @@ private slots:
         QVERIFY(visit.waitForFinished(kWithinMs));
         output += visit.readAll();
         QVERIFY2(visit.exitCode() == 0 && output.contains("left: the learner was removed"), output);
-        QCOMPARE(ours(wordsOf("--user=root:top member list")).out.count('\n'), 3);
+        QCOMPARE(ours(wordsOf("--user=root:top member list")).out.count('\n'), members.size());
         QVERIFY(control::abandonedJoins().empty());
     }
 
