@@ -286,9 +286,11 @@ private slots:
             for (const Step& step : steps) {
                 // Who leads a cluster of three is chance: what shows it is left to the one-member run.
                 const QString text = step.arguments.join(QLatin1Char(' '));
-                if (members > 1 &&
-                    (text.contains(QLatin1String("status")) || text.contains(QLatin1String("move-leader"))))
-                    continue;
+                const bool showsLeader =
+                    text.contains(QLatin1String("status")) || text.contains(QLatin1String("move-leader"));
+                if (members > 1 && showsLeader) continue;
+                // The three-member run has all other steps. The first one is kept so that the store is not empty.
+                if (members == 1 && !showsLeader && !transcript.isEmpty() && !isLongRun()) continue;
                 runStep(cluster, step, lease, transcript);
                 if (QTest::currentTestFailed()) return;
             }
