@@ -38,6 +38,16 @@ bool moveLeaderTo(const NodeCluster& cluster, int member) {
     });
 }
 
+bool hasCompactedLog(const NodeCluster& cluster, int member) {
+    const QByteArray output = cluster.log(member).toLower();
+    return output.contains("compacted the in-memory log") || output.contains("compacted raft log");
+}
+
+bool hasInstalledSnapshot(const NodeCluster& cluster, int member) {
+    const QByteArray output = cluster.log(member);
+    return output.contains("installed the leader's snapshot") || output.contains("restored snapshot [index");
+}
+
 QByteArray logsOf(const NodeCluster& cluster) {
     QByteArray out;
     for (int i = 0; i < cluster.size(); ++i)

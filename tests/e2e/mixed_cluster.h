@@ -20,6 +20,11 @@ std::unique_ptr<NodeCluster> startMixed(const QString& members, const QStringLis
 QString memberIdOf(const NodeCluster& cluster, int member);  // hex, as etcdctl takes it; empty: no answer
 // Asks for it until this member leads. False: it does not in time.
 bool moveLeaderTo(const NodeCluster& cluster, int member);
+// The member's output says that it has compacted its Raft log, so a member that joins needs a snapshot. etcd keeps
+// 5,000 entries behind a snapshot, but drops entry 1 with its first snapshot in any case.
+bool hasCompactedLog(const NodeCluster& cluster, int member);
+// The member's output says that it has installed a snapshot from the leader.
+bool hasInstalledSnapshot(const NodeCluster& cluster, int member);
 // The end of each member's own output, for a test that fails.
 QByteArray logsOf(const NodeCluster& cluster);
 

@@ -138,13 +138,18 @@ private slots:
         QFETCH(QString, members);
         QFETCH(QString, joins);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members + joins), "this version of etcd is not there");
-        // etcd keeps 5,000 entries behind its snapshots.
-        const auto cluster = startMixed(members, {"--snapshot-count=1000"});
+        const auto cluster = std::make_unique<NodeCluster>(engineOf(members[0]), findPorts(1),
+                                                           QStringList{QStringLiteral("--snapshot-count=100")});
+        // This is not a flag, because etcd 3.4 and 3.5 would reject it.
+        cluster->setEnvironment(QStringLiteral("ETCD_SNAPSHOT_CATCHUP_ENTRIES"), QStringLiteral("10"));
+        cluster->startAll();
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
         {
-            Writer writer(cluster->endpoint(0), "s", 32);
-            QVERIFY2(waitUntil([&] { return writer.count() > 7'500; }), logsOf(*cluster));
+            // Long keys and values give the store hundreds of pages.
+            Writer writer(cluster->endpoint(0), std::string(1'000, 's'), 8);
+            QVERIFY2(waitUntil([&] { return writer.count() > 400; }), logsOf(*cluster));
         }
+        QVERIFY2(waitUntil([&] { return hasCompactedLog(*cluster, 0); }), logsOf(*cluster));
         const int joined = cluster->join(findPorts(1).front());
         cluster->setEngine(joined, engineOf(joins[0]));
         const Output added = cluster->ctl(
@@ -168,6 +173,7 @@ private slots:
                  logsOf(*cluster));
         QVERIFY2(putEventually(openChannel(cluster->endpoint(joined)), "last", "1"), logsOf(*cluster));
         QVERIFY2(waitUntil([&] { return sameStore(cluster->endpoints()); }), logsOf(*cluster));
+        QVERIFY2(waitUntil([&] { return hasInstalledSnapshot(*cluster, joined); }), logsOf(*cluster));
         QVERIFY2(moveLeaderTo(*cluster, joined), logsOf(*cluster));
         // Refused while the two have not been connected for 5 s.
         const QString first = memberIdOf(*cluster, 0);

@@ -30,7 +30,7 @@ private slots:
     void everyMemberIsReplaced() {
         QFETCH(QString, etcd);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(etcd), "this version of etcd is not there");
-        const auto cluster = startMixed(etcd.repeated(3), {"--snapshot-count=100"});
+        const auto cluster = startMixed(etcd.repeated(3), {"--snapshot-count=30"});
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
         // Ours would raise the cluster's version, and etcd 3.4 could not come back.
         if (etcd == QLatin1String("e"))
@@ -40,26 +40,25 @@ private slots:
         for (const QChar next : {QChar('o'), etcd[0]}) {
             for (std::size_t i = 0; i < members.size(); ++i) {
                 const int asked = members[(i + 1) % members.size()];
-                // etcd keeps 5,000 entries behind a snapshot. After these writes, new members need a snapshot.
-                if (cluster->size() == 4) {
-                    Writer burst(cluster->endpoint(asked), "k-burst-", 32);
-                    QVERIFY2(waitUntil([&] { return burst.count() > 5'200; }), logsOf(*cluster));
-                    burst.stop();
-                    acknowledged.merge(burst.acknowledged());
-                }
                 // The writes are paced, because most of a replacement is etcd's wait of five seconds.
-                Writer writer(cluster->endpoint(asked), "k" + std::to_string(cluster->size()) + "-", 4,
-                              std::chrono::milliseconds(50));
-                QVERIFY2(waitUntil([&] { return writer.count() > 100; }), logsOf(*cluster));
+                Writer writer(cluster->endpoint(asked), "k" + std::to_string(cluster->size()) + "-", 2,
+                              std::chrono::milliseconds(80));
+                QVERIFY2(waitUntil([&] { return writer.count() > 40; }), logsOf(*cluster));
+                // After this, no member has the whole log, so every new member needs a snapshot.
+                if (cluster->size() == 3) {
+                    for (const int member : members)
+                        QVERIFY2(waitUntil([&] { return hasCompactedLog(*cluster, member); }), logsOf(*cluster));
+                }
                 replace(*cluster, members[i], asked, next);
                 if (QTest::currentTestFailed()) return;
                 const std::size_t then = writer.count();
-                QVERIFY2(waitUntil([&] { return writer.count() > then + 100; }), logsOf(*cluster));
+                QVERIFY2(waitUntil([&] { return writer.count() > then + 40; }), logsOf(*cluster));
                 writer.stop();
                 acknowledged.merge(writer.acknowledged());
                 std::vector<QString> endpoints;
                 for (const int member : members) endpoints.push_back(cluster->endpoint(member));
                 QVERIFY2(waitUntil([&] { return sameStore(endpoints); }), logsOf(*cluster));
+                QVERIFY2(waitUntil([&] { return hasInstalledSnapshot(*cluster, members[i]); }), logsOf(*cluster));
             }
         }
         const auto kept = keysWithPrefix(openChannel(cluster->endpoint(members[0])), "k");
