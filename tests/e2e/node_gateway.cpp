@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These tests compare the JSON gateway with etcd's, using curl (gateway/gateway_suite.py), and check that Raftarium and
+// These tests compare the JSON gateway with etcd's (gateway/gateway_suite.py), and check with curl that Raftarium and
 // etcd accept each other's signed tokens (gateway/token_suite.py).
 #include "tests/e2e/node_cluster.h"
 #include "tests/e2e/peers.h"

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Sends JSON requests with curl to two servers with empty stores. Their responses must match byte for byte.
+"""Sends JSON requests to two servers with empty stores. Their responses must match byte for byte.
 
     gateway_suite.py OURS THEIRS --level 3.4|3.5 [--only NAME] [--print]     http://127.0.0.1:2379
 
@@ -14,10 +14,11 @@ between etcd versions are ignored:
 """
 import argparse
 import base64
+import http.client
 import json
 import re
-import subprocess
 import sys
+from contextlib import closing
 from dataclasses import dataclass, field
 
 
@@ -27,7 +28,7 @@ def b64(text: str) -> str:
 
 @dataclass
 class Row:
-    """One request. For an endless stream, curl is stopped after `lines` lines."""
+    """One request. For an endless stream, the connection is closed after `lines` lines."""
     name: str
     path: str
     body: object = field(default_factory=dict)
@@ -243,22 +244,19 @@ class Server:
     def ask(self, row: Row, level: str) -> str:
         """Returns the status, content type and body as one string."""
         body = self.filled(row.body if isinstance(row.body, str) else json.dumps(row.body))
-        command = ["curl", "--silent", "--no-buffer", "--include", "--max-time", "60", "--noproxy", "*",
-                   "--request", row.method, self.url + row.path]
-        for header in row.headers:
-            command += ["--header", self.filled(header)]
+        # These are the headers that curl sends. A process for each request would take most of the suite's time.
+        headers = {"Accept": "*/*"}
         if row.method == "POST":
-            command += ["--data-binary", body]
-        with subprocess.Popen(command, stdout=subprocess.PIPE) as curl:
-            assert curl.stdout is not None
-            head: dict[str, str] = {}
-            status = curl.stdout.readline().decode().strip()
-            while line := curl.stdout.readline().decode().strip():
-                name, _, value = line.partition(":")
-                head[name.lower()] = value.strip()
-            lines = [curl.stdout.readline() for _ in range(row.lines)] if row.lines else [curl.stdout.read()]
-            if row.lines:
-                curl.kill()
+            headers["Content-Type"] = "application/x-www-form-urlencoded"
+        for header in row.headers:
+            name, _, value = self.filled(header).partition(": ")
+            headers[name] = value
+        with closing(http.client.HTTPConnection(self.url.removeprefix("http://"), timeout=60)) as connection:
+            connection.request(row.method, row.path, body.encode() if row.method == "POST" else None, headers)
+            with connection.getresponse() as response:
+                status = f"HTTP/{response.version / 10} {response.status} {response.reason}"
+                head = {name.lower(): value for name, value in response.getheaders()}
+                lines = [response.readline() for _ in range(row.lines)] if row.lines else [response.read()]
         text = b"".join(lines).decode()
         if row.keep:
             kept = json.loads(text)
