@@ -9,6 +9,7 @@ Each trial starts a server of its own; while its clients do their worst another 
 FOLDER holds ca.pem, server.pem and server.key, for the trials that need TLS. --long does each ten times over.
 """
 import argparse
+import contextlib
 import os
 import resource
 import socket
@@ -83,14 +84,16 @@ def idle_connections(server, scale):
 
 def many_watchers(server, scale):
     """10,000 watchers on 20 connections, each of which sees an event."""
-    connections = [server.connect() for _ in range(20)]
+    connections = [server.connect(auto_window=False) for _ in range(20)]
     per = 500 * scale
+    request = framed(watch("watched"))
     for connection in connections:
+        connection.give_window(0, 0x7FFF0000 - 65535)  # once, instead of after every response
         frames = []
         for _ in range(per):
             stream = connection.take_id()
             frames.append(raw_frame(HEADERS, END_HEADERS, stream, connection.block(call_headers(WATCH))))
-            frames.append(raw_frame(DATA, 0, stream, framed(watch("watched"))))
+            frames.append(raw_frame(DATA, 0, stream, request))
         connection.send(b"".join(frames))
     for connection in connections:
         for i in range(per):
@@ -132,9 +135,18 @@ def stalled_readers(server, scale):
 def handshakes_at_once(server, scale):
     """1,000 TLS handshakes at once, every other of which stops half-way."""
     context = tls_context(server.address.ca, None, None, ())
+    # The clients that stop never read the reply, so they can all send the same ClientHello.
+    outgoing = ssl.MemoryBIO()
+    with contextlib.suppress(ssl.SSLWantReadError):
+        context.wrap_bio(ssl.MemoryBIO(), outgoing, server_hostname="localhost").do_handshake()
+    hello = outgoing.read()
     sockets = []
     for i in range(1000 * scale):
         raw = socket.create_connection((server.address.host, server.address.port), timeout=WITHIN_S)
+        if i % 2 == 1:
+            raw.sendall(hello)
+            sockets.append(raw)
+            continue
         raw.setblocking(False)
         sock = context.wrap_socket(raw, server_hostname="localhost", do_handshake_on_connect=False)
         try:
