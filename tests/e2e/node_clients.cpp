@@ -56,6 +56,7 @@ class TestNodeClients : public QObject {
     Q_OBJECT
 private:
     QString m_python;
+    QString m_modules;
     QTemporaryDir m_certificates{QStringLiteral("/tmp/rft-XXXXXX")};
     QTemporaryDir m_stubs{QStringLiteral("/tmp/rft-XXXXXX")};
     bool m_haveCertificates = false;
@@ -98,10 +99,10 @@ private slots:
     void etcd3_data() { eachTransport(); }
     void etcd3() {
         QByteArray why;
-        const QString modules = installEtcd3(why);
-        if (modules.isEmpty()) qWarning().noquote() << why;
-        RAFTARIUM_SKIP_WITHOUT(!modules.isEmpty(), "needs node, npm and a way to npm's registry");
-        run(QStringLiteral("etcd3"), modules);
+        if (m_modules.isEmpty()) m_modules = installEtcd3(why);
+        if (m_modules.isEmpty()) qWarning().noquote() << why;
+        RAFTARIUM_SKIP_WITHOUT(!m_modules.isEmpty(), "needs node, npm and a way to npm's registry");
+        run(QStringLiteral("etcd3"), m_modules);
     }
 
     void etcdctl_data() { eachTransport(); }

@@ -90,7 +90,9 @@ def main():
             command += ["--slow"] if arguments.slow else []
             command += ["--ca", tls["ca"], "--cert", tls["cert"], "--key", tls["key"]] if tls else []
         else:
-            command = ["node", os.path.join(HERE, "etcd3_client.js"), endpoint, arguments.what]
+            # The run is too short for V8's optimizing compiler and frequent garbage collection to pay off.
+            command = ["node", "--no-opt", "--min-semi-space-size=32", os.path.join(HERE, "etcd3_client.js"), endpoint,
+                       arguments.what]
             command += [tls["ca"], tls["cert"], tls["key"]] if tls else []
         done = subprocess.run(command, timeout=300)
         if done.returncode != 0:
