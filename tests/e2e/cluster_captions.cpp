@@ -168,7 +168,7 @@ class TestClusterCaptions : public QObject {
 private slots:
     void everyCaptionIsTrueOfItsFrame_data() {
         QTest::addColumn<int>("seed");
-        for (int seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 100 : 3); ++seed)
+        for (int seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 100 : 2); ++seed)
             QTest::addRow("%d", seed) << seed;
     }
     void everyCaptionIsTrueOfItsFrame() {

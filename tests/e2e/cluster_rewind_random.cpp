@@ -216,7 +216,8 @@ class TestClusterRewindRandom : public QObject {
 private slots:
     void theSameInputsGiveTheSameFuture_data() {
         QTest::addColumn<int>("seed");
-        for (int seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 1000 : 3); ++seed)
+        // Seed 2 has three nodes at the classroom pace, and seed 3 has five at etcd's pace.
+        for (int seed = e2e::isLongRun() ? 1 : 2; seed <= (e2e::isLongRun() ? 1000 : 3); ++seed)
             QTest::addRow("%d", seed) << seed;
     }
 

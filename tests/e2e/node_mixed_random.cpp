@@ -3,7 +3,7 @@
 
 // A random mix of operations, each at another member of a cluster of ours and real etcd's, while leadership moves: all
 // members have the same hashes throughout, and tell their watchers the same. RAFTARIUM_MIX_COUNT and RAFTARIUM_MIX_SEED
-// choose how many operations, and which (2000, 1).
+// choose how many operations, and which (800, or 2000 with RAFTARIUM_LONG; 1).
 
 #include "tests/e2e/asked_server.h"
 #include "tests/e2e/mixed_cluster.h"
@@ -55,7 +55,9 @@ private slots:
     void membersAgree() {
         QFETCH(QString, members);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members), "this version of etcd is not there");
-        const int count = std::max(qEnvironmentVariableIntValue("RAFTARIUM_MIX_COUNT"), 0);
+        int count = qEnvironmentVariableIntValue("RAFTARIUM_MIX_COUNT");
+        if (count <= 0) count = isLongRun() ? 2000 : 800;
+        const int perLeader = std::clamp(count / 4, 1, 500);
         const int seed = std::max(qEnvironmentVariableIntValue("RAFTARIUM_MIX_SEED"), 1);
         RandomRequests mix(static_cast<std::uint64_t>(seed));
         const auto cluster = startMixed(members, {QStringLiteral("--unsafe-no-fsync")});
@@ -67,10 +69,11 @@ private slots:
         all.set_range_end(std::string(1, '\0'));
         for (const auto& server : servers) QVERIFY(server->watch(all).ok);
 
-        for (int i = 0; i < (count > 0 ? count : 2000); ++i) {
+        for (int i = 0; i < count; ++i) {
             step(mix, *servers[mix.below(servers.size())]);
             if (i % 50 == 49) compareHashes(mix, servers, i);
-            if (i % 500 == 499) QVERIFY2(moveLeaderTo(*cluster, i / 500 % cluster->size()), logsOf(*cluster));
+            if ((i + 1) % perLeader == 0)
+                QVERIFY2(moveLeaderTo(*cluster, i / perLeader % cluster->size()), logsOf(*cluster));
             if (QTest::currentTestFailed()) return;
         }
         compareEvents(mix, servers, all);
