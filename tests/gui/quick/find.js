@@ -16,8 +16,9 @@ function first(item, fits) {
         return null
     if (fits(item))
         return item
-    for (let i = 0; i < item.children.length; ++i) {
-        const found = first(item.children[i], fits)
+    const children = item.children  // every access allocates a new wrapper
+    for (let i = 0; i < children.length; ++i) {
+        const found = first(children[i], fits)
         if (found)
             return found
     }
@@ -36,8 +37,9 @@ function finishLayout(item) {
     if (!item.visible)
         return
     item.ensurePolished()
-    for (let i = 0; i < item.children.length; ++i)
-        finishLayout(item.children[i])
+    const children = item.children
+    for (let i = 0; i < children.length; ++i)
+        finishLayout(children[i])
     item.ensurePolished()
 }
 

@@ -13,7 +13,7 @@ Item {
     width: 600
     height: 1400
 
-    Timer { running: true; repeat: true; interval: 16; onTriggered: if (bench.session) bench.session.advance(0.016) }
+    Timer { running: true; repeat: true; interval: 48; onTriggered: if (bench.session) bench.session.advance(0.048) }
     Component { id: keysComponent; KeysPanel { width: 600; height: 1360; session: bench.session } }
 
     property string said  // the last toast

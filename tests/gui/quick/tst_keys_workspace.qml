@@ -16,8 +16,8 @@ Item {
     Timer {
         running: true
         repeat: true
-        interval: 16
-        onTriggered: bench.session?.advance(0.016)
+        interval: 48
+        onTriggered: bench.session?.advance(0.048)
     }
     Component {
         id: workspaceComponent
