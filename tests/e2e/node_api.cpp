@@ -5,6 +5,7 @@
 
 #include "tests/e2e/node_cluster.h"
 
+#include <absl/synchronization/mutex.h>
 #include <grpcpp/grpcpp.h>
 
 #include <chrono>
@@ -27,6 +28,8 @@ void awaitConnection(grpc::Channel& channel) {
 }  // namespace
 
 std::shared_ptr<grpc::Channel> openChannel(const QString& address) {
+    // Debian's Abseil is built with its debugging aids, so every lock in gRPC would update a global graph.
+    absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
