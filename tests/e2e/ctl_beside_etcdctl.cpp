@@ -41,8 +41,10 @@ private slots:
     }
 
     void sameCommands() {
-        run("ctl_suite.py",
-            {"--real", m_real, "--ours", m_ours.path(), "--server", program("raftarium-node"), "--server", etcd35()});
+        QStringList arguments{"--real", m_real, "--ours", m_ours.path()};
+        arguments << "--server" << program("raftarium-node") << "--server" << etcd35();
+        if (!isLongRun() && !qEnvironmentVariableIsSet("RAFTARIUM_ETCD_OVERRIDE")) arguments << "--brief";
+        run("ctl_suite.py", arguments);
     }
 
     void theCourse() {

@@ -10,6 +10,7 @@ print, on any line and ignoring whitespace. If it ends in "Ctrl-C", the command 
 from __future__ import annotations
 
 import argparse
+import functools
 import os
 import re
 import signal
@@ -43,6 +44,7 @@ def blocks(page: str) -> list[tuple[str, str]]:
     return [(title, block) for title, text in found for block in re.findall(r"```sh\n(.*?)```", text, re.S)]
 
 
+@functools.cache
 def is_whole(text: str) -> bool:
     if text.endswith("\\\n"):
         return False
