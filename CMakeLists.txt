@@ -52,6 +52,11 @@ add_link_options(LINKER:--as-needed)
 find_program(MOLD mold)
 if(MOLD)
   add_link_options(-fuse-ld=mold)
+  # Other linkers depend on the order of archives, which the packages' CMake files do not state completely.
+  if(RAFTARIUM_QUICK_BUILD)
+    raftarium_link_grpc_statically()
+    add_link_options(LINKER:--gc-sections)
+  endif()
 endif()
 
 # The warnings for our code. Generated code does not link this.
