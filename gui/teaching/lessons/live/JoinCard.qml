@@ -2,7 +2,6 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // JoinCard shows the QR code and the address of a live class. Everything in it scales with its height.
-pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme
@@ -34,25 +33,30 @@ Card {
         height: Math.round(root.height - 2 * y)
         url: root.live?.url ?? ""
     }
-    Column {
+    // Fitting these lines loads a font for each size that is tried, even while the card is hidden.
+    LazyLoader {
         anchors { left: code.right; right: parent.right; verticalCenter: code.verticalCenter; margins: 2 * root.inset }
-
-        Line {
-            text: "Scan to join · 扫码加入"
-            color: Theme.color.accent
-            font.pixelSize: root.lineSize
-            font.weight: Font.DemiBold
+        needed: root.visible
+        // qmllint disable unqualified
+        sourceComponent: Column {
+            Line {
+                text: "Scan to join · 扫码加入"
+                color: Theme.color.accent
+                font.pixelSize: root.lineSize
+                font.weight: Font.DemiBold
+            }
+            Line {
+                text: root.live?.shortAddress ?? ""
+                fixed: true
+                font.pixelSize: 1.15 * root.lineSize
+            }
+            Line {
+                text: `/${root.live?.code ?? ""}`
+                fixed: true
+                font.pixelSize: 2.6 * root.lineSize
+                font.weight: Font.Bold
+            }
         }
-        Line {
-            text: root.live?.shortAddress ?? ""
-            fixed: true
-            font.pixelSize: 1.15 * root.lineSize
-        }
-        Line {
-            text: `/${root.live?.code ?? ""}`
-            fixed: true
-            font.pixelSize: 2.6 * root.lineSize
-            font.weight: Font.Bold
-        }
+        // qmllint enable unqualified
     }
 }
