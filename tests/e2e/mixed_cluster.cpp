@@ -43,6 +43,20 @@ bool hasCompactedLog(const NodeCluster& cluster, int member) {
     return output.contains("compacted the in-memory log") || output.contains("compacted raft log");
 }
 
+std::unique_ptr<NodeCluster> startSnapshotSender(QChar engine, const QStringList& flags) {
+    auto cluster = std::make_unique<NodeCluster>(engineOf(engine), findPorts(1),
+                                                 flags + QStringList{QStringLiteral("--snapshot-count=100")});
+    // This is not a flag, because etcd 3.4 and 3.5 would reject it.
+    cluster->setEnvironment(QStringLiteral("ETCD_SNAPSHOT_CATCHUP_ENTRIES"), QStringLiteral("10"));
+    cluster->startAll();
+    return cluster;
+}
+
+bool writeUntilLogIsCompacted(const NodeCluster& cluster) {
+    Writer writer(cluster.endpoint(0), std::string(1'000, 's'), 8);
+    return waitUntil([&] { return writer.count() > 400; }) && waitUntil([&] { return hasCompactedLog(cluster, 0); });
+}
+
 bool hasInstalledSnapshot(const NodeCluster& cluster, int member) {
     const QByteArray output = cluster.log(member);
     return output.contains("installed the leader's snapshot") || output.contains("restored snapshot [index");

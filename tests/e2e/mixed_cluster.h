@@ -23,6 +23,10 @@ bool moveLeaderTo(const NodeCluster& cluster, int member);
 // The member's output says that it has compacted its Raft log, so a member that joins needs a snapshot. etcd keeps
 // 5,000 entries behind a snapshot, but drops entry 1 with its first snapshot in any case.
 bool hasCompactedLog(const NodeCluster& cluster, int member);
+// Starts a cluster of one member that takes a snapshot every 100 entries.
+std::unique_ptr<NodeCluster> startSnapshotSender(QChar engine, const QStringList& flags = {});
+// Writes enough for such a member's store to have hundreds of pages. Returns false if its log is not compacted in time.
+bool writeUntilLogIsCompacted(const NodeCluster& cluster);
 // The member's output says that it has installed a snapshot from the leader.
 bool hasInstalledSnapshot(const NodeCluster& cluster, int member);
 // The end of each member's own output, for a test that fails.

@@ -138,18 +138,9 @@ private slots:
         QFETCH(QString, members);
         QFETCH(QString, joins);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members + joins), "this version of etcd is not there");
-        const auto cluster = std::make_unique<NodeCluster>(engineOf(members[0]), findPorts(1),
-                                                           QStringList{QStringLiteral("--snapshot-count=100")});
-        // This is not a flag, because etcd 3.4 and 3.5 would reject it.
-        cluster->setEnvironment(QStringLiteral("ETCD_SNAPSHOT_CATCHUP_ENTRIES"), QStringLiteral("10"));
-        cluster->startAll();
+        const auto cluster = startSnapshotSender(members[0]);
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
-        {
-            // Long keys and values give the store hundreds of pages.
-            Writer writer(cluster->endpoint(0), std::string(1'000, 's'), 8);
-            QVERIFY2(waitUntil([&] { return writer.count() > 400; }), logsOf(*cluster));
-        }
-        QVERIFY2(waitUntil([&] { return hasCompactedLog(*cluster, 0); }), logsOf(*cluster));
+        QVERIFY2(writeUntilLogIsCompacted(*cluster), logsOf(*cluster));
         const int joined = cluster->join(findPorts(1).front());
         cluster->setEngine(joined, engineOf(joins[0]));
         const Output added = cluster->ctl(

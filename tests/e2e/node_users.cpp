@@ -213,13 +213,10 @@ private slots:
         QFETCH(QString, sends);
         QFETCH(QString, joins);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(sends + joins), "this version of etcd is not there");
-        const auto cluster = startMixed(sends, {"--snapshot-count=1000", "--bcrypt-cost=4"});
+        const auto cluster = startSnapshotSender(sends[0], {"--bcrypt-cost=4"});
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
         addUsers(*cluster, 0);
-        {
-            Writer writer(cluster->endpoint(0), "s", 32);  // etcd keeps 5,000 entries behind its snapshots
-            QVERIFY2(waitUntil([&] { return writer.count() > 7'500; }), logsOf(*cluster));
-        }
+        QVERIFY2(writeUntilLogIsCompacted(*cluster), logsOf(*cluster));
         const int joined = cluster->join(findPorts(1).front());
         cluster->setEngine(joined, engineOf(joins[0]));
         const Output added = cluster->ctl(
@@ -234,6 +231,7 @@ private slots:
                  logsOf(*cluster));
         QVERIFY2(waitUntil([&] { return cluster->ctl(joined, as("ada:love", "put a 1")).exitCode == 0; }),
                  logsOf(*cluster));
+        QVERIFY2(waitUntil([&] { return hasInstalledSnapshot(*cluster, joined); }), logsOf(*cluster));
         const Output others = cluster->ctl(joined, as("ada:love", "get s1"));
         QVERIFY2(others.err.contains("permission denied"), others.out + others.err);
         QVERIFY(cluster->ctl(joined, {"get", "s1"}).err.contains("user name is empty"));
