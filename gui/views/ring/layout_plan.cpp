@@ -52,10 +52,9 @@ qreal radiusFor(const std::vector<Span>& spans, qreal room) {
     for (const Span& a : spans)
         for (const Span& b : spans) {
             const qreal left = room - (a.high - b.low);
-            if (const qreal apart = a.factor - b.factor; apart > 1e-6)
-                radius = std::min(radius, left / apart);
-            else if (apart > -1e-6 && left < 0)
-                return -1;
+            const qreal apart = a.factor - b.factor;
+            if (left < 0 && apart > -1e-6) return -1;
+            if (apart > 1e-6 && left < radius * apart) radius = left / apart;
         }
     return radius;
 }
@@ -68,7 +67,11 @@ qreal shiftFor(const std::vector<Span>& spans, qreal radius, qreal from, qreal t
     return (from + to - low - high) / 2;
 }
 
-qreal distance(QPointF a, QPointF b) { return std::hypot(a.x() - b.x(), a.y() - b.y()); }
+// A search calls this too often for std::hypot.
+qreal distance(QPointF a, QPointF b) {
+    const QPointF way = b - a;
+    return std::sqrt(way.x() * way.x() + way.y() * way.y());
+}
 
 // The room below the strip, for the dots of applied entries or for a note.
 qreal dotsHeight(const StageLayout& layout, const StageMetrics& m) {
@@ -231,6 +234,9 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     const QSizeF block = blockSize(layout, m);
     std::vector<QRectF> blocks;
     std::vector<Span> across, down;
+    blocks.reserve(nodes);
+    across.reserve(nodes);
+    down.reserve(nodes);
     for (const NodeDirection& way : ways) {
         const QRectF own = blockAt(plan.sides[way.group], way.x >= -1e-6 ? 1 : -1, block, reach, crown,
                                    m.withoutLogs ? 0 : 0.35 * reach);
@@ -243,25 +249,27 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     }
     const qreal left = edge + std::max(m.left, plan.aside * m.corner.width()), right = size.width() - edge - m.right;
     qreal radiusX = radiusFor(across, right - left);
+    if (radiusX < 0) return std::nullopt;
     qreal radiusY = radiusFor(down, bottom - top);
-    if (radiusX < 0 || radiusY < 0) return std::nullopt;
+    if (radiusY < 0) return std::nullopt;
     if (nodes == 1) radiusX = radiusY = 0;
     // Many need a flatter ellipse, so that those at its sides stand apart.
     const qreal flat = nodes == 2 ? kFar : nodes < 7 ? 1.9 : 2.6;
     radiusX = std::min({radiusX, radiusY * flat, layout.ringRadius * (nodes == 2 ? 3.6 : nodes < 7 ? 7 : 10)});
     radiusY = std::min(radiusY, radiusX * plan.maxStretch);
     layout.middle = {shiftFor(across, radiusX, left, right), shiftFor(down, radiusY, top, bottom)};
-    for (std::size_t i = 0; i < ways.size(); ++i) {
-        NodePlace place;
-        place.degrees = qRadiansToDegrees(std::atan2(ways[i].x, -ways[i].y));
-        place.centre = layout.middle + QPointF(ways[i].x * radiusX, ways[i].y * radiusY);
-        place.centre = {std::round(place.centre.x()), std::round(place.centre.y())};
-        fillBlock(place, blocks[i], layout, m);
-        layout.places.push_back(place);
+    layout.places.resize(nodes);
+    for (std::size_t i = 0; i < nodes; ++i) {
+        const QPointF centre = layout.middle + QPointF(ways[i].x * radiusX, ways[i].y * radiusY);
+        layout.places[i].centre = {std::round(centre.x()), std::round(centre.y())};
     }
     const qreal gap = gapOf(layout);
     const qreal gapLeast = plan.detail == NodeDetail::full ? 5 : plan.detail == NodeDetail::discOnly ? 0 : 2.6;
-    if (gap < gapLeast * layout.messageRadius || !blocksAreClear(layout)) return std::nullopt;
+    if (gap < gapLeast * layout.messageRadius) return std::nullopt;
+    for (std::size_t i = 0; i < nodes; ++i) fillBlock(layout.places[i], blocks[i], layout, m);
+    if (!blocksAreClear(layout)) return std::nullopt;
+    for (std::size_t i = 0; i < nodes; ++i)
+        layout.places[i].degrees = qRadiansToDegrees(std::atan2(ways[i].x, -ways[i].y));
     qreal room = nodes == 1 ? 0 : std::min(gap / u, 150.0) * 0.12 + std::min(12.0, (radiusX + radiusY) / u * 0.02);
     if (phone) room = kRoomMost * std::min(1.0, radiusX * radiusY / (kFullRingShare * size.width() * size.height()));
     return PlannedLayout{std::move(layout), plan.scoreMost(u) - kRoomMost + room};
