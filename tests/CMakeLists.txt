@@ -61,7 +61,7 @@ function(raftarium_tests folder)
   if(NOT ARG_PRECOMPILED)
     set(ARG_PRECOMPILED runner)
   endif()
-  # ./dev test gives each core three slots. A test takes two, or one if it mostly WAITS for other processes.
+  # ./dev test gives each core four slots. A test takes two, or one if it mostly WAITS for other processes.
   set(places 2)
   if(ARG_WAITS)
     set(places 1)
