@@ -7,6 +7,8 @@
 #include "cluster/yaml/embedded_file.h"
 
 #include <algorithm>
+#include <charconv>
+#include <map>
 #include <string_view>
 #include <tuple>
 
@@ -39,6 +41,23 @@ base::Result<std::vector<Lesson>> readAll() {
 base::Result<std::vector<Lesson>> allLessons() {
     static const base::Result<std::vector<Lesson>> lessons = readAll();
     return lessons;
+}
+
+std::string nameOfLessonAfter(const std::string& name) {
+    constexpr std::string_view kKey = "\nplace: ";
+    std::map<std::pair<int, int>, std::string> course;
+    for (const yaml::EmbeddedFile& file : lessonFiles()) {
+        const std::string text = "\n" + std::string(file.text);
+        const std::size_t at = text.find(kKey);
+        if (at == std::string::npos) continue;
+        std::pair<int, int> place;
+        const char* const end = text.data() + text.size();
+        const char* const dot = std::from_chars(text.data() + at + kKey.size(), end, place.first).ptr;
+        if (dot != end) std::from_chars(dot + 1, end, place.second);
+        course.emplace(place, file.name);
+    }
+    auto found = std::ranges::find_if(course, [&name](const auto& entry) { return entry.second == name; });
+    return found == course.end() || ++found == course.end() ? std::string() : found->second;
 }
 
 base::Result<Lesson> findLesson(const std::string& wanted) {

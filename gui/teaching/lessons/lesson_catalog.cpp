@@ -55,10 +55,10 @@ LessonRow LessonCatalog::describe(const lesson::Lesson& source) const {
 }
 
 LessonRow LessonCatalog::lessonAfter(const QString& name) const {
-    const QList<LessonRow> rows = lessons();
-    for (qsizetype i = 0; i + 1 < rows.size(); ++i)
-        if (rows[i].name == name) return rows[i + 1];
-    return {};
+    const std::string nextName = lesson::nameOfLessonAfter(name.toStdString());
+    if (nextName.empty()) return {};
+    const auto next = lesson::findLesson(nextName);
+    return next ? describe(*next) : LessonRow();
 }
 
 void LessonCatalog::saveProgress(const std::string& name, LessonProgress::Place place) {
