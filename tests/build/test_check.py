@@ -182,6 +182,12 @@ class TestCommand(unittest.TestCase):
         self.assertEqual(self.run_check(changed="tests/raft/test_forgotten.cpp"), (1, []))
         self.assertIn("no CMakeLists.txt lists tests/raft/test_forgotten.cpp", self.printed.getvalue())
 
+    def test_a_deleted_test_source_that_cmake_still_lists_fails(self) -> None:
+        self.check["text_of"] = lambda _: "raftarium_tests(raft SOURCES test_gone.cpp)"
+        with mock.patch.object(Path, "touch"):
+            self.assertEqual(self.run_check(changed="tests/raft/test_gone.cpp"), (1, []))
+        self.assertIn("still lists it", self.printed.getvalue().replace("\n ", ""))
+
     def test_a_new_header_is_linted_through_a_new_source(self) -> None:
         graph = mock.Mock(includers=lambda file: ["a/old.cpp", "b/new.cpp"] if file == "a/new.h" else [])
         (self.folder / "a").mkdir()
