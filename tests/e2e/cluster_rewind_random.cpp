@@ -103,9 +103,9 @@ private:
         m_requests.emplace_back([this, request, kind](const std::stop_token& stop) {
             if (kind == 1) return m_clients->lock(request.client, request.node, 15'000, stop, [] {});
             if (kind != 2) return static_cast<void>(m_clients->send(request, 15'000, stop));
-            const auto node = std::ranges::find(m_nodes, request.node, &control::NodeSpec::name);
+            const auto target = std::ranges::find(m_nodes, request.node, &control::NodeSpec::name);
             const client::ClientOptions options{.endpoints = {m_nodes.front().clientUrl()}, .stop = stop};
-            (void)client::EtcdClient::create(options)->moveLeader(node->id);
+            (void)client::EtcdClient::create(options)->moveLeader(target->id);
         });
     }
 
@@ -182,9 +182,9 @@ private:
     }
 
     void stopClients() {
-        for (QProcess& program : m_programs) {
-            program.kill();
-            program.waitForFinished();
+        for (QProcess& process : m_programs) {
+            process.kill();
+            process.waitForFinished();
         }
         for (std::jthread& request : m_requests) request.request_stop();
     }
