@@ -41,10 +41,8 @@ private slots:
     }
 
     void sameCommands() {
-        QStringList arguments{"--real", m_real, "--ours", m_ours.path()};
-        arguments << "--server" << program("raftarium-node") << "--server" << etcd35();
-        if (!isLongRun() && !qEnvironmentVariableIsSet("RAFTARIUM_ETCD_OVERRIDE")) arguments << "--brief";
-        run("ctl_suite.py", arguments);
+        run("ctl_suite.py",
+            {"--real", m_real, "--ours", m_ours.path(), "--server", program("raftarium-node"), "--server", etcd35()});
     }
 
     void theCourse() {

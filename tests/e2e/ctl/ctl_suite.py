@@ -4,11 +4,10 @@
 """Compares raftariumctl, invoked as etcdctl and etcdutl, with the real tools. Each runs the commands in table.py against
 its own server, and the standard output, exit code and error must match.
 
-    ctl_suite.py --real FOLDER --ours FOLDER --server PROGRAM [--server PROGRAM] [--only PATTERN] [--brief] [--show]
+    ctl_suite.py --real FOLDER --ours FOLDER --server PROGRAM [--server PROGRAM] [--only PATTERN] [--show]
 
 FOLDER contains etcdctl and etcdutl. A server is etcd or raftarium-node; a second one only gets the commands whose results
-depend on the server. With --brief, it gets only one of the variants of a command that change nothing and have the same
-outcome. --show prints the output of each command."""
+depend on the server. --show prints the output of each command."""
 from __future__ import annotations
 
 import argparse
@@ -22,11 +21,6 @@ import restored
 import table
 import together
 from lane import Lane, Output
-
-ProgramRow = tuple[str, table.Row]
-COMMAND = re.compile(r"^(?:(?:alarm|auth|endpoint|lease|member|role|snapshot|user) )?\S+")
-READS = re.compile(r"(get|watch|version|completion|alarm list|auth status|endpoint|lease (timetolive|list)|member list"
-                   r"|(user|role) (get|list)|snapshot status)\b")
 
 
 def alike(row: table.Row, real: Output, ours: Output) -> bool:
@@ -59,26 +53,12 @@ def tells_servers_apart(row: table.Row, said: Output) -> bool:
     return said.code not in (4, 128) and said.out != "HELP\n" and not re.search("-w (table|fields|protobuf)", row.line)
 
 
-def without_variants(answered: list[tuple[ProgramRow, Output]]) -> list[tuple[ProgramRow, Output]]:
-    """Of the rows that change nothing, keeps the first for each command, output format and error."""
-    kept, seen = [], set()
-    for (program, row), said in answered:
-        command = next(iter(COMMAND.findall(row.line)), "")
-        changes_nothing = (said.code != 0 or READS.match(row.line)) and not row.meanwhile
-        kind = (program, command, "json" in row.line, said.code, said.error, "--user" in row.line)
-        if not changes_nothing or kind not in seen:
-            kept.append(((program, row), said))
-        seen.add(kind)
-    return kept
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--real", required=True)
     parser.add_argument("--ours", required=True)
     parser.add_argument("--server", required=True, action="append")
     parser.add_argument("--only", default="")
-    parser.add_argument("--brief", action="store_true")
     parser.add_argument("--show", action="store_true")
     arguments = parser.parse_args()
     real, ours = arguments.real, arguments.ours
@@ -105,8 +85,7 @@ def main() -> int:
                 wrong.append(f"on {server}: {shown}\n--- real [{etcd.code}] {etcd.error}\n{etcd.out}"
                              f"--- ours [{own.code}] {own.error}\n{own.out}")
         count += len(rows)
-        answered = [(row, etcd) for row, etcd, _ in pairs if tells_servers_apart(row[1], etcd)]
-        rows = [row for row, _ in (without_variants(answered) if arguments.brief else answered)]
+        rows = [row for row, etcd, _ in pairs if tells_servers_apart(row[1], etcd)]
     print("\n".join(wrong))
     print(f"{count} commands, {len(wrong)} wrong, {time.monotonic() - began:.1f} s")
     return 1 if wrong or not count else 0
