@@ -82,12 +82,6 @@ bool showsLeader(const QJsonObject& state) {
            !state[QStringLiteral("leader")].toString().isEmpty();
 }
 
-bool allNodesAreRunning(const QJsonObject& state) {
-    for (const QJsonValue node : state[QStringLiteral("nodes")].toArray())
-        if (node[QStringLiteral("process")].toString() != QStringLiteral("running")) return false;
-    return true;
-}
-
 }  // namespace
 
 class TestSmoke : public QObject {
@@ -116,12 +110,12 @@ void TestSmoke::showsALivingCluster() {
     // A busy machine may need longer until there is a leader to show.
     QByteArray complained;
     QJsonObject state;
-    for (const int seconds : {3, 12, 40, 120}) {
+    for (const int seconds : {12, 40, 120}) {
         Ended app = takePicture(picture, seconds, environment);
         QVERIFY2(app.code == 0, (app.out + app.err).constData());
         state = QJsonDocument::fromJson(app.out.trimmed().split('\n').last()).object();
         complained = app.err;
-        if (showsLeader(state) && allNodesAreRunning(state)) break;
+        if (showsLeader(state)) break;
     }
     QCOMPARE(state[QStringLiteral("phase")].toString(), QStringLiteral("live"));
     const QJsonArray nodes = state[QStringLiteral("nodes")].toArray();
