@@ -9,7 +9,6 @@
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "tests/e2e/cluster_fixture.h"
-#include "tests/e2e/patience.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
@@ -70,7 +69,7 @@ private slots:
         m_fixture.reset();
     }
 
-    void reachedWithItsFilesOnly_data() { kinds(true); }
+    void reachedWithItsFilesOnly_data() { kinds(); }
     void reachedWithItsFilesOnly() {
         QFETCH(EngineKind, engine);
         QFETCH(ClientTls, tls);
@@ -131,7 +130,7 @@ private slots:
         VERIFY_EMPTY(m_fixture->verify());
     }
 
-    void growsAndRestarts_data() { kinds(e2e::isLongRun()); }
+    void growsAndRestarts_data() { kinds(); }
     void growsAndRestarts() {
         QFETCH(EngineKind, engine);
         QFETCH(ClientTls, tls);
@@ -219,12 +218,12 @@ private:
         QString says;
     };
 
-    static void kinds(bool withServerOnlyEtcd) {
+    static void kinds() {
         QTest::addColumn<EngineKind>("engine");
         QTest::addColumn<ClientTls>("tls");
         QTest::newRow("ours") << EngineKind::raftarium << ClientTls::server;
         QTest::newRow("ours, both ways") << EngineKind::raftarium << ClientTls::mutual;
-        if (withServerOnlyEtcd) QTest::newRow("etcd") << EngineKind::etcd << ClientTls::server;
+        QTest::newRow("etcd") << EngineKind::etcd << ClientTls::server;
         QTest::newRow("etcd, both ways") << EngineKind::etcd << ClientTls::mutual;
     }
 
