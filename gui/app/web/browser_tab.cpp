@@ -198,7 +198,8 @@ void BrowserTab::send(const QJsonObject& message) {
 
 void BrowserTab::sendState() {
     const QWindow* window = frontWindow();
-    if (window == nullptr) return;
+    // A window that has just appeared gets no keys until the X server has given it the focus.
+    if (window == nullptr || window != QGuiApplication::focusWindow()) return;
     const QRectF caret = QGuiApplication::inputMethod()->cursorRectangle();
     const QJsonObject state{{"title", window->title()},
                             {"cursor", cssCursor(window->cursor().shape())},
