@@ -9,6 +9,7 @@
 #include "gui/app/startup/options.h"
 #include "gui/app/startup/own_fonts.h"
 #include "gui/app/startup/picture_run.h"
+#include "gui/app/startup/qt_messages.h"
 #include "gui/app/startup/quit_signals.h"
 #include "gui/app/web/browser_display.h"
 #include "gui/app/web/browser_tab.h"
@@ -78,6 +79,7 @@ int main(int argc, char** argv) {
     std::optional<gui::DisplaySearch> search(std::in_place);
     QGuiApplication app(argc, argv);
     search.reset();
+    gui::dropFalseQtWarning();
     QGuiApplication::setOrganizationName(QStringLiteral("raftarium"));
     QGuiApplication::setApplicationName(QStringLiteral("raftarium"));
     QGuiApplication::setApplicationDisplayName(QStringLiteral("Raftarium"));

@@ -5,13 +5,19 @@
 #include "gui/app/startup/app_icon.h"
 #include "gui/app/startup/options.h"
 #include "gui/app/startup/own_fonts.h"
+#include "gui/app/startup/qt_messages.h"
 #include "gui/session/models/text/language.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
 #include <QFontDatabase>
+#include <QQmlComponent>
+#include <QQmlEngine>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <memory>
 
 using namespace raftarium::gui;
 
@@ -47,6 +53,33 @@ private slots:
         QVERIFY(QFile::copy(font, folder.filePath("notes.txt")));
         QCOMPARE(loadOwnFonts(folder.path()), 1);
         QVERIFY(QFontDatabase::families().contains("JetBrains Mono"));
+    }
+
+    void restartingTheLastTimerPrintsNoWarning() {
+        static QStringList printed;
+        const QtMessageHandler original = qInstallMessageHandler(
+            [](QtMsgType, const QMessageLogContext&, const QString& text) { printed.append(text); });
+        const auto restore = qScopeGuard([original] { qInstallMessageHandler(original); });
+        dropFalseQtWarning();
+
+        QQmlEngine engine;
+        QQmlComponent component(&engine);
+        component.setData(R"(import QtQuick
+            Item {
+                property int ticks: 0
+                property bool fired: false
+                Timer { id: first; interval: 50; repeat: true; running: true; onTriggered: ++ticks }
+                Timer { id: second; interval: 50; onTriggered: fired = true }
+                function swap() { first.stop(); Qt.callLater(() => second.start()); second.start(); second.stop() }
+            })",
+                          {});
+        const std::unique_ptr<QObject> timers(component.create());
+        QVERIFY2(timers, qPrintable(component.errorString()));
+        QTRY_VERIFY(timers->property("ticks").toInt() > 0);
+        QVERIFY(QMetaObject::invokeMethod(timers.get(), "swap"));
+        QTRY_VERIFY(timers->property("fired").toBool());
+        qWarning("a real warning");
+        QCOMPARE(printed, QStringList{"a real warning"});
     }
 
     // The middle is the leader; the small picture is one of its own.
