@@ -404,7 +404,7 @@ private slots:
 
     void joining_data() {
         QTest::addColumn<QString>("members");
-        QTest::newRow("etcd 3.4") << (isLongRun() ? "eee" : "e");
+        QTest::newRow("etcd 3.4") << "eee";
         QTest::newRow("etcd 3.5") << "fff";
     }
     void joining() {
