@@ -10,11 +10,11 @@
 #include "tests/gui/current_test.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/gui/phone_browser.h"
+#include "tests/page/page_tools.h"
 #include "tests/ports/free_ports.h"
 #include "tests/runner/test_class.h"
 
 #include <QPainter>
-#include <QStandardPaths>
 
 namespace raftarium::gui {
 
@@ -193,10 +193,7 @@ private slots:
         for (const char* name : {"partition", "revisions"}) QTest::newRow(name) << name;
     }
     void phonesTakeAWholeLesson() {
-        RAFTARIUM_SKIP_WITHOUT(
-            !QStandardPaths::findExecutable("chromium-headless-shell").isEmpty() ||
-                !QStandardPaths::findExecutable(qEnvironmentVariable("RAFTARIUM_CHROMIUM", "chromium")).isEmpty(),
-            "needs chromium");
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
         QFETCH(QString, source);
         PhoneBrowser english("en-US"), chinese("zh-CN");
         share();

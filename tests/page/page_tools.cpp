@@ -12,7 +12,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QProcess>
-#include <QStandardPaths>
 
 namespace raftarium::test {
 
@@ -32,11 +31,6 @@ QByteArray outputOf(const QString& program, const QStringList& arguments, const 
 bool saveFile(const QString& path, const std::string& bytes) {
     QFile file(path);
     return file.open(QIODevice::WriteOnly) && file.write(bytes.data(), static_cast<qint64>(bytes.size())) > 0;
-}
-
-bool hasBrowser() {
-    return !QStandardPaths::findExecutable("chromium-headless-shell").isEmpty() ||
-           !QStandardPaths::findExecutable("chromium").isEmpty();
 }
 
 QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size,
