@@ -37,8 +37,9 @@ int verifyChainAndName(X509_STORE_CTX* store, void* settings) {
         nameProblem(*static_cast<const Settings*>(settings), listens ? "--client-cert" : "--peer-cert", leaf);
     if (problem.empty()) return 1;
     ERR_clear_error();
-    ERR_raise_data(ERR_LIB_USER, 0, "the %s's certificate (%s) %s", listens ? "client" : "server",
-                   textOf(X509_get_subject_name(leaf)).c_str(), problem.c_str());
+    // etcd logs these first words on both sides, although the side that dials has rejected a server's certificate.
+    ERR_raise_data(ERR_LIB_USER, 0, "client certificate authentication failed: the %s's certificate (%s) %s",
+                   listens ? "client" : "server", textOf(X509_get_subject_name(leaf)).c_str(), problem.c_str());
     X509_STORE_CTX_set_error(store, X509_V_ERR_CERT_REJECTED);  // which OpenSSL sends as "bad certificate"
     return 0;
 }

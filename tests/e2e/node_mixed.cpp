@@ -234,6 +234,8 @@ private slots:
         const QString alert =
             members[1] == 'o' ? "remote error: tls: bad certificate" : "tls: bad (certificate|record MAC)";
         QVERIFY2(logs(1, "rejected connection.*" + alert), logsOf(cluster));
+        for (const QString line : {"rejected connection", "(is unreachable|unhealthy status)"})
+            QVERIFY2(logs(0, line + ".*client certificate authentication failed"), logsOf(cluster));
         if (members[0] != 'o') return;
         for (const QString line : {"rejected connection", "is unreachable"})
             QVERIFY2(logs(0, line + ".*CN = client.*" + flag.section('=', 0, 0)), logsOf(cluster));
