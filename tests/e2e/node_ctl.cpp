@@ -338,6 +338,52 @@ private slots:
     }
 
     // A watch with three endpoints outlives the member that serves it, killed or frozen, and prints each event once.
+    // The destination's revision counts the transactions: 300 keys are copied, 100 are put and all are deleted.
+    void makeMirrorSplitsLargeTransactions_data() {
+        QTest::addColumn<QStringList>("mirrorFlags");
+        QTest::addColumn<QStringList>("destinationFlags");
+        QTest::addColumn<int>("transactions");
+        QTest::newRow("default") << QStringList() << QStringList() << 3 + 1 + 4;
+        QTest::newRow("flag") << argumentsOf("--max-txn-ops=40") << QStringList() << 8 + 3 + 10;
+        QTest::newRow("small destination")
+            << argumentsOf("--max-txn-ops=0") << argumentsOf("--max-txn-ops=50") << 8 + 2 + 8;
+    }
+    void makeMirrorSplitsLargeTransactions() {
+        QFETCH(QStringList, mirrorFlags);
+        QFETCH(QStringList, destinationFlags);
+        QFETCH(int, transactions);
+        NodeCluster source(Engine::raftarium, findPorts(1));
+        NodeCluster destination(Engine::raftarium, findPorts(1), destinationFlags);
+        source.startAll();
+        destination.startAll();
+        QVERIFY(source.waitHealthy() && destination.waitHealthy());
+        const auto putHundred = [&](int first) {
+            QByteArray txn = "\n";
+            for (int key = first; key < first + 100; ++key) txn += "put k" + QByteArray::number(key) + " v\n";
+            return source.ctl(0, argumentsOf("txn"), txn + "\n\n").exitCode == 0;
+        };
+        QVERIFY(putHundred(0) && putHundred(100) && putHundred(200));
+        QProcess mirror;
+        mirror.start(
+            qEnvironmentVariable("RAFTARIUM_BIN") + "/raftariumctl",
+            QStringList{"--endpoints", source.endpoint(0), "make-mirror", destination.endpoint(0)} + mirrorFlags);
+        QByteArray fields;
+        const auto mirrors = [&](int keys) {
+            const QByteArray count = "\"Count\" : " + QByteArray::number(keys) + '\n';
+            waitUntil([&] {
+                fields = destination.ctl(0, argumentsOf("get --prefix k --limit=1 -w fields")).out;
+                return fields.contains(count) || mirror.state() == QProcess::NotRunning;
+            });
+            return fields.contains(count);
+        };
+        QVERIFY2(mirrors(300) && putHundred(300) && mirrors(400), mirror.readAllStandardError());
+        QCOMPARE(source.ctl(0, argumentsOf("del --prefix k")).out, "400\n");
+        QVERIFY2(mirrors(0), mirror.readAllStandardError());
+        QVERIFY2(fields.contains("\"Revision\" : " + QByteArray::number(1 + transactions) + '\n'), fields);
+        mirror.kill();
+        QVERIFY(mirror.waitForFinished(kWithinMs));
+    }
+
     void watchLeavesDeadAndFrozenMembers() {
         NodeCluster cluster(Engine::raftarium, findPorts(3));
         cluster.startAll();

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl make-mirror". It copies the current keys, then mirrors each revision in one
-// transaction.
+// transaction, or in several if it is too large.
 #include "cluster/client/files_check.h"
 #include "cluster/client/paged_range.h"
 #include "cluster/client/txn.h"
@@ -14,6 +14,7 @@
 #include <condition_variable>
 #include <mutex>
 #include <optional>
+#include <span>
 #include <utility>
 
 namespace raftarium::tools {
@@ -21,17 +22,20 @@ namespace {
 
 using client::EtcdClient;
 
-constexpr std::size_t kBatchOps = 100, kBatchBytes = 1 << 20;  // below a server's limits for one request
+constexpr std::size_t kCopyBatchBytes = 1 << 20;  // below a server's default limit for one request
 constexpr std::chrono::seconds kTellEvery{30};
 
 struct MirrorArguments {
     std::string destination, prefix, destinationPrefix;
     bool noDestinationPrefix = false, insecureTransport = true;
+    std::uint32_t maxTxnOps = 128;
     client::Credentials credentials;
 
     void add(CLI::App* command) {
         command->add_option("destination", destination, "Endpoint of the destination cluster")->required();
         command->add_option("--prefix", prefix, "Mirror only keys with this prefix");
+        command->add_option("--max-txn-ops", maxTxnOps,
+                            "Maximum number of operations in one transaction, or 0 for no limit (default: 128)");
         command->add_option("--dest-prefix", destinationPrefix,
                             "Prefix that replaces --prefix in the destination cluster");
         command->add_flag("--no-dest-prefix", noDestinationPrefix,
@@ -88,7 +92,9 @@ private:
             return m_from.range(key, page);
         };
         const auto revision = client::visitRange(read, firstKey(), options, [this](client::KeyValue&& stored) {
-            return add(client::TxnPut{m_arguments.keyThere(stored.key), std::move(stored.value), {}});
+            m_batchBytes += stored.key.size() + stored.value.size();
+            base::Status added = add(client::TxnPut{m_arguments.keyThere(stored.key), std::move(stored.value), {}});
+            return added && m_batchBytes >= kCopyBatchBytes ? send() : added;
         });
         if (!revision) return revision.error();
         if (auto sent = send(); !sent) return sent.error();
@@ -127,31 +133,40 @@ private:
                 if (auto sent = send(); !sent) return sent;
             revision = event.kv.modRevision;
             const std::string key = m_arguments.keyThere(event.kv.key);
-            m_batch.success.push_back(event.deleted ? client::TxnOp(client::TxnDelete{key, {}, false})
-                                                    : client::TxnOp(client::TxnPut{key, event.kv.value, {}}));
+            base::Status added =
+                event.deleted ? add(client::TxnDelete{key, {}, false}) : add(client::TxnPut{key, event.kv.value, {}});
+            if (!added) return added;
         }
         return send();
     }
 
-    base::Status add(client::TxnPut put) {
-        m_batchBytes += put.key.size() + put.value.size();
-        const bool full = m_batch.success.size() + 1 >= kBatchOps || m_batchBytes >= kBatchBytes;
-        m_batch.success.emplace_back(std::move(put));
-        return full ? send() : base::Status();
+    base::Status add(client::TxnOp operation) {
+        m_batch.push_back(std::move(operation));
+        return m_batch.size() == m_arguments.maxTxnOps ? send() : base::Status();
     }
     base::Status send() {
-        const client::Txn batch = std::exchange(m_batch, {});
         m_batchBytes = 0;
-        if (batch.success.empty()) return {};
-        if (const auto done = m_to.run(batch); !done) return done.error();
-        m_copied += static_cast<std::int64_t>(batch.success.size());
-        return {};
+        return m_batch.empty() ? base::Status() : write(std::exchange(m_batch, {}));
+    }
+    // Halving adapts to the destination's --max-txn-ops and --max-request-bytes. A rejected request has no effect.
+    base::Status write(std::span<const client::TxnOp> operations) {
+        client::Txn txn;
+        txn.success.assign(operations.begin(), operations.end());
+        const auto done = m_to.run(txn);
+        if (done) {
+            m_copied += std::ssize(operations);
+            return {};
+        }
+        if (operations.size() == 1 || !client::isTooLarge(done.error())) return done.error();
+        const std::size_t half = operations.size() / 2;
+        if (auto written = write(operations.first(half)); !written) return written;
+        return write(operations.subspan(half));
     }
 
     EtcdClient& m_from;
     client::TxnClient& m_to;
     const MirrorArguments& m_arguments;
-    client::Txn m_batch;  // used first by the caller's thread, then by the watch's
+    std::vector<client::TxnOp> m_batch;  // used first by the caller's thread, then by the watch's
     std::size_t m_batchBytes = 0;
     std::atomic<std::int64_t> m_copied = 0;
 };
