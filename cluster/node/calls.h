@@ -26,7 +26,7 @@ struct Applied {
 // these.
 struct ClientInput {
     // The values match control.proto.
-    enum class Kind : std::uint8_t { propose, read, renewLease, confirmLeadership, moveLeader, raiseNoSpace };
+    enum class Kind : std::uint8_t { propose, read, renewLease, confirmLeadership, moveLeader, raiseNoSpace, abandon };
     Kind kind = Kind::read;
     std::uint64_t id = 0;  // of the request, the lease or the new leader
     base::Bytes payload{};

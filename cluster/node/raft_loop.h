@@ -55,6 +55,8 @@ public:
 
     // A write did not fit into this member's store: raises the alarm NOSPACE, unless that is done or under way.
     virtual void raiseNoSpace() = 0;
+    // The client of this proposal has left. If the proposal still waits for a leader, it fails and is never proposed.
+    virtual void abandonProposal(std::uint64_t requestId) = 0;
 
     // --- Cluster -----------------------------------------------------------------------------------------------------
     // Changes of members, with etcd's checks (members/membership_rules.h). A new member without an id gets one.

@@ -9,9 +9,12 @@
 #include "tests/runner/test_class.h"
 
 #include <QProcess>
+#include <QRegularExpression>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 
 #include <csignal>
+#include <list>
 
 namespace cluster_rewind_test {
 
@@ -109,6 +112,76 @@ private slots:
         QCOMPARE(clients.statusOf("Dave")->operation.lease, statuses.back().operation.lease);
         QCOMPARE(fixture.clientOf("n1")->range("x")->kvs.at(0).version, 2);
         QCOMPARE(fixture.clientOf("n1")->leases()->size(), 1U);
+    }
+
+    void abandonedWritesAreDroppedInTheRunAndInItsReplay() {
+        RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable("curl").isEmpty(), "needs curl");
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string node = fixture.others({fixture.leaderAmong(fixture.up())}).front();
+        QVERIFY(fixture.apply(control::Partition{{{node}}}));
+        QVERIFY(fixture.stepUntil([&] { return fixture.clientOf(node)->status()->leader == 0; }));
+        const auto awaitWaiting = [&](std::uint64_t count) {
+            return e2e::waitUntil([&] { return fixture.waitingRequestsAt(node) == count; });
+        };
+        const auto curl = [&](QProcess& process, const char* path, const QStringList& arguments = {}) {
+            const QString url = QString::fromStdString(fixture.nodeOf(node).clientUrl()) + path;
+            process.start("curl", QStringList{"--silent", "--noproxy", "*", url} + arguments);
+        };
+        std::uint64_t requests = 2;
+        telemetry::ClientStatus alice;
+        base::Nanoseconds waitingNs = 0;
+        {
+            control::NamedClients clients(sharedOf(fixture));
+            const auto write = [&](const std::stop_token& stop, const char* client, const char* key) {
+                control::ClientRequest request = requestAt(node, control::ClientRequest::Verb::put, client);
+                request.key = key;
+                (void)clients.send(request, e2e::kWithinMs, stop);
+            };
+            std::jthread canceling(write, "Alice", "x");
+            const std::jthread patient(write, "Bob", "y");
+            std::list<QProcess> disconnecting;
+            for (const auto& [path, body] : {std::pair{"/v3/kv/deleterange", R"({"key":"eA=="})"},
+                                             {"/v3/lease/grant", R"({"TTL":600})"},
+                                             {"/v3/lock/lock", R"({"name":"bA=="})"},
+                                             {"/v3/lock/unlock", R"({"key":"eA=="})"},
+                                             {"/v3/auth/user/add", R"({"name":"u","password":"p"})"}})
+                curl(disconnecting.emplace_back(), path, {"--data", body});
+            requests += disconnecting.size();
+            QVERIFY(awaitWaiting(requests));
+            waitingNs = fixture.now();
+            alice = *clients.statusOf("Alice");
+
+            canceling.request_stop();
+            for (QProcess& process : disconnecting) {
+                process.kill();
+                QVERIFY(process.waitForFinished(e2e::kWithinMs));
+            }
+            QVERIFY(awaitWaiting(1));
+            QVERIFY(fixture.apply(control::HealAll{}));
+            QVERIFY(fixture.stepUntil([&] { return clients.statusOf("Bob")->phase == ClientPhase::answered; }));
+            QCOMPARE(clients.statusOf("Bob")->revision, 3);
+        }
+        QCOMPARE(fixture.valueAt(node), "1");
+        const base::Nanoseconds healedNs = fixture.now();
+        const std::string healed = fixture.describe();
+        QVERIFY(fixture.apply(control::StepClock{true}));
+        VERIFY_OK(fixture.cluster->rewind({healedNs}));
+        QCOMPARE(fixture.describe(), healed);
+
+        // A client that has attached to its replayed request can abandon that too.
+        VERIFY_OK(fixture.cluster->rewind({waitingNs}));
+        QCOMPARE(fixture.waitingRequestsAt(node), requests);
+        control::NamedClients clients(sharedOf(fixture));
+        std::jthread resumed(clients.resume(alice, e2e::kWithinMs));
+        QVERIFY(e2e::waitUntil([&] {
+            QProcess metrics;
+            curl(metrics, "/metrics");
+            metrics.waitForFinished(e2e::kWithinMs);
+            return QString(metrics.readAll()).contains(QRegularExpression(R"(msg_received_total.*"Put".* 1\n)"));
+        }));
+        resumed.request_stop();
+        QVERIFY(awaitWaiting(requests - 1));
     }
 
     void aCanceledRewindReturnsToTheOldDisks() {

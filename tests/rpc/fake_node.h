@@ -95,6 +95,7 @@ private:
     void renewLease(std::int64_t id, node::RenewDone done) override;
     void promoteMember(std::uint64_t id, node::MembersDone done) override;
     void raiseNoSpace() override;
+    void abandonProposal(std::uint64_t) override {}
     void addMember(node::Member member, node::MemberAddedDone done) override;
     void removeMember(std::uint64_t id, node::MembersDone done) override;
     void updateMember(std::uint64_t id, std::vector<std::string> peerUrls, node::MembersDone done) override;

@@ -145,6 +145,14 @@ private slots:
         QVERIFY(asking.call->outcome().status.code == StatusCode::cancelled);
     }
 
+    void aNewLeaderDoesNotActForACallerThatHasLeft() {
+        Asking asking(0);
+        asking.settle();
+        asking.call->abandon();
+        asking.api.node.leader = test::FakeNode::kId;
+        QVERIFY(asking.call->outcome().status.code == StatusCode::cancelled);
+    }
+
     void aCallerThatHasLeftIsToldToTheForwarder() {
         Asking asking(kOther);
         QTRY_COMPARE(asking.forwarded(), 1U);

@@ -14,16 +14,21 @@ void RequestQueue::add(Request request) {
     if (found == m_replayed.end()) return m_waiting.push_back(std::move(request));
     Replayed& replayed = *found->second;
     if (std::exchange(replayed.isClaimed, true))
-        request.fail(base::makeError(base::ApiError::timeout));  // this client cannot learn the outcome
-    else if (replayed.result)
-        request.done(std::move(*replayed.result));
-    else
-        replayed.client = std::move(request.done);
+        return request.fail(base::makeError(base::ApiError::timeout));  // this client cannot learn the outcome
+    if (replayed.result) return request.done(std::move(*replayed.result));
+    replayed.client = std::move(request.done);
+    if (request.input.kind == ClientInput::Kind::propose) m_originalIds[request.input.id] = replayed.id;
+}
+
+std::uint64_t RequestQueue::originalIdOf(std::uint64_t requestId) const {
+    const auto found = m_originalIds.find(requestId);
+    return found == m_originalIds.end() ? requestId : found->second;
 }
 
 RequestQueue::Request RequestQueue::replay(const ClientInput& input) {
     if (input.kind == ClientInput::Kind::renewLease) return {input, {}, [](const base::Result<std::int64_t>&) {}};
     const auto replayed = std::make_shared<Replayed>();
+    replayed->id = input.id;
     if (input.appKey != 0) m_replayed[{input.kind, input.appKey}] = replayed;
     return {input, [replayed](base::Result<Applied> result) {
                 if (replayed->client)

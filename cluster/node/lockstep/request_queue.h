@@ -29,6 +29,8 @@ public:
     std::vector<ClientInput> admit(const std::vector<ClientInput>& replayed);
     std::vector<Request> takeAdmitted() { return std::exchange(m_admitted, {}); }
     std::vector<Request> takeAll();
+    // Returns the ID of the replayed proposal that this request repeats, or else `requestId`.
+    std::uint64_t originalIdOf(std::uint64_t requestId) const;
 
     bool hasWaiting() const { return !m_waiting.empty(); }
     bool hasAdmitted() const { return !m_admitted.empty(); }
@@ -38,11 +40,13 @@ private:
         std::optional<base::Result<Applied>> result;  // until a client takes it
         ProposalDone client;
         bool isClaimed = false;
+        std::uint64_t id = 0;
     };
     Request replay(const ClientInput& input);
 
     std::vector<Request> m_waiting, m_admitted;
     std::map<std::pair<ClientInput::Kind, std::uint64_t>, std::shared_ptr<Replayed>> m_replayed;  // by kind and key
+    std::map<std::uint64_t, std::uint64_t> m_originalIds;  // by the ID of the repeated proposal
 };
 
 }  // namespace raftarium::node

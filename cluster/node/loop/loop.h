@@ -116,6 +116,7 @@ public:
     void raiseNoSpace() override {
         submit({ClientInput::Kind::raiseNoSpace}, [](const base::Status&) {});
     }
+    void abandonProposal(std::uint64_t requestId) override;
     void addMember(Member member, MemberAddedDone done) override {
         reconfiguration().add(std::move(member), std::move(done));
     }

@@ -78,7 +78,16 @@ void Loop::perform(RequestQueue::Request request) {
             return m_transfer.move(id, asReadDone(std::move(request.done)));
         case ClientInput::Kind::raiseNoSpace:
             return m_answers.raiseNoSpace();
+        case ClientInput::Kind::abandon:
+            return m_proposals.abandon(id);
     }
+}
+
+// A client leaves in real time, so this is an input like its request. The client may have attached to a replayed
+// proposal, which keeps its original ID even after lockstep has ended.
+void Loop::abandonProposal(std::uint64_t requestId) {
+    if (m_parts.lockstep != nullptr) requestId = m_parts.lockstep->requests.originalIdOf(requestId);
+    submit({ClientInput::Kind::abandon, requestId}, [](const base::Status&) {});
 }
 
 std::vector<ClientInput> Loop::admitRequests(const std::vector<ClientInput>& replayed) {

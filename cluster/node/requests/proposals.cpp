@@ -106,19 +106,30 @@ void Proposals::holdTimeouts(bool on) {
 
 void Proposals::step(base::Nanoseconds) {
     m_pending.expire(clock(), [this](std::uint64_t id, ProposalDone done, base::Nanoseconds startNs) {
-        std::erase_if(m_waitingForLeader, [id](const Proposal& waiting) { return waiting.id == id; });
-        m_host.figures().proposalsFailed.add();
-        if (!done) return;
-        const base::Error error = timeoutError(startNs);
-        if (done.target<OwnProposalDone>() == nullptr && m_telemetry.admits(id)) {
-            telemetry::ClientRequest failed;
-            failed.requestId = id;
-            failed.phase = telemetry::RequestPhase::failed;
-            failed.error = error.text;
-            m_host.emit(std::move(failed));
-        }
-        done(error);
+        stopWaitingForLeader(id);
+        fail(id, done, timeoutError(startNs));
     });
+}
+
+void Proposals::abandon(std::uint64_t id) {
+    if (stopWaitingForLeader(id)) fail(id, m_pending.take(id), {base::Errc::aborted, "context canceled"});
+}
+
+bool Proposals::stopWaitingForLeader(std::uint64_t id) {
+    return std::erase_if(m_waitingForLeader, [id](const Proposal& waiting) { return waiting.id == id; }) > 0;
+}
+
+void Proposals::fail(std::uint64_t id, const ProposalDone& done, const base::Error& error) {
+    m_host.figures().proposalsFailed.add();
+    if (!done) return;
+    if (done.target<OwnProposalDone>() == nullptr && m_telemetry.admits(id)) {
+        telemetry::ClientRequest failed;
+        failed.requestId = id;
+        failed.phase = telemetry::RequestPhase::failed;
+        failed.error = error.text;
+        m_host.emit(std::move(failed));
+    }
+    done(error);
 }
 
 // Which of etcd's three timeouts it was: the leader changed meanwhile, or the way to it (or to the quorum) was broken.

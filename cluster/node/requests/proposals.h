@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Proposals made at this member: which waits for what, and until when. With no leader in sight a client's proposal
-// waits for one, or for its timeout, as in etcd; so it does while leadership is handed over. Then it waits for its
-// entry to be applied here.
+// waits for one, until it times out or its client leaves, as in etcd; so it does while leadership is handed over. Then
+// it waits for its entry to be applied here.
 #pragma once
 
 #include "cluster/node/loop/inbox.h"
@@ -28,6 +28,8 @@ public:
 
     // Clients' proposals of one turn, moved from.
     void propose(std::vector<Proposal>& proposals);
+    // RaftLoop::abandonProposal. A proposal that the core has taken cannot be called back, and may still commit.
+    void abandon(std::uint64_t id);
     // LoopHost::propose.
     void proposeOwn(std::uint64_t id, std::string payload, ProposalDone done);
     // A proposal that another member forwarded, while the core takes none. False: it stays with the caller.
@@ -52,6 +54,8 @@ public:
 
 private:
     void proposeNow(std::vector<Proposal>& proposals);
+    bool stopWaitingForLeader(std::uint64_t id);  // false if the proposal was not waiting for one
+    void fail(std::uint64_t id, const ProposalDone& done, const base::Error& error);
     // The clock of the deadlines, which stands while they are held.
     base::Nanoseconds clock() const { return (m_heldSinceNs != 0 ? m_heldSinceNs : m_host.now()) - m_heldForNs; }
     base::Error timeoutError(base::Nanoseconds startNs) const;

@@ -18,6 +18,8 @@ namespace {
 
 namespace pb = etcdserverpb;
 
+CallStatus clientLeft() { return {StatusCode::cancelled, "context canceled"}; }
+
 template <typename Message, typename Result>
 Payload encodeWithHeader(const ApiContext& context, Result&& result, std::uint64_t term) {
     google::protobuf::Arena arena;
@@ -111,9 +113,12 @@ std::int64_t ApiContext::revision() const {
 
 // While users are checked, the entry says who asks.
 template <typename Request>
-void ApiContext::proposeAs(const CallInfo& info, wire::RequestField field, const Request& request,
+void ApiContext::proposeAs(UnaryCall& call, wire::RequestField field, const Request& request,
                            node::ProposalDone done) const {
+    if (call.abandoned()) return call.fail(clientLeft());
+    const CallInfo& info = call.info();
     const std::uint64_t id = m_node.nextRequestId();
+    call.whenAbandoned([this, id] { m_node.post([id](node::RaftLoop& loop) { loop.abandonProposal(id); }); });
     if (!m_callers.checked())
         return m_node.propose(id, wire::wrapRequest(field, request, id), std::move(done), info.appKey);
     base::Result<std::string> payload = std::string();
@@ -131,7 +136,7 @@ void ApiContext::propose(UnaryCall& call, wire::RequestField field) const {
 }
 
 void ApiContext::proposeRead(UnaryCall& call, wire::RequestField field) const {
-    proposeAs(call.info(), field, call.request(),
+    proposeAs(call, field, call.request(),
               [this, &call](base::Result<node::Applied> applied) { answer(*this, call, std::move(applied)); });
 }
 
@@ -143,7 +148,7 @@ void ApiContext::propose(UnaryCall& call, wire::RequestField field,
 
 void ApiContext::propose(UnaryCall& call, wire::RequestField field, const google::protobuf::MessageLite& request,
                          node::ProposalDone done) const {
-    proposeAs(call.info(), field, request, std::move(done));
+    proposeAs(call, field, request, std::move(done));
 }
 
 // A write that is rejected here never reaches the Raft loop, which reports all other writes to telemetry.
@@ -174,8 +179,12 @@ void ApiContext::awaitMetadata(const CallInfo& info, node::ReadDone done) const 
 void ApiContext::run(UnaryCall& call) const {
     if (!m_callers.isAhead(call.info())) return runIfAdmitted(call);
     // Without a leader the read fails, and the token stays unknown.
-    m_node.linearizableRead(
-        [this, &call](const base::Status&) { call.resume([this](UnaryCall& ready) { runIfAdmitted(ready); }); });
+    m_node.linearizableRead([this, &call](const base::Status&) {
+        call.resume([this](UnaryCall& ready) {
+            if (ready.abandoned()) return ready.fail(clientLeft());
+            runIfAdmitted(ready);
+        });
+    });
 }
 
 void ApiContext::runIfAdmitted(UnaryCall& call) const {
@@ -186,10 +195,7 @@ void ApiContext::runIfAdmitted(UnaryCall& call) const {
 }
 
 void ApiContext::answer(const ApiContext& context, UnaryCall& call, base::Result<node::Applied> applied) {
-    if (!applied) {
-        call.fail(applied.error());
-        return;
-    }
+    if (!applied) return failProposal(call, applied.error());
     UnaryGuard::run(call, [&] {
         call.reply(std::visit(Encoder{context, applied->term}, std::move(applied->response)));
     });
@@ -210,11 +216,15 @@ CallStatus ApiContext::admitRead(const CallInfo& info, bool serializable) const 
     return info.hasLeader && now.leader == 0 ? toStatus(mvcc::ApiError::noLeader) : CallStatus();
 }
 
+void failProposal(UnaryCall& call, const base::Error& error) {
+    call.fail(call.abandoned() ? clientLeft() : toStatus(error));
+}
+
 void runLong(WorkThread& thread, UnaryCall& call, std::function<void()> work, std::function<void()> after) {
     thread.run(
         [&call, work = std::move(work), after] {
             if (call.abandoned())
-                call.fail({StatusCode::cancelled, "context canceled"});
+                call.fail(clientLeft());
             else
                 UnaryGuard::run(call, work);
             if (after) after();

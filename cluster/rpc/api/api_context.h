@@ -54,13 +54,13 @@ public:
     void run(UnaryCall& call) const;
 
     // Proposes the client's request as it came, and ends the call with its outcome. Bytes that members could not read
-    // again are refused.
+    // again are refused. If the client leaves while the request waits for a leader, it is dropped. Edge thread.
     void propose(UnaryCall& call, wire::RequestField field) const;
     // The same for a handler that has read them with wire's readers.
     void proposeRead(UnaryCall& call, wire::RequestField field) const;
     // Proposes another request in its place.
     void propose(UnaryCall& call, wire::RequestField field, const google::protobuf::MessageLite& request) const;
-    // The same, but `done` ends the call, on the raft loop's thread.
+    // The same, but `done` ends the call, on the raft loop's thread. It passes an error to failProposal().
     void propose(UnaryCall& call, wire::RequestField field, const google::protobuf::MessageLite& request,
                  node::ProposalDone done) const;
 
@@ -78,8 +78,7 @@ private:
     void rejectWrite(UnaryCall& call, wire::RequestField field, const base::Error& error) const;
     void runIfAdmitted(UnaryCall& call) const;
     template <typename Request>
-    void proposeAs(const CallInfo& info, wire::RequestField field, const Request& request,
-                   node::ProposalDone done) const;
+    void proposeAs(UnaryCall& call, wire::RequestField field, const Request& request, node::ProposalDone done) const;
 
     node::Node& m_node;
     const node::Config m_config;
@@ -90,6 +89,9 @@ private:
     mutable node::WriteAdmission m_admission;               // edge thread
     mutable base::Nanoseconds m_nextRejectionReportNs = 0;  // edge thread
 };
+
+// Ends a call whose proposal has failed. It counts as canceled if its client has left.
+void failProposal(UnaryCall& call, const base::Error& error);
 
 // `work` for a call that takes long; not begun if the caller has left, or `thread` has stopped. The call is answered in
 // any case; then `after` runs, if given, on whichever thread that was.

@@ -112,7 +112,7 @@ void AuthService::comparePassword(UnaryCall& call) {
     runLong(m_work, call, [this, &call, revision, hash, name = request.name(), password = request.password()] {
         if (!auth::passwordMatches(password, hash)) return call.fail(toStatus(ApiError::authFailed));
         if (m_context.callers().signedTokens() != nullptr) return giveSignedToken(call, name, revision);
-        giveToken(call, name, revision);
+        call.resume([this, name, revision](UnaryCall& checked) { giveToken(checked, name, revision); });
     });
 }
 
@@ -137,7 +137,7 @@ void AuthService::giveToken(UnaryCall& call, const std::string& user, std::uint6
     m_context.propose(
         call, RequestField::authenticate, request,
         [this, &call, letters, checkedRevision](const base::Result<node::Applied>& applied) {
-            if (!applied) return call.fail(applied.error());
+            if (!applied) return failProposal(call, applied.error());
             std::uint64_t revision = 0;
             m_context.node().read([&](const mvcc::Store&) { revision = m_context.node().users().revision(); });
             // The password may have been changed since it was compared.
@@ -158,7 +158,7 @@ void AuthService::hashAndPropose(UnaryCall& call, RequestField field, Request re
         if (!hash) return call.fail(hash.error());
         request.set_hashedpassword(absl::Base64Escape(*hash));
         request.clear_password();
-        m_context.propose(call, field, request);
+        call.resume([this, field, request](UnaryCall& hashed) { m_context.propose(hashed, field, request); });
     });
 }
 

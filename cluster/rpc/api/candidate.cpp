@@ -56,19 +56,14 @@ std::unique_ptr<InnerStream> CallerProxy::watch(const std::string& key, bool pre
 
 void Candidate::begin(UnaryCall& call, const CallerProxy& proxy, Goal goal, const std::string& name, std::int64_t lease,
                       std::string value, Done done) {
-    auto* candidate = new Candidate(proxy, goal, name + '/', std::move(value), std::move(done));
-    call.whenAbandoned([candidate] {
-        candidate->m_abandoned = true;
-        // Without a watch, a request is in flight, and its callback withdraws the candidate.
-        if (candidate->m_watch) candidate->withdraw({StatusCode::cancelled, "context canceled"});
-    });
+    auto* candidate = new Candidate(call, proxy, goal, name + '/', std::move(value), std::move(done));
     candidate->m_entry.lease = lease;
     if (lease == 0) return candidate->grantLease();
     candidate->enter();
 }
 
 bool Candidate::continueOrWithdraw(const CallStatus& status) {
-    if (status.ok() && !m_abandoned) return true;
+    if (status.ok() && !m_call.abandoned()) return true;
     withdraw(status.ok() ? CallStatus{StatusCode::cancelled, "context canceled"} : status);
     return false;
 }
@@ -137,6 +132,10 @@ void Candidate::waitForOlder() {
         if (!continueOrWithdraw(status)) return;
         if (found.kvs().empty()) return confirm();
         m_watch = m_proxy.watch(found.kvs(0).key(), false, found.header().revision(), *this);
+        m_call.whenAbandoned([this] {
+            // Without a watch, a request is in flight, and its callback withdraws the candidate.
+            if (m_watch) withdraw({StatusCode::cancelled, "context canceled"});
+        });
     });
 }
 
@@ -175,7 +174,7 @@ void Candidate::withdraw(const CallStatus& why) {
     if (m_entry.key.empty()) return end(why);
     pb::TxnRequest txn = txnIfCreatedAt(m_entry.key, m_entry.createRevision);
     txn.add_success()->mutable_request_delete_range()->set_key(m_entry.key);
-    m_proxy.txn(txn, [this, why](const CallStatus&, const pb::TxnResponse&) { end(why); });
+    m_proxy.detached().txn(txn, [this, why](const CallStatus&, const pb::TxnResponse&) { end(why); });
 }
 
 void Candidate::end(const CallStatus& status) {

@@ -27,14 +27,21 @@ public:
         m_caller.deadline = 0;  // the caller's own call enforces the deadline
     }
     // If a callback of invoke() throws, `call` fails. The call must not be answered while such a request is in flight.
+    // A request is abandoned when `call` is.
     CallerProxy(EdgeThread& edge, const MethodTable& table, UnaryCall& call) : CallerProxy(edge, table, call.info()) {
-        m_call = &call;
+        m_call = m_abandonedWith = &call;
+    }
+    // Returns a proxy whose requests go on after the caller has left.
+    CallerProxy detached() const {
+        CallerProxy proxy = *this;
+        proxy.m_abandonedWith = nullptr;
+        return proxy;
     }
 
     // `done` receives the status and a Response, possibly before this function returns.
     template <typename Response, typename Request, typename Done>
     void invoke(const char* path, const Request& request, Done done) const {
-        InnerCall::start(m_edge, m_table, *m_table.find(path), request.SerializeAsString(), m_caller,
+        InnerCall::start(m_edge, m_table, *m_table.find(path), request.SerializeAsString(), m_caller, m_abandonedWith,
                          [call = m_call, done = std::move(done)](const CallStatus& status, Payload&& bytes) {
                              const auto proceed = [&] {
                                  Response response;
@@ -67,6 +74,7 @@ private:
     const MethodTable& m_table;
     CallInfo m_caller;
     UnaryCall* m_call = nullptr;
+    UnaryCall* m_abandonedWith = nullptr;
 };
 
 // Returns a request for the oldest key under `prefix`, or for the newest if `last` is set.
@@ -93,8 +101,9 @@ public:
                       std::string value, Done done);
 
 private:
-    Candidate(const CallerProxy& proxy, Goal goal, std::string prefix, std::string value, Done done)
-        : m_proxy(proxy),
+    Candidate(UnaryCall& call, const CallerProxy& proxy, Goal goal, std::string prefix, std::string value, Done done)
+        : m_call(call),
+          m_proxy(proxy),
           m_goal(goal),
           m_prefix(std::move(prefix)),
           m_value(std::move(value)),
@@ -114,6 +123,7 @@ private:
     void received(Payload message) override;
     void ended(const CallStatus& status) override;
 
+    UnaryCall& m_call;
     const CallerProxy m_proxy;
     const Goal m_goal;
     const std::string m_prefix;
@@ -121,7 +131,6 @@ private:
     const Done m_done;
     QueueEntry m_entry;
     std::unique_ptr<InnerStream> m_watch;  // set while waiting for a key to be deleted
-    bool m_abandoned = false;
 };
 
 }  // namespace raftarium::rpc

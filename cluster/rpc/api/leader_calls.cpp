@@ -88,6 +88,12 @@ void LeaderCalls::attempt(Pending& pending) {
     });
 }
 
+// This member may have become the leader, and must not act for a caller that has left during the wait.
+void LeaderCalls::retry(Pending& pending) {
+    if (pending.caller.hasLeft()) return finish(pending, {StatusCode::cancelled, "context canceled"});
+    attempt(pending);
+}
+
 void LeaderCalls::attempted(Pending& pending) {
     CallStatus& status = pending.status;
     const bool notLearner = status.text == mvcc::apiErrorText(mvcc::ApiError::memberNotLearner);
@@ -130,7 +136,7 @@ void LeaderCalls::wait(Pending& pending) {
     const base::Nanoseconds left = std::max<base::Nanoseconds>(deadlineOf(pending) - monotonicNow(), 0);
     pending.timer.start(std::min(left, pending.forLeader ? kLookAfterCaller : kRetryAfter), [this, &pending] {
         m_waiting.erase(&pending);
-        attempt(pending);
+        retry(pending);
     });
 }
 
@@ -147,7 +153,7 @@ void LeaderCalls::leaderKnown() {
     for (Pending* pending : ready) {
         m_waiting.erase(pending);
         pending->timer.stop();
-        attempt(*pending);
+        retry(*pending);
     }
 }
 

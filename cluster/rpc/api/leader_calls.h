@@ -71,6 +71,7 @@ private:
     struct Pending;
     base::Nanoseconds deadlineOf(const Pending& pending) const;
     void attempt(Pending& pending);
+    void retry(Pending& pending);
     void attempted(Pending& pending);
     void wait(Pending& pending);
     void leaderKnown();

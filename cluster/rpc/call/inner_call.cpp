@@ -10,17 +10,20 @@ namespace raftarium::rpc {
 // --- Unary ---------------------------------------------------------------------------------------------------------
 
 void InnerCall::start(EdgeThread& edge, const MethodTable& table, const Method& method, std::string request,
-                      CallInfo caller, Done done) {
+                      CallInfo caller, UnaryCall* outer, Done done) {
     auto* call = new InnerCall(edge);
     call->m_request = std::move(request);
     call->m_info = std::move(caller);
     call->m_info.method = &method;
+    call->m_outer = outer;
     call->m_done = std::move(done);
+    if (outer != nullptr) outer->whenAbandoned([call] { call->abandon(); });
     if (CallStatus refused = table.admit(method, call->m_info); !refused.ok()) return call->fail(std::move(refused));
     table.handle(*call);
 }
 
 void InnerCall::deliver(const CallStatus& status, Payload&& response) {
+    if (m_outer != nullptr) m_outer->whenAbandoned([] {});
     const Done done = std::move(m_done);
     const CallStatus outcome = status;
     delete this;

@@ -22,15 +22,17 @@ class InnerCall final : public UnaryCall {
 public:
     // Called once, possibly before start() returns.
     using Done = std::function<void(const CallStatus& status, Payload&& response)>;
-    // `caller` identifies the client; its method is replaced.
+    // `caller` identifies the client; its method is replaced. If `outer` is not null, this call is abandoned together
+    // with it, and replaces the work of its whenAbandoned(). It must not be answered before this call.
     static void start(EdgeThread& edge, const MethodTable& table, const Method& method, std::string request,
-                      CallInfo caller, Done done);
+                      CallInfo caller, UnaryCall* outer, Done done);
 
 private:
     explicit InnerCall(EdgeThread& edge) : UnaryCall(edge) {}
     ~InnerCall() override = default;
     void deliver(const CallStatus& status, Payload&& response) override;
 
+    UnaryCall* m_outer = nullptr;
     Done m_done;
 };
 
