@@ -99,7 +99,7 @@ private slots:
         QCOMPARE(text.count('\n'), 4);
         const auto read = readKeyFile(write(text + "\n").toStdString());
         QVERIFY2(read.ok(), read ? "" : read.error().text.c_str());
-        QCOMPARE(*read, keys);
+        QCOMPARE(read->keys, keys);
     }
 
     // All of these hold app/size = 12 and app/theme = dark.
@@ -128,6 +128,16 @@ private slots:
                                         R"({"header":{},"kvs":[{"key":"YXBwL3RoZW1l","value":"ZGFyaw=="}]})");
         row("etcdctl, only its list", etcd.mid(etcd.indexOf('['), etcd.indexOf(']') - etcd.indexOf('[') + 1));
         row("its list, decoded", QByteArray(lines).replace("\"value\"", "\"mod_revision\":3,\"value\""));
+        const QByteArray capitals = QByteArray(lines).replace("key", "Key").replace("value", "VALUE");
+        row("capitals", capitals);
+        row("PowerShell", inUtf16("[" + QByteArray(capitals).replace("\n", ",\r\n") + "]", true));
+        row("etcdctl in capitals",
+            QByteArray(etcd).replace("kvs", "Kvs").replace("key", "Key").replace("value", "Value"));
+        row("consul kv export",
+            R"([{"key":"app/size","flags":0,"value":"MTI="},{"key":"app/theme","flags":0,"value":"ZGFyaw=="}])");
+        row("Consul's API",
+            R"([{"LockIndex":0,"Key":"app/size","Flags":0,"Value":"MTI=","CreateIndex":7,"ModifyIndex":7},)"
+            R"({"LockIndex":0,"Key":"app/theme","Flags":0,"Value":"ZGFyaw==","CreateIndex":8,"ModifyIndex":8}])");
         row("the last one counts", "{\"key\":\"app/theme\",\"value\":\"light\"}\n" + lines);
     }
     void whatPeopleHave() {
@@ -135,25 +145,65 @@ private slots:
         const auto read = readKeyFile(write(text).toStdString());
         QVERIFY2(read.ok(), read ? "" : read.error().text.c_str());
         std::map<std::string, std::string> keys;
-        for (const StoredKey& one : *read) keys[one.key] = one.value;
+        for (const StoredKey& one : read->keys) keys[one.key] = one.value;
         QCOMPARE(keys, (std::map<std::string, std::string>{{"app/size", "12"}, {"app/theme", "dark"}}));
+        QVERIFY(read->notes.empty());
+    }
+
+    void theFormatAndTheRestAreNamed_data() {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QString>("keys");
+        QTest::addColumn<QString>("says");
+        const auto row = [](const char* name, const QByteArray& text, const char* keys, const char* says) {
+            QTest::newRow(name) << text << keys << says;
+        };
+        row("one exported key", R"({"key":"a","lease":7,"value":"1"})", "a=1", "rows with a key and a value");
+        row("a map with key", R"({"key":"k","app/x":"2"})", "key=k app/x=2", "a map");
+        row("more columns", R"([{"key":"a","value":"1","ttl":5,"tags":[1]}])", "a=1", R"(ignored: "ttl", "tags")");
+        row("beside kvs", R"({"kvs":[{"key":"YQ=="}],"app/x":"2"})", "a=", R"(ignored: "app/x")");
+        row("Consul's folder", R"([{"Key":"a/","Flags":0,"Value":null}])", "a/=", "Consul");
+        row("Consul's flags", R"([{"key":"a","flags":42,"value":"MQ=="}])", "a=1", R"(ignored: "flags")");
+        row("exported Base64", R"({"key":"a","value":"MQ=="})", "a=MQ==", R"(Every "value" looks like Base64)");
+        row("decoded rows", R"({"key":"a/b","value":"true","mod_revision":2})", "a/b=true", "plain text");
+        row("two formats", R"({"key":"a","value":"1"} {"kvs":[{"key":"Yg=="}]})", "a=1 b=", "and also etcd's JSON");
+        row("incomplete", R"({"header":{"incomplete":true},"kvs":[{"key":"YQ=="}]})", "a=", "incomplete");
+        row("not certain", R"({"key":"a","value":"1","Certain":false})", "a=1?", "rows");
+        row("listed as doubtful",
+            R"({"doubtful_keys":[{"key":"YQ==","other_values":[{"value":"Mg=="}]},{"key":"Yw=="}],)"
+            R"("kvs":[{"key":"YQ==","value":"MQ=="},{"key":"Yg=="}]})",
+            "a=1?2 b=", R"(that they existed: "c")");
+    }
+    void theFormatAndTheRestAreNamed() {
+        QFETCH(QByteArray, text);
+        QFETCH(QString, keys);
+        QFETCH(QString, says);
+        const auto read = readKeyFile(write(text).toStdString());
+        QVERIFY2(read.ok(), read ? "" : read.error().text.c_str());
+        std::string found, said = read->format.english();
+        for (const StoredKey& one : read->keys) {
+            found += " " + one.key + "=" + one.value + (one.doubtful ? "?" : "");
+            for (const std::string& other : one.otherValues) found += other;
+        }
+        for (const base::Text& note : read->notes) said += "\n" + note.english();
+        QCOMPARE(QString::fromStdString(found).mid(1), keys);
+        QVERIFY2(QString::fromStdString(said).contains(says), said.c_str());
     }
 
     void valuesAsTheyAreWritten() {
         const auto read = readKeyFile(
             write(R"({"a":1.50,"b":-0,"c":12345678901234567890123,"d":true,"e":"","f":1e5,"g":-7,"key":"h"})")
                 .toStdString());
-        QVERIFY(!read.ok());  // "key" makes it another kind of row
+        QVERIFY(!read.ok());  // with "key", it could also be a row
         const auto map = readKeyFile(
             write(R"({"a":1.50,"b":-0,"c":12345678901234567890123,"d":true,"e":"","f":1e5,"g":-7})").toStdString());
         QVERIFY2(map.ok(), map ? "" : map.error().text.c_str());
-        QCOMPARE(*map, (std::vector<StoredKey>{{"a", "1.50"},
-                                               {"b", "-0"},
-                                               {"c", "12345678901234567890123"},
-                                               {"d", "true"},
-                                               {"e", ""},
-                                               {"f", "1e5"},
-                                               {"g", "-7"}}));
+        QCOMPARE(map->keys, (std::vector<StoredKey>{{"a", "1.50"},
+                                                    {"b", "-0"},
+                                                    {"c", "12345678901234567890123"},
+                                                    {"d", "true"},
+                                                    {"e", ""},
+                                                    {"f", "1e5"},
+                                                    {"g", "-7"}}));
     }
 
     void whatEtcdctlPrints() {
@@ -162,7 +212,7 @@ private slots:
                 R"({"header":{"revision":5},"kvs":[{"key":"YQ==","version":1,"value":"MQ==","lease":7587},{"key":"Yg=="}],"count":2})")
                 .toStdString());
         QVERIFY2(read.ok(), read ? "" : read.error().text.c_str());
-        QCOMPARE(*read, (std::vector<StoredKey>{{"a", "1", true}, {"b", ""}}));
+        QCOMPARE(read->keys, (std::vector<StoredKey>{{"a", "1", true}, {"b", ""}}));
     }
 
     void badFiles_data() {
@@ -196,7 +246,22 @@ private slots:
         row("bad list", "{\"kvs\":[{\"key\":7}]}", "\"key\" field is not valid Base64");
         row("text or Base64", "{\"key\":\"app/size\",\"mod_revision\":3,\"value\":\"dark\"}",
             "is plain text or Base64");
-        row("bytes", QByteArray("\x01\xff\x01", 3), "line 1: \"\\x01\" is not allowed here");
+        row("bytes", QByteArray("\x01\xff\x01", 3), "line 1: the file is not JSON");
+        row("CSV", "\"Key\";\"Value\"\r\n\"a\";\"1\"\r\n", "convert CSV");
+        row("YAML", "# settings\na: 1\n", "convert CSV, YAML");
+        const char* const choices = "could be one row, or a map";
+        row("a map with key and value", R"({"key":"k","value":"1","port":"2"})", choices);
+        row("a key among rows", good + R"({"key":"k","value":"1","app/x":"2"})", choices);
+        row("a map with Key", R"({"Key":"k","port":"2"})", choices);
+        row("other field names", R"([{"name":"a","data":"1"},{"name":"b","data":"2"}])", choices);
+        row("other field names, once", R"([{"name":"a","data":"1"}])", choices);
+        row("rows and maps", good + R"({"exported":"today"})", "line 2: the file has both rows");
+        row("two spellings", R"({"key":"a","Key":"b","value":"1"})", "\"Key\" appears twice");
+        row("two codings", R"({"key":"a","value":"1","value64":"Mg=="})", "\"value64\" appears twice");
+        row("Consul, decoded", R"([{"key":"a","flags":0,"value":"on"}])", "is not Base64");
+        row("Consul, in part", R"({"key":"b","flags":0,"value":"MQ=="})" + good, "only some rows");
+        row("half decoded", R"({"key":"a/b","mod_revision":3,"value":"MQ=="})", "only the keys or only the values");
+        row("text in kvs", R"({"kvs":[{"key":"app/abc","value":"MQ=="}]})", "not valid Base64");
     }
     void badFiles() {
         QFETCH(QByteArray, text);
@@ -216,8 +281,8 @@ private slots:
         for (const QByteArray& written : {text, inUtf16(text, true)}) {
             const auto read = readKeyFile(write(written).toStdString());
             QVERIFY2(read.ok(), read ? "" : read.error().text.c_str());
-            QCOMPARE(read->size(), std::size_t{9000});
-            for (const StoredKey& one : *read) QCOMPARE(one.value, std::string("é键𝄞"));
+            QCOMPARE(read->keys.size(), std::size_t{9000});
+            for (const StoredKey& one : read->keys) QCOMPARE(one.value, std::string("é键𝄞"));
         }
     }
     void noFile() {

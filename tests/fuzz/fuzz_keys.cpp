@@ -20,6 +20,9 @@ std::vector<std::string> fuzz::seeds() {
         R"([{"key":"a","value":1.5},{"key":"b","value":true,},])",
         R"({"app/theme":"d\u00e9j\ud834\udd1e","app/size":-12,"nested":{"a":[1,null]}})",
         R"({"header":{"revision":5},"kvs":[{"key":"YQ==","mod_revision":2,"value":"MQ=="},{"key":"Yg=="}],"count":2})",
+        R"([{"Key":"a","Flags":0,"Value":"MQ=="},{"Key":"b/","Flags":1,"Value":null}])",
+        R"({"kvs":[{"key":"YQ==","certain":false}],)"
+        R"("doubtful_keys":[{"key":"YQ==","other_values":[{"value":"MQ=="}]}]})",
         R"([{"key":"YQ==","mod_revision":2,"value":"MQ=="}])"};
 }
 
@@ -32,11 +35,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         return 0;
     }
     std::string written;
-    for (const control::StoredKey& one : *read)
+    for (const control::StoredKey& one : read->keys)
         written += control::keyFileLine(one.key, one.value, one.hadLease ? 1 : 0);
     std::istringstream again(written);
     const auto second = control::readKeys(again, "FILE");
     if (!second) fuzz::finding("cannot be read again: " + second.error().text);
-    if (*second != *read) fuzz::finding("reads differently when it was written again");
+    if (second->keys != read->keys) fuzz::finding("reads differently when it was written again");
     return 0;
 }

@@ -22,7 +22,7 @@ class TestCtlKeys : public QObject {
     Q_OBJECT
 
     struct Output {
-        QString keysAndTotals() const { return out.section('\n', 2); }
+        QString keysAndTotals() const { return out.section("\n\n", 1); }
         int code = -1;
         QString out, error;
     };
@@ -61,10 +61,11 @@ private slots:
         Output run = keys("import - --prefix a/ --dry-run", file);
         QCOMPARE(run.code, 0);
         VERIFY_CONTAINS(run.out, QString("Target: 127.0.0.1:%1 (cluster ID ").arg(m_server->port()));
+        VERIFY_CONTAINS(run.out, "\nFile format: rows with a key and a value\n");
         QCOMPARE(run.keysAndTotals(),
-                 "Create                  a/\\n\\xff\n"
-                 "Skip: already exists    a/old\n"
-                 "Skip: already the same  a/same\n\n"
+                 "Create                  a/\\n\\xff = \"2\"\n"
+                 "Skip: already exists    a/old = \"2\", currently \"1\"\n"
+                 "Skip: already the same  a/same = \"1\"\n\n"
                  "Create                  1 key\n"
                  "Skip: already the same  1 key\n"
                  "Skip: already exists    1 key\n"
@@ -92,6 +93,32 @@ private slots:
         QCOMPARE(report["keys"].toArray(), expected);
         QCOMPARE(report["totals"].toObject(), (QJsonObject{{"skipped", 1}, {"written", 1}}));
         QCOMPARE(report["revision"].toInteger(), m_server->revision());
+    }
+
+    void aDryRunShowsWhereValuesDifferButNoSecret() {
+        const std::string same(200, 'x');
+        m_server->put({{"long", same + "old" + same}, {"/registry/secrets/a", "before"}});
+        const KeyValues file{{"long", same + "new" + same}, {"/registry/secrets/a", "after"}};
+        const QString text = keys("import - --overwrite --dry-run", file).out;
+        const QString json = keys("import - --overwrite --dry-run -w json", file).out;
+        for (const QString& out : {text, json}) {
+            VERIFY_CONTAINS(out, "xnewx");
+            VERIFY_CONTAINS(out, "xoldx");
+            QVERIFY(!out.contains("before") && !out.contains("after"));
+        }
+    }
+
+    void doubtfulValuesAreWrittenOnlyOnRequest() {
+        const QString path = m_server->folder() + "/doubts.json";
+        std::ofstream(path.toStdString())
+            << R"({"kvs":[{"key":"YQ==","value":"MQ==","certain":false},{"key":"Yg==","value":"Mg=="},)"
+               R"({"key":"Yw==","deleted":true},{"key":"ZA==","value_unknown":true}]})";
+        const QString out = keys("import " + path).out;
+        for (const char* note : {"doubtful: \"a\"", "deleted: \"c\"", "unknown: \"d\"", "--include-uncertain"})
+            VERIFY_CONTAINS(out, note);
+        QVERIFY(m_server->values() == (KeyValues{{"b", "2"}}));
+        VERIFY_CONTAINS(keys("import --include-uncertain " + path).out, "doubtful: \"a\"");
+        QVERIFY(m_server->values() == (KeyValues{{"a", "1"}, {"b", "2"}}));
     }
 
     void aSuspiciousFileGetsANote() {
@@ -134,7 +161,7 @@ private slots:
         qputenv(client::kReadOnlyVariable, "1");
         const Output dry = keys("move a b --dry-run"), real = keys("move a b");
         qunsetenv(client::kReadOnlyVariable);
-        VERIFY_CONTAINS(dry.out, "Move  a -> b\n");
+        VERIFY_CONTAINS(dry.out, "Move  a -> b = \"1\"\n");
         QCOMPARE(real.code, 1);
         VERIFY_CONTAINS(real.error, client::kReadOnlyVariable);
         QVERIFY(m_server->values() == (KeyValues{{"a", "1"}}));
@@ -173,7 +200,10 @@ private slots:
 
         const std::string file = m_server->folder().toStdString() + "/keys.json";
         std::ofstream(file) << control::keyFileLine("a/00000", "other", 0) << control::keyFileLine("b", "1", 0);
-        VERIFY_CONTAINS(local(QString("cluster import-keys --skip-existing ") + file.c_str()).out, "already exist: 1.");
+        std::ofstream(file, std::ios::app) << R"({"key":"a/doubtful","value":"1","certain":false})";
+        const QString imported = local(QString("cluster import-keys --skip-existing ") + file.c_str()).out;
+        for (const char* note : {"already exist: 1.", "File format: rows", "doubtful: \"a/doubtful\""})
+            VERIFY_CONTAINS(imported, note);
         QCOMPARE(local("get a/ --prefix").out, before);
         QCOMPARE(local("get b").out, "b\n1\n");
     }

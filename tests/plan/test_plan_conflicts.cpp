@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests run a plan while another client writes, the connection breaks, or the user cancels.
+#include "cluster/control/plan/cluster_identity.h"
 #include "tests/plan/cutting_relay.h"
 #include "tests/plan/plan_test.h"
 
@@ -162,6 +163,48 @@ private slots:
         QCOMPARE(server->run(*plan), "Moved 100");
         QCOMPARE(server->values().at("b/00000"), "new");
         VERIFY_CONTAINS(errorText(control::planRestore(source, {{"a/", true}}, pinned).error()), "compacted");
+    }
+
+    void aPrefixThatTakesInNeighborsGetsANote() {
+        server->put(
+            {{"/app", "1"}, {"/app/a", "1"}, {"/app-eu/x", "1"}, {"/app-eu/y", "1"}, {"/apple", "1"}, {"u:1", "1"}});
+        const auto notes = [&](const char* from, const char* to) {
+            return notesText(server->previewCopy({from, to, true, true}).value());
+        };
+        VERIFY_CONTAINS(notes("/app", "/new"), R"(also matches "/app-eu/", "/apple" (keys in all: 3))");
+        QCOMPARE(notes("/app/", "/new/"), "");
+        QCOMPARE(notes("/app-eu", "/new"), "");
+        QCOMPARE(notes("u:", "v:"), "");
+    }
+
+    void aCopyRecognizesItsOwnCluster() {
+        const PlanServer twin(nodeForPlans());
+        twin.put({{"p/a", "other"}});
+        server->put({{"p/a", "1"}, {"p/bak/old", "0"}});
+        const auto withId = [](const PlanServer& cluster, std::uint64_t id, bool linearizable = true) {
+            const auto read = [real = control::clusterReader(cluster.root(), false), id](
+                                  const std::string& key, const client::RangeOptions& options) {
+                auto response = real(key, options);
+                if (response) response->header.clusterId = id;
+                return response;
+            };
+            return control::CopyEnd{read, linearizable};
+        };
+        const auto preview = [](const control::CopyEnd& source, const control::CopyEnd& target, const char* to) {
+            const auto plan = control::planCopyBetween(source, target, {"p/", to, true});
+            return plan ? totalsText(*plan, false) + ". " + notesText(*plan) : errorText(plan.error());
+        };
+        const control::CopyEnd source = withId(*server, 7);
+        VERIFY_CONTAINS(preview(source, withId(*server, 7), "p/bak/"),
+                        "Create 1. The target has the source's cluster ID, so");
+        VERIFY_CONTAINS(preview(source, withId(*server, 7), "p/"),
+                        "are the same. The target has the source's cluster ID");
+        VERIFY_CONTAINS(preview(source, withId(*server, 0), "p/bak/"), "Create 1. A cluster ID is unknown");
+        QCOMPARE(preview(source, withId(twin, 8), "p/bak/"), "Create 2. ");
+        QCOMPARE(preview(source, withId(twin, 0), "p/"), "Create 2. ");
+        VERIFY_CONTAINS(preview(source, withId(twin, 7), "p/"), "Create 2. The target has the source's cluster ID but");
+        // Revisions prove nothing if the reads may be stale, so only the keys tell these two apart.
+        VERIFY_CONTAINS(preview(withId(*server, 7, false), withId(twin, 7, false), "p/"), "Create 2. ");
     }
 
     void aPlanIsNotWrittenToAnotherCluster() {

@@ -380,9 +380,10 @@ struct ActionOutcome {
     // ResolveHeld, to duplicate: so many messages went once, because they carry clients' writes. A second copy would
     // write them again.
     std::int64_t sentOnce = 0;
-    std::int64_t keysSkipped = 0;  // ImportKeys: the number of keys that already existed and were not written
-    bool withoutValues = false;    // ImportKeys: the file had only keys
-    bool noEvent = false;          // StepClock: the step reached its limit before anything visible happened
+    std::int64_t keysSkipped = 0;         // ImportKeys: the number of keys that already existed and were not written
+    bool withoutValues = false;           // ImportKeys: the file had only keys
+    bool noEvent = false;                 // StepClock: the step reached its limit before anything visible happened
+    std::vector<base::Text> fileNotes{};  // ImportKeys: how the file was understood, and what was left out
     friend bool operator==(const ActionOutcome&, const ActionOutcome&) = default;
 };
 

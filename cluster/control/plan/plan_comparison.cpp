@@ -120,6 +120,7 @@ private:
         step.targetHasLease = stored && stored->lease != 0;
         step.isReplaceable = matches(step.expected) || (!stored && !m_plan.expectsKeys);
         step.wanted.isCurrent = matches(step.wanted.value);
+        step.otherCurrentValue = stored && !step.wanted.isCurrent ? std::optional(stored->value) : std::nullopt;
         for (WantedState& other : step.others) other.isCurrent = matches(other.value);
     }
 

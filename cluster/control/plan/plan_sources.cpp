@@ -8,6 +8,7 @@
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_spans.h"
+#include "cluster/control/store/name_examples.h"
 
 #include <algorithm>
 
@@ -43,6 +44,16 @@ WriteStep stepOfStoredKey(client::KeyValue&& stored) {
     step.wanted.value = std::move(stored.value);
     step.sourceRevision = stored.modRevision;
     step.lease = stored.lease;
+    return step;
+}
+
+WriteStep stepOfImportedKey(StoredKey&& stored) {
+    WriteStep step{std::move(stored.key)};
+    step.lease = stored.hadLease ? 1 : 0;
+    step.valueUnknown = stored.valueUnknown;
+    if (!stored.valueUnknown) step.wanted.value = std::move(stored.value);
+    step.mayBeUnknown = stored.mayBeUnlisted;
+    for (std::string& value : stored.otherValues) step.others.push_back({std::move(value)});
     return step;
 }
 
@@ -90,24 +101,60 @@ base::Status visitKeys(const client::RangeReader& source, const std::vector<KeyS
 }
 
 base::Result<WritePlan> planImport(const std::string& file) {
-    bool truncated = false;
-    auto keys = readKeyFile(file, &truncated);
-    if (!keys) return keys.error();
+    auto read = readKeyFile(file);
+    if (!read) return read.error();
+    std::vector<StoredKey>& keys = read->keys;
     WritePlan plan;
-    plan.valuesOmitted = std::ranges::all_of(*keys, &StoredKey::valueOmitted);
-    plan.steps.reserve(keys->size());
-    for (StoredKey& key : *keys)
-        plan.steps.push_back(stepOfStoredKey({std::move(key.key), std::move(key.value), 0, 0, 0, key.hadLease}));
-    plan.sortSteps();
-    if (truncated)
+    plan.format = std::move(read->format);
+    plan.notes = std::move(read->notes);
+    if (!std::ranges::is_sorted(keys, {}, &StoredKey::key)) std::ranges::stable_sort(keys, {}, &StoredKey::key);
+    plan.steps.reserve(keys.size());
+    NameExamples repeated, deleted;
+    bool hasValue = false, omitsValue = false;
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        StoredKey& key = keys[i];
+        if (!key.deleted && !key.valueUnknown) (key.valueOmitted ? omitsValue : hasValue) = true;
+        if (i + 1 < keys.size() && keys[i + 1].key == key.key)
+            repeated.add(key.key);
+        else if (key.deleted)
+            deleted.add(key.key);
+        else
+            plan.steps.push_back(stepOfImportedKey(std::move(key)));
+    }
+    if (plan.steps.empty())
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Plan", "{0} marks all of its keys as deleted, so there is nothing to import"), {file}});
+    plan.valuesOmitted = omitsValue && !hasValue;
+    if (repeated.count() > 0)
         plan.notes.push_back(
-            {RAFTARIUM_TEXT("Plan", "The file says that more keys exist, so it was probably exported with --limit."),
-             {}});
-    if (plan.steps.size() < keys->size())
+            {RAFTARIUM_TEXT("Plan",
+                            "These keys appear more than once in the file, and the last value of each is used: {0}."),
+             {repeated.text()}});
+    if (deleted.count() > 0)
         plan.notes.push_back(
-            {RAFTARIUM_TEXT("Plan", "Some keys appear more than once in the file. The last value of each is used."),
-             {}});
+            {RAFTARIUM_TEXT("Plan", "These keys are left out, because the file marks them as deleted: {0}."),
+             {deleted.text()}});
     return plan;
+}
+
+void noteNeighbors(WritePlan& plan, const std::string& prefix) {
+    if (prefix.empty() || prefix.ends_with('/')) return;
+    NameExamples neighbors;
+    for (const WriteStep& step : plan.steps) {
+        const std::string_view key = step.sourceKey.empty() ? step.key : step.sourceKey;
+        if (key.size() <= prefix.size() || key[prefix.size()] == '/') continue;
+        // A large folder is named once, so that it does not hide the other neighbors.
+        const std::size_t slash = key.find('/', prefix.size());
+        neighbors.add(slash == std::string_view::npos ? key : key.substr(0, slash + 1));
+    }
+    // A prefix such as "user:" ends in a separator of its own.
+    const bool endsInSeparator = std::string_view(":.-_|").find(prefix.back()) != std::string_view::npos;
+    if (neighbors.count() == 0 || (endsInSeparator && neighbors.count() == plan.steps.size())) return;
+    plan.notes.push_back({RAFTARIUM_TEXT("Plan",
+                                         "The prefix \"{0}\" does not end in a slash, so it also matches {1} (keys "
+                                         "in all: {2}). To leave them out, use \"{0}/\"."),
+                          {shortKeyText(prefix), neighbors.text(), neighbors.count()}});
 }
 
 base::Result<WritePlan> planCopy(const client::RangeReader& source, const CopyRequest& request,
@@ -155,6 +202,7 @@ base::Result<WritePlan> planCopy(const client::RangeReader& source, const CopyRe
                               {request.prefix ? RAFTARIUM_TEXT("Plan", "no key starts with \"{0}\"")
                                               : RAFTARIUM_TEXT("Plan", "the key \"{0}\" does not exist"),
                                {shortKeyText(request.from)}});
+    noteNeighbors(plan, request.from);
     if (!request.from.empty() && !request.to.empty() && request.from.ends_with('/') != request.to.ends_with('/'))
         plan.notes.push_back({RAFTARIUM_TEXT("Plan", "Only \"{0}\" ends in a slash, so \"{1}\" becomes \"{2}\"."),
                               {shortKeyText(request.from.ends_with('/') ? request.from : request.to),

@@ -20,15 +20,19 @@ client::RangeReader clusterReader(const client::ClientOptions& servers, bool ser
 base::Status visitKeys(const client::RangeReader& source, const std::vector<KeySet>& sets, client::RangeOptions options,
                        const client::KeyVisitor& visit, const Progress& progress = {});
 
-base::Result<WritePlan> planImport(const std::string& file);  // see key_file.h
+// Reads a key file (key_file.h). A key whose value the file doubts is `undecided`.
+base::Result<WritePlan> planImport(const std::string& file);
+
+// Adds a note if the plan's prefix also matches longer names, as /app matches /apple.
+void noteNeighbors(WritePlan& plan, const std::string& prefix);
 
 struct CopyRequest {
-    std::string from, to;        // each key's `from` is replaced with `to`
-    bool prefix = false;         // they are prefixes instead of whole keys
-    bool move = false;           // deletes each source key in the transaction that writes its copy
-    std::vector<KeySet> only{};  // a selection of the keys with the prefix; empty for all
-    std::int64_t revision = 0;   // of the source; 0 for the latest, which a move requires
-    bool toOtherCluster = false;
+    std::string from, to;         // each key's `from` is replaced with `to`
+    bool prefix = false;          // they are prefixes instead of whole keys
+    bool move = false;            // deletes each source key in the transaction that writes its copy
+    std::vector<KeySet> only{};   // a selection of the keys with the prefix; empty for all
+    std::int64_t revision = 0;    // of the source; 0 for the latest, which a move requires
+    bool toOtherCluster = false;  // see cluster_identity.h
 };
 // Fails if there is no such key. Within one cluster, it also fails if a target is itself a source, because repeating
 // an interrupted run would then move that key twice.

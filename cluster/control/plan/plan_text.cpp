@@ -3,6 +3,8 @@
 
 #include "cluster/control/plan/plan_text.h"
 
+#include "cluster/control/store/name_examples.h"
+
 #include <map>
 
 namespace raftarium::control {
@@ -59,6 +61,33 @@ std::vector<PlanTotal> totalsOf(const WritePlan& plan, bool afterWriting) {
     return totals;
 }
 
+base::Text formatText(const base::Text& format) { return {RAFTARIUM_TEXT("Plan", "File format: {0}"), {format}}; }
+
+std::vector<base::Text> sourceNotesOf(const WritePlan& plan) {
+    std::vector<base::Text> notes = plan.notes;
+    if (plan.operation != WritePlan::Operation::import) return notes;
+    NameExamples skipped, chosen, unknown;
+    for (const WriteStep& step : plan.steps) {
+        if (step.valueUnknown)
+            unknown.add(step.key);
+        else if (step.isDoubtful())
+            (step.choice ? chosen : skipped).add(step.key);
+    }
+    if (skipped.count() > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "These keys are skipped, because the file marks their values as doubtful: {0}."),
+             {skipped.text()}});
+    if (chosen.count() > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "These keys are included, although the file marks their values as doubtful: {0}."),
+             {chosen.text()}});
+    if (unknown.count() > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "These keys are skipped, because the file marks their values as unknown: {0}."),
+             {unknown.text()}});
+    return notes;
+}
+
 std::vector<base::Text> notesOf(const WritePlan& plan, bool afterWriting) {
     std::size_t withoutLease = 0, detached = 0, unknown = 0;
     for (const WriteStep& step : plan.steps) {
@@ -68,7 +97,7 @@ std::vector<base::Text> notesOf(const WritePlan& plan, bool afterWriting) {
         const bool detaches = step.targetHasLease && plan.operation != WritePlan::Operation::restore;
         detached += detaches && plan.kindOf(step) == WriteKind::overwrite ? 1 : 0;
     }
-    std::vector<base::Text> notes = plan.notes;
+    std::vector<base::Text> notes = sourceNotesOf(plan);
     if (withoutLease > 0)
         notes.push_back(
             {RAFTARIUM_TEXT("Plan",

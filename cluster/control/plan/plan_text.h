@@ -18,6 +18,9 @@ struct PlanTotal {
 // Returns the number of keys for each label that has any: the planned ones, or with `afterWriting` the outcomes.
 std::vector<PlanTotal> totalsOf(const WritePlan& plan, bool afterWriting);
 
+base::Text formatText(const base::Text& format);  // "File format: a map of keys to values"
+// Returns the part of notesOf() that is about the source, such as the values that an imported file doubts.
+std::vector<base::Text> sourceNotesOf(const WritePlan& plan);
 // Returns what the user must know besides the totals, such as which leases are lost.
 std::vector<base::Text> notesOf(const WritePlan& plan, bool afterWriting);
 

@@ -48,6 +48,9 @@ struct WantedState {
 
 struct WriteStep {
     bool isDoubtful() const { return !others.empty() || mayBeUnknown; }
+    const std::optional<std::string>& currentValue() const {
+        return wanted.isCurrent ? wanted.value : otherCurrentValue;
+    }
     const WantedState& chosenState() const { return choice.value_or(0) == 0 ? wanted : others[*choice - 1]; }
 
     std::string key;
@@ -63,8 +66,9 @@ struct WriteStep {
     std::int64_t deletedAt = 0;             // in the source, if it is known
     std::optional<std::string> expected{};  // a value in the target that may be replaced even without `overwrite`
 
-    // compareWithCluster() sets the next three. Without a mod revision, the write is unconditional.
-    std::optional<std::int64_t> modRevision{};  // 0 if the key does not exist
+    // compareWithCluster() sets the next four. Without a mod revision, the write is unconditional.
+    std::optional<std::int64_t> modRevision{};       // 0 if the key does not exist
+    std::optional<std::string> otherCurrentValue{};  // the target's value, if it has one that differs from `wanted`
     bool isReplaceable = true;
     bool targetHasLease = false;
 
@@ -90,13 +94,14 @@ struct WritePlan {
     void sortSteps();                              // by key. Of several steps for one key, the last one is kept
 
     Operation operation = Operation::import;
-    bool overwrite = false;           // may change between the preview and the write
-    bool undoesChanges = false;       // the steps have `expected` states, so a key that differs is `changed`
-    bool expectsKeys = false;         // a missing key differs from its `expected` value too
-    bool valuesOmitted = false;       // the file looks like the output of --keys-only
-    std::vector<WriteStep> steps{};   // in key order
-    std::vector<base::Text> notes{};  // from the source
-    std::uint64_t clusterId = 0;      // of the target, once it has been compared
+    bool overwrite = false;              // may change between the preview and the write
+    bool undoesChanges = false;          // the steps have `expected` states, so a key that differs is `changed`
+    bool expectsKeys = false;            // a missing key differs from its `expected` value too
+    bool valuesOmitted = false;          // the file looks like the output of --keys-only
+    std::vector<WriteStep> steps{};      // in key order
+    std::vector<base::Text> notes{};     // from the source
+    std::optional<base::Text> format{};  // of an imported file
+    std::uint64_t clusterId = 0;         // of the target, once it has been compared
 };
 
 }  // namespace raftarium::control

@@ -8,61 +8,28 @@
 #include "cluster/base/odd_characters.h"
 #include "cluster/base/text_encoding.h"
 #include "cluster/control/json_text.h"
+#include "cluster/control/store/key_shapes.h"
 
 #include <absl/strings/escaping.h>
 #include <nlohmann/json.hpp>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <initializer_list>
-#include <optional>
 #include <string_view>
-#include <unordered_map>
 
 namespace raftarium::control {
 namespace {
 
 using nlohmann::json;
 
-// What an encoder made of some bytes; many a short word could be that, too.
-std::optional<std::string> strictBase64(const std::string& text) {
-    std::string bytes;
-    if (!absl::Base64Unescape(text, &bytes) || absl::Base64Escape(bytes) != text) return std::nullopt;
-    return bytes;
-}
-
-struct Field {
-    enum class Kind : std::uint8_t { text, null, nested };
-    std::string name, text;
-    Kind kind = Kind::null;
-};
-
-struct Row {
-    std::size_t line = 0;   // where it begins
-    bool inAnswer = false;  // in a list "kvs"
-    bool isAnswer = false;  // has such a list
-    std::vector<Field> fields;
-
-    const Field* find(std::string_view name) const {
-        const auto it = std::find_if(fields.begin(), fields.end(), [&](const Field& one) { return one.name == name; });
-        return it == fields.end() ? nullptr : &*it;
-    }
-    bool hasOneOf(std::initializer_list<std::string_view> names) const {
-        return std::any_of(names.begin(), names.end(), [&](std::string_view name) { return find(name) != nullptr; });
-    }
-};
-
-// Takes the parser's events, and keeps no more of the file than the row that it stands in.
+// RowReader turns the parser's events into objects, and passes each one on as soon as it ends.
 class RowReader final : public nlohmann::json_sax<json> {
 public:
-    RowReader(const JsonText& text, std::vector<StoredKey>& out) : m_text(text), m_out(out) {}
+    using Field = KeyFileField;
+    using Place = KeyFileObject::Place;
 
-    std::size_t line() const { return m_line; }
-    const base::Text& problem() const { return m_problem; }
-    bool truncated() const { return m_truncated; }
-    bool finish();  // when all was read
+    RowReader(const JsonText& text, KeyShapes& shapes) : m_text(text), m_shapes(shapes) {}
 
     bool null() override { return value(Field::Kind::null, {}); }
     bool boolean(bool one) override { return value(Field::Kind::text, one ? "true" : "false"); }
@@ -89,34 +56,29 @@ public:
     bool parse_error(std::size_t, const std::string&, const nlohmann::detail::exception& error) override;
 
 private:
-    enum class Level : std::uint8_t { list, row, answer };
+    enum class Level : std::uint8_t { row, list, kvs, fieldList };
 
-    bool refuse(std::size_t line, base::Text problem) {
-        m_line = line;
-        m_problem = std::move(problem);
-        return false;
+    bool refuse(std::size_t line, base::Text problem) { return m_shapes.reject(line, std::move(problem)); }
+    bool refuseOtherFormat() {
+        return refuse(
+            m_text.line(),
+            {RAFTARIUM_TEXT("Control", "the file is not JSON; convert CSV, YAML or plain text to JSON first"), {}});
     }
     bool value(Field::Kind kind, std::string text);
     bool checkDepth();
-    bool take(const Row& row);
-    bool takeAll(Row& row);
-    bool bytesOf(const Row& row, std::string_view name, bool coded, std::optional<std::string>& out);
-    bool checkText(std::size_t line, const Field& field);
 
     const JsonText& m_text;
-    std::vector<StoredKey>& m_out;
+    KeyShapes& m_shapes;
     std::vector<Level> m_levels;
-    std::vector<Row> m_rows;    // one, or two within an answer of etcdctl
-    std::size_t m_skipped = 0;  // so deep in something that is not looked at
-    std::size_t m_line = 0;
-    base::Text m_problem;
-    bool m_truncated = false;
-    // Rows with etcd's revisions that stand outside its answer: taken out of it as they were, or decoded by somebody.
-    std::vector<std::size_t> m_fromEtcd;
+    std::vector<KeyFileObject> m_rows;  // the objects that are open
+    std::size_t m_skipped = 0;          // so deep in something that is not looked at
+    std::size_t m_innerObjects = 0;     // those that are kept in a field
+    bool m_hasBegun = false;
 };
 
 bool RowReader::value(Field::Kind kind, std::string text) {
     if (m_skipped > 0) return true;
+    if (!m_hasBegun) return refuseOtherFormat();
     if (m_levels.empty() || m_levels.back() != Level::row)
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "found a value without a key"), {}});
     Field& field = m_rows.back().fields.back();
@@ -133,25 +95,35 @@ bool RowReader::checkDepth() {
 
 bool RowReader::start_object(std::size_t) {
     if (!checkDepth()) return false;
-    const bool isValue = !m_levels.empty() && m_levels.back() == Level::row;
-    if (m_skipped > 0 || isValue) {
-        if (m_skipped++ == 0) m_rows.back().fields.back().kind = Field::Kind::nested;
-        return true;
+    m_hasBegun = true;
+    Place place = Place::top;
+    if (m_skipped > 0) {
+        ++m_skipped;
+    } else if (!m_levels.empty() && m_levels.back() == Level::row) {
+        Field& field = m_rows.back().fields.back();
+        field.kind = Field::Kind::object;
+        place = Place::field;
+        if (field.role != FieldRole::header || m_rows.size() > 1) m_skipped = 1;
+    } else if (!m_levels.empty()) {
+        place = m_levels.back() == Level::list  ? Place::list
+                : m_levels.back() == Level::kvs ? Place::kvs
+                                                : Place::field;
     }
-    Row row;
-    row.line = m_text.line();
-    row.inAnswer = !m_levels.empty() && m_levels.back() == Level::answer;
-    m_rows.push_back(std::move(row));
+    if (m_skipped > 0) return true;
+    m_rows.push_back({m_text.line(), place});
     m_levels.push_back(Level::row);
     return true;
 }
 
 bool RowReader::key(string_t& name) {
-    if (m_out.size() >= base::kKeyFileKeysMax || m_rows.back().fields.size() >= base::kKeyFileKeysMax)
+    if (m_shapes.file().keys.size() >= base::kKeyFileKeysMax || m_rows.back().fields.size() >= base::kKeyFileKeysMax ||
+        m_innerObjects >= base::kKeyFileKeysMax)
         return refuse(m_text.line(),
                       {RAFTARIUM_TEXT("Control", "the file has more than {0} keys; split it into smaller files"),
                        {base::kKeyFileKeysMax}});
-    if (m_skipped == 0) m_rows.back().fields.push_back({std::move(name), {}, Field::Kind::null});
+    if (m_skipped > 0) return true;
+    const FieldRole role = roleOfField(name);
+    m_rows.back().fields.push_back({.name = std::move(name), .role = role});
     return true;
 }
 
@@ -160,15 +132,19 @@ bool RowReader::start_array(std::size_t) {
     if (m_skipped > 0) {
         ++m_skipped;
     } else if (m_levels.empty()) {
+        m_hasBegun = true;
         m_levels.push_back(Level::list);
     } else if (m_levels.back() != Level::row) {
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "found a nested list"), {}});
-    } else if (Row& row = m_rows.back(); row.fields.back().name == "kvs" && !row.inAnswer) {
-        row.isAnswer = true;
-        m_levels.push_back(Level::answer);
     } else {
-        row.fields.back().kind = Field::Kind::nested;
-        m_skipped = 1;
+        Field& field = m_rows.back().fields.back();
+        field.kind = Field::Kind::list;
+        if (field.role == FieldRole::kvs && m_rows.size() == 1)
+            m_levels.push_back(Level::kvs);
+        else if (field.role == FieldRole::doubtfulKeys || field.role == FieldRole::otherValues)
+            m_levels.push_back(Level::fieldList);
+        else
+            m_skipped = 1;
     }
     return true;
 }
@@ -187,103 +163,12 @@ bool RowReader::end_object() {
         return true;
     }
     m_levels.pop_back();
-    Row row = std::move(m_rows.back());
+    KeyFileObject object = std::move(m_rows.back());
     m_rows.pop_back();
-    // Without keys etcdctl prints no list.
-    const Field* const header = row.find("header");
-    const bool isEmptyAnswer = header != nullptr && header->kind == Field::Kind::nested &&
-                               std::all_of(row.fields.begin(), row.fields.end(), [](const Field& one) {
-                                   return one.name == "header" || one.name == "count" || one.name == "more";
-                               });
-    if (const Field* const more = row.find("more"); row.isAnswer && more != nullptr && more->text == "true")
-        m_truncated = true;
-    if (row.isAnswer || isEmptyAnswer) return true;
-    if (row.inAnswer || row.hasOneOf({"key", "key64", "value", "value64"})) return take(row);
-    return takeAll(row);
-}
-
-bool RowReader::checkText(std::size_t line, const Field& field) {
-    if (field.kind == Field::Kind::nested)
-        return refuse(line, {RAFTARIUM_TEXT("Control",
-                                            "\"{0}\" contains an object or a list; to store that JSON as the key's "
-                                            "value, write it as a quoted string"),
-                             {base::byteTextBegin(field.name, 60)}});
-    if (field.kind == Field::Kind::null)
-        return refuse(line, {RAFTARIUM_TEXT("Control", "\"{0}\" is null; write an empty value as {1}"),
-                             {base::byteTextBegin(field.name, 60), "\"\""}});
-    return true;
-}
-
-// Leaves `out` empty if there is no such field.
-bool RowReader::bytesOf(const Row& row, std::string_view name, bool coded, std::optional<std::string>& out) {
-    const Field* field = row.find(name);
-    if (field == nullptr) {
-        field = row.find(std::string(name) + "64");
-        coded = true;
-    }
-    if (field == nullptr) return true;
-    if (!checkText(row.line, *field)) return false;
-    const bool twice = std::count_if(row.fields.begin(), row.fields.end(), [&](const Field& one) {
-                           return one.name == field->name && one.text != field->text;
-                       }) > 0;
-    if (twice)
-        return refuse(
-            row.line,
-            {RAFTARIUM_TEXT("Control", "\"{0}\" appears twice in one object, with different values"), {field->name}});
-    out.emplace();
-    if (!coded)
-        *out = field->text;
-    else if (!absl::Base64Unescape(field->text, &*out))
-        return refuse(row.line,
-                      {RAFTARIUM_TEXT("Control", "the row's \"{0}\" field is not valid Base64"), {field->name}});
-    return true;
-}
-
-// An object with a field for the key, and one for the value.
-bool RowReader::take(const Row& row) {
-    std::optional<std::string> key, value;
-    if (!bytesOf(row, "key", row.inAnswer, key) || !bytesOf(row, "value", row.inAnswer, value)) return false;
-    const bool ofEtcd = row.hasOneOf({"create_revision", "mod_revision", "createRevision", "modRevision"});
-    const bool mayLackValue = row.inAnswer || ofEtcd;  // etcd leaves out an empty one
-    for (const auto& [found, name] : {std::pair(key && !key->empty(), "key"), {value || mayLackValue, "value"}})
-        if (!found) return refuse(row.line, {RAFTARIUM_TEXT("Control", "the row has no string field \"{0}\""), {name}});
-    if (ofEtcd && !row.inAnswer) m_fromEtcd.push_back(m_out.size());
-    const Field* const lease = row.find("lease");
-    const bool omitted = !value;
-    m_out.push_back({std::move(*key), std::move(value).value_or(""), lease != nullptr && lease->text != "0", omitted});
-    return true;
-}
-
-// If all of them can be Base64, they are.
-bool RowReader::finish() {
-    const auto isCoded = [&](std::size_t at) { return strictBase64(m_out[at].key) && strictBase64(m_out[at].value); };
-    if (!std::all_of(m_fromEtcd.begin(), m_fromEtcd.end(), isCoded)) return true;
-    for (const std::size_t at : m_fromEtcd) {
-        StoredKey& one = m_out[at];
-        std::string key = *strictBase64(one.key);
-        if (!base::isValidUtf8(key))
-            return refuse(m_text.line(), {RAFTARIUM_TEXT("Control",
-                                                         "cannot tell whether the key \"{0}\" is plain text or Base64; "
-                                                         "import etcdctl's complete output, including \"kvs\""),
-                                          {base::byteTextBegin(one.key, 60)}});
-        one.key = std::move(key);
-        one.value = *strictBase64(one.value);
-    }
-    return true;
-}
-
-// An object with a field for each key.
-bool RowReader::takeAll(Row& row) {
-    std::unordered_map<std::string_view, std::string_view> seen;
-    for (const Field& field : row.fields) {
-        if (field.name.empty()) return refuse(row.line, {RAFTARIUM_TEXT("Control", "a key is empty"), {}});
-        if (!checkText(row.line, field)) return false;
-        if (const auto [other, isNew] = seen.emplace(field.name, field.text); !isNew && other->second != field.text)
-            return refuse(row.line,
-                          {RAFTARIUM_TEXT("Control", "\"{0}\" appears twice in one object, with different values"),
-                           {base::byteTextBegin(field.name, 60)}});
-    }
-    for (Field& field : row.fields) m_out.push_back({std::move(field.name), std::move(field.text), false});
+    if (object.place != Place::field) return m_shapes.add(std::move(object));
+    if (object.fields.empty()) return true;
+    ++m_innerObjects;
+    m_rows.back().fields.back().objects.push_back(std::move(object));
     return true;
 }
 
@@ -292,6 +177,8 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
     // A bracket is missing: that shows at the next row, or at the end of the file.
     if (!m_rows.empty() && (character.empty() || character == "{"))
         return refuse(m_rows.back().line, {RAFTARIUM_TEXT("Control", "the object that starts here is not closed"), {}});
+    const bool isBinary = character == std::string_view("\0", 1);
+    if (!m_hasBegun && !isBinary && character != "/") return refuseOtherFormat();
     if (character.empty()) return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "unexpected end of file"), {}});
     if (reason.find("UTF-8") != std::string_view::npos)
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "the file is not valid UTF-8: save it as UTF-8"), {}});
@@ -299,7 +186,7 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a string is missing its closing quote"), {}});
     if (character == "\"")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a comma or colon is missing before a string"), {}});
-    if (character == std::string_view("\0", 1))
+    if (isBinary)
         return refuse(
             m_text.line(),
             {RAFTARIUM_TEXT("Control", "the file is binary. If it is a snapshot, open it in the app and click Restore"),
@@ -329,38 +216,37 @@ std::string keyFileLine(std::string_view key, std::string_view value, std::int64
     return object.dump() + "\n";
 }
 
-base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::string& path, bool* truncated) {
-    std::vector<StoredKey> out;
+base::Result<KeyFile> readKeys(std::istream& in, const std::string& path) {
     JsonText text(in);
     std::istream stream(&text);
-    RowReader rows(text, out);
+    KeyShapes shapes;
+    RowReader rows(text, shapes);
     bool good = true;
     while (good && text.toNextValue()) good = json::sax_parse(stream, &rows, json::input_format_t::json, false);
     if (text.tooLarge())
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Control", "{0} is larger than {1} GiB; split it into smaller files"),
                                {path, base::kKeyFileBytesMax >> 30}});
-    if (!good || !rows.finish())
+    if (!good || !shapes.finish())
         return base::sayError(
             base::Errc::invalidArgument,
             {RAFTARIUM_TEXT("Control",
-                            "{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; an "
-                            "object of keys and values such as {4}; or the output of '{5}'"),
-             {path, rows.line(), rows.problem(), R"({"key":"app/theme","value":"dark"})", R"({"app/theme":"dark"})",
-              "etcdctl get --prefix app/ -w json"}});
+                            "{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; a map "
+                            "of keys to values such as {4}; or the output of '{5}' or '{6}'"),
+             {path, shapes.line(), shapes.problem(), R"({"key":"app/theme","value":"dark"})", R"({"app/theme":"dark"})",
+              "etcdctl get --prefix app/ -w json", "consul kv export"}});
     if (in.bad())
         return base::sayError(base::Errc::ioError,
                               {RAFTARIUM_TEXT("Control", "{0} cannot be read: {1}"), {path, std::strerror(EIO)}});
-    if (out.empty())
+    if (shapes.file().keys.empty())
         return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "{0} contains no keys"), {path}});
-    if (truncated != nullptr) *truncated = rows.truncated();
-    return out;
+    return std::move(shapes.file());
 }
 
-base::Result<std::vector<StoredKey>> readKeyFile(const std::string& path, bool* truncated) {
+base::Result<KeyFile> readKeyFile(const std::string& path) {
     std::ifstream in;
     if (auto opened = openText(path, in); !opened) return opened.error();
-    return readKeys(in, path, truncated);
+    return readKeys(in, path);
 }
 
 }  // namespace raftarium::control

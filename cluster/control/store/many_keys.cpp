@@ -4,6 +4,7 @@
 // Actions on many keys. They read at the leader without a quorum, and each transaction checks what was read.
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/plan/plan_sources.h"
+#include "cluster/control/plan/plan_text.h"
 #include "cluster/control/plan/plan_writer.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
@@ -134,11 +135,16 @@ base::Result<ActionOutcome> importKeys(const std::string& file, const client::Cl
     outcome->leasesLost = std::ranges::count_if(
         plan->steps, [](const WriteStep& step) { return step.lease != 0 && step.outcome == WriteOutcome::written; });
     outcome->withoutValues = outcome->keys > 0 && plan->valuesOmitted;
+    outcome->fileNotes = sourceNotesOf(*plan);
+    if (plan->format) outcome->fileNotes.insert(outcome->fileNotes.begin(), formatText(*plan->format));
+    if (plan->counts().of(WriteKind::undecided) > 0)
+        outcome->fileNotes.push_back({RAFTARIUM_TEXT("Control", "To write the doubtful values anyway, use '{0}'."),
+                                      {"raftariumctl keys import --include-uncertain"}});
     return outcome;
 }
 
 std::vector<base::Text> importNotes(const ActionOutcome& outcome) {
-    std::vector<base::Text> notes;
+    std::vector<base::Text> notes = outcome.fileNotes;
     if (outcome.keysSkipped > 0)
         notes.push_back(
             {RAFTARIUM_TEXT("Control", "Keys skipped because they already exist: {0}."), {outcome.keysSkipped}});

@@ -191,7 +191,8 @@ base::Status run(Commands& commands, Action action) {
         return print("cluster " + checkpoint->name +
                      " now has a copy of all the data; start it with 'raftariumctl cluster start " + checkpoint->name +
                      "'\n");
-    if (outcome->keys > 0 || outcome->keysSkipped > 0 || std::holds_alternative<control::PutBackKeys>(action)) {
+    if (outcome->keys > 0 || std::holds_alternative<control::ImportKeys>(action) ||
+        std::holds_alternative<control::PutBackKeys>(action)) {
         std::string text = std::to_string(outcome->keys) + " keys changed\n";
         for (const base::Text& note : control::importNotes(*outcome)) text += note.english() + "\n";
         return print(text);

@@ -23,7 +23,7 @@ namespace {
 struct KeysArguments {
     std::string file, filePrefix;  // of an import
     control::CopyRequest copy;     // of a copy or a move
-    bool imports = false, dryRun = false, overwrite = false;
+    bool imports = false, dryRun = false, overwrite = false, includeUncertain = false;
 };
 
 std::string quotedKey(const std::string& key) { return "\"" + base::byteText(key) + "\""; }
@@ -38,6 +38,9 @@ base::Result<control::WritePlan> planKeysImport(const KeysArguments& arguments) 
     if (leftOut > 0)
         plan->notes.push_back({{"", "Keys in the file that do not start with {0} are left out: {1}."},
                                {quotedKey(arguments.filePrefix), leftOut}});
+    control::noteNeighbors(*plan, arguments.filePrefix);
+    if (arguments.includeUncertain)
+        for (control::WriteStep& step : plan->steps) step.choice = 0;
     return plan;
 }
 
@@ -165,7 +168,8 @@ base::Status runKeysCommand(Commands& commands, const KeysArguments& arguments) 
 }
 
 void addKeysFlags(Commands& commands, CLI::App* command, const std::shared_ptr<KeysArguments>& arguments) {
-    command->add_flag("--dry-run", arguments->dryRun, "List what would happen to each key, and write nothing");
+    command->add_flag("--dry-run", arguments->dryRun,
+                      "List what would happen to each key, with its values, and write nothing");
     command->add_flag("--overwrite", arguments->overwrite,
                       "Replace keys that already exist (by default, they are skipped and listed)");
     commands.onRun(command, [&commands, arguments] { return runKeysCommand(commands, *arguments); });
@@ -198,6 +202,9 @@ void addKeysCommands(Commands& commands) {
                      "JSON file, such as the output of `get --prefix -w json`, or - for standard input")
         ->required();
     command->add_option("--prefix", arguments->filePrefix, "Import only the keys that start with this prefix");
+    command->add_flag(
+        "--include-uncertain", arguments->includeUncertain,
+        "Also write the values that the file marks as doubtful (by default, they are skipped and listed)");
     addKeysFlags(commands, command, arguments);
     addKeysCopyCommand(commands, keys, false);
     addKeysCopyCommand(commands, keys, true);

@@ -7,6 +7,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/control/plan/plan_text.h"
 #include "cluster/control/store/key_file.h"
+#include "cluster/keys/value_excerpts.h"
 
 #include <absl/strings/str_join.h>
 #include <nlohmann/json.hpp>
@@ -27,9 +28,28 @@ constexpr std::array<const char*, control::kWriteOutcomes> kJsonOutcomes{"not_wr
 std::vector<std::string> notesOfReport(const KeysReport& report) {
     std::vector<std::string> notes;
     for (const base::Text& note : control::notesOf(report.plan, !report.dryRun)) notes.push_back(note.english());
-    if (report.plan.counts().of(control::WriteKind::exists) > 0)
+    const control::WriteCounts counts = report.plan.counts();
+    if (counts.of(control::WriteKind::undecided) > 0)
+        notes.emplace_back("To write the doubtful values anyway, add --include-uncertain.");
+    if (counts.of(control::WriteKind::exists) > 0)
         notes.emplace_back("To replace the keys that already exist, add --overwrite.");
     return notes;
+}
+
+std::string valuesTextOfStep(const control::WriteStep& step) {
+    constexpr std::size_t kMaxValueBytes = 60;
+    const keys::ValueExcerpts values = keys::valueExcerpts(step, kMaxValueBytes);
+    return (values.chosen ? " = " + values.chosen->english() : "") +
+           (values.current ? ", currently " + values.current->english() : "");
+}
+
+void addValuesOfStep(const control::WriteStep& step, ReportJson& row) {
+    if (keys::hidesValues(step)) {
+        row["values_hidden"] = true;
+        return;
+    }
+    if (const auto& value = step.chosenState().value) control::bytesField("value", *value).addTo(row);
+    if (const auto& value = step.currentValue()) control::bytesField("current_value", *value).addTo(row);
 }
 
 }  // namespace
@@ -45,13 +65,16 @@ std::string KeysReport::text() const {
     };
 
     std::string out = "Target: " + (localCluster.empty() ? "" : "local cluster " + localCluster + " at ") +
-                      absl::StrJoin(endpoints, ",") + " (cluster ID " + base::hexId(plan.clusterId) + ")\n\n";
+                      absl::StrJoin(endpoints, ",") + " (cluster ID " + base::hexId(plan.clusterId) + ")\n";
+    if (plan.format) out += control::formatText(*plan.format).english() + "\n";
+    out += "\n";
     const std::size_t headingBytes = out.size();
     for (const control::WriteStep& step : plan.steps) {
         if (step.outcome == control::WriteOutcome::written) continue;
         const control::WriteKind kind = plan.kindOf(step);
         out += line(dryRun ? control::plannedText(plan, kind) : control::outcomeText(plan, kind, step.outcome),
-                    (step.sourceKey.empty() ? "" : base::byteText(step.sourceKey) + " -> ") + base::byteText(step.key));
+                    (step.sourceKey.empty() ? "" : base::byteText(step.sourceKey) + " -> ") + base::byteText(step.key) +
+                        (dryRun ? valuesTextOfStep(step) : ""));
     }
     if (out.size() > headingBytes) out += "\n";
     for (const control::PlanTotal& total : totals)
@@ -64,6 +87,7 @@ std::string KeysReport::text() const {
 std::string KeysReport::json() const {
     ReportJson out{{"endpoints", endpoints}, {"cluster_id", base::hexId(plan.clusterId)}, {"dry_run", dryRun}};
     if (!localCluster.empty()) out["cluster"] = localCluster;
+    if (plan.format) out["format"] = plan.format->english();
     if (result.revision != 0) out["revision"] = result.revision;
     ReportJson keys = ReportJson::array(), totals = ReportJson::object();
     for (const control::WriteStep& step : plan.steps) {
@@ -75,7 +99,11 @@ std::string KeysReport::json() const {
         control::bytesField("key", step.key).addTo(row);
         if (!step.sourceKey.empty()) control::bytesField("source", step.sourceKey).addTo(row);
         row["action"] = action;
-        if (!dryRun) row["outcome"] = outcome;
+        if (step.isDoubtful()) row["certain"] = false;
+        if (dryRun)
+            addValuesOfStep(step, row);
+        else
+            row["outcome"] = outcome;
         const char* const group = dryRun ? action : outcome;
         totals[group] = totals.value(group, std::size_t{0}) + 1;
     }

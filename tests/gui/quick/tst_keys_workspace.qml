@@ -212,6 +212,8 @@ Item {
             shown(`${bench.file("none.jsonl")} cannot be read: No such file or directory`)
             Find.field(Find.top(root), "file").text = bench.file("keys.jsonl")
             shown("Skip: already the same (2) · Skip: already exists (1)")
+            shown("File format: rows with a key and a value")
+            shown('currently "mine"')
             verify(!Find.button(Find.top(root), "Import").enabled)
             press("Overwrite existing keys")
             confirm("Overwrite (1) · Skip: already the same (2)", "Import",

@@ -68,6 +68,12 @@ Rectangle {
             }
         }
         SmallText {
+            Layout.fillWidth: true
+            visible: text.length > 0 && !root.working
+            text: root.preview.format
+            wrapMode: Text.Wrap
+        }
+        SmallText {
             id: notes
             Layout.fillWidth: true
             visible: text.length > 0 && !root.working
@@ -114,8 +120,10 @@ Rectangle {
                     height: Math.round(1.8 * Theme.smallSize)
                     selected: index === root.preview.current && (root.choosing || list.activeFocus)
                     focused: list.activeFocus
-                    hint: name.truncated ? row.name : ""
+                    hint: name.truncated || value.truncated || current.truncated
+                        ? [row.name, row.value, row.current].filter(part => part.length > 0).join("\n") : ""
                     Accessible.name: `${row.name}: ${row.action}`
+                    Accessible.description: `${row.value} ${row.current}`
                     onClicked: {
                         root.preview.current = index
                         list.forceActiveFocus()
@@ -134,9 +142,17 @@ Rectangle {
                             elide: Text.ElideMiddle
                         }
                         SmallText {
-                            Layout.preferredWidth: 0.22 * step.width
-                            visible: step.width > 48 * Theme.smallSize
+                            id: value
+                            Layout.preferredWidth: 0.18 * step.width
                             text: step.row.value
+                            isData: true
+                            fixed: true
+                        }
+                        SmallText {
+                            id: current
+                            Layout.preferredWidth: 0.26 * step.width
+                            visible: root.preview.rows.hasCurrent
+                            text: step.row.current
                             isData: true
                             fixed: true
                             quiet: true
@@ -146,7 +162,7 @@ Rectangle {
                             Layout.maximumWidth: 0.3 * step.width
                             horizontalAlignment: Text.AlignRight
                             onImplicitWidthChanged: list.detailWidth = Math.max(list.detailWidth, implicitWidth)
-                            visible: step.width > 40 * Theme.smallSize
+                            visible: step.width > (current.visible ? 60 : 40) * Theme.smallSize
                             text: step.row.detail
                             quiet: true
                         }

@@ -26,7 +26,7 @@ Dialog {
     readonly property bool written: preview.phase === WritePreview.Written
     readonly property bool locked: target.isOpenCluster && session.api.readOnly
     readonly property string obstacle: imports && file.text.trim().length === 0
-        ? qsTr("Choose a file that Raftarium exported, or the output of “etcdctl get --prefix -w json”.")
+        ? qsTr("Choose a file from Raftarium’s Export, “etcdctl get --prefix -w json” or “consul kv export”.")
         : !imports && scopeForm.obstacle.length > 0 ? scopeForm.obstacle
         : target.name.length === 0 ? qsTr("Choose the cluster to write to.")
         : target.isOpenCluster && !session.api.reachable ? qsTr("No node is reachable.")

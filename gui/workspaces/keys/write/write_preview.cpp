@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/write/write_preview.h"
 
+#include "cluster/control/plan/cluster_identity.h"
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/plan/plan_text.h"
 #include "cluster/control/plan/plan_writer.h"
@@ -62,13 +63,24 @@ WritePreview::Planner WritePreview::planner(const WriteTarget::Connection& targe
         request.query.removesNewKeys = inPlace && !request.query.deleted && request.query.revision > 0;
         return [request, serializable, inPlace](const control::Progress& progress) {
             auto plan = request.planRestore(serializable, progress);
-            if (plan) plan->expectsKeys = inPlace;
+            if (!plan) return plan;
+            plan->expectsKeys = inPlace;
+            if (const auto& sets = request.query.keys; sets.size() == 1)
+                control::noteNeighbors(*plan, sets.front().key);
             return plan;
         };
     }
     control::CopyRequest copy = m_scope->copyRequest(m_to);
     copy.move = m_operation == Move;
-    copy.toOtherCluster = !inPlace && target.name != m_scope->source()->session()->clusterName();
+    // Files are no cluster, and local clusters have unique names. Any other address may lead to the open cluster.
+    const KeySource& source = *m_scope->source();
+    if (!inPlace && source.live() && (source.remote() || !target.local))
+        return [request, serializable, copy, target](const control::Progress& progress) {
+            return control::planCopyBetween({request.reader(serializable), !serializable},
+                                            {control::clusterReader(target.servers, target.local), !target.local}, copy,
+                                            progress);
+        };
+    copy.toOtherCluster = !inPlace && (!source.live() || target.name != source.session()->clusterName());
     return [request, serializable, copy](const control::Progress& progress) {
         return control::planCopy(request.reader(serializable), copy, progress);
     };
@@ -135,6 +147,7 @@ void WritePreview::summarize() {
     m_notes.clear();
     m_counts = m_plan ? m_plan->counts() : control::WriteCounts();
     m_clusterId = m_plan && m_plan->clusterId != 0 ? QString::number(m_plan->clusterId, 16) : QString();
+    m_format = m_plan && m_plan->format ? say(control::formatText(*m_plan->format)) : QString();
     if (m_plan) {
         for (const control::PlanTotal& total : totalsOf(*m_plan, afterWriting))
             totals << QStringLiteral("%1 (%L2)").arg(say(total.label)).arg(total.keys);
@@ -175,8 +188,8 @@ int WritePreview::destroyedKeys() const {
 
 QVariantList WritePreview::choices() const {
     const control::WriteStep* step = m_rows.stepAt(m_current);
-    return step && step->isDoubtful() && !step->valueUnknown ? WriteRows::choicesOf(*step, m_scope->history().get())
-                                                             : QVariantList();
+    if (!step || !step->isDoubtful() || step->valueUnknown) return {};
+    return WriteRows::choicesOf(*step, m_operation == Import ? nullptr : m_scope->history().get());
 }
 
 bool WritePreview::mayBeUnknown() const {
@@ -207,6 +220,7 @@ void WritePreview::chooseNewest() {
 QString WritePreview::reportText() const {
     if (m_phase != Written) return {};
     QStringList lines{m_target->name(), m_totals};
+    if (!m_format.isEmpty()) lines << m_format;
     if (!m_error.isEmpty()) lines << m_error;
     lines << m_notes << QString();
     for (int row = 0; const control::WriteStep* step = m_rows.stepAt(row); ++row)

@@ -26,6 +26,7 @@ class WritePreview : public QObject {
     Q_PROPERTY(Phase phase READ phase NOTIFY changed)
     Q_PROPERTY(raftarium::gui::LongWork* work READ work CONSTANT)
     Q_PROPERTY(QString error READ error NOTIFY changed)  // why there is no plan, or why it was not written in full
+    Q_PROPERTY(QString format MEMBER m_format NOTIFY changed)  // says how an imported file was understood
     Q_PROPERTY(QString totals MEMBER m_totals NOTIFY changed)
     Q_PROPERTY(QStringList notes MEMBER m_notes NOTIFY changed)
     Q_PROPERTY(QString clusterId MEMBER m_clusterId NOTIFY changed)  // of the target, in hex
@@ -105,7 +106,7 @@ private:
     Phase m_phase = Idle;
     std::shared_ptr<control::WritePlan> m_plan;  // while it is being written, only the writer may use its outcomes
     control::WriteCounts m_counts;
-    QString m_error, m_totals, m_clusterId;
+    QString m_error, m_format, m_totals, m_clusterId;
     QStringList m_notes;
     int m_current = -1;
     WriteRows m_rows{this};

@@ -9,6 +9,7 @@
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/inspect/values/kubernetes_object.h"
 #include "cluster/inspect/values/value_format.h"
+#include "cluster/keys/value_excerpts.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 
@@ -68,10 +69,14 @@ void WriteRows::show(std::shared_ptr<control::WritePlan> plan, bool afterWriting
     beginResetModel();
     m_plan = std::move(plan);
     m_afterWriting = afterWriting;
+    m_hasCurrent = m_plan && std::ranges::any_of(m_plan->steps, [](const control::WriteStep& step) {
+                       return step.otherCurrentValue || (step.currentValue() && step.isDoubtful());
+                   });
     m_order.clear();
     for (const std::vector<std::uint32_t>& group : groups) m_order.insert(m_order.end(), group.begin(), group.end());
     endResetModel();
     emit countChanged();
+    emit shown();
 }
 
 void WriteRows::refresh() {
@@ -83,7 +88,7 @@ control::WriteStep* WriteRows::stepAt(int row) const {
 }
 
 QVariant WriteRows::data(const QModelIndex& index, int role) const {
-    constexpr std::size_t kMaxNameBytes = 300, kMaxValueBytes = 80;
+    constexpr std::size_t kMaxNameBytes = 300, kMaxValueBytes = 32;
     const control::WriteStep* step = stepAt(index.row());
     if (step == nullptr || role != kWholeRow) return {};
     const WriteKind kind = m_plan->kindOf(*step);
@@ -100,7 +105,9 @@ QVariant WriteRows::data(const QModelIndex& index, int role) const {
     if (m_plan->losesLease(*step)) details << tr("loses its lease");
     if (step->deletedAt != 0) details << tr("deleted at %1").arg(step->deletedAt);
     if (value) details << QString::fromStdString(base::binarySize(value->size()));
-    if (value) row.value = valueExcerptOf(step->key, *value, kMaxValueBytes);
+    const keys::ValueExcerpts values = keys::valueExcerpts(*step, kMaxValueBytes);
+    if (values.chosen) row.value = say(*values.chosen);
+    if (values.current) row.current = (m_afterWriting ? tr("was %1") : tr("currently %1")).arg(say(*values.current));
     row.detail = details.join(QStringLiteral(" · "));
     return QVariant::fromValue(row);
 }

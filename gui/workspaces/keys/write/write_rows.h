@@ -16,14 +16,15 @@ struct WriteRow {
     Q_GADGET
     QML_VALUE_TYPE(writeRow)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
-    Q_PROPERTY(QString value MEMBER value CONSTANT)  // an excerpt of the new value
+    Q_PROPERTY(QString value MEMBER value CONSTANT)      // an excerpt of the new value
+    Q_PROPERTY(QString current MEMBER current CONSTANT)  // describes the target's value, if that differs
     Q_PROPERTY(QString detail MEMBER detail CONSTANT)
     Q_PROPERTY(QString action MEMBER action CONSTANT)
     Q_PROPERTY(bool writes MEMBER writes CONSTANT)
     Q_PROPERTY(bool alarming MEMBER alarming CONSTANT)  // it destroys a value, or it failed
 
 public:
-    QString name{}, value{}, detail{}, action{};
+    QString name{}, value{}, current{}, detail{}, action{};
     bool writes = false, alarming = false;
 };
 
@@ -31,6 +32,7 @@ class WriteRows : public raftarium::gui::Rows {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to a WritePreview")
+    Q_PROPERTY(bool hasCurrent MEMBER m_hasCurrent NOTIFY shown)  // some row may have a `current` value
 
 public:
     using Rows::Rows;
@@ -50,10 +52,13 @@ public:
     // history, if there is one, knows who wrote it.
     static QVariantList choicesOf(const control::WriteStep& step, const inspect::StoreHistory* history);
 
+signals:
+    void shown();
+
 private:
     std::shared_ptr<control::WritePlan> m_plan;
     std::vector<std::uint32_t> m_order;
-    bool m_afterWriting = false;
+    bool m_afterWriting = false, m_hasCurrent = false;
 };
 
 }  // namespace raftarium::gui

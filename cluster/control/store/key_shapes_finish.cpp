@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file has the decisions of KeyShapes that need the whole file.
+#include "cluster/base/text_encoding.h"
+#include "cluster/control/store/key_shapes.h"
+
+#include <absl/strings/ascii.h>
+
+#include <iterator>
+#include <utility>
+
+namespace raftarium::control {
+namespace {
+
+// A word that happens to be valid Base64, such as "true", has no padding and rarely decodes to text.
+bool looksLikeBase64(const std::vector<StoredKey>& keys, const std::vector<std::size_t>& rows,
+                     std::string StoredKey::*part) {
+    const auto isControl = [](unsigned char byte) { return absl::ascii_iscntrl(byte) && !absl::ascii_isspace(byte); };
+    bool hasEvidence = false;
+    for (const std::size_t row : rows) {
+        const std::string& text = keys[row].*part;
+        const auto bytes = strictBase64(text);
+        if (!bytes) return false;
+        const bool isText = !text.empty() && base::isValidUtf8(*bytes) && std::ranges::none_of(*bytes, isControl);
+        hasEvidence = hasEvidence || isText || text.ends_with('=');
+    }
+    return hasEvidence;
+}
+
+}  // namespace
+
+bool KeyShapes::finish() {
+    if (m_objects == 1 && m_problemIfAlone) return reject(m_firstLine, *m_problemIfAlone);
+    addNotes();
+    if (!decodeLooseRows()) return false;
+    applyDoubts();
+    for (const auto& [shape, rows] : m_shapes) {
+        base::Text name{RAFTARIUM_TEXT("Control", "rows with a key and a value"), {}};
+        if (shape == Shape::map)
+            name.pattern = RAFTARIUM_TEXT("Control", "a map of keys to values");
+        else if (shape == Shape::etcd)
+            name.pattern = RAFTARIUM_TEXT(
+                "Control", "etcd's JSON (Base64 is decoded; revisions and other metadata are not imported)");
+        else if (shape == Shape::looseEtcd)
+            name.pattern =
+                RAFTARIUM_TEXT("Control", "etcd's rows as plain text (revisions and other metadata are not imported)");
+        else if (shape == Shape::consul)
+            name.pattern = RAFTARIUM_TEXT(
+                "Control", "Consul's JSON (Base64 values are decoded; flags and indexes are not imported)");
+        m_file.format = shape == m_shapes.begin()->first
+                            ? name
+                            : base::Text{RAFTARIUM_TEXT("Control", "{0}, and also {1}"), {m_file.format, name}};
+    }
+    return true;
+}
+
+// Rows with etcd's revisions outside of "kvs" were either cut out of a response, or decoded by another program.
+bool KeyShapes::decodeLooseRows() {
+    const auto loose = m_shapes.find(Shape::looseEtcd);
+    if (loose == m_shapes.end()) return true;
+    std::vector<StoredKey>& keys = m_file.keys;
+    const std::vector<std::size_t>& rows = loose->second;
+    const auto isCoded = [&](std::size_t row) { return strictBase64(keys[row].key) && strictBase64(keys[row].value); };
+    if (!std::ranges::all_of(rows, isCoded)) {
+        if (!looksLikeBase64(keys, rows, &StoredKey::key) && !looksLikeBase64(keys, rows, &StoredKey::value))
+            return true;
+        return reject(m_firstLooseLine,
+                      {RAFTARIUM_TEXT("Control",
+                                      "only the keys or only the values look like Base64. Name a Base64 field "
+                                      "\"key64\" or \"value64\", or keep only \"key\" and \"value\" for plain text"),
+                       {}});
+    }
+    for (const std::size_t row : rows) {
+        StoredKey& one = keys[row];
+        std::string key = *strictBase64(one.key);
+        if (!base::isValidUtf8(key))
+            return reject(m_firstLooseLine,
+                          {RAFTARIUM_TEXT("Control",
+                                          "cannot tell whether the key \"{0}\" is plain text or Base64; "
+                                          "import etcdctl's complete output, including \"kvs\""),
+                           {base::byteTextBegin(one.key, 60)}});
+        one.key = std::move(key);
+        one.value = *strictBase64(one.value);
+        for (std::string& other : one.otherValues) other = strictBase64(other).value_or(other);
+    }
+    m_shapes.erase(loose);
+    m_shapes.try_emplace(Shape::etcd);
+    return true;
+}
+
+void KeyShapes::applyDoubts() {
+    std::set<std::string_view> withRow;
+    for (StoredKey& key : m_file.keys) {
+        if (const auto doubt = m_doubts.find(key.key); doubt != m_doubts.end()) {
+            withRow.insert(doubt->first);
+            key.doubtful = true;
+            key.mayBeUnlisted = key.mayBeUnlisted || doubt->second.mayBeUnlisted;
+            std::ranges::copy(doubt->second.otherValues, std::back_inserter(key.otherValues));
+        }
+        if (key.doubtful && key.otherValues.empty()) key.mayBeUnlisted = true;
+    }
+    NameExamples withoutRow;
+    for (const auto& [key, doubt] : m_doubts)
+        if (!withRow.contains(key)) withoutRow.add(key);
+    if (withoutRow.count() > 0)
+        m_file.notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "These keys are left out, because the file is not certain that they existed: {0}."),
+             {withoutRow.text()}});
+}
+
+void KeyShapes::addNotes() {
+    std::vector<base::Text>& notes = m_file.notes;
+    if (m_ignoredFields.count() > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "These fields of the file are ignored: {0}."), {m_ignoredFields.text()}});
+    if (m_truncated)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan", "The file says that more keys exist, so it was probably exported with --limit."),
+             {}});
+    if (m_incomplete)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Plan",
+                            "The file says that its source was incomplete, so keys may be missing or outdated."),
+             {}});
+    // Our own export writes a stored Base64 text in the same way, so this cannot be an error.
+    if (const auto rows = m_shapes.find(Shape::rows); rows != m_shapes.end())
+        for (const auto& [part, name] : {std::pair(&StoredKey::key, "key"), {&StoredKey::value, "value"}})
+            if (looksLikeBase64(m_file.keys, rows->second, part))
+                notes.push_back({RAFTARIUM_TEXT("Plan",
+                                                "Every \"{0}\" looks like Base64, but is imported as it is written. To "
+                                                "decode it, rename the field to \"{0}64\"."),
+                                 {name}});
+    const auto isText = [this](std::size_t row) { return base::isValidUtf8(m_file.keys[row].key); };
+    if (const auto rows = m_shapes.find(Shape::etcd);
+        rows != m_shapes.end() && std::ranges::none_of(rows->second, isText))
+        notes.push_back({RAFTARIUM_TEXT("Plan",
+                                        "Every key is binary after decoding its Base64. If the file has plain text, "
+                                        "import only the list inside \"kvs\", with the fields \"key\" and \"value\"."),
+                         {}});
+}
+
+}  // namespace raftarium::control
