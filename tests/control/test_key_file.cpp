@@ -261,6 +261,8 @@ private slots:
         row("Consul, decoded", R"([{"key":"a","flags":0,"value":"on"}])", "is not Base64");
         row("Consul, in part", R"({"key":"b","flags":0,"value":"MQ=="})" + good, "only some rows");
         row("half decoded", R"({"key":"a/b","mod_revision":3,"value":"MQ=="})", "only the keys or only the values");
+        row("a history", R"({"kvs":[{"key":"YQ==","value":"Mg=="},{"key":"YQ==","value":"MQ=="}]})",
+            "several versions");
         row("text in kvs", R"({"kvs":[{"key":"app/abc","value":"MQ=="}]})", "not valid Base64");
     }
     void badFiles() {

@@ -78,6 +78,7 @@ bool KeyShapes::add(KeyFileObject&& object) {
 
 // The rows in "kvs" have been added already.
 bool KeyShapes::addResponse(const KeyFileObject& response) {
+    m_previousKeyInResponse.clear();
     m_truncated = m_truncated || response.says(FieldRole::more, "true");
     for (const KeyFileField& field : response.fields) {
         if (field.role == FieldRole::header && field.kind == FieldKind::object) {
@@ -168,6 +169,13 @@ bool KeyShapes::addRow(const KeyFileObject& row) {
                                           "values as plain text"),
                            {quotedName(*key)}});
     }
+    // Only a history has several rows for a key in one response, and its last row is the oldest.
+    if (shape == Shape::etcd && std::exchange(m_previousKeyInResponse, *key) == *key)
+        return reject(row.line,
+                      {RAFTARIUM_TEXT("Control",
+                                      "\"kvs\" has several versions of {0}. Keep only the version that you "
+                                      "want to import, or export the key with \"get\" instead of \"history\""),
+                       {quotedName(*key)}});
     stored.key = std::move(*key);
     stored.valueOmitted = !value && shape != Shape::consul;
     stored.value = std::move(value).value_or("");

@@ -46,6 +46,7 @@ private:
     std::map<Shape, std::vector<std::size_t>> m_shapes;  // the positions in m_file.keys of each shape's rows
     std::map<std::string, StoredKey> m_doubts;
     std::set<std::string> m_previousMapKeys;
+    std::string m_previousKeyInResponse;
     NameExamples m_ignoredFields;
     std::size_t m_objects = 0, m_firstLine = 0, m_firstLooseLine = 0;
     std::optional<base::Text> m_problemIfAlone;  // the first object is ambiguous unless others follow

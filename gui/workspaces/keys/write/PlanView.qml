@@ -120,7 +120,7 @@ Rectangle {
                     height: Math.round(1.8 * Theme.smallSize)
                     selected: index === root.preview.current && (root.choosing || list.activeFocus)
                     focused: list.activeFocus
-                    hint: name.truncated || value.truncated || current.truncated
+                    hint: name.truncated || newValue.truncated || currentValue.truncated
                         ? [row.name, row.value, row.current].filter(part => part.length > 0).join("\n") : ""
                     Accessible.name: `${row.name}: ${row.action}`
                     Accessible.description: `${row.value} ${row.current}`
@@ -136,21 +136,24 @@ Rectangle {
                         SmallText {
                             id: name
                             Layout.fillWidth: true
+                            Layout.preferredWidth: 0.4 * step.width
                             text: step.row.name
                             isData: true
                             fixed: true
                             elide: Text.ElideMiddle
                         }
                         SmallText {
-                            id: value
-                            Layout.preferredWidth: 0.18 * step.width
+                            id: newValue
+                            Layout.fillWidth: true
+                            Layout.preferredWidth: 0.22 * step.width
                             text: step.row.value
                             isData: true
                             fixed: true
                         }
                         SmallText {
-                            id: current
-                            Layout.preferredWidth: 0.26 * step.width
+                            id: currentValue
+                            Layout.fillWidth: true
+                            Layout.preferredWidth: 0.33 * step.width
                             visible: root.preview.rows.hasCurrent
                             text: step.row.current
                             isData: true
@@ -162,7 +165,7 @@ Rectangle {
                             Layout.maximumWidth: 0.3 * step.width
                             horizontalAlignment: Text.AlignRight
                             onImplicitWidthChanged: list.detailWidth = Math.max(list.detailWidth, implicitWidth)
-                            visible: step.width > (current.visible ? 60 : 40) * Theme.smallSize
+                            visible: step.width > (currentValue.visible ? 60 : 40) * Theme.smallSize
                             text: step.row.detail
                             quiet: true
                         }
