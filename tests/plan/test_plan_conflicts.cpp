@@ -192,19 +192,19 @@ private slots:
         };
         const auto preview = [](const control::CopyEnd& source, const control::CopyEnd& target, const char* to) {
             const auto plan = control::planCopyBetween(source, target, {"p/", to, true});
-            return plan ? totalsText(*plan, false) + ". " + notesText(*plan) : errorText(plan.error());
+            return plan ? QString("Keys: %1. ").arg(plan->steps.size()) + notesText(*plan) : errorText(plan.error());
         };
         const control::CopyEnd source = withId(*server, 7);
         VERIFY_CONTAINS(preview(source, withId(*server, 7), "p/bak/"),
-                        "Create 1. The target has the source's cluster ID, so");
+                        "Keys: 1. The target has the source's cluster ID, so");
         VERIFY_CONTAINS(preview(source, withId(*server, 7), "p/"),
                         "are the same. The target has the source's cluster ID");
-        VERIFY_CONTAINS(preview(source, withId(*server, 0), "p/bak/"), "Create 1. A cluster ID is unknown");
-        QCOMPARE(preview(source, withId(twin, 8), "p/bak/"), "Create 2. ");
-        QCOMPARE(preview(source, withId(twin, 0), "p/"), "Create 2. ");
-        VERIFY_CONTAINS(preview(source, withId(twin, 7), "p/"), "Create 2. The target has the source's cluster ID but");
+        VERIFY_CONTAINS(preview(source, withId(*server, 0), "p/bak/"), "Keys: 1. A cluster ID is unknown");
+        QCOMPARE(preview(source, withId(twin, 8), "p/bak/"), "Keys: 2. ");
+        QCOMPARE(preview(source, withId(twin, 0), "p/"), "Keys: 2. ");
+        VERIFY_CONTAINS(preview(source, withId(twin, 7), "p/"), "Keys: 2. The target has the source's cluster ID but");
         // Revisions prove nothing if the reads may be stale, so only the keys tell these two apart.
-        VERIFY_CONTAINS(preview(withId(*server, 7, false), withId(twin, 7, false), "p/"), "Create 2. ");
+        VERIFY_CONTAINS(preview(withId(*server, 7, false), withId(twin, 7, false), "p/"), "Keys: 2. ");
     }
 
     void aPlanIsNotWrittenToAnotherCluster() {
