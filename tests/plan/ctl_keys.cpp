@@ -133,7 +133,7 @@ private slots:
         }
         const QString binary = folder.filePath("snapshot.db");
         std::ofstream(binary.toStdString()) << std::string(16, '\0') << "\xed\xda\x0c\xed";
-        VERIFY_CONTAINS(keys("import " + binary).error, "snapshot, open it in the app");
+        VERIFY_CONTAINS(keys("import " + binary).error, "is an etcd database or snapshot");
     }
 
     void mistakesAreExplained() {
