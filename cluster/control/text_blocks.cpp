@@ -5,7 +5,6 @@
 
 #include <cerrno>
 #include <cstring>
-#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -39,18 +38,17 @@ std::string_view TextBlocks::next() {
     return {};
 }
 
-base::Status openText(const std::string& path, std::ifstream& in) {
-    std::error_code ignored;
-    if (std::filesystem::is_directory(path, ignored)) return unreadableText(path, EISDIR);
+base::Status openText(const std::string& path, std::ifstream& in, archive::FileUse use) {
+    if (auto checked = archive::checkFileKind(path, use); !checked) return checked;
     errno = 0;
     in.open(path, std::ios::binary);
     if (!in) return unreadableText(path, errno != 0 ? errno : ENOENT);
     return {};
 }
 
-base::Result<std::string> readText(const std::string& path) {
+base::Result<std::string> readText(const std::string& path, archive::FileUse use) {
     std::ifstream in;
-    if (auto opened = openText(path, in); !opened) return opened.error();
+    if (auto opened = openText(path, in, use); !opened) return opened.error();
     TextBlocks blocks(in);
     std::string out;
     for (std::string_view block = blocks.next(); !block.empty(); block = blocks.next()) {

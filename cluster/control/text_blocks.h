@@ -5,6 +5,7 @@
 // UTF-8, a block at a time, so that a large one needs no memory.
 #pragma once
 
+#include "cluster/archive/file_use.h"
 #include "cluster/base/result.h"
 #include "cluster/base/text_encoding.h"
 
@@ -32,10 +33,10 @@ private:
     std::string m_bytes, m_text;
 };
 
-// Opens a file for reading, of any kind but a directory. Errc::ioError with its name and the reason.
-base::Status openText(const std::string& path, std::ifstream& in);
+// Opens a file or pipe for reading, unless it is clearly not what `use` needs. The error has its name and the reason.
+base::Status openText(const std::string& path, std::ifstream& in, archive::FileUse use = archive::FileUse::json);
 // The whole file, or an error if it is larger than kTextFileBytesMax.
 inline constexpr std::size_t kTextFileBytesMax = 16 << 20;
-base::Result<std::string> readText(const std::string& path);
+base::Result<std::string> readText(const std::string& path, archive::FileUse use = archive::FileUse::json);
 
 }  // namespace raftarium::control

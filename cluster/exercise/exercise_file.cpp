@@ -138,8 +138,13 @@ base::Result<Exercise> builtInExercise(const std::string& name) {
 }
 
 base::Result<Exercise> findExercise(const std::string& nameOrPath) {
-    if (!yaml::meansFile(nameOrPath)) return builtInExercise(nameOrPath);
-    const auto text = control::readText(nameOrPath);
+    if (!yaml::meansFile(nameOrPath)) {
+        auto builtIn = builtInExercise(nameOrPath);
+        if (builtIn) return builtIn;
+        const base::Status checked = archive::checkFileKind(nameOrPath, archive::FileUse::exercise);
+        return checked ? builtIn.error() : checked.error();
+    }
+    const auto text = control::readText(nameOrPath, archive::FileUse::exercise);
     if (!text) return base::Error{base::Errc::notFound, "cannot load the exercise: " + text.error().text};
     return parseExercise(*text, nameOrPath, std::filesystem::path(nameOrPath).stem());
 }

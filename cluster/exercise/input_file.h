@@ -21,12 +21,7 @@ struct InputFile {
     base::Result<std::unique_ptr<observe::TraceRecords>> openRecords() const;
 };
 
-enum class FileFormat { recording, zip, otherArchive, other };
-
-// The number of leading bytes that formatOf() needs.
-inline constexpr std::size_t kFormatBytes = 512;
-FileFormat formatOf(std::string_view leadingBytes);
-// Only regular files are opened. Anything else fails, with the reason as the error text.
-base::Result<FileFormat> formatOfFile(const std::string& path);
+// Returns true for a recording or an archive, which results must not overwrite.
+bool mayBeSubmission(const std::string& path);
 
 }  // namespace raftarium::exercise

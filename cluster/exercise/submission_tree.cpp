@@ -3,6 +3,7 @@
 
 #include "cluster/exercise/submission_tree.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/archive/zip_reader.h"
 #include "cluster/base/catalog.h"
 
@@ -11,6 +12,7 @@
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
+#include <cstring>
 #include <filesystem>
 #include <map>
 
@@ -20,12 +22,15 @@ namespace {
 namespace fs = std::filesystem;
 using NodeKind = SubmissionNode::Kind;
 
-constexpr int kZipFolderDepthMax = 32;  // deeper folders become part of the file's name
+constexpr int kZipFolderDepthMax = 32;        // deeper folders become part of the file's name
+constexpr std::size_t kEntryHeadBytes = 512;  // enough to detect a recording or an archive
 
-// Operating systems and tools add these files on their own.
-bool isSystemFile(const std::string& name) {
-    return name.starts_with("._") || name == "__MACOSX" || name == ".DS_Store" || name == ".git" ||
-           name == "Thumbs.db" || name == "desktop.ini";
+LocalizedText localizeFileText(const base::Text& text) {
+    std::vector<base::LocalizedValue> values;
+    for (const base::TextValue& value : text.values)
+        values.push_back(value.text ? base::LocalizedValue(localizeFileText(*value.text))
+                                    : base::LocalizedValue(value.plain));
+    return base::localize(text.pattern, values);
 }
 
 SubmissionNode folderNode(const std::string& name) {
@@ -60,9 +65,10 @@ public:
     SubmissionNode scanPath(const fs::path& path, const std::string& name) {
         std::error_code error;
         if (fs::is_directory(path, error)) return scanFolder(path, name);
-        const auto format = formatOfFile(path);
-        if (!format) return cannotRead(name, format.error().text);
-        return scanFile({path, {}}, *format, name);
+        const archive::FileType type = archive::detectFile(path);
+        if (type.kind == archive::FileKind::unreadable) return cannotRead(name, std::strerror(type.errorNumber));
+        if (type.kind == archive::FileKind::special) return cannotRead(name, "not a regular file");
+        return scanFile({path, {}}, type, name);
     }
 
 private:
@@ -89,10 +95,15 @@ private:
                 RAFTARIUM_TEXT("Course", "The zip archive exceeds a limit ({0}). Extract it and grade its contents."),
                 {limit}));
     }
-    SubmissionNode notARecording(const std::string& name) const {
+    SubmissionNode notARecording(const std::string& name, const archive::FileType& type) const {
         const bool expected = absl::EndsWithIgnoreCase(name, ".raftrace") || absl::EndsWithIgnoreCase(name, ".zip");
-        return rejected(name, base::localize(RAFTARIUM_TEXT("Course", "This file is not a Raftarium recording.")),
-                        expected ? NodeKind::unreadable : NodeKind::otherFile);
+        base::Text reason{RAFTARIUM_TEXT("Course", "This file is not a Raftarium recording. It is {0}."),
+                          {archive::describeFile(type)}};
+        // No command can be given a file that is inside an archive.
+        if (const auto advice = archive::adviceOnFile(name, type); advice && m_budgets.empty())
+            reason = {RAFTARIUM_TEXT("Course", "This file is not a Raftarium recording. It is {0}; {1}."),
+                      {archive::describeFile(type), *advice}};
+        return rejected(name, localizeFileText(reason), expected ? NodeKind::unreadable : NodeKind::otherFile);
     }
 
     SubmissionNode scanFolder(const fs::path& path, const std::string& name) {
@@ -101,7 +112,7 @@ private:
         for (fs::directory_iterator it(path, error), end; !error && it != end; it.increment(error)) {
             if (m_options.isCanceled()) break;
             const std::string own = it->path().filename();
-            if (isSystemFile(own)) continue;
+            if (archive::isSystemFile(own)) continue;
             const std::string child = fs::path(name) / archive::decodeFileName(own);
             // A link could form a loop, or lead into the rest of the teacher's disk.
             if (std::error_code ignored; it->is_symlink(ignored) && it->is_directory(ignored))
@@ -118,13 +129,15 @@ private:
         return node;
     }
 
-    SubmissionNode scanFile(const InputFile& file, FileFormat format, const std::string& name) {
-        if (format == FileFormat::other) return notARecording(name);
-        if (format == FileFormat::otherArchive)
+    SubmissionNode scanFile(const InputFile& file, const archive::FileType& type, const std::string& name) {
+        const bool isRecording = type.kind == archive::FileKind::recording;
+        if (!isRecording && !type.isArchive()) return notARecording(name, type);
+        if (type.kind == archive::FileKind::compressedDatabase && !type.isZip()) return notARecording(name, type);
+        if (!isRecording && !type.isZip())
             return rejected(
                 name, base::localize(RAFTARIUM_TEXT(
                           "Course", "Only zip archives can be read. Extract this archive and grade its contents.")));
-        if (format == FileFormat::recording) {
+        if (isRecording) {
             SubmissionNode node{NodeKind::recording, m_visit(file, name), {}};
             node.grade.file = name;
             return node;
@@ -148,9 +161,9 @@ private:
                     name, absl::StrCat(kZipEntriesMax, " files, or ", kInnerZipEntriesMax, " in a nested archive")));
                 return root.takeNode(name);
             }
+            if (archive::isSystemFile(entry->path)) continue;
             std::vector<std::string> parts = absl::StrSplit(entry->path, absl::MaxSplits('/', kZipFolderDepthMax));
-            if (std::any_of(parts.begin(), parts.end(), isSystemFile)) continue;
-            isDocument = isDocument || entry->path == "[Content_Types].xml" || entry->path == "mimetype";
+            isDocument = isDocument || archive::isDocumentPart(entry->path);
             const bool isFolder = parts.back().empty();
             parts.pop_back();
             ZipFolder* folder = &root;
@@ -162,7 +175,8 @@ private:
         }
         if (zip.damaged()) root.files.push_back(damagedZip(name));
         // Office and OpenDocument files are zip archives too.
-        if (isDocument && hasOnlyOtherFiles && !zip.damaged()) return notARecording(name);
+        if (isDocument && hasOnlyOtherFiles && !zip.damaged())
+            return notARecording(name, {archive::FileKind::document});
         return root.takeNode(name);
     }
 
@@ -176,10 +190,10 @@ private:
                 base::localize(RAFTARIUM_TEXT(
                     "Course",
                     "The zip archive uses an unsupported compression method. Extract it and grade its contents.")));
-        const auto leading = zip.read(std::min<std::uint64_t>(entry.size, kFormatBytes));
+        const auto leading = zip.read(std::min<std::uint64_t>(entry.size, kEntryHeadBytes));
         if (!leading) return damagedZip(name);
-        const FileFormat format = formatOf(*leading);
-        if (format != FileFormat::recording && format != FileFormat::zip) return scanFile({name, {}}, format, name);
+        const archive::FileType type = archive::detectContent(*leading);
+        if (type.kind != archive::FileKind::recording && !type.isZip()) return scanFile({name, {}}, type, name);
         if (entry.size > kZipEntryBytesMax)
             return overLimit(name, absl::StrCat(kZipEntryBytesMax >> 20, " MiB per file"));
         if (!spend(&Budget::bytes, entry.size))
@@ -187,7 +201,7 @@ private:
                                                 " GiB in a nested archive"));
         const auto content = zip.read(entry.size);
         if (!content) return damagedZip(name);
-        return scanFile({name, *content}, format, name);
+        return scanFile({name, *content}, type, name);
     }
 
     // Nested archives have smaller budgets, so that one student cannot use up the budget of the whole class.

@@ -1,5 +1,5 @@
-raftarium_layer(inspect PRECOMPILED messages DEPS raftarium_storage
-  PRIVATE_DEPS raftarium_archive nlohmann_json::nlohmann_json raftarium_kubernetes_schemas protobuf::libprotobuf absl::strings absl::time)
+raftarium_layer(inspect PRECOMPILED messages DEPS raftarium_archive raftarium_storage
+  PRIVATE_DEPS nlohmann_json::nlohmann_json raftarium_kubernetes_schemas protobuf::libprotobuf absl::strings absl::time)
 
 # The Kubernetes schemas are optional. They come from the packages golang-k8s-api-dev and golang-k8s-apimachinery-dev, either unpacked
 # by ./dev or installed. Every build repeats the search, so it picks up schemas that arrive later.

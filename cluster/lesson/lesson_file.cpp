@@ -175,8 +175,8 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
 }
 
 base::Result<Lesson> readLesson(const std::string& path) {
-    const auto text = control::readText(path);
-    if (!text) return base::Error{base::Errc::notFound, "the lesson file " + text.error().text};
+    const auto text = control::readText(path, archive::FileUse::lesson);
+    if (!text) return base::Error{base::Errc::notFound, "cannot load the lesson: " + text.error().text};
     std::string name = path.substr(path.rfind('/') + 1);
     name.resize(std::min(name.size(), name.rfind('.')));
     // It becomes part of a cluster's name.

@@ -3,6 +3,7 @@
 
 #include "cluster/lesson/library.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/lesson/lesson_file.h"
 #include "cluster/yaml/embedded_file.h"
 
@@ -74,6 +75,7 @@ base::Result<Lesson> findLesson(const std::string& wanted) {
             return std::move(lesson);
         names += (names.empty() ? "" : ", ") + lesson.name;
     }
+    if (auto checked = archive::checkFileKind(wanted, archive::FileUse::lesson); !checked) return checked.error();
     return base::Error{base::Errc::notFound, "unknown lesson \"" + wanted + "\"; choose one of " + names +
                                                  ", or give a file path such as ./mine.yaml"};
 }

@@ -64,8 +64,10 @@ private slots:
             QCOMPARE(ctl({"db", "dump", file}).exitCode, 0);
             QCOMPARE(ctl({"snapshot", "restore", file, "--data-dir", file + ".etcd"}).exitCode, 0);
             QCOMPARE(ctl({"db", "get", file + ".etcd", "a"}).out, "a\n2\n");
-            QVERIFY(inspect::BackupFile::open(file.toStdString(), bytes.size()).ok());
-            QCOMPARE(inspect::BackupFile::open(file.toStdString(), bytes.size() - 1).error().code,
+            QVERIFY(inspect::BackupFile::open(file.toStdString(), archive::FileUse::snapshot, bytes.size()).ok());
+            QCOMPARE(inspect::BackupFile::open(file.toStdString(), archive::FileUse::snapshot, bytes.size() - 1)
+                         .error()
+                         .code,
                      base::Errc::outOfRange);
         }
     }
@@ -77,8 +79,8 @@ private slots:
              {std::pair(save("cut.gz", runProgram("gzip", {"-c", snapshot()}).out.chopped(6)), "truncated"),
               {save("cut.zip", zip({{"a", bytes}}).chopped(30)), "truncated"},
               {save("two.zip", zip({{"a", bytes}, {"b", bytes}})), "several databases"},
-              {save("member.zip", zip({{"member/snap/db", bytes}})), "archive of directories"},
-              {m_archive, "archive of directories"},
+              {save("member.zip", zip({{"member/snap/db", bytes}})), "contains a member's data directory"},
+              {m_archive, "contains a member's data directory"},
               {wrongHash, "sha256"}}) {
             const Output restored = ctl({"snapshot", "restore", file, "--data-dir", m_folder.filePath("bad")});
             QVERIFY2(restored.exitCode != 0 && restored.err.contains(reason) && !restored.err.contains("/proc/"),
@@ -89,7 +91,7 @@ private slots:
 
     void backupsAreRecognizedByTheirContent() {
         const auto recognized = [](const QString& path) {
-            return inspect::BackupFile::isRecognized(path.toStdString());
+            return archive::detectFile(path.toStdString()).isDatabase();
         };
         const QString copy = save("recognized", contentOf(snapshot()));
         QVERIFY(recognized(copy) && runProgram("gzip", {copy}).exitCode == 0 && recognized(copy + ".gz"));

@@ -152,8 +152,8 @@ private slots:
         QByteArray overwritten = whole.left(whole.size() - 32);
         const quint64 root = rootPage(whole);
         overwritten.replace(static_cast<qsizetype>(root) * 4096, 4096, QByteArray(4096, '\x55'));
-        QTest::newRow("empty") << QByteArray("") << QByteArray("not a bbolt file");
-        QTest::newRow("text") << QByteArray("hello\n") << QByteArray("not a bbolt file");
+        QTest::newRow("empty") << QByteArray("") << QByteArray("is an empty file");
+        QTest::newRow("text") << QByteArray("hello\n") << QByteArray("is a text file");
         QTest::newRow("cut") << whole.left(10'000) << QByteArray("truncated");
         QTest::newRow("a byte flipped") << flipped << QByteArray("SHA-256");
         QTest::newRow("a page overwritten") << overwritten << "page " + QByteArray::number(root);

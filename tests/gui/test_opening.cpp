@@ -110,7 +110,7 @@ void TestOpening::pathsAreKnownByWhatIsThere() {
     const QString snapshot = write("all.backup", QByteArray(16, '\0') + QByteArray::fromHex("edda0ced") + "rest");
     const QString other = write("notes.txt", "RAFT");
     const QString segment = write("etcd/member/wal/0000000000000000-0000000000000000.wal", QByteArray(64, '\0'));
-    const QString spec = write("old/cluster.json", "{}");
+    const QString spec = write("old/cluster.json", "{\"format\": \"raftarium-cluster\"}");
     QVERIFY(inspectPath(recording) == (PathInfo{PathKind::Recording, recording}));
     QVERIFY(inspectPath(snapshot) == (PathInfo{PathKind::Snapshot, snapshot}));
     QCOMPARE(inspectPath(other).kind, PathKind::Other);

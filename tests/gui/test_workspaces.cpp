@@ -200,6 +200,11 @@ void TestWorkspaces::pathsAreResolved() {
     QVERIFY(resolved({first, path("segments")}).contains("only data directories"));
     QVERIFY(resolved({first, path("missing")}).contains("cannot open " + path("missing")));
     QVERIFY(resolved({path("other")}).contains("is not a data directory"));
+    const QString packed = path("packed.raftrace");
+    QFile file(packed);
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write("BZh91AY&SY") > 0 && file.flush());
+    QVERIFY(resolved({packed}).endsWith("unpack it with bunzip2 first"));
+    QCOMPARE(parseOptions({"raftarium", packed})->offlinePaths, QStringList{packed});
 }
 
 void TestWorkspaces::optionsNameFilesAndWorkspaces() {

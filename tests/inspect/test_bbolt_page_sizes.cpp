@@ -3,7 +3,7 @@
 
 // etcd's database has the page size of the system that created it: 16 KiB on Apple silicon, and 64 KiB on some arm64
 // servers. These tests read such files, intact and damaged.
-#include "cluster/inspect/database/backup_file.h"
+#include "cluster/archive/file_kind.h"
 #include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/storage/bbolt/bbolt_page.h"
 #include "cluster/storage/bbolt/bbolt_writer.h"
@@ -81,7 +81,7 @@ private Q_SLOTS:
 
     void recognizesAFileByItsSecondMetaPage() {
         writeDatabase(1);
-        QVERIFY(BackupFile::isRecognized(path()));
+        QVERIFY(archive::detectFile(path()).isDatabase());
         verifyAllKeysAreRead(DatabaseMode::automatic);
     }
 

@@ -140,9 +140,9 @@ private Q_SLOTS:
     }
 
     void explainsFilesOfOtherTypes() {
-        for (const auto& [content, hint] : {std::pair("", "is empty"),
+        for (const auto& [content, hint] : {std::pair("", "is an empty file"),
                                             {"\x1f\x8b\x08", "truncated"},
-                                            {"BZh9", "bunzip2"},
+                                            {"BZh91AY&SY", "bunzip2"},
                                             {"text", "not a database"}}) {
             writeWholeFile(path("file"), content);
             QVERIFY(OfflineStore::load(path("file")).error().text.find(hint) != std::string::npos);

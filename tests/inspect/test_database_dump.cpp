@@ -128,7 +128,7 @@ private slots:
         QFile file(temporary.filePath("text"));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(QByteArray(10'000, 'x')) == 10'000);
         file.close();
-        QVERIFY(dump(file.fileName(), false).find("is not a database") != std::string::npos);
+        QVERIFY(dump(file.fileName(), false).find("is a text file, not a database") != std::string::npos);
         QVERIFY(!QFile::exists(file.fileName() + "-lock"));
     }
     void etcdsDirectory() {

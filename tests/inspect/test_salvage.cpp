@@ -309,6 +309,13 @@ private slots:
         QVERIFY(examine().members[0].excluded);
     }
 
+    void onlyAPurgedWalNeedsASnapshotFile() {
+        fixture::FakeMember{.log = m_log, .commit = 95, .applied = 95, .entriesPerSegment = 60}.write(path("m1"));
+        QVERIFY(!OfflineStore::load(path("m1")).value()->info().needsRecovery);
+        QVERIFY(std::filesystem::remove(segment(1)));
+        QVERIFY(OfflineStore::load(path("m1")).value()->info().needsRecovery);
+    }
+
     void aRestoredDatabaseDoesNotContinueAnOldWal() {
         write(1, false);
         ReplayedStore restored(nullptr);
@@ -369,7 +376,7 @@ private slots:
         fixture::writeWholeFile(path("notes.db"), "apiVersion: v1\n");
         QVERIFY(examineCluster({path("server")}).error().text.find("SQLite") != std::string::npos);
         QVERIFY(OfflineStore::load(path("server/db/state.db")).error().text.find("SQLite") != std::string::npos);
-        QVERIFY(OfflineStore::load(path("notes.db")).error().text.ends_with("the file contains text"));
+        QVERIFY(OfflineStore::load(path("notes.db")).error().text.find("is a text file") != std::string::npos);
     }
 };
 

@@ -36,8 +36,8 @@ set(ALLOW_load ${ALLOW_client} client)
 set(ALLOW_keys base telemetry observe client control inspect)
 set(ALLOW_evidence ${ALLOW_inspect} inspect node ${ALLOW_client} client)
 set(ALLOW_proxy ${ALLOW_evidence} evidence ${ALLOW_rpc} rpc)
-set(ALLOW_tools ${ALLOW_rpc} rpc evidence proxy inspect observe page client keys control schedule laboratory lesson exercise load)
-set(ALLOW_gui base os clock telemetry observe page classroom inspect client keys control schedule laboratory lesson exercise course load vnc)
+set(ALLOW_tools ${ALLOW_rpc} archive rpc evidence proxy inspect observe page client keys control schedule laboratory lesson exercise load)
+set(ALLOW_gui base os clock archive telemetry observe page classroom inspect client keys control schedule laboratory lesson exercise course load vnc)
 
 # The groups of gui, lowest first. Each may include and import from itself and from those before it.
 set(GUI_GROUPS kit session views workspaces panels teaching export app)

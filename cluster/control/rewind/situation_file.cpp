@@ -3,8 +3,10 @@
 
 #include "cluster/control/rewind/situation_file.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/archive/zip_reader.h"
 #include "cluster/archive/zip_writer.h"
+#include "cluster/base/byte_text.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
@@ -20,6 +22,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <regex>
 #include <unistd.h>
 
@@ -31,7 +34,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kFormat = "raftarium-situation";
-constexpr const char* kManifest = "situation.json";
 constexpr int kFormatVersion = 1;
 constexpr std::uint64_t kMaxBytes = 1 << 30;  // unpacked
 constexpr std::size_t kMaxFiles = 2000, kMaxManifestBytes = 4096, kMaxPathBytes = 200;
@@ -67,11 +69,15 @@ void addDisks(const std::string& directory, const ClusterSpec& spec, const std::
     }
 }
 
-base::Status checkManifest(archive::ZipReader& zip) {
-    const auto entry = zip.next();
-    if (!entry && zip.damaged()) return damaged();
-    const bool isManifest = entry && entry->path == kManifest && entry->size <= kMaxManifestBytes;
-    const auto object = base::parseLimitedJson<nlohmann::json>(isManifest ? zip.read(entry->size).value_or("") : "");
+// A program that zips the files again adds entries for folders, and often files of its own.
+std::optional<archive::ZipEntry> nextFile(archive::ZipReader& zip) {
+    auto entry = zip.next();
+    while (entry && (entry->path.ends_with('/') || archive::isSystemFile(entry->path))) entry = zip.next();
+    return entry;
+}
+
+base::Status checkManifest(const std::string& text) {
+    const auto object = base::parseLimitedJson<nlohmann::json>(text);
     if (!object.is_object() || object.value("format", nlohmann::json()) != kFormat)
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Control", "it is not a situation that Raftarium saved"), {}});
@@ -84,14 +90,48 @@ base::Status checkManifest(archive::ZipReader& zip) {
          {version.dump()}});
 }
 
-base::Status checkEntries(const std::string& path) {
+base::Error unreadableEntry() {
+    return base::sayError(base::Errc::unimplemented,
+                          {RAFTARIUM_TEXT("Control",
+                                          "it was zipped again with a password or an unsupported compression method; "
+                                          "unpack it, and zip it with the default settings"),
+                           {}});
+}
+
+// Checks the manifest, and returns the folder that it is in, such as "a/". That is empty in a file that Raftarium
+// saved.
+base::Result<std::string> findRoot(const std::string& path) {
     archive::ZipReader zip(path);
-    if (auto checked = checkManifest(zip); !checked) return checked;
+    while (const auto entry = nextFile(zip)) {
+        if (!archive::isSituationManifest(entry->path)) continue;
+        if (entry->encrypted || !entry->supported) return unreadableEntry();
+        const auto text = zip.read(std::min<std::uint64_t>(entry->size, kMaxManifestBytes));
+        if (!text) break;
+        if (auto checked = checkManifest(*text); !checked) return checked.error();
+        return entry->path.substr(0, entry->path.size() - archive::kSituationManifest.size());
+    }
+    return damaged();
+}
+
+using EntryVisitor = std::function<base::Status(archive::ZipReader&, const std::string& path, std::uint64_t size)>;
+
+// Visits the files other than the manifest, with their paths below `root`. Fails at a file that must not be unpacked.
+base::Status visitEntries(const std::string& path, const std::string& root, const EntryVisitor& visit) {
+    archive::ZipReader zip(path);
     std::uint64_t bytes = 0;
-    for (std::size_t files = 1; const auto entry = zip.next(); ++files) {
+    for (std::size_t files = 1; const auto entry = nextFile(zip); ++files) {
         if (files > kMaxFiles || entry->size > kMaxBytes - bytes) return tooLarge();
-        if (!isExpectedPath(entry->path) || entry->encrypted || !entry->supported) return damaged();
         bytes += entry->size;
+        const std::string inner = entry->path.starts_with(root) ? entry->path.substr(root.size()) : std::string();
+        if (inner == archive::kSituationManifest) continue;
+        if (!isExpectedPath(inner))
+            return base::sayError(base::Errc::corruption,
+                                  {RAFTARIUM_TEXT("Control",
+                                                  "it contains {0}, so it is damaged or was zipped again with other "
+                                                  "files; use the original, or remove that file from the archive"),
+                                   {base::byteText(entry->path)}});
+        if (entry->encrypted || !entry->supported) return unreadableEntry();
+        if (auto visited = visit(zip, inner, entry->size); !visited) return visited;
     }
     return zip.damaged() ? base::Status(damaged()) : base::Status();
 }
@@ -110,16 +150,6 @@ base::Status unpackEntry(archive::ZipReader& zip, const fs::path& target, std::u
     if (!read) return damaged();
     if (!file.flush() || ::truncate(target.c_str(), static_cast<off_t>(size)) != 0)
         return ioError("cannot write " + target.string(), errno);
-    return {};
-}
-
-base::Status unpack(const std::string& path, const fs::path& directory) {
-    archive::ZipReader zip(path);
-    static_cast<void>(zip.next());  // the manifest
-    while (const auto entry = zip.next()) {
-        if (!isExpectedPath(entry->path)) return damaged();
-        if (auto unpacked = unpackEntry(zip, directory / entry->path, entry->size); !unpacked) return unpacked;
-    }
     return {};
 }
 
@@ -153,8 +183,12 @@ base::Status moveIntoCluster(const std::string& unpacked, const ClusterSpec& clu
     return os::writeTextAtomically(resumeMarkerOf(cluster.directory), "", {.durable = true});
 }
 
-base::Status createFrom(const std::string& path, const std::string& name, const std::string& scratch) {
-    if (auto unpacked = unpack(path, scratch); !unpacked) return unpacked;
+base::Status createFrom(const std::string& path, const std::string& root, const std::string& name,
+                        const std::string& scratch) {
+    const auto unpack = [&scratch](archive::ZipReader& zip, const std::string& inner, std::uint64_t size) {
+        return unpackEntry(zip, fs::path(scratch) / inner, size);
+    };
+    if (auto unpacked = visitEntries(path, root, unpack); !unpacked) return unpacked;
     if (!readRun(runFileOf(scratch))) return damaged();
     auto saved = readSavedSpec(lastDisksOf(scratch));
     if (!saved) return saved.error();
@@ -165,18 +199,17 @@ base::Status createFrom(const std::string& path, const std::string& name, const 
 }
 
 base::Status importFile(const std::string& path, const std::string& name) {
-    std::error_code error;
-    const fs::file_status status = fs::status(path, error);
-    if (error || ::access(path.c_str(), R_OK) != 0)
-        return base::Error{base::Errc::ioError, std::generic_category().message(error ? error.value() : errno)};
-    if (!fs::is_regular_file(status) || !looksLikeSituation(path))
-        return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "it is not a situation that Raftarium saved"), {}});
-    if (auto checked = checkEntries(path); !checked) return checked;
+    if (::access(path.c_str(), R_OK) != 0)
+        return base::Error{base::Errc::ioError, std::generic_category().message(errno)};
+    const auto root = findRoot(path);
+    if (!root) return root.error();
+    // The limits are checked before anything is written.
+    const auto skip = [](archive::ZipReader&, const std::string&, std::uint64_t) { return base::Status(); };
+    if (auto checked = visitEntries(path, *root, skip); !checked) return checked;
     if (auto made = makeClustersDirectory(); !made) return made;
     std::string scratch = clustersDirectory() + "/.new-XXXXXX";
     if (::mkdtemp(scratch.data()) == nullptr) return ioError("cannot create " + scratch, errno);
-    base::Status created = createFrom(path, name, scratch);
+    base::Status created = createFrom(path, *root, name, scratch);
     static_cast<void>(removeTree(scratch));
     return created;
 }
@@ -195,7 +228,8 @@ base::Status writeSituation(const std::string& path, const ClusterSpec& spec, co
                             const std::string& session) {
     using namespace situation;
     const nlohmann::json manifest{{"format", kFormat}, {"formatVersion", kFormatVersion}};
-    std::vector<archive::ZipSource> sources{{kManifest, {}, manifest.dump()}, {"run", {}, encodeRun(run)}};
+    std::vector<archive::ZipSource> sources{{std::string(archive::kSituationManifest), {}, manifest.dump()},
+                                            {"run", {}, encodeRun(run)}};
     addDisks(spec.directory, spec, "disks", sources);
     if (!run.cutoff) addDisks(firstDisksOf(session), spec, "start", sources);
     if (!session.empty()) sources.push_back({"recording.raftrace", recordingOf(session)});
@@ -206,7 +240,7 @@ base::Status writeSituation(const std::string& path, const ClusterSpec& spec, co
     base::Status status;
     if (bytes > kMaxBytes || sources.size() > kMaxFiles)
         status = tooLarge();
-    else if (fs::exists(path, error) && !looksLikeSituation(path))
+    else if (fs::exists(path, error) && archive::detectFile(path).kind != archive::FileKind::situation)
         status =
             base::sayError(base::Errc::invalidArgument,
                            {RAFTARIUM_TEXT("Control", "it exists and is not a situation, so choose another name"), {}});
@@ -219,19 +253,9 @@ base::Status writeSituation(const std::string& path, const ClusterSpec& spec, co
                           {RAFTARIUM_TEXT("Control", "cannot save {0}: {1}"), {path, textOf(status.error())}});
 }
 
-// The manifest comes first, so its name is at a fixed place, even in a truncated file.
-bool looksLikeSituation(const std::string& path) {
-    constexpr std::size_t kNameOffset = 30;
-    const std::string_view name = situation::kManifest;
-    std::string head(kNameOffset + name.size(), '\0');
-    std::error_code error;
-    if (std::filesystem::is_regular_file(path, error))
-        std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
-    return head.starts_with("PK") && head.ends_with(name);
-}
-
 base::Status importSituation(const std::string& path, const std::string& name) {
     if (auto checked = checkDataHome(); !checked) return checked;
+    if (auto checked = archive::checkFileKind(path, archive::FileUse::situation); !checked) return checked;
     const base::Status imported = situation::importFile(path, name);
     if (imported || imported.error().code == base::Errc::exists) return imported;
     return base::sayError(imported.error().code,

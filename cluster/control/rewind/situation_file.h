@@ -17,7 +17,6 @@ std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec);
 base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run,
                             const std::string& session);
 
-bool looksLikeSituation(const std::string& path);
 // Creates the cluster `name`, which continues from the saved moment when it is first opened. The file is untrusted.
 base::Status importSituation(const std::string& path, const std::string& name);
 

@@ -5,6 +5,7 @@
 // file is unpacked into a private temporary file, which lives as long as this object.
 #pragma once
 
+#include "cluster/archive/file_use.h"
 #include "cluster/inspect/database/temporary_file.h"
 
 #include <cstdint>
@@ -15,12 +16,10 @@ class BackupFile {
 public:
     static constexpr std::uint64_t kMaxUnpackedBytes = std::uint64_t{16} << 30;  // twice etcd's suggested maximum
 
-    // A zip archive must contain exactly one database. Fails for other kinds of archives. Any other file, even a
-    // missing one, is left to its reader.
-    static base::Result<BackupFile> open(const std::string& path, std::uint64_t maxBytes = kMaxUnpackedBytes);
-
-    // Returns true if the file starts like a database, or is a gzip or zip file whose content does. It reads little.
-    static bool isRecognized(const std::string& path);
+    // Fails if the file's kind does not suit `use`, or if a zip archive contains several databases. A missing file is
+    // left to its reader.
+    static base::Result<BackupFile> open(const std::string& path, archive::FileUse use,
+                                         std::uint64_t maxBytes = kMaxUnpackedBytes);
 
     std::string readablePath() const { return m_unpacked ? m_unpacked->path() : m_path; }
     // Replaces readablePath() in the error's text with the path that the user knows.

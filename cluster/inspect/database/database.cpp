@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/database/database.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/storage/backend/live_rows.h"
@@ -75,6 +76,7 @@ base::Result<std::unique_ptr<Database>> Database::open(const std::string& path) 
          {"/member/snap/backend.lmdb", "/snap/backend.lmdb", "/backend.lmdb", "/member/snap/db", "/snap/db", "/db"}) {
         if (fs.exists(path + name)) return openFile(path + name);
     }
+    if (auto checked = archive::checkFileKind(path, archive::FileUse::store); !checked) return checked.error();
     return base::Error{base::Errc::notFound,
                        path + " contains no database (member/snap/backend.lmdb or member/snap/db)"};
 }

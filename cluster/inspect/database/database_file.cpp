@@ -5,7 +5,6 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/backup_file.h"
-#include "cluster/inspect/database/unknown_format.h"
 #include "cluster/mvcc/index/row_key.h"
 #include "cluster/mvcc/txn/operations.h"
 #include "cluster/storage/backend/lmdb_view.h"
@@ -65,8 +64,13 @@ DatabaseFile::DatabaseFile() = default;
 DatabaseFile::~DatabaseFile() = default;
 
 base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse, DatabaseMode mode) {
-    auto backup = BackupFile::open(path);
-    if (!backup) return backup.error();
+    auto backup = BackupFile::open(path, archive::FileUse::database);
+    if (!backup) {
+        // A member's database that was emptied or overwritten is damaged, and its keys can be salvaged from the WAL.
+        base::Error error = backup.error();
+        if (error.code == base::Errc::invalidArgument) error.code = base::Errc::corruption;
+        return error;
+    }
     const auto source = storage::posixFileSystem().open(backup->readablePath(), base::OpenMode::read);
     if (!source) return source.error();
     const auto size = (*source)->size();
@@ -96,8 +100,13 @@ base::Status DatabaseFile::openView(const std::string& path, DatabaseMode mode) 
     } else if (auto bbolt = storage::BboltView::open(path, viewMode)) {
         m_view = std::move(*bbolt);
         m_format = DatabaseFormat::bbolt;
+    } else if (const auto type = archive::detectFile(path);
+               type.kind != archive::FileKind::database || type.lacksMetaPages) {
+        return base::sayError(
+            base::Errc::corruption,
+            {RAFTARIUM_TEXT("Offline", "{0} is not a database or snapshot, or its first pages are damaged"), {m_path}});
     } else {
-        return explainUnknownFormat(path).value_or(bbolt.error());
+        return bbolt.error();
     }
     if (m_view->hasBucket(mvcc::Bucket::key) && m_view->hasBucket(mvcc::Bucket::meta)) return {};
     if (mode == DatabaseMode::readable)

@@ -118,8 +118,10 @@ bool hasV2Keys(const MemberFiles& files, const MemberLog* log) {
     return read && read->lastV2KeyWrite > index;
 }
 
-bool lacksSnapshotFile(const MemberFiles& files, const MemberLog& log) {
-    const bool isPurged = !log.segments.empty() && log.segments.front().name.index > 1;
+bool lacksSnapshotFile(const MemberFiles& files) {
+    // A MemberLog cannot tell, because it omits the segments that the database has already applied.
+    const auto segments = storage::listWalSegments(storage::posixFileSystem(), files.walDirectory);
+    const bool isPurged = segments && !segments->empty() && segments->front().name.index > 1;
     return isPurged && !readNewestSnapshot(files);
 }
 

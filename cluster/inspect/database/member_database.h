@@ -37,6 +37,6 @@ std::optional<base::Text> restoreMismatch(DatabaseFile& database, std::int64_t r
 // The v2 API keeps its keys in .snap files and the WAL, so no database or backup has them. `log` may be null.
 bool hasV2Keys(const MemberFiles& files, const MemberLog* log = nullptr);
 // Returns true if the log was purged, and the .snap file that replaces its start is missing or damaged.
-bool lacksSnapshotFile(const MemberFiles& files, const MemberLog& log);
+bool lacksSnapshotFile(const MemberFiles& files);
 
 }  // namespace raftarium::inspect

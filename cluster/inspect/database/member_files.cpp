@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/database/member_files.h"
 
-#include "cluster/inspect/database/unknown_format.h"
+#include "cluster/archive/file_use.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 
@@ -80,6 +80,9 @@ base::Result<MemberFiles> findMemberFiles(const std::string& path) {
         return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Offline", "the path is empty"), {}});
     std::error_code error;
     const std::filesystem::path real = std::filesystem::canonical(path, error);
+    // An anonymous pipe has no canonical path.
+    if (std::error_code ignored; !std::filesystem::is_directory(path, ignored))
+        if (auto checked = archive::checkFileKind(path, archive::FileUse::store); !checked) return checked.error();
     if (error)
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Offline", "cannot open {0}: {1}"), {path, error.message()}});
@@ -105,7 +108,8 @@ base::Result<MemberFiles> findMemberFiles(const std::string& path) {
         return base::Error{base::Errc::ioError, names.error().text};
     if (const auto names = storage::posixFileSystem().list(real); !names && std::filesystem::is_directory(real, error))
         return base::Error{base::Errc::unavailable, names.error().text};
-    if (auto sqlite = explainSqliteStore(path)) return std::move(*sqlite);
+    if (auto checked = archive::checkFileKind(path, archive::FileUse::store); !checked)
+        return base::sayError(base::Errc::notFound, *checked.error().said);
     return base::sayError(
         base::Errc::notFound,
         {RAFTARIUM_TEXT("Offline",

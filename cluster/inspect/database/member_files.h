@@ -21,7 +21,8 @@ struct MemberFiles {
 // Returns true if any process holds a lock on the file. Takes no lock, which could keep a member from starting.
 bool isFileLocked(const std::string& path);
 
-// `path` is a data directory, its `member`, `member/wal` or `member/snap` folder, or a database file.
+// `path` is a data directory, its `member`, `member/wal` or `member/snap` folder, or a database file. Fails with
+// Errc::invalidArgument for a file of another kind, and with Errc::notFound for any other folder.
 base::Result<MemberFiles> findMemberFiles(const std::string& path);
 
 // Returns `path` if it is a data directory, and otherwise the data directories up to two levels below it, also inside

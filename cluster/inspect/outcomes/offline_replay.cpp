@@ -151,7 +151,7 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
         // A member without a database replays its whole log, unless it has taken a snapshot.
         const bool lacksDatabase = files.database.empty() && !own.snapshots.empty() && own.snapshots.back().first > 0;
         info.needsRecovery = !files.inUse && (info.needsRecovery || mismatch || own.damage || removed ||
-                                              lacksDatabase || lacksSnapshotFile(files, own));
+                                              lacksDatabase || lacksSnapshotFile(files));
         // The tail of a WAL that is being written often looks torn.
         if (const auto& problem = own.damage || files.inUse ? own.damage : own.tornTail)
             info.warnings.push_back(

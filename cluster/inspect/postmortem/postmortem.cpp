@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/postmortem/postmortem.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
-#include "cluster/inspect/database/unknown_format.h"
 #include "cluster/inspect/postmortem/examination.h"
 
 #include <algorithm>
@@ -37,10 +37,11 @@ base::Result<std::set<std::string>> directoriesToExamine(const std::vector<std::
             directories.insert(std::filesystem::canonical(path, error));
             continue;
         }
+        if (auto checked = archive::checkFileKind(path, archive::FileUse::dataDirectory); !checked)
+            return checked.error();
         if (const auto files = findMemberFiles(path);
             !files && (files.error().code != base::Errc::notFound || !std::filesystem::exists(path, error)))
             return files.error();
-        if (auto sqlite = explainSqliteStore(path)) return std::move(*sqlite);
         return base::sayError(
             base::Errc::notFound,
             {RAFTARIUM_TEXT(

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster kill|cut|pace|...: one command for each verb of the actions, made from their descriptions.
+#include "cluster/archive/file_use.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/capabilities.h"
@@ -238,10 +239,16 @@ void addActionCommands(Commands& commands, CLI::App* cluster) {
             auto action = control::actionOfWords(std::move(words));
             if (!action) return usage(action.error().text);
             // The line that is kept of it works in any folder.
-            if (auto* import = std::get_if<control::ImportKeys>(&*action))
+            if (auto* import = std::get_if<control::ImportKeys>(&*action)) {
+                if (auto checked = archive::checkFileKind(import->file, archive::FileUse::json); !checked)
+                    return checked;
                 import->file = std::filesystem::absolute(import->file);
-            if (auto* restore = std::get_if<control::RestoreCluster>(&*action))
+            }
+            if (auto* restore = std::get_if<control::RestoreCluster>(&*action)) {
+                if (auto checked = archive::checkFileKind(restore->file, archive::FileUse::snapshot); !checked)
+                    return checked;
                 restore->file = std::filesystem::current_path() / restore->file;
+            }
             return run(commands, std::move(*action));
         });
     }

@@ -3,6 +3,7 @@
 
 #include "cluster/tools/ctl/ctl_command.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/client/files_check.h"
 #include "cluster/client/keep_alive.h"
 #include "cluster/control/action/command_text.h"
@@ -44,6 +45,13 @@ base::Status print(const base::Result<std::string>& text) {
     if (std::fwrite(bytes.data(), 1, bytes.size(), stdout) != bytes.size() || std::fflush(stdout) != 0) {
         return base::Error{base::Errc::ioError, "cannot write to standard output"};
     }
+    return {};
+}
+
+base::Status checkPemKinds(std::initializer_list<std::string> paths) {
+    for (const std::string& path : paths)
+        if (auto checked = archive::checkFileKind(path, archive::FileUse::pem); !checked)
+            return exitingWith(checked.error(), Exit::badArguments);
     return {};
 }
 
@@ -131,6 +139,7 @@ base::Status Commands::checkFiles() const {
          {std::pair("--cert", given.certFile), std::pair("--key", given.keyFile), std::pair("--cacert", given.caFile)})
         if (file.empty() && m_app.get_option(flag)->count() > 0)
             return usage(std::string("empty string is passed to ") + flag + " option");
+    if (auto checked = checkPemKinds({given.certFile, given.keyFile, given.caFile}); !checked) return checked;
     if (auto usable = client::checkFiles(given); !usable) return exitingWith(usable.error(), Exit::badArguments);
     return {};
 }

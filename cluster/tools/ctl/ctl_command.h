@@ -115,6 +115,9 @@ struct Words {
     }
 };
 
+// Fails for a file that is clearly not a certificate or key. Empty paths pass.
+base::Status checkPemKinds(std::initializer_list<std::string> paths);
+
 // Writes to standard output; an error is passed on.
 base::Status print(const base::Result<std::string>& text);
 

@@ -137,8 +137,7 @@ base::Status tryExercise(const ExerciseArguments& arguments) {
 // In "--csv alice.raftrace bob.raftrace" the output file was forgotten, and a submission would take its place.
 base::Status checkOutputFiles(const ExerciseArguments& arguments) {
     for (const std::string& path : {arguments.gradescope, arguments.junit, arguments.csv}) {
-        const auto format = exercise::formatOfFile(path);
-        if (path.ends_with(".raftrace") || (format && *format != exercise::FileFormat::other))
+        if (path.ends_with(".raftrace") || exercise::mayBeSubmission(path))
             return usage("cannot write results to " + path + ", which looks like a submission; choose another file");
     }
     return {};

@@ -174,6 +174,8 @@ private:
 base::Status mirror(const Commands& commands, MirrorArguments& arguments) {
     if (arguments.noDestinationPrefix && !arguments.destinationPrefix.empty())
         return usage("`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
+    const client::Credentials& files = arguments.credentials;
+    if (auto checked = checkPemKinds({files.certFile, files.keyFile, files.caFile}); !checked) return checked;
     if (auto usable = client::checkFiles(arguments.credentials); !usable)
         return exitingWith(usable.error(), Exit::badArguments);
     if (auto known = arguments.identify(); !known) return known;

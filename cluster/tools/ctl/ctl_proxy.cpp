@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements `raftariumctl proxy`, which the supervisor runs in front of each etcd member.
+#include "cluster/archive/file_use.h"
 #include "cluster/base/clock.h"
 #include "cluster/base/coding.h"
 #include "cluster/proxy/proxy_process.h"
@@ -22,6 +23,12 @@ struct ProxyArguments {
 
 base::Status runProxyCommand(Commands& commands, const ProxyArguments& arguments) {
     proxy::ProxyOptions options = arguments.options;
+    if (auto checked = archive::checkFileKind(options.node.dataDir, archive::FileUse::dataDirectory); !checked)
+        return checked;
+    if (auto checked =
+            checkPemKinds({options.peerTls.certFile, options.peerTls.keyFile, options.peerTls.trustedCaFile});
+        !checked)
+        return checked;
     options.node.id = base::parseHexId(arguments.id).value_or(0);
     if (options.node.id == 0) return usage("--id must be a member ID in hex, such as 8211f1d0f64f3269");
     if ((arguments.heartbeatMs == 0) != (arguments.electionMs == 0) || arguments.electionMs < arguments.heartbeatMs)

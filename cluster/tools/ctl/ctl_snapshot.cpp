@@ -73,7 +73,7 @@ base::Status status(const Commands& commands, const std::string& path) {
     const auto formatter = commands.formatter();
     if (!formatter) return formatter.error();
     base::FileSystem& fs = storage::posixFileSystem();
-    const auto backup = inspect::BackupFile::open(path);
+    const auto backup = inspect::BackupFile::open(path, archive::FileUse::snapshot);
     if (!backup) return backup.error();
     const auto found = storage::readSnapshotStatus(fs, backup->readablePath());
     if (!found) return backup->withOwnPath(found.error());
@@ -84,7 +84,7 @@ base::Status status(const Commands& commands, const std::string& path) {
 }
 
 base::Status restore(node::RestoreOptions options, const std::string& path, bool hashIsOptional) {
-    const auto backup = inspect::BackupFile::open(path);
+    const auto backup = inspect::BackupFile::open(path, archive::FileUse::snapshot);
     if (!backup) return backup.error();
     options.snapshotPath = backup->readablePath();
     // A snapshot ends with its SHA-256; a database copied from a data directory does not.

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster feed, trace record, trace dump.
+#include "cluster/archive/file_use.h"
 #include "cluster/base/clock.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/feed/event_order.h"
@@ -198,6 +199,7 @@ base::Status dump(const Commands& commands, const std::string& path) {
     if (!format) return format.error();
     if (*format != Format::simple && *format != Format::json)
         return usage("trace dump supports only text output and -w json");
+    if (auto checked = archive::checkFileKind(path, archive::FileUse::recording); !checked) return checked;
     const auto reader = observe::TraceReader::open(path);
     if (!reader) return reader.error();
     if (*format == Format::json) return dumpJson(path);

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl wal dump, db dump, db damage, db relocate.
+#include "cluster/archive/file_use.h"
 #include "cluster/base/url.h"
 #include "cluster/inspect/listing/database_dump.h"
 #include "cluster/inspect/listing/wal_dump.h"
@@ -21,6 +22,8 @@ void addDamage(Commands& commands, CLI::App& database) {
     damage->add_option("directory", *directory, "Data directory of the member")->required();
     damage->add_option("key", *key, "Key whose latest value will be corrupted")->required();
     commands.onRun(damage, [directory, key]() -> base::Status {
+        if (auto checked = archive::checkFileKind(*directory, archive::FileUse::dataDirectory); !checked)
+            return checked;
         const auto revision = node::damageStore(storage::posixFileSystem(), *directory, *key);
         if (!revision) return revision.error();
         return print("the value of " + *key + " at revision " + std::to_string(*revision) +
@@ -44,6 +47,8 @@ void addRelocate(Commands& commands, CLI::App& database) {
                 return usage(pair + ": must be two URLs, such as http://10.0.0.1:2380=http://10.0.0.2:2380");
             changes[before] = after;
         }
+        if (auto checked = archive::checkFileKind(*directory, archive::FileUse::dataDirectory); !checked)
+            return checked;
         return node::relocateMember(storage::posixFileSystem(), *directory, changes);
     });
 }

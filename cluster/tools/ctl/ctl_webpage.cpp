@@ -5,6 +5,7 @@
 // a lesson.
 #include "cluster/tools/ctl/ctl_webpage.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/library.h"
 #include "cluster/os/atomic_write.h"
@@ -64,6 +65,8 @@ base::Status makePage(const PageArguments& arguments) {
     }
     if (options.toNs > 0 && options.toNs <= options.fromNs)
         return usage("--to " + arguments.to + " must be later than --from " + arguments.from);
+    if (auto checked = archive::checkFileKind(arguments.recording, archive::FileUse::recording); !checked)
+        return checked;
     const auto page = page::pageOfFile(arguments.recording, options);
     if (!page) return page.error();
     if (arguments.output == "-") return print(*page);

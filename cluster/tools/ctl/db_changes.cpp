@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl db changes".
+#include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
-#include "cluster/inspect/database/backup_file.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/change_summary.h"
@@ -34,6 +34,7 @@ constexpr std::array kChangeKinds{"added", "changed", "deleted", "created_and_de
 base::Result<ChangeSet> compareFiles(const ChangesArguments& arguments) {
     if (arguments.key.empty() || arguments.to != 0)
         return usage("db changes needs --from REV (0 for the oldest known revision), or two snapshot files");
+    if (auto checked = archive::checkFileKind(arguments.key, archive::FileUse::store); !checked) return checked.error();
     if (!inspect::findMemberFiles(arguments.key))
         return usage(arguments.key +
                      " is not a snapshot file or data directory; if it is a prefix, add --from REV (0 for the oldest "
@@ -48,7 +49,7 @@ base::Result<ChangeSet> compareFiles(const ChangesArguments& arguments) {
 }
 
 base::Result<ChangeSet> compareRevisions(ChangesArguments arguments) {
-    if (!arguments.filePrefix.empty() || inspect::BackupFile::isRecognized(arguments.key))
+    if (!arguments.filePrefix.empty() || archive::detectFile(arguments.key).isDatabase())
         return usage("--from compares revisions of one store; to compare two files, leave it out");
     arguments.fromWal = true;
     const auto loaded = loadHistory(arguments);

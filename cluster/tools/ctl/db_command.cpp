@@ -3,7 +3,9 @@
 
 #include "cluster/tools/ctl/db_command.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
+#include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/values/value_format.h"
 #include "cluster/tools/ctl/ctl_text.h"
 #include "cluster/tools/ctl/progress_line.h"
@@ -143,6 +145,11 @@ CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& 
     commands.onRun(command, [&commands, name, arguments, run]() -> base::Status {
         const auto json = commands.wantsJson("db " + name);
         if (!json) return json.error();
+        // These are read only when they are needed, so a wrong file could go unnoticed.
+        if (auto checked = archive::checkFileKind(arguments->source.backup, archive::FileUse::database); !checked)
+            return checked;
+        for (const std::string& peer : arguments->source.peers)
+            if (const auto files = inspect::findMemberFiles(peer); !files) return files.error();
         arguments->json = *json;
         arguments->hex = commands.global().hex;
         return run(*arguments);

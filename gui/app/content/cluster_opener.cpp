@@ -109,9 +109,7 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
             say({}, tr("%1 no longer exists.").arg(path));
             break;
         default:
-            if (!QFileInfo(path).isReadable()) return openFiles({path});  // which reports the reason
-            say({}, tr("%1 is not a situation, recording, WAL or snapshot.").arg(path));
-            break;
+            return openFiles({path});  // which says what the file is
     }
     emit unknownFound(path);
 }

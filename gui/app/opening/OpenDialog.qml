@@ -200,8 +200,8 @@ T.Popup {
                     }
                     PathBrowser {
                         id: browser
-                        readonly property bool canOpen: paths.kind >= PathKind.Recording
-                            || paths.kind === PathKind.Folder
+                        // Opening a file of another kind shows what it is and what to do with it.
+                        readonly property bool canOpen: paths.kind !== PathKind.Missing
                         width: parent.width
                         lines: Math.max(3, Math.floor((scroll.availableHeight - about.height - 3 * Theme.gap)
                             / Theme.controlHeight) - 1)

@@ -3,6 +3,7 @@
 
 #include "gui/app/opening/opening.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
@@ -221,6 +222,8 @@ base::Status Opening::openRecording(const QString& file) {
         if (const base::Status opened = openRecording(file); !opened) fail(say(opened.error()));
     };
     if (!m_again) m_again = again;
+    if (auto checked = archive::checkFileKind(file.toStdString(), archive::FileUse::recording); !checked)
+        return checked;
     auto trace = observe::TraceReader::open(file.toStdString());
     if (!trace) return trace.error();
     m_again = again;

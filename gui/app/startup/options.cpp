@@ -61,12 +61,9 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
             return base::sayError(base::Errc::invalidArgument,
                                   {RAFTARIUM_TEXT("Options", "there is no file or folder named “{0}”; see --help"),
                                    {argument.toStdString()}});
-        // The name of a damaged or unsupported file decides which reader explains the problem.
-        static const QRegularExpression kBackupName(QStringLiteral(R"([./](db|gz|tgz|zip|zst|xz|bz2|tar)$)"));
-        const bool recording = kind == PathKind::Recording || (kind == PathKind::Other && !path.contains(kBackupName));
         if (kind == PathKind::Situation && positional.size() == 1) {
             options.situation = path;
-        } else if (recording && options.replay.isEmpty()) {
+        } else if (kind == PathKind::Recording && options.replay.isEmpty()) {
             options.replay = path;
         } else {
             options.offlinePaths.append(path);

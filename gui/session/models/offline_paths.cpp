@@ -3,6 +3,7 @@
 
 #include "gui/session/models/offline_paths.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
@@ -18,8 +19,13 @@ struct OfflinePaths {
 
 base::Status addOfflinePath(const QString& path, OfflinePaths& found) {
     const QFileInfo info(path);
-    const bool isSegment = info.isFile() && info.suffix() == QLatin1String("wal");
+    const archive::FileType type = archive::detectFile(path.toStdString());
+    // A segment is opened through its folder. For a copy elsewhere, the error below names the command that reads it.
+    const bool isSegment = type.kind == archive::FileKind::walSegment && archive::hasWalSegmentName(path.toStdString());
     const std::string place = (isSegment ? info.absolutePath() : path).toStdString();
+    if (!info.isDir())
+        if (auto checked = archive::checkFileKind(path.toStdString(), type, archive::FileUse::app); !checked)
+            return checked;
     if (info.exists() && !info.isReadable())
         return base::sayError(base::Errc::ioError,
                               {RAFTARIUM_TEXT("Offline", "cannot open {0}: permission denied"), {path.toStdString()}});

@@ -3,6 +3,7 @@
 
 #include "gui/session/models/offline_source.h"
 
+#include "cluster/archive/file_kind.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
@@ -74,8 +75,11 @@ void OfflineSource::selectAs(const QString& path, const inspect::OfflineOptions&
     if (files) {
         m_data->walFolder = QString::fromStdString(files->walDirectory);
         m_data->hasDatabase = !files->database.empty();
-        if (files->dataDirectory.empty())
-            m_data->kind = path.endsWith(QLatin1String(".lmdb")) ? DatabaseFile : SnapshotFile;
+        if (files->dataDirectory.empty()) {
+            const archive::FileType type = archive::detectFile(files->database);
+            const archive::FileKind format = type.isArchive() ? type.content : type.kind;
+            m_data->kind = format == archive::FileKind::ownDatabase ? DatabaseFile : SnapshotFile;
+        }
     } else if (const auto wal = inspect::findWalDirectory(inspect::localFiles(), path.toStdString())) {
         m_data->walFolder = QString::fromStdString(*wal);
         m_data->kind = WalFolder;

@@ -159,8 +159,7 @@ void GradeBook::retranslate() {
 FileSaver::Content GradeBook::csvContent() const {
     return [grades = m_table.grades(),
             language = Language::current().toStdString()](const QString& path) -> base::Result<std::string> {
-        const auto format = exercise::formatOfFile(path.toStdString());
-        if (format && *format != exercise::FileFormat::other)
+        if (exercise::mayBeSubmission(path.toStdString()))
             return base::sayError(
                 base::Errc::invalidArgument,
                 {RAFTARIUM_TEXT("Exercises", "This file looks like a submission. Choose another name."), {}});
