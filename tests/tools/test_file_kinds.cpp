@@ -229,7 +229,7 @@ private slots:
 
     void damagedFilesAreStillCalledDamaged() {
         fixture::writeWholeFile(pathOf("lost.wal"), fixture::noiseBytes(4096));
-        for (const char* line : {"wal dump %damaged-segment", "wal dump %lost.wal", "db get %damaged-snapshot k5"}) {
+        for (const char* line : {"wal dump %damaged-segment", "wal dump %lost.wal", "db dump %damaged-snapshot"}) {
             const Outcome outcome = run(line);
             QVERIFY2(!outcome.ok && outcome.text.contains("damaged"), qPrintable(line + (": " + outcome.text)));
         }

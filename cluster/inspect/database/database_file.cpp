@@ -65,12 +65,7 @@ DatabaseFile::~DatabaseFile() = default;
 
 base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse, DatabaseMode mode) {
     auto backup = BackupFile::open(path, archive::FileUse::database);
-    if (!backup) {
-        // A member's database that was emptied or overwritten is damaged, and its keys can be salvaged from the WAL.
-        base::Error error = backup.error();
-        if (error.code == base::Errc::invalidArgument) error.code = base::Errc::corruption;
-        return error;
-    }
+    if (!backup) return backup.error();
     const auto source = storage::posixFileSystem().open(backup->readablePath(), base::OpenMode::read);
     if (!source) return source.error();
     const auto size = (*source)->size();

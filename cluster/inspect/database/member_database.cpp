@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/database/member_database.h"
 
+#include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/storage/files/posix_file_system.h"
@@ -25,13 +26,21 @@ std::optional<raft::Snapshot> readNewestSnapshot(const MemberFiles& files) {
     return snapshot ? std::optional(std::move(*snapshot)) : std::nullopt;
 }
 
+// A member's database that was emptied or overwritten is damaged, and its keys can be salvaged from the WAL.
+base::Result<std::unique_ptr<DatabaseFile>> openOrCallDamaged(const std::string& path, bool inUse, DatabaseMode mode) {
+    const archive::FileType type = archive::detectFile(path);
+    if (archive::checkFileKind(path, type, archive::FileUse::database)) return DatabaseFile::open(path, inUse, mode);
+    return base::sayError(base::Errc::corruption,
+                          {RAFTARIUM_TEXT("Offline", "{0} is {1}"), {path, archive::describeFile(type)}});
+}
+
 }  // namespace
 
 base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files, DatabaseMode mode) {
     if (files.database.empty())
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Offline", "{0} has no database in member/snap"), {files.dataDirectory}});
-    auto database = DatabaseFile::open(files.database, files.inUse, mode);
+    auto database = openOrCallDamaged(files.database, files.inUse, mode);
     if (!database || files.snapDirectory.empty() || files.walDirectory.empty() || files.inUse) return database;
     base::FileSystem& fs = storage::posixFileSystem();
     const auto newest = storage::newestSnapshotFile(fs, files.snapDirectory);
@@ -42,7 +51,7 @@ base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles
     // The files arrive before the WAL records the snapshot, and they count only if it did.
     const auto log = MemberLog::read(files.walDirectory, index, {});
     if (!log || log->snapshotIndex != index) return database;
-    return DatabaseFile::open(received, false, mode);
+    return openOrCallDamaged(received, false, mode);
 }
 
 std::vector<base::Text> databaseWarnings(DatabaseFile& database) {

@@ -121,6 +121,9 @@ bool Commands::readOnlyRequested() {
 
 base::Result<client::Servers> Commands::servers() const {
     if (!m_servers) {
+        const client::Credentials& given = m_global.credentials;
+        if (auto checked = checkPemKinds({given.certFile, given.keyFile, given.caFile}); !checked)
+            return checked.error();
         if (m_program == Program::etcdctl)
             if (auto usable = checkFiles(); !usable) return usable.error();
         auto chosen = chooseServers();
@@ -139,7 +142,6 @@ base::Status Commands::checkFiles() const {
          {std::pair("--cert", given.certFile), std::pair("--key", given.keyFile), std::pair("--cacert", given.caFile)})
         if (file.empty() && m_app.get_option(flag)->count() > 0)
             return usage(std::string("empty string is passed to ") + flag + " option");
-    if (auto checked = checkPemKinds({given.certFile, given.keyFile, given.caFile}); !checked) return checked;
     if (auto usable = client::checkFiles(given); !usable) return exitingWith(usable.error(), Exit::badArguments);
     return {};
 }

@@ -63,6 +63,8 @@ base::Status joinCluster(Commands& commands, const JoinArguments& arguments) {
     const control::JoinRequest& given = arguments.request;
     if (auto checked = checkPemKinds({given.peerFiles.certFile, given.peerFiles.keyFile, given.peerCaFile}); !checked)
         return checked;
+    const client::Credentials& own = commands.global().credentials;
+    if (auto checked = checkPemKinds({own.certFile, own.keyFile, own.caFile}); !checked) return checked;
     blockSignals();                 // before any thread exists
     std::signal(SIGPIPE, SIG_IGN);  // whoever stops reading this output would leave the learner behind
     control::JoinRequest request = arguments.request;
