@@ -97,6 +97,7 @@ private slots:
         QVERIFY(chooseCluster(user));
         QTRY_VERIFY_WITH_TIMEOUT(user.control("Skip: no value chosen (2)"), kWithinMs);
         QVERIFY(!user.control("Restore"));
+        QVERIFY(user.control("Guess the newest value for 2 keys"));
         QVERIFY(user.control("perhaps rejected"));
         QVERIFY(user.click("certain"));
         QVERIFY(user.click("Restore"));

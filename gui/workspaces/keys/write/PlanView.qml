@@ -63,7 +63,7 @@ Rectangle {
             PushButton {
                 visible: root.preview.phase === WritePreview.Planned && root.preview.undecidedKeys > 0
                 small: true
-                text: qsTr("Use the newest value for %Ln keys", "", root.preview.undecidedKeys)
+                text: qsTr("Guess the newest value for %Ln keys", "", root.preview.undecidedKeys)
                 onClicked: root.preview.chooseNewest()
             }
         }

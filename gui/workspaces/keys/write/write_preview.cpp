@@ -224,7 +224,8 @@ QString WritePreview::reportText() const {
     if (!m_error.isEmpty()) lines << m_error;
     lines << m_notes << QString();
     for (int row = 0; const control::WriteStep* step = m_rows.stepAt(row); ++row)
-        lines << say(outcomeText(*m_plan, m_plan->kindOf(*step), step->outcome)) + u'\t' + textOfBytes(step->key);
+        lines << say(outcomeText(*m_plan, m_plan->kindOf(*step), step->outcome)) + u'\t' + textOfBytes(step->key) +
+                     (step->isDoubtful() ? u'\t' + tr("doubtful") : QString());
     return lines.join(u'\n');
 }
 

@@ -118,7 +118,7 @@ QVariantList WriteRows::choicesOf(const control::WriteStep& step, const inspect:
     for (std::size_t i = 0; i <= step.others.size(); ++i) {
         const control::WantedState& state = i == 0 ? step.wanted : step.others[i - 1];
         QStringList details;
-        if (i == 0) details << tr("Newest");
+        if (i == 0) details << tr("Newest (a guess)");
         if (state.entryIndex != 0) details << tr("WAL entry %1").arg(state.entryIndex);
         if (const std::string user = history ? userOfEntry(*history, step.key, state.entryIndex) : ""; !user.empty())
             details << tr("etcd user %1").arg(textOfBytes(user));
