@@ -6,12 +6,32 @@
 #include "cluster/control/store/key_file.h"
 #include "cluster/inspect/database/row_comparison.h"
 
-namespace raftarium::keys {
+#include <nlohmann/json.hpp>
 
-base::Status KeyExporter::add(std::string_view key, std::string_view value, std::int64_t lease,
-                              const inspect::ObjectFate& fate) {
-    if (m_format == Format::json || m_manifest.add(key, value, fate)) ++m_count;
-    return m_format == Format::json ? m_sink(control::keyFileLine(key, value, lease)) : base::Status();
+namespace raftarium::keys {
+namespace {
+
+// Returns the fields that mark a row as doubtful, with a leading comma.
+std::string doubtFields(const inspect::KeyDoubt& doubt) {
+    nlohmann::json states = nlohmann::json::array();
+    for (const auto& [value, index] : doubt.others) {
+        nlohmann::json state = nlohmann::json::object();
+        if (value)
+            control::bytesField("value", *value).addTo(state);
+        else
+            state["deleted"] = true;
+        if (index != 0) state["index"] = index;
+        states.push_back(std::move(state));
+    }
+    if (doubt.mayBeUnknown) states.push_back(nlohmann::json::object({{"value_unknown", true}}));
+    return R"(,"certain":false,"other_values":)" + states.dump();
+}
+
+}  // namespace
+
+base::Status KeyExporter::add(std::string_view key, std::string_view value, std::int64_t lease) {
+    const auto added = addKey(key, value, lease, {}, std::nullopt);
+    return added ? base::Status() : added.error();
 }
 
 base::Result<std::optional<inspect::KeyDoubt>> KeyExporter::add(const inspect::ChangeSet& set,
@@ -28,33 +48,48 @@ base::Result<std::optional<inspect::KeyDoubt>> KeyExporter::add(const inspect::C
     if (!laterValue) return laterValue.error();
     auto doubt = set.doubtOf(change);
     if (!doubt) return doubt.error();
-    const auto added =
-        addRecovered(change.key, *value, history.lease(*change.recovered), *laterValue, doubt->has_value());
+    const auto added = addKey(change.key, *value, history.lease(*change.recovered), *laterValue, *doubt);
     if (!added) return added.error();
     if (*added && !change.recoveredIsAtA) ++m_lastKnown;
+    countTerminating(*value);
     return doubt;
 }
 
 base::Status KeyExporter::add(const control::WriteStep& step) {
     if (!step.wanted.value) {
-        if (step.valueUnknown || step.isDoubtful()) skipUnknown(step.key);
+        if (step.valueUnknown)
+            skipUnknown(step.key);
+        else if (step.isDoubtful() && ++m_maybeAbsent <= inspect::kMaxListedKeys + 1)
+            m_firstMaybeAbsent.push_back(step.key);
         return {};
     }
-    const auto added = addRecovered(step.key, *step.wanted.value, step.lease, {}, step.isDoubtful());
+    std::optional<inspect::KeyDoubt> doubt;
+    if (step.isDoubtful()) doubt = inspect::KeyDoubt{step.key, {}, step.mayBeUnknown};
+    for (const control::WantedState& other : step.others) doubt->others.push_back({other.value, other.entryIndex});
+    countTerminating(*step.wanted.value);
+    const auto added = addKey(step.key, *step.wanted.value, step.lease, {}, doubt);
     return added ? base::Status() : added.error();
+}
+
+void KeyExporter::countTerminating(std::string_view recoveredValue) {
+    if (m_format == Format::json && inspect::isTerminating(recoveredValue)) ++m_terminating;
 }
 
 void KeyExporter::skipUnknown(std::string_view key) {
     if (++m_withoutValue <= inspect::kMaxListedKeys + 1) m_firstWithoutValue.emplace_back(key);
 }
 
-base::Result<bool> KeyExporter::addRecovered(std::string_view key, std::string_view value, std::int64_t lease,
-                                             std::string_view laterValue, bool doubtful) {
-    const std::size_t before = m_count;
-    if (auto added = add(key, value, lease, {laterValue, doubtful}); !added) return added.error();
-    if (m_count == before) return false;
-    if (m_format == Format::json && inspect::isTerminating(value)) ++m_terminating;
-    if (doubtful && ++m_doubtful <= inspect::kMaxListedKeys + 1) m_firstDoubtful.emplace_back(key);
+base::Result<bool> KeyExporter::addKey(std::string_view key, std::string_view value, std::int64_t lease,
+                                       std::string_view laterValue, const std::optional<inspect::KeyDoubt>& doubt) {
+    if (m_format == Format::json) {
+        std::string line = control::keyFileLine(key, value, lease);
+        if (doubt) line.insert(line.rfind('}'), doubtFields(*doubt));
+        if (auto written = m_sink(line); !written) return written.error();
+    } else if (!m_manifest.add(key, value, {laterValue, doubt.has_value()})) {
+        return false;
+    }
+    ++m_count;
+    if (doubt && ++m_doubtful <= inspect::kMaxListedKeys + 1) m_firstDoubtful.emplace_back(key);
     return true;
 }
 
@@ -73,6 +108,21 @@ std::vector<base::Text> KeyExporter::notes() const {
     if (m_doubtful > 0)
         notes.push_back({RAFTARIUM_TEXT("History", "The value of {0} of the exported keys is doubtful: {1}"),
                          {m_doubtful, inspect::keyListText(m_firstDoubtful)}});
+    if (m_doubtful > 0)
+        notes.push_back(
+            {m_format == Format::json
+                 ? RAFTARIUM_TEXT("History",
+                                  "Each doubtful value is a guess. The file marks it with \"certain\":false, "
+                                  "and lists the other possible values.")
+                 : RAFTARIUM_TEXT("History",
+                                  "Each doubtful object is a guess. YAML can only mark it with a comment, "
+                                  "which kubectl ignores, so review these objects before you apply the file."),
+             {}});
+    if (m_maybeAbsent > 0)
+        notes.push_back({RAFTARIUM_TEXT("History",
+                                        "The file lacks {0} of the doubtful keys, because they may not have existed. "
+                                        "Restore shows their possible values: {1}"),
+                         {m_maybeAbsent, inspect::keyListText(m_firstMaybeAbsent)}});
     if (m_terminating > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
                                         "Kubernetes had already marked {0} of the objects for deletion, and would "

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // KeyExporter writes keys as JSON lines that `raftariumctl keys import` reads, or as YAML for `kubectl apply`.
+// A doubtful key has "certain":false and its "other_values" in JSON, and a comment in YAML.
 #pragma once
 
 #include "cluster/control/plan/write_plan.h"
@@ -18,8 +19,7 @@ public:
     KeyExporter(Format format, Sink sink)
         : m_format(format), m_sink(std::move(sink)), m_manifest(format == Format::yamlWithOwned) {}
 
-    base::Status add(std::string_view key, std::string_view value, std::int64_t lease,
-                     const inspect::ObjectFate& fate = {});
+    base::Status add(std::string_view key, std::string_view value, std::int64_t lease);  // a value that is certain
     // Adds the change's recovered value, and returns the doubt about that value, if there is any.
     base::Result<std::optional<inspect::KeyDoubt>> add(const inspect::ChangeSet& set, const inspect::KeyChange& change);
     base::Status add(const control::WriteStep& step);  // its wanted value
@@ -30,15 +30,16 @@ public:
 
 private:
     void skipUnknown(std::string_view key);
+    void countTerminating(std::string_view recoveredValue);
     // Returns true unless the format leaves the key out.
-    base::Result<bool> addRecovered(std::string_view key, std::string_view value, std::int64_t lease,
-                                    std::string_view laterValue, bool doubtful);
+    base::Result<bool> addKey(std::string_view key, std::string_view value, std::int64_t lease,
+                              std::string_view laterValue, const std::optional<inspect::KeyDoubt>& doubt);
 
     Format m_format;
     Sink m_sink;
     inspect::KubernetesManifest m_manifest;
-    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0, m_terminating = 0, m_doubtful = 0;
-    std::vector<std::string> m_firstDoubtful, m_firstWithoutValue;
+    std::size_t m_count = 0, m_withoutValue = 0, m_lastKnown = 0, m_terminating = 0, m_doubtful = 0, m_maybeAbsent = 0;
+    std::vector<std::string> m_firstDoubtful, m_firstWithoutValue, m_firstMaybeAbsent;
 };
 
 }  // namespace raftarium::keys

@@ -19,6 +19,7 @@ namespace raftarium::keys {
 struct StoredHistory {
     client::KeyPast past;
     std::int64_t keepVersions = -1;  // the key's version limit; 0 for none, and -1 if the store does not report it
+    std::optional<inspect::KeyDoubt> doubt{};  // set if salvaged files do not prove the key's latest state
 };
 
 struct StoredValue {

@@ -88,6 +88,9 @@ base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::
                                                    std::int64_t) const {
     StoredHistory history;
     history.past.compactRevision = compactRevision();
+    if (auto visited = m_store->visitDoubts({key}, [&](const inspect::KeyDoubt& doubt) { history.doubt = doubt; });
+        !visited)
+        return visited.error();
     auto& changes = history.past.changes;
     do {
         auto page = m_store->history(key, changes.empty() ? 0 : changes.back().modRevision, max - changes.size());

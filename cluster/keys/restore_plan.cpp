@@ -24,44 +24,15 @@ base::Status setWanted(WriteStep& step, const StoreHistory& history, const Histo
     return {};
 }
 
-void setDoubt(WriteStep& step, inspect::KeyDoubt doubt) {
+void setStates(WriteStep& step, inspect::KeyDoubt doubt) {
     step.mayBeUnknown = doubt.mayBeUnknown;
     for (inspect::KeyDoubt::State& state : doubt.others)
         step.others.push_back({std::move(state.value), state.entryIndex});
 }
 
-// Between the end of an older backup and the start of the WAL, a key may have been written without a trace.
-bool mayPrecedeLostWrite(const StoreHistory& history, const StoreHistory::Versions& versions, std::size_t position) {
-    const HistoryVersion& version = versions[position];
-    if (version.layer != HistoryVersion::Layer::olderBackup) return false;
-    if (position + 1 == versions.size()) return !version.deleted || history.info().hasGap();
-    const HistoryVersion& next = versions[position + 1];
-    return next.layer != version.layer && !next.followsBackup && history.info().hasGap();
-}
-
-// The last value of a deleted key is that of its last put. If that put may have been rejected, the puts before it are
-// possible too, back to one that certainly took effect.
-base::Status addLastValues(WriteStep& step, const StoreHistory& history, StoreHistory::KeyId id, std::int64_t upTo) {
-    const StoreHistory::Versions versions = history.versions(id);
-    std::set<std::string> listed;
-    bool proven = false;
-    for (std::size_t i = versions.size(); !proven && i-- > 0;) {
-        const HistoryVersion& version = versions[i];
-        if (version.revision > upTo) continue;
-        if (upTo > history.info().backupRevision && mayPrecedeLostWrite(history, versions, i)) step.mayBeUnknown = true;
-        if (version.deleted) continue;
-        proven = !version.uncertain;
-        step.mayBeUnknown = step.mayBeUnknown || !version.hasValue();
-        if (!version.hasValue()) continue;
-        auto value = history.value(version);
-        if (!value) return value.error();
-        if (!listed.insert(*value).second) continue;
-        if (!step.wanted.value) step.lease = history.lease(version);
-        (step.wanted.value ? step.others.emplace_back() : step.wanted) = {std::move(*value),
-                                                                          history.entryIndex(version)};
-    }
-    step.mayBeUnknown = step.mayBeUnknown || !proven;
-    step.valueUnknown = !step.wanted.value;
+base::Status setDoubt(WriteStep& step, base::Result<std::optional<inspect::KeyDoubt>> doubt) {
+    if (!doubt) return doubt.error();
+    if (*doubt) setStates(step, std::move(**doubt));
     return {};
 }
 
@@ -77,7 +48,14 @@ base::Status addDeletedKey(WritePlan& plan, const StoreHistory& history, StoreHi
     if ((last.deleted ? last.maxRevision() : history.info().compactRevision) < since) return {};
     WriteStep& step = plan.steps.emplace_back(WriteStep{std::string(history.key(id))});
     step.deletedAt = last.deleted && last.exact() ? last.revision : 0;
-    return addLastValues(step, history, id, history.info().revision);
+    const HistoryVersion* put = history.lastPut(id, history.info().revision);
+    if (put != nullptr)
+        if (auto set = setWanted(step, history, *put); !set) return set;
+    inspect::KeyDoubt doubt;
+    if (auto added = history.addLastValues(doubt, id, history.info().revision, step.wanted.value); !added) return added;
+    setStates(step, std::move(doubt));
+    step.valueUnknown = put == nullptr && step.others.empty();
+    return {};
 }
 
 base::Status addKeyAsOf(WritePlan& plan, const StoreHistory& history, StoreHistory::KeyId id,
@@ -86,10 +64,7 @@ base::Status addKeyAsOf(WritePlan& plan, const StoreHistory& history, StoreHisto
     WriteStep step{std::string(history.key(id))};
     if (state.put != nullptr && state.put->hasValue())
         if (auto set = setWanted(step, history, *state.put); !set) return set;
-    inspect::KeyDoubt doubt;
-    if (!state.certain)
-        if (auto added = history.addOtherStates(doubt, id, query.revision, step.wanted.value); !added) return added;
-    setDoubt(step, std::move(doubt));
+    if (auto set = setDoubt(step, history.doubtAt(step.key, query.revision, state.put)); !set) return set;
     const auto hasValue = [](const control::WantedState& each) { return each.value.has_value(); };
     step.valueUnknown = step.mayBeUnknown && !step.wanted.value && std::ranges::none_of(step.others, hasValue);
     const bool removes = query.removesNewKeys && history.stateAt(id, history.info().revision).put != nullptr;
@@ -152,46 +127,26 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
         plan.notes.push_back(
             {RAFTARIUM_TEXT("Plan", "Values from WAL entries for which the files record no commit: {0}."),
              {beyondCommit}});
-    if (info.doubtfulKeys == 0) return {};
-    if (query.revision != 0 && query.revision < info.revision) {
+    const std::int64_t revision = query.revision != 0 ? query.revision : info.revision;
+    if (revision < inspect::firstDoubtfulRevision(files)) return {};
+    const bool isLatest = revision >= info.revision;
+    if (!isLatest)
         plan.notes.push_back({RAFTARIUM_TEXT("Plan",
                                              "Some values may be wrong. Their alternatives are known only as of the "
                                              "latest revision."),
                               {}});
-        return {};
-    }
     const auto sorted = std::ssize(plan.steps);
     const auto addDoubt = [&](const inspect::KeyDoubt& doubt) {
         const auto end = plan.steps.begin() + sorted;
         const auto found = std::ranges::lower_bound(plan.steps.begin(), end, doubt.key, {}, &WriteStep::key);
-        setDoubt(found != end && found->key == doubt.key ? *found : plan.steps.emplace_back(WriteStep{doubt.key}),
-                 doubt);
+        WriteStep& step =
+            found != end && found->key == doubt.key ? *found : plan.steps.emplace_back(WriteStep{doubt.key});
+        setStates(step, isLatest ? doubt : inspect::KeyDoubt{doubt.key, {}, true});
+        step.valueUnknown = !step.wanted.value && step.others.empty();
     };
     for (const client::KeySpan& span : control::spansOf(query.keys))
         if (auto visited = files.visitDoubts({span.key, span.rangeEnd}, addDoubt); !visited) return visited;
     plan.sortSteps();
-    return {};
-}
-
-// A deleted key without a proven value at A gets its last value, so the other candidates for that are alternatives too.
-base::Status addDoubtOfDeletedKey(WriteStep& step, const inspect::ChangeSet& set, const inspect::KeyChange& change) {
-    WriteStep last;
-    if (auto added = addLastValues(last, *set.older, change.recovered->keyId, set.to); !added) return added;
-    step.mayBeUnknown = step.mayBeUnknown || last.mayBeUnknown;
-    for (control::WantedState& other : last.others)
-        if (std::ranges::count(step.others, other.value, &control::WantedState::value) == 0)
-            step.others.push_back(std::move(other));
-    return {};
-}
-
-// A key that was created after A may also have existed at A, if the files have no trace of its deletion.
-base::Status addDoubtOfAddedKey(WriteStep& step, const inspect::ChangeSet& set, const inspect::KeyChange& change) {
-    inspect::KeyDoubt doubt;
-    if (set.older != set.newer)
-        doubt.mayBeUnknown = change.uncertain;
-    else if (!set.older->stateAt(change.last->keyId, set.from).certain)
-        if (auto added = set.older->addOtherStates(doubt, change.last->keyId, set.from, {}); !added) return added;
-    setDoubt(step, std::move(doubt));
     return {};
 }
 
@@ -200,8 +155,11 @@ base::Status addDoubtOfAddedKey(WriteStep& step, const inspect::ChangeSet& set, 
 base::Result<WritePlan> planRestore(const RestoreSource& source, const RestoreQuery& query,
                                     const control::Progress& progress) {
     const bool compacted = !query.deleted && query.revision > 0 && query.revision < source.compactRevision;
-    if (compacted)
-        if (auto kept = planKeptVersion(source, query)) return std::move(*kept);
+    if (auto kept = compacted ? planKeptVersion(source, query) : std::nullopt) {
+        if (auto added = source.files ? addDoubtsOfFiles(*kept, *source.files, query) : base::Status(); !added)
+            return added.error();
+        return std::move(*kept);
+    }
     if ((query.deleted || compacted) && source.history) return planFromHistory(*source.history, query, progress);
     if (query.deleted)
         return base::sayError(base::Errc::unavailable,
@@ -237,18 +195,17 @@ base::Result<WritePlan> planUndo(const inspect::ChangeSet& set, const std::vecto
             if (!value) return value.error();
             step.expected = std::move(*value);
         }
-        if (change.kind == inspect::KeyChange::Kind::added) {  // the wanted state is "absent"
-            if (auto added = addDoubtOfAddedKey(step, set, change); !added) return added.error();
+        // The wanted state is "absent". The key may still have existed at A, if the files have no trace of its
+        // deletion.
+        if (change.kind == inspect::KeyChange::Kind::added) {
+            if (auto added = setDoubt(step, set.older->doubtAt(change.key, set.from, nullptr)); !added)
+                return added.error();
             continue;
         }
         step.valueUnknown = change.recovered == nullptr || change.recovered == change.after;
         if (step.valueUnknown) continue;
         if (auto wanted = setWanted(step, *set.older, *change.recovered); !wanted) return wanted.error();
-        auto doubt = set.doubtOf(change);
-        if (!doubt) return doubt.error();
-        if (*doubt) setDoubt(step, std::move(**doubt));
-        if (set.older != set.newer || !change.isDeletion() || change.recoveredIsAtA) continue;
-        if (auto added = addDoubtOfDeletedKey(step, set, change); !added) return added.error();
+        if (auto added = setDoubt(step, set.doubtOf(change)); !added) return added.error();
     }
     return plan;
 }

@@ -93,8 +93,11 @@ private slots:
         const QString exported = elsewhere.filePath("out.json");
         exporter.start(&scope, exported, 0);
         QVERIFY(QSignalSpy(&exporter, &KeyExport::saved).wait(kWaitMs));
+        // The purged entries may have given the key another value at A.
         QCOMPARE(fixture::readWholeFile(exported.toStdString()),
-                 std::string(R"({"key":"app/gone","value":"precious"})") + '\n');
+                 std::string(R"({"key":"app/gone","value":"precious","certain":false,)"
+                             R"("other_values":[{"deleted":true},{"value_unknown":true}]})") +
+                     '\n');
 
         // A deleted key is exported directly, although its revision has been compacted.
         for (const bool lastValue : {true, false}) {

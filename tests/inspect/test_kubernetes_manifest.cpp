@@ -80,6 +80,15 @@ private slots:
         QCOMPARE(yaml.count("suspend: false"), 1);
     }
 
+    void aDoubtfulObjectHasAComment() {
+        KubernetesManifest manifest;
+        QVERIFY(manifest.add("a", fixture::objectJson("v1 ConfigMap", "")));
+        QVERIFY(manifest.add("b", fixture::objectJson("v1 ConfigMap", ""), {{}, true}));
+        QString yaml;
+        QVERIFY(manifest.write([&](const std::string& text) { return yaml += text.c_str(), base::Status(); }).ok());
+        QVERIFY2(yaml.count("# Doubtful") == 1 && yaml.contains("---\n# Doubtful"), qPrintable(yaml));
+    }
+
     void ownedDataIsKept() {
         const auto ownedBy = [](const std::string& type, const std::string& kind) {
             return fixture::objectJson(type, "", ",'ownerReferences':[{'controller':true,'kind':'" + kind + "'}]");

@@ -2,10 +2,17 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests restore keys from the files of a real server, and check the plans from purged logs against the truth.
+#include "cluster/keys/key_exporter.h"
 #include "cluster/keys/offline_reader.h"
 #include "cluster/keys/restore_plan.h"
 #include "tests/inspect/random_log.h"
 #include "tests/plan/plan_test.h"
+#include "tests/runner/paths.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
 
 #include <numeric>
 
@@ -17,8 +24,9 @@ class TestRestorePlan : public QObject {
     using State = std::optional<std::string>;
     using Events = std::vector<inspect::KeyVersion>;
 
-    static keys::RestoreSource openFiles(const std::string& path, const std::string& backup = {}) {
-        const std::shared_ptr<const inspect::OfflineStore> files = inspect::OfflineStore::load(path).value();
+    static keys::RestoreSource openFiles(const std::string& path, const std::string& backup = {},
+                                         const inspect::OfflineOptions& options = {}) {
+        const std::shared_ptr<const inspect::OfflineStore> files = inspect::OfflineStore::load(path, options).value();
         const auto reader = std::make_shared<keys::OfflineReader>(files);
         return {[reader](const auto& key, const auto& options) { return reader->range(key, options); },
                 reader->compactRevision(), inspect::readHistory(files, {.backup = backup}).value(), files};
@@ -101,7 +109,40 @@ class TestRestorePlan : public QObject {
             const bool isTransient = !atA && set.changes[i].isDeletion();
             QVERIFY2(offers(step, atA) || (isTransient && offersLastValue(step, events)),
                      ("undo to " + std::to_string(from) + " of " + describe(source, step.key, events)).c_str());
+            QVERIFY(!step.choice);
+            if (!step.wanted.value) continue;
+            // `db changes`, its exports and the app's Changes list show this doubt.
+            const auto doubt = set.doubtOf(set.changes[i]).value().value_or(inspect::KeyDoubt());
+            QVERIFY2(step.mayBeUnknown == doubt.mayBeUnknown &&
+                         std::ranges::equal(step.others, doubt.others, {}, &control::WantedState::value,
+                                            &inspect::KeyDoubt::State::value),
+                     ("Restore and doubtOf() differ on " + describe(source, step.key, events)).c_str());
         }
+    }
+
+    // The backup ends at revision 3, the next entries are lost, and the database is gone. So "stale" and the last value
+    // of "gone" are outdated, and only "sure" is proven. Returns the options that salvage the member.
+    static inspect::OfflineOptions writeMemberWithGap(const std::string& path) {
+        fixture::FakeLog log(1);
+        log.put("gone", "old");
+        const raft::Index saved = log.put("stale", "old");
+        log.put("gone", "lost");
+        const raft::Index purged = log.put("stale", "lost");
+        etcdserverpb::DeleteRangeRequest deletion;
+        deletion.set_key("gone");
+        log.request(wire::RequestField::deleteRange, deletion);
+        const raft::Index last = log.put("sure", "new");
+        const fixture::FakeMember member{.log = log, .commit = last, .applied = last, .receivedSnapshot = purged};
+        member.writeDatabase(path + "/backup", saved);
+        std::filesystem::remove(member.write(path) + "/member/snap/db");
+        return {.backup = path + "/backup", .repair = true};
+    }
+
+    static QString doubtfulKeys(const control::WritePlan& plan) {
+        QStringList names;
+        for (const control::WriteStep& step : plan.steps)
+            if (plan.kindOf(step) == control::WriteKind::undecided) names << QString::fromStdString(step.key);
+        return names.join(' ');
     }
 
 private slots:
@@ -164,6 +205,97 @@ private slots:
         QCOMPARE(server.run(plan), "Created 1, Overwritten 1, Deleted 1, Skip: changed since B 1");
         QVERIFY(server.values() == (KeyValues{{"again", "C"}, {"changed", "A"}, {"deleted", "A"}}));
         QCOMPARE(server.etcd().range("changed")->kvs.at(0).lease, lease);
+    }
+
+    void aSalvagedStoreKeepsItsDoubtsInEveryPlan() {
+        const QTemporaryDir folder;
+        const std::string path = folder.path().toStdString();
+        const keys::RestoreSource source = openFiles(path, {}, writeMemberWithGap(path));
+        const std::int64_t latest = source.history->info().revision;
+        QCOMPARE(latest, 5);
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}}).value()), "stale");
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}, false, 4}).value()), "stale");
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}, false, 3}).value()), "");
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}, true}).value()), "gone");
+        const auto set = inspect::ChangeSet::between(source.history, "", 1, latest).value();
+        QCOMPARE(doubtfulKeys(keys::planUndo(set, {0, 1, 2}).value()), "gone");
+
+        const keys::OfflineReader reader(source.files);
+        QVERIFY(reader.history("stale", 10, nullptr, 1).value().doubt);
+        QVERIFY(!reader.history("sure", 10, nullptr, 1).value().doubt);
+
+        QString file;
+        keys::KeyExporter exporter(keys::KeyExporter::Format::json, [&](const std::string& line) {
+            file += QString::fromStdString(line);
+            return base::Status();
+        });
+        const control::WritePlan plan = keys::planRestore(source, {{{"", true}}}).value();
+        for (const control::WriteStep& step : plan.steps) QVERIFY(exporter.add(step));
+        QCOMPARE(file,
+                 "{\"key\":\"stale\",\"value\":\"old\",\"certain\":false,"
+                 "\"other_values\":[{\"deleted\":true},{\"value_unknown\":true}]}\n"
+                 "{\"key\":\"sure\",\"value\":\"new\"}\n");
+    }
+
+    void aSalvagedStoreKeepsItsDoubtsInEveryCommand() {
+        const QTemporaryDir folder;
+        const QString backup = QString::fromStdString(writeMemberWithGap(folder.path().toStdString()).backup);
+        QString errors;
+        const auto db = [&](const QString& command, const QStringList& rest) {
+            QProcess process;
+            process.start(buildPath("bin/raftariumctl"),
+                          QStringList{"db", command, folder.path(), "--repair", "--base", backup} + rest);
+            process.waitForFinished(-1);
+            errors = process.readAllStandardError();
+            return process.readAllStandardOutput();
+        };
+        const auto keysWith = [](const QJsonArray& rows, const char* field) {
+            QStringList names;
+            for (const auto& row : rows)
+                if (row.toObject().contains(field)) names << row.toObject().value("key_text").toString();
+            return names.join(' ');
+        };
+        const auto listOf = [](const QByteArray& json, const char* name) {
+            return QJsonDocument::fromJson(json).object().value(name).toArray();
+        };
+
+        const QJsonArray changes = listOf(db("changes", {"--from=1", "-w", "json"}), "changes");
+        QCOMPARE(keysWith(changes, "other_values"), "gone stale");
+        QCOMPARE(keysWith(changes, "other_values_after"), "stale");
+        const QString text = db("changes", {"--from=1"});
+        VERIFY_CONTAINS(text, "Its earlier value could also be something that the files do not show");
+        VERIFY_CONTAINS(text, "At revision 5, it could also be absent");
+
+        const QString file = folder.filePath("keys.json");
+        db("changes", {"--from=1", "--export", file});
+        QCOMPARE(QString::fromStdString(fixture::readWholeFile(file.toStdString())).count("\"certain\":false"), 2);
+        VERIFY_CONTAINS(errors, "is a guess");
+
+        QCOMPARE(keysWith(listOf(db("get", {"", "--prefix", "--from-wal", "-w", "json"}), "doubtful_keys"), "key"),
+                 "stale");
+        db("export", {folder.filePath("out.db")});
+        VERIFY_CONTAINS(errors, "Doubtful: stale could also be");
+        VERIFY_CONTAINS(errors, "A snapshot cannot mark keys as doubtful");
+    }
+
+    void aFailedReadIsNeverTakenForNoDoubt() {
+        const QTemporaryDir folder;
+        const std::string path = folder.path().toStdString();
+        const inspect::OfflineOptions options = writeMemberWithGap(path);
+        const keys::RestoreSource source = openFiles(path, {}, options);
+        const auto set = inspect::ChangeSet::between(source.history, "", 1, 5).value();
+        QVERIFY(set.doubtOf(set.changes.at(0)).value() && set.doubtAtB(set.changes.at(1)).value());
+
+        std::ofstream(options.backup, std::ios::app) << "changed";
+        for (const auto& doubt : {set.doubtOf(set.changes[0]), set.doubtAtB(set.changes[1])}) {
+            QVERIFY(!doubt.ok());
+            VERIFY_CONTAINS(errorText(doubt.error()), "changed while it was being read");
+        }
+        QVERIFY(!keys::planUndo(set, {0}).ok());
+        QVERIFY(!keys::planRestore(source, {{{"", true}}, true}).ok());
+        keys::KeyExporter exporter(keys::KeyExporter::Format::json, [](const std::string&) { return base::Status(); });
+        QVERIFY(!exporter.add(set, set.changes[0]).ok());
+        QCOMPARE(exporter.count(), std::size_t{0});
     }
 
     void aPurgedLogAlwaysOffersTheTrueValue_data() {

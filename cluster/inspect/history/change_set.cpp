@@ -158,6 +158,21 @@ base::Text summaryOf(const KeyChange& change, const ChangeDetails& details) {
                                  : base::Text{RAFTARIUM_TEXT("History", "Since its last known value: {0}"), {summary}};
 }
 
+// If the recovered value is the last one before a deletion, returns a revision by which it was deleted, or else 0.
+std::int64_t deletionOfRecovered(const ChangeSet& set, const KeyChange& change) {
+    if (change.isDeletion()) return set.to;
+    if (!change.recreated || change.recovered->revision <= set.from) return 0;
+    const StoreHistory::Versions versions = set.older->versions(change.recovered->keyId);
+    const auto isRecovered = [&](const HistoryVersion& each) { return &each == change.recovered; };
+    const auto deletion = std::find_if(std::ranges::find_if(versions, isRecovered), versions.end(),
+                                       [](const HistoryVersion& each) { return each.deleted && !each.uncertain; });
+    return deletion == versions.end() ? 0 : deletion->revision;
+}
+
+base::Text doubtfulKeysNote() {
+    return {RAFTARIUM_TEXT("History", "Some keys are doubtful, so changes to them may be missing or wrong."), {}};
+}
+
 }  // namespace
 }  // namespace history
 
@@ -167,6 +182,7 @@ std::vector<base::Text> whyIncomplete(const StoreHistory& history, std::string_v
     std::vector<base::Text> notes;
     if (info.partial)
         notes.push_back({RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
+    if (to >= info.doubtfulFrom) notes.push_back(history::doubtfulKeysNote());
     if (from < info.completeFrom && (to > info.backupRevision || from < info.backupFrom))
         notes.push_back(
             {RAFTARIUM_TEXT("History",
@@ -212,6 +228,8 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
     if (partial)
         set.notes.push_back(
             {RAFTARIUM_TEXT("History", "Not all versions have been read, so changes may be missing."), {}});
+    if (set.from >= older->info().doubtfulFrom || set.to >= newer->info().doubtfulFrom)
+        set.notes.push_back(history::doubtfulKeysNote());
     for (const SharedHistory& each : {older, newer}) history::findKubernetesRoots(*each, set.kubernetesRoots);
     history::Ancestry ancestry(set.from, set.to);
     for (auto a = older->find(prefix, true), b = newer->find(prefix, true); a.begin < a.end || b.begin < b.end;) {
@@ -220,7 +238,8 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
                           : b.begin == b.end ? -1
                                              : older->key(a.begin).compare(newer->key(b.begin));
         KeyChange change{.key = order <= 0 ? older->key(a.begin) : newer->key(b.begin), .uncertain = partial};
-        const HistoryVersion* before = order <= 0 ? older->stateAt(a.begin++, set.from).put : nullptr;
+        const StoreHistory::KeyState atA = order <= 0 ? older->stateAt(a.begin++, set.from) : StoreHistory::KeyState();
+        const HistoryVersion* before = atA.put;
         if (order >= 0) change.last = &*std::prev(newer->versions(b.begin++).end());
         if (change.last && change.last->latest) change.after = change.last;
         if (!before && !change.after) continue;
@@ -237,7 +256,7 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
         change.recreated = before && change.after && change.after->createRevision > set.from;
         change.kind = !before ? added : change.after ? changed : deleted;
         change.recovered = before ? before : change.after;
-        change.recoveredIsAtA = before != nullptr;
+        change.recoveredIsAtA = before != nullptr && atA.certain;
         set.changes.push_back(change);
     }
     set.warnings = ancestry.warnings(prefix.empty() && !partial);
@@ -251,7 +270,9 @@ const HistoryVersion* ChangeSet::lastPutOf(const KeyChange& change) const {
 
 base::Result<std::optional<KeyDoubt>> ChangeSet::doubtOf(const KeyChange& change) const {
     using Doubt = std::optional<KeyDoubt>;
-    if (older != newer || change.recoveredIsAtA || !change.recovered) return Doubt();
+    if (change.recoveredIsAtA || !change.recovered) return Doubt();
+    if (older != newer)
+        return change.recovered == change.after ? doubtAtB(change) : older->doubtAt(change.key, from, change.recovered);
     const StoreHistory::KeyId id = change.recovered->keyId;
     const auto value = older->value(*change.recovered);
     if (!value) return value.error();
@@ -262,6 +283,10 @@ base::Result<std::optional<KeyDoubt>> ChangeSet::doubtOf(const KeyChange& change
     const std::int64_t writtenBy = std::min(
         change.recovered->maxRevision(), change.recovered->compacted ? older->info().compactRevision - 1 : INT64_MAX);
     if (status && change.recovered->uncertain) status = older->addOtherStates(doubt, id, writtenBy, *value);
+    if (status && change.recovered == change.after && !older->stateAt(id, to).certain)
+        status = older->addOtherStates(doubt, id, to, *value);
+    if (const std::int64_t deletedBy = history::deletionOfRecovered(*this, change); status && deletedBy != 0)
+        status = older->addLastValues(doubt, id, deletedBy, *value);
     if (!status) return status.error();
     return doubt.others.empty() && !doubt.mayBeUnknown ? Doubt() : Doubt(std::move(doubt));
 }

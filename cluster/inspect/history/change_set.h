@@ -48,7 +48,11 @@ struct ChangeSet {
 
     base::Result<ChangeDetails> details(const KeyChange& change) const;
     // Returns nullopt if the recovered value is the key's value at A, or its last value if it did not exist at A.
+    // Otherwise, that value is a guess. An error means that the doubt is unknown, not that there is none.
     base::Result<std::optional<KeyDoubt>> doubtOf(const KeyChange& change) const;
+    base::Result<std::optional<KeyDoubt>> doubtAtB(const KeyChange& change) const {
+        return newer->doubtAt(change.key, to, change.after);
+    }
     const HistoryVersion* lastPutOf(const KeyChange& change) const;  // in the newer store, up to B; may be null
     KubernetesKey partsOf(std::string_view key) const { return KubernetesKey::parse(key, kubernetesRoots); }
     const StoreHistory& ownerOfRecovered(const KeyChange& change) const {

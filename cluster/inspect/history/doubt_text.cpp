@@ -35,4 +35,11 @@ base::Text otherStatesText(const KeyDoubt& doubt) {
     return list;
 }
 
+base::Text snapshotLosesDoubtsText() {
+    return {RAFTARIUM_TEXT("History",
+                           "A snapshot cannot mark keys as doubtful. It has a guess for each of them, which looks "
+                           "certain after a restore, so keep the list of these keys."),
+            {}};
+}
+
 }  // namespace raftarium::inspect

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This function describes the other states that a doubtful key may have had.
+// These functions describe the other states that a doubtful key may have had, and where they get lost.
 #pragma once
 
 #include "cluster/base/text.h"
@@ -12,5 +12,7 @@ namespace raftarium::inspect {
 // Returns a list such as: "good" (WAL entry 83), absent, or a value that the files do not show. It shortens long
 // values, and gives only the size of a value that may be a Kubernetes Secret.
 base::Text otherStatesText(const KeyDoubt& doubt);
+// Returns the warning for a snapshot that is written from a store with doubtful keys.
+base::Text snapshotLosesDoubtsText();
 
 }  // namespace raftarium::inspect

@@ -24,6 +24,11 @@ base::Status HistoryBuilder::add(const KeyVersion& stored) {
     return {};
 }
 
+void HistoryBuilder::markDoubtful(std::uint32_t id) {
+    m_doubtfulKeys.resize(keyCount());
+    m_doubtfulKeys[id] = true;
+}
+
 // This is a counting sort in place, because a second copy of the versions would double the memory.
 void HistoryBuilder::sortVersions() {
     using enum HistoryVersion::Layer;
@@ -35,6 +40,7 @@ void HistoryBuilder::sortVersions() {
     for (const std::uint32_t id : keysInOrder()) {
         if (next[id] == 0) continue;
         keys.push_back(key(id));
+        m_history->m_doubtfulKeys.push_back(id < m_doubtfulKeys.size() && m_doubtfulKeys[id]);
         m_history->m_firstVersion.push_back(total);
         total += std::exchange(next[id], total);
     }

@@ -16,6 +16,9 @@ public:
     HistoryInfo& info() { return m_history->m_info; }
     base::Status add(const KeyVersion& stored);  // copies the value
     void keepAlive(std::shared_ptr<const OfflineStore> store) { m_history->m_stores.push_back(std::move(store)); }
+    // The history asks this store for the other states of the keys that are marked as doubtful.
+    void setDoubtSource(std::shared_ptr<const OfflineStore> store) { m_history->m_doubtSource = std::move(store); }
+    void markDoubtful(std::uint32_t id);
     std::shared_ptr<const StoreHistory> finish();  // renumbers the keys, and empties the table
 
 private:
@@ -23,6 +26,7 @@ private:
     void completeKey(std::size_t first, std::size_t end);
 
     std::shared_ptr<StoreHistory> m_history = std::make_shared<StoreHistory>();
+    std::vector<bool> m_doubtfulKeys;  // by the IDs before finish()
 };
 
 }  // namespace raftarium::inspect

@@ -37,6 +37,8 @@ struct HistoryInfo {
     std::int64_t oldestRevision = 1;                  // the oldest that can be asked for
     std::int64_t completeFrom = 1;                    // all later writes are listed
     std::int64_t backupFrom = 0, backupRevision = 0;  // the revisions that the older backup covers; 0 without one
+    std::int64_t doubtfulFrom = INT64_MAX;            // see firstDoubtfulRevision()
+    std::vector<RevisionGap> gaps;                    // of the store that was read
     DatabaseSize size;
     std::optional<OtherUsage> otherUsage;
     std::int64_t quotaBytes = 0;  // 0 if it is not reported, and negative if it is disabled

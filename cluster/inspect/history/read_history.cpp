@@ -55,6 +55,8 @@ public:
         m_info.revision = m_files.revision;
         m_info.compactRevision = m_files.compactRevision;
         m_info.databaseRevision = m_store->options().backup.empty() ? m_files.databaseRevision : 0;
+        m_info.doubtfulFrom = firstDoubtfulRevision(*m_store);
+        m_info.gaps = m_files.gaps;
         m_info.size = m_files.size;
         if (options.measuresOtherUsage) m_info.otherUsage = measureOtherUsage(*m_store);
         m_info.quotaBytes = options.quotaBytes;
@@ -145,9 +147,12 @@ private:
     base::Status markDoubtfulRows() {
         std::vector<HistoryVersion*> last(m_builder.keyCount());
         for (HistoryVersion& row : m_builder.versions()) last[row.keyId] = &row;
+        m_builder.setDoubtSource(m_store);
         return m_store->visitDoubts(RangeQuery::allKeys(), [&](const KeyDoubt& doubt) {
-            const auto id = m_builder.findKey(doubt.key);
-            if (id && last[*id] && last[*id]->revision > m_files.databaseRevision) last[*id]->uncertain = true;
+            const std::uint32_t id = m_builder.keyId(doubt.key);
+            m_builder.markDoubtful(id);
+            if (id < last.size() && last[id] && last[id]->revision > m_files.databaseRevision)
+                last[id]->uncertain = true;
         });
     }
 
@@ -243,6 +248,20 @@ base::Result<SharedHistory> readHistory(const std::shared_ptr<const OfflineStore
             return inferred;
     }
     return history::HistoryReader(store, options, progress).run(true);
+}
+
+std::int64_t firstDoubtfulRevision(const OfflineStore& store) {
+    const OfflineInfo info = store.info();
+    if (info.doubtfulKeys == 0) return INT64_MAX;
+    // The replay is exact at least up to the first entry that it did not apply with certainty.
+    std::int64_t exact = info.databaseRevision;
+    for (std::uint64_t index = info.consistentIndex + 1; index <= info.replayedIndex; ++index) {
+        const auto outcome = store.outcome(index);
+        if (!outcome || outcome->kind() != EntryOutcome::Kind::applied) break;
+        exact = outcome->revision;
+    }
+    for (const RevisionGap& gap : info.gaps) exact = std::min(exact, gap.after);
+    return std::min(exact + 1, info.revision);
 }
 
 base::Result<std::unique_ptr<OfflineStore>> loadStoreAt(const std::string& path, OfflineOptions options,

@@ -23,6 +23,9 @@ using SharedHistory = std::shared_ptr<const StoreHistory>;
 base::Result<SharedHistory> readHistory(const std::shared_ptr<const OfflineStore>& store, const HistoryOptions& options,
                                         const ProgressCallback& progress = {});
 
+// Returns the first revision at which the store's doubtful keys may be wrong, or INT64_MAX if it has none.
+std::int64_t firstDoubtfulRevision(const OfflineStore& store);
+
 // Loads a store whose replay stops at `revision`, starting from the backup, the database or an empty store. If none of
 // them is old enough, the result is at a later revision.
 base::Result<std::unique_ptr<OfflineStore>> loadStoreAt(const std::string& path, OfflineOptions options,

@@ -68,11 +68,34 @@ void StoreHistory::visitCandidates(KeyId id, std::int64_t revision, Visitor visi
     }
 }
 
-// Between the older backup and the WAL, a key can have changed without a trace.
+// The versions on damaged pages or in lost entries are missing. The store itself names a current value that may be
+// stale.
+bool StoreHistory::isFollowedByGap(const Versions& all, std::size_t position, std::int64_t revision) const {
+    const bool isLast = position + 1 == all.size();
+    if (m_info.gaps.empty() || (isLast && !all[position].deleted)) return false;
+    const std::int64_t end = isLast ? revision : std::min(revision, all[position + 1].revision);
+    return std::ranges::any_of(m_info.gaps, [&](const RevisionGap& gap) {
+        const bool isCompacted = gap.before != 0 && gap.before - 1 <= m_info.compactRevision;
+        return !isCompacted && all[position].revision <= gap.after && gap.after < end;
+    });
+}
+
+// Between the older backup and the WAL, or in a gap, a key can have changed without a trace.
 bool StoreHistory::mayBeStale(const Versions& all, std::size_t position, std::int64_t revision) const {
+    if (isFollowedByGap(all, position, revision)) return true;
     const bool inBackup = revision >= m_info.backupFrom && revision <= m_info.backupRevision;
     return all[position].layer == HistoryVersion::Layer::olderBackup && !inBackup &&
            !(position + 1 < all.size() && all[position + 1].followsBackup);
+}
+
+// Unlike mayBeStale(), this asks only whether a put may be missing after the version.
+bool StoreHistory::mayPrecedeLostWrite(const Versions& all, std::size_t position, std::int64_t upTo) const {
+    if (isFollowedByGap(all, position, upTo)) return true;
+    const HistoryVersion& version = all[position];
+    if (version.layer != HistoryVersion::Layer::olderBackup || upTo <= m_info.backupRevision) return false;
+    if (position + 1 == all.size()) return !version.deleted || m_info.hasGap();
+    const HistoryVersion& next = all[position + 1];
+    return next.layer != version.layer && !next.followsBackup && m_info.hasGap();
 }
 
 namespace {
@@ -88,11 +111,30 @@ bool mayHaveExpiredUnseen(const HistoryInfo& info, const StoreHistory::Versions&
     });
 }
 
+// OtherStates adds each state to a doubt once, except for the state that is shown.
+class OtherStates {
+public:
+    OtherStates(KeyDoubt& doubt, const std::optional<std::string>& shown) : m_doubt(doubt), m_listed{shown} {
+        for (const KeyDoubt::State& state : doubt.others) m_listed.insert(state.value);
+    }
+    void add(KeyDoubt::State state) {
+        if (m_listed.insert(state.value).second) m_doubt.others.push_back(std::move(state));
+    }
+    void addAll(KeyDoubt other) {
+        for (KeyDoubt::State& state : other.others) add(std::move(state));
+        m_doubt.mayBeUnknown = m_doubt.mayBeUnknown || other.mayBeUnknown;
+    }
+
+private:
+    KeyDoubt& m_doubt;
+    std::set<std::optional<std::string>> m_listed;
+};
+
 }  // namespace
 
 StoreHistory::KeyState StoreHistory::stateAt(KeyId id, std::int64_t revision) const {
     const Versions all = versions(id);
-    KeyState state;
+    KeyState state{nullptr, !isDoubtedByStore(id, revision)};
     bool decided = false;
     visitCandidates(id, revision, [&](std::size_t i, bool applies) {
         state.certain = state.certain && applies && !mayBeStale(all, i, revision) &&
@@ -104,13 +146,50 @@ StoreHistory::KeyState StoreHistory::stateAt(KeyId id, std::int64_t revision) co
     return decided ? state : KeyState{nullptr, state.certain && isAbsentBeforeVersions(id, revision)};
 }
 
+const HistoryVersion* StoreHistory::lastPut(KeyId id, std::int64_t upTo) const {
+    const Versions all = versions(id);
+    for (std::size_t i = all.size(); i-- > 0;)
+        if (all[i].revision <= upTo && all[i].hasValue()) return &all[i];
+    return nullptr;
+}
+
+base::Result<KeyDoubt> StoreHistory::doubtOfStore(std::string_view key, std::int64_t revision) const {
+    KeyDoubt found{std::string(key)};
+    if (revision < m_info.doubtfulFrom) return found;
+    const Versions all = versions(find(key, false));
+    const bool isLatest = all.size() == 0 || all[all.size() - 1].revision <= revision;
+    const base::Status visited = m_doubtSource->visitDoubts({std::string(key)}, [&](const KeyDoubt& doubt) {
+        if (isLatest) found.others = doubt.others;
+        found.mayBeUnknown = doubt.mayBeUnknown || !isLatest;
+    });
+    if (!visited) return visited.error();
+    return found;
+}
+
+base::Result<std::optional<KeyDoubt>> StoreHistory::doubtAt(std::string_view key, std::int64_t revision,
+                                                            const HistoryVersion* shown) const {
+    using Doubt = std::optional<KeyDoubt>;
+    const KeyRange keys = find(key, false);
+    if (keys.begin < keys.end && stateAt(keys.begin, revision).certain) return Doubt();
+    KeyDoubt doubt{std::string(key)};
+    if (keys.begin == keys.end) {
+        auto stored = doubtOfStore(key, revision);
+        if (!stored) return stored.error();
+        doubt = std::move(*stored);
+        doubt.mayBeUnknown = doubt.mayBeUnknown || m_info.partial;
+    } else {
+        const bool hasValue = shown != nullptr && shown->hasValue();
+        auto bytes = hasValue ? value(*shown) : std::string();
+        if (!bytes) return bytes.error();
+        const auto state = hasValue ? std::optional(std::move(*bytes)) : std::nullopt;
+        if (auto added = addOtherStates(doubt, keys.begin, revision, state); !added) return added.error();
+    }
+    return doubt.others.empty() && !doubt.mayBeUnknown ? Doubt() : Doubt(std::move(doubt));
+}
+
 base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_t revision,
                                           const std::optional<std::string>& shown) const {
-    std::set<std::optional<std::string>> listed{shown};
-    for (const KeyDoubt::State& state : doubt.others) listed.insert(state.value);
-    const auto add = [&](KeyDoubt::State state) {
-        if (listed.insert(state.value).second) doubt.others.push_back(std::move(state));
-    };
+    OtherStates others(doubt, shown);
     const Versions all = versions(id);
     base::Status status;
     bool decided = false;
@@ -118,17 +197,51 @@ base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_
         decided = applies;
         const auto bytes = value(all[i]);
         if (!bytes) status = bytes.error();
-        if (bytes && all[i].hasValue()) add({*bytes, entryIndex(all[i])});
-        if (all[i].deleted) add({std::nullopt, entryIndex(all[i])});
-        if (mayBeStale(all, i, revision) || mayHaveExpiredUnseen(m_info, all, i, revision)) add({});
+        if (bytes && all[i].hasValue()) others.add({*bytes, entryIndex(all[i])});
+        if (all[i].deleted) others.add({std::nullopt, entryIndex(all[i])});
+        if (mayBeStale(all, i, revision) || mayHaveExpiredUnseen(m_info, all, i, revision)) others.add({});
         if (mayBeStale(all, i, revision) || (!all[i].deleted && !all[i].hasValue())) doubt.mayBeUnknown = true;
         return status.ok();
     });
-    if (decided) return status;
-    // Before its known versions, the key was absent or had an older value.
-    if (all[0].createRevision == 0 || all[0].createRevision > revision) add({});
-    if (!isAbsentBeforeVersions(id, revision)) doubt.mayBeUnknown = true;
-    return status;
+    if (!status) return status;
+    if (!decided) {
+        // Before its known versions, the key was absent or had an older value.
+        if (all[0].createRevision == 0 || all[0].createRevision > revision) others.add({});
+        if (!isAbsentBeforeVersions(id, revision)) doubt.mayBeUnknown = true;
+    }
+    auto stored = doubtOfStore(key(id), revision);
+    if (!stored) return stored.error();
+    others.addAll(std::move(*stored));
+    return {};
+}
+
+// The last value of a deleted key is that of its last put. If that put may have been rejected, the puts before it are
+// possible too, back to one that certainly took effect.
+base::Status StoreHistory::addLastValues(KeyDoubt& doubt, KeyId id, std::int64_t upTo,
+                                         const std::optional<std::string>& shown) const {
+    OtherStates others(doubt, shown);
+    const Versions all = versions(id);
+    bool proven = false;
+    for (std::size_t i = all.size(); !proven && i-- > 0;) {
+        const HistoryVersion& version = all[i];
+        if (version.revision > upTo) continue;
+        if (mayPrecedeLostWrite(all, i, upTo)) doubt.mayBeUnknown = true;
+        if (version.deleted) continue;
+        proven = !version.uncertain;
+        if (!version.hasValue()) {
+            doubt.mayBeUnknown = true;
+            continue;
+        }
+        auto bytes = value(version);
+        if (!bytes) return bytes.error();
+        others.add({std::move(*bytes), entryIndex(version)});
+    }
+    if (!proven) doubt.mayBeUnknown = true;
+    auto stored = doubtOfStore(key(id), upTo);
+    if (!stored) return stored.error();
+    std::erase_if(stored->others, [](const KeyDoubt::State& state) { return !state.value; });
+    others.addAll(std::move(*stored));
+    return {};
 }
 
 // Returns true if the key cannot have existed at a revision, provided that none of its known versions was current.

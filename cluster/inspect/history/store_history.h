@@ -51,9 +51,19 @@ public:
     Versions versions(KeyRange keys) const;  // by key, oldest first
     Versions versions(KeyId id) const { return versions({id, id + 1}); }
     KeyState stateAt(KeyId id, std::int64_t revision) const;
+    const HistoryVersion* lastPut(KeyId id, std::int64_t upTo) const;  // the newest with a known value; may be null
+
+    // The next three are the only source of a key's possible states. They include the doubts of a salvaged store.
+    // Returns nullopt if the key's state at a revision is certain. `shown` is null if the key is shown as absent.
+    base::Result<std::optional<KeyDoubt>> doubtAt(std::string_view key, std::int64_t revision,
+                                                  const HistoryVersion* shown) const;
     // Adds the states other than `shown` that a key may have had at a revision. `shown` is nullopt for an absent key.
     base::Status addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_t revision,
                                 const std::optional<std::string>& shown) const;
+    // Adds the values other than `shown` that may have been the last one of a key that was deleted by `upTo`.
+    base::Status addLastValues(KeyDoubt& doubt, KeyId id, std::int64_t upTo,
+                               const std::optional<std::string>& shown) const;
+
     Usage usage(KeyRange keys) const;  // takes constant time
 
     base::Result<std::string> value(const HistoryVersion& version) const;  // empty if it has none
@@ -74,6 +84,13 @@ private:
     template <typename Visitor>
     void visitCandidates(KeyId id, std::int64_t revision, Visitor visit) const;
     bool mayBeStale(const Versions& all, std::size_t position, std::int64_t revision) const;
+    bool mayPrecedeLostWrite(const Versions& all, std::size_t position, std::int64_t upTo) const;
+    bool isFollowedByGap(const Versions& all, std::size_t position, std::int64_t revision) const;
+    bool isDoubtedByStore(KeyId id, std::int64_t revision) const {
+        return revision >= m_info.doubtfulFrom && m_doubtfulKeys[id];
+    }
+    // Returns what the store doubts about a key. It knows the other states only after the key's last version.
+    base::Result<KeyDoubt> doubtOfStore(std::string_view key, std::int64_t revision) const;
     bool isAbsentBeforeVersions(KeyId id, std::int64_t revision) const;
     Usage addUsage(Usage total, std::size_t first, std::size_t end) const;
 
@@ -86,6 +103,8 @@ private:
     std::vector<std::int64_t> m_leases{0};
     std::vector<std::string> m_users{""};
     std::uint64_t m_indexBase = 0;
+    std::vector<bool> m_doubtfulKeys;                   // by key, according to the next one
+    std::shared_ptr<const OfflineStore> m_doubtSource;  // null if the store has no doubtful keys
     // These two own the values.
     std::vector<std::shared_ptr<const OfflineStore>> m_stores;
     std::unique_ptr<RowArena> m_arena;

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file predicts the revision that each recovery option reaches, and counts the writes that it loses.
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
 
@@ -49,6 +50,7 @@ base::Status predictData(Examination& exam, RecoveryOption& option) {
     option.notes = info.caveats;
     if (store) option.authEnabled = info.authEnabled;
     if (rebuilds) {
+        if (info.doubtfulKeys > 0) option.notes.push_back(snapshotLosesDoubtsText());
         if (info.incomplete) option.kind = RecoveryKind::partial;
         option.gaps = info.gaps;
         option.upToIndex = info.replayedIndex;

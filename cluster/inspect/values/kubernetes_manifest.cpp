@@ -262,7 +262,9 @@ bool KubernetesManifest::add(std::string_view key, std::string_view value, const
     manifest::removeServerFields(object);
     if (manifest::removeUnknown(object.fields))
         note(RAFTARIUM_TEXT("History", "Exported without the fields that are newer than this build’s schema"));
-    const std::string& yaml = m_documents[{manifest::rankOf(object), std::string(key)}] = valueAsYaml(object);
+    const std::string comment =
+        fate.isDoubtful ? "# Doubtful: the files do not prove this version, so it is a guess.\n" : "";
+    const std::string& yaml = m_documents[{manifest::rankOf(object), std::string(key)}] = comment + valueAsYaml(object);
     if (manifest::hasYamlControlCharacters(yaml))
         note(RAFTARIUM_TEXT("History",
                             "Load this object with “kubectl create” instead, because a server-side apply rejects or "

@@ -5,6 +5,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/decoded_value.h"
 #include "cluster/tools/ctl/db_command.h"
 #include "cluster/tools/ctl/doubt_printer.h"
@@ -166,20 +167,21 @@ base::Status getFromWal(const Arguments& arguments) {
     inspect::OfflineInfo info = loaded->store->info();
     info.incomplete = info.incomplete || unknown > 0 || mayLackKeys;
     VersionPrinter printer(arguments, info, false);
-    if (auto added = printer.doubts.addAll(*loaded->store, queryOf(arguments)); !added) return added;
+    // The history has no version of a doubtful key that the store never wrote.
+    if (revision >= coverage.doubtfulFrom) {
+        const base::Status visited =
+            loaded->store->visitDoubts(queryOf(arguments), [&](const inspect::KeyDoubt& doubt) {
+                if (history.versions(history.find(doubt.key, false)).size() == 0) printer.doubts.add(doubt);
+            });
+        if (!visited) return visited;
+    }
     for (auto id = keys.begin; id < keys.end; ++id) {
         const auto state = history.stateAt(id, revision);
         const bool hasValue = state.put && state.put->hasValue();
-        inspect::KeyDoubt doubt{std::string(history.key(id))};
-        if (!state.certain) {
-            const auto value = hasValue ? history.value(*state.put) : std::string();
-            if (!value) return value.error();
-            const auto shown = hasValue ? std::optional(*value) : std::nullopt;
-            if (auto added = history.addOtherStates(doubt, id, revision, shown); !added) return added;
-            if (doubt.mayBeUnknown || !doubt.others.empty()) printer.doubts.add(doubt);
-        }
-        const bool certain = state.certain && !printer.doubts.contains(doubt.key);
-        if (auto printed = hasValue ? printer.add(history, *state.put, certain) : base::Status(); !printed)
+        const auto doubt = history.doubtAt(history.key(id), revision, state.put);
+        if (!doubt) return doubt.error();
+        if (*doubt) printer.doubts.add(**doubt);
+        if (auto printed = hasValue ? printer.add(history, *state.put, state.certain) : base::Status(); !printed)
             return printed;
     }
     if (printer.walOnly > 0 && !arguments.json)
@@ -305,6 +307,7 @@ base::Status runExport(const Arguments& arguments) {
     DoubtPrinter doubts(arguments);
     if (auto added = doubts.addAll(**store, inspect::RangeQuery::allKeys()); !added) return added;
     const std::string doubtful = doubts.finish();
+    if (info.doubtfulKeys > 0) printNote("Warning: " + inspect::snapshotLosesDoubtsText().english());
     if (arguments.json) {
         std::string line =
             jsonText({{"path", arguments.output}, {"revision", revision}, {"index", info.replayedIndex}});

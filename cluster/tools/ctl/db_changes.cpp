@@ -29,6 +29,10 @@ struct ChangesArguments : Arguments {
     bool deletedOnly = false, diff = false, includeOwned = false, includeUncertain = false;
 };
 
+struct ChangeDoubts {
+    std::optional<inspect::KeyDoubt> recovered, atB;
+};
+
 constexpr std::array kChangeKinds{"added", "changed", "deleted", "created_and_deleted", "written"};
 
 base::Result<ChangeSet> compareFiles(const ChangesArguments& arguments) {
@@ -66,14 +70,15 @@ std::vector<std::string> diffOf(const inspect::ChangeDetails& details) {
 }
 
 std::string changeJson(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
-                       const std::optional<inspect::KeyDoubt>& doubt, const ChangesArguments& arguments) {
+                       const ChangeDoubts& doubts, const ChangesArguments& arguments) {
     const auto side = [&](const inspect::StoreHistory& history, const inspect::HistoryVersion& known,
-                          const std::string& value) {
+                          const std::string& value, bool doubtful) {
         inspect::KeyVersion version = history.describe(known);
         version.value = value;
         parts::Json fields = versionFields(version, arguments);
         fields.erase("key");
         addHistoryFields(fields, history, known);
+        if (doubtful) fields["certain"] = false;
         return fields;
     };
     parts::Json object{{"key", printedBytes(std::string(change.key), arguments)},
@@ -87,10 +92,12 @@ std::string changeJson(const ChangeSet& set, const KeyChange& change, const insp
     parts::addUnlessZero(object, "field_manager", details.manager.name);
     parts::addUnlessZero(object, "time", details.manager.time);
     if (details.before)
-        object[change.recoveredIsAtA ? "before" : "last_known"] = side(*set.older, *change.recovered, *details.before);
+        object[change.recoveredIsAtA ? "before" : "last_known"] =
+            side(*set.older, *change.recovered, *details.before, doubts.recovered.has_value());
     if (const auto* after = change.after ? change.after : change.last; after && after->deleted == change.isDeletion())
-        object["after"] = side(*set.newer, *after, details.after.value_or(""));
-    if (doubt) object["other_values"] = otherValuesJson(*doubt, arguments);
+        object["after"] = side(*set.newer, *after, details.after.value_or(""), doubts.atB.has_value());
+    if (doubts.recovered) object["other_values"] = otherValuesJson(*doubts.recovered, arguments);
+    if (doubts.atB) object["other_values_after"] = otherValuesJson(*doubts.atB, arguments);
     if (arguments.diff) object["diff"] = diffOf(details);
     return jsonText(object);
 }
@@ -102,7 +109,7 @@ std::string shortLine(const std::string& line) {
 }
 
 std::string changeText(const ChangeSet& set, const KeyChange& change, const inspect::ChangeDetails& details,
-                       const std::optional<inspect::KeyDoubt>& doubt, const ChangesArguments& arguments) {
+                       const ChangeDoubts& doubts, const ChangesArguments& arguments) {
     std::string text = std::string{"+~--~"[static_cast<std::size_t>(change.kind)], ' '} + base::byteText(change.key) +
                        "\n    " + base::byteText(details.summary.english());
     if (details.cause) text += " (" + details.cause->english() + ")";
@@ -113,8 +120,15 @@ std::string changeText(const ChangeSet& set, const KeyChange& change, const insp
     if (!details.manager.name.empty()) text += "; field manager " + base::byteText(details.manager.name);
     if (!details.manager.time.empty())
         text += (change.isDeletion() ? "; requested at " : " at ") + base::byteText(details.manager.time);
-    if (doubt && !change.isProven())
-        text += "\n    Its earlier value could also be " + inspect::otherStatesText(*doubt).english();
+    const auto listOf = [](const std::optional<inspect::KeyDoubt>& doubt) {
+        return doubt ? inspect::otherStatesText(*doubt).english() : std::string();
+    };
+    const std::string recovered = listOf(doubts.recovered), atB = listOf(doubts.atB);
+    if (doubts.recovered && details.before)
+        text += "\n    Its earlier value could also be " + recovered;
+    else if (doubts.recovered && recovered != atB)
+        text += "\n    The value to export could also be " + recovered;
+    if (doubts.atB) text += "\n    At revision " + std::to_string(set.to) + ", it could also be " + atB;
     if (arguments.diff)
         for (const std::string& line : diffOf(details)) text += "\n      " + shortLine(line);
     return text + "\n";
@@ -143,10 +157,10 @@ base::Status printChanges(const ChangeSet& set, const ChangesArguments& argument
     for (const KeyChange& change : set.changes) {
         const auto details = set.details(change);
         if (!details) return details.error();
-        const auto doubt = set.doubtOf(change);
-        if (!doubt) return doubt.error();
+        const auto doubt = set.doubtOf(change), atB = set.doubtAtB(change);
+        if (!doubt || !atB) return (doubt ? atB : doubt).error();
         if (arguments.json && &change != &set.changes.front()) out += ',';
-        out += (arguments.json ? changeJson : changeText)(set, change, *details, *doubt, arguments);
+        out += (arguments.json ? changeJson : changeText)(set, change, *details, {*doubt, *atB}, arguments);
         if (auto printed = out.size() < kFlushBytes ? base::Status() : print(std::exchange(out, {})); !printed)
             return printed;
     }
@@ -171,7 +185,7 @@ base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArgume
         if (!skips && exporter.count() == before) continue;
         if (skips) {
             ++uncertain;
-            // The export lacks the key, so its likeliest value is one of the other possibilities too.
+            // The export lacks the key, so its newest value is one of the other possibilities too.
             const inspect::StoreHistory& history = set.ownerOfRecovered(change);
             const auto value = history.value(*change.recovered);
             if (!value) return value.error();
@@ -185,9 +199,9 @@ base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArgume
     if (!status) return status.error();
     for (const base::Text& note : exporter.notes()) printNote("Note: " + note.english());
     if (uncertain > 0)
-        printNote(
-            "Note: skipped " + std::to_string(uncertain) +
-            " of the keys, because their last write may not have happened; add --include-uncertain to export them");
+        printNote("Note: skipped " + std::to_string(uncertain) +
+                  " of the keys, because their last write may not have happened; add --include-uncertain to export "
+                  "their newest values, which are guesses");
     if (exporter.count() > 0) return exporter.count();
     return base::Error{base::Errc::notFound, "there is nothing to export, so " + arguments.output + " was not written"};
 }
@@ -271,7 +285,8 @@ void addChangesCommand(Commands& commands, CLI::App& database) {
         ->needs(output);
     command
         ->add_flag("--include-uncertain", arguments->includeUncertain,
-                   "Also export values whose write may have had no effect")
+                   "Also export values whose write may have had no effect; each is the newest possible value, which is "
+                   "only a guess")
         ->needs(output);
 }
 

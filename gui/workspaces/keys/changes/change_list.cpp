@@ -97,10 +97,17 @@ ValuePair ChangeList::pairOf(const inspect::ChangeSet& set, const inspect::KeyCh
     if (details->before)
         pair.facts << (change.recoveredIsAtA ? tr("Value at A") : tr("Last known value"))
                    << say(provenanceOf(*set.older, *change.recovered));
-    if (const auto doubt = set.doubtOf(change); !doubt)
-        pair.facts << tr("Possible at A") << tr("Unknown, because a read failed: %1").arg(say(doubt.error()));
-    else if (*doubt)
-        pair.facts << tr("Possible at A") << say(inspect::otherStatesText(**doubt));
+    // Returns true unless the value is known to be certain.
+    const auto addDoubt = [&pair](const QString& label, const base::Result<std::optional<inspect::KeyDoubt>>& doubt) {
+        if (doubt && !*doubt) return false;
+        pair.facts << label
+                   << (doubt ? say(inspect::otherStatesText(**doubt))
+                             : tr("Unknown, because a read failed: %1").arg(say(doubt.error())));
+        return true;
+    };
+    const bool recoveredIsGuess = addDoubt(tr("Could also be"), set.doubtOf(change));
+    const bool afterIsGuess = addDoubt(tr("Possible at B"), set.doubtAtB(change));
+    pair.doubtful = details->after ? afterIsGuess : recoveredIsGuess;
     if (change.last)
         pair.facts << (change.last->deleted ? tr("Deletion") : tr("Last write"))
                    << say(provenanceOf(*set.newer, *change.last));

@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/lease_id.h"
 #include "cluster/client/changes.h"
+#include "cluster/inspect/history/doubt_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 
@@ -81,6 +82,7 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_find.cancel();
     m_key = key;
     m_past = {};
+    m_doubt.reset();
     m_known = false;
     m_follows = true;
     m_a = m_b = m_wanted = 0;
@@ -101,6 +103,8 @@ void KeyHistory::setKey(const QByteArray& key) {
 }
 
 QString KeyHistory::keyText() const { return textOfBytes(m_key); }
+
+QString KeyHistory::doubt() const { return m_doubt ? say(inspect::otherStatesText(*m_doubt)) : QString(); }
 
 QString KeyHistory::shortText() const {
     return QString::fromStdString(base::byteTextEnds(m_key.toStdString(), kKeyTextBytes));
@@ -189,6 +193,7 @@ KeyHistory::Answer KeyHistory::ask(const keys::KeyReader& reader, const std::str
     if (history) {
         answer.same = known && isSameHistory(*known, history->past);
         answer.keepVersions = history->keepVersions;
+        answer.doubt = std::move(history->doubt);
         answer.past = std::move(history->past);
     } else {
         answer.past = history.error();
@@ -229,6 +234,7 @@ void KeyHistory::refresh() {
                 emit advanced();
             } else {
                 m_keepVersions = static_cast<int>(answer.keepVersions);
+                m_doubt = std::move(answer.doubt);
                 take(std::move(*answer.past), answer.revision);
             }
         });

@@ -32,6 +32,8 @@ class KeyHistory : public QObject {
     Q_PROPERTY(double asOf READ asOf WRITE setAsOf NOTIFY asOfChanged)  // a revision; 0: now
     Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
+    // The other states that the key may have now, if the files do not prove its latest one. Otherwise, it is empty.
+    Q_PROPERTY(QString doubt READ doubt NOTIFY stateChanged)
 
     // The key at `asOf`.
     Q_PROPERTY(bool written READ written NOTIFY stateChanged)  // it has ever been
@@ -80,6 +82,7 @@ public:
     void setAsOf(double revision);
     bool loading() const { return m_asking && !m_known; }
     QString error() const { return m_error; }
+    QString doubt() const;
 
     bool written() const { return !m_past.changes.empty(); }
     bool exists() const { return shown() && shown()->version != 0; }
@@ -147,6 +150,7 @@ private:
         base::Result<client::KeyPast> past = client::KeyPast();
         bool same = false;  // nothing has changed since the last one
         std::int64_t revision = 0, keepVersions = -1;
+        std::optional<inspect::KeyDoubt> doubt{};
     };
     static Answer ask(const keys::KeyReader& reader, const std::string& key, const client::KeyPast* known,
                       std::size_t max, std::int64_t scanFrom);
@@ -166,6 +170,7 @@ private:
     QByteArray m_key;
     QString m_error;
     client::KeyPast m_past;
+    std::optional<inspect::KeyDoubt> m_doubt;
     std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0;
     observe::Subject m_ownSelection;  // what this object last selected in the window for the current key
     std::size_t m_max = kChangesMax;

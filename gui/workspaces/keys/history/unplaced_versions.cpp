@@ -57,6 +57,7 @@ ValuePair UnplacedVersions::pair() const {
                    {tr("Source"), say(provenanceOf(*m_history, version))}};
     if (const std::string& user = m_history->user(version); !user.empty())
         pair.facts << tr("Requested by") << tr("etcd user %1").arg(textOfBytes(user));
+    pair.doubtful = version.uncertain;
     const auto value = m_history->value(version);
     if (!value)
         pair.summary = say(value.error());

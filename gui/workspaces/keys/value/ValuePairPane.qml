@@ -26,6 +26,7 @@ ColumnLayout {
         id: lines
         source: root.source
         active: root.visible
+        doubtful: root.pair.doubtful
         columns: list.columns
     }
     RowLayout {

@@ -28,6 +28,7 @@ class ValueLines : public QAbstractListModel {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::KeySource* source READ source WRITE setSource NOTIFY queryChanged)
+    Q_PROPERTY(bool doubtful MEMBER m_doubtful NOTIFY doubtfulChanged)  // copy() then warns that the value is a guess
     Q_PROPERTY(bool active READ active WRITE setActive NOTIFY queryChanged)
     Q_PROPERTY(QByteArray key READ key WRITE setKey NOTIFY queryChanged)
     Q_PROPERTY(double a READ a WRITE setA NOTIFY queryChanged)  // 0: B alone
@@ -142,6 +143,7 @@ signals:
     void queryChanged();
     void stateChanged();
     void valueChanged();
+    void doubtfulChanged();
 
 private:
     struct Values {
@@ -166,7 +168,7 @@ private:
     std::int64_t m_a = 0, m_b = 0, m_oldest = 0;
     Form m_form = Automatic;
     int m_columns = 80;
-    bool m_active = false, m_asking = false, m_waiting = false, m_revealed = false;
+    bool m_active = false, m_asking = false, m_waiting = false, m_revealed = false, m_doubtful = false;
     bool m_outdated = true;  // the lines do not match the properties yet
     LatestTask m_read;
     QString m_error;

@@ -65,6 +65,9 @@ void ValueLines::expandAll() {
 
 void ValueLines::copy() const {
     if (!m_values || (secret() && !m_revealed)) return;
+    if (m_doubtful && m_source && m_source->session())
+        m_source->session()->actions()->say(tr("The copied value is a guess, because the files do not prove it."), {},
+                                            true);
     const std::string& value = m_values->after;
     if (m_shown.structured && (m_shown.form == Decoded || (m_shown.form == Json && !m_shown.json))) {
         const inspect::DecodedValue decoded = inspect::decodeValue(value);

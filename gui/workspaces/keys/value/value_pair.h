@@ -19,6 +19,7 @@ struct ValuePair {
     Q_PROPERTY(QString keyText MEMBER keyText CONSTANT)
     Q_PROPERTY(QString summary MEMBER summary CONSTANT)
     Q_PROPERTY(QStringList facts MEMBER facts CONSTANT)
+    Q_PROPERTY(bool doubtful MEMBER doubtful CONSTANT)  // the files do not prove the value that would be copied
 
     Q_PROPERTY(bool isDiff READ isDiff CONSTANT)
 
@@ -29,6 +30,7 @@ public:
     QString keyText{}, summary{};
     QStringList facts{};
     std::optional<std::string> before{}, after{};
+    bool doubtful = false;
     friend bool operator==(const ValuePair&, const ValuePair&) = default;
 };
 

@@ -21,6 +21,7 @@ FocusScope {
         a: root.history.a
         b: root.history.b
         oldest: root.history.compactRevision
+        doubtful: root.history.doubt.length > 0 && (root.history.b === root.history.newest || root.history.newest === 0)
         columns: list.columns
     }
     readonly property bool differs: history.a > 0 && !lines.same

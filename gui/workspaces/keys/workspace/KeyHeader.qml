@@ -160,5 +160,14 @@ Item {
                 }
             }
         }
+        SmallText {
+            objectName: "keyDoubt"
+            Layout.fillWidth: true
+            visible: root.history.doubt.length > 0
+            text: qsTr("Doubtful: this key’s latest state is a guess. It could also be %1.").arg(root.history.doubt)
+            color: Theme.color.warning
+            wrapMode: Text.Wrap
+            maximumLineCount: 3
+        }
     }
 }

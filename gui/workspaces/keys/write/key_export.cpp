@@ -38,6 +38,7 @@ base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& re
     const bool compacted = query.revision > 0 && query.revision < source.compactRevision;
     const bool hasDoubts = source.files && source.files->info().doubtfulKeys > 0;
     if (!query.deleted && !compacted && !hasDoubts) {
+        if (source.files) notes = source.files->info().caveats;
         client::RangeOptions options;
         options.revision = query.revision;
         const auto add = [&](client::KeyValue&& stored) {
