@@ -86,6 +86,9 @@ set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_ran
 set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
 set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
 
+raftarium_test(test_cluster_health COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster_health.py USES raftarium-node raftariumctl
+  PROPERTIES LABELS e2e TIMEOUT 900 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
 # A sick disk under a node. A sanitizer's runtime wants to be the first library itself.
 if(NOT RAFTARIUM_SANITIZE)
   add_library(disk_faults MODULE disk_faults.cpp)

@@ -37,6 +37,15 @@ observe::RoleChanged polledRole(const client::StatusResult& status, std::uint64_
     return role;
 }
 
+// Returns whether the member has restarted or lost data, or has changed in another way that no event expresses.
+bool needsNewState(const client::MemberSample& before, const client::MemberSample& now) {
+    if (!before.status || !now.status) return before.status.has_value() != now.status.has_value();
+    return now.status->version != before.status->version || now.status->raftTerm < before.status->raftTerm ||
+           now.status->raftAppliedIndex < before.status->raftAppliedIndex;
+}
+
+}  // namespace
+
 // Status lists each alarm as "memberID:123 alarm:NOSPACE ". AlarmList is not used, because it adds a log entry.
 std::vector<observe::Alarm> polledAlarms(const client::StatusResult& status) {
     std::vector<observe::Alarm> alarms;
@@ -51,15 +60,6 @@ std::vector<observe::Alarm> polledAlarms(const client::StatusResult& status) {
     }
     return alarms;
 }
-
-// Returns whether the member has restarted or lost data, or has changed in another way that no event expresses.
-bool needsNewState(const client::MemberSample& before, const client::MemberSample& now) {
-    if (!before.status || !now.status) return before.status.has_value() != now.status.has_value();
-    return now.status->version != before.status->version || now.status->raftTerm < before.status->raftTerm ||
-           now.status->raftAppliedIndex < before.status->raftAppliedIndex;
-}
-
-}  // namespace
 
 void PolledNode::add(observe::EventKind kind, observe::Source source) {
     m_events.push_back({0, 0, 0, std::move(kind), {}, source});

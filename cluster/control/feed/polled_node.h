@@ -21,6 +21,9 @@ namespace raftarium::control {
 // A poll reports at most this many key changes for each member. A Lost event counts the older ones.
 inline constexpr std::size_t kMaxKeyChangesPerPoll = 32;
 
+// Returns the alarms that a Status response lists among its errors.
+std::vector<observe::Alarm> polledAlarms(const client::StatusResult& status);
+
 // The nodes of a cluster share this state.
 struct PolledCluster {
     observe::Configuration configuration;

@@ -5,15 +5,10 @@
 
 #include "cluster/client/users_client.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/store/reported_state.h"
 
 #include <algorithm>
-#include <chrono>
-#include <condition_variable>
-#include <mutex>
-#include <optional>
-#include <utility>
-#include <variant>
-#include <vector>
+#include <string>
 
 namespace raftarium::control {
 namespace {
@@ -28,27 +23,9 @@ client::StatusResult statusIn(const observe::FullState& state, std::uint64_t id)
     out.raftAppliedIndex = state.appliedIndex;
     const auto& learners = state.configuration.learners;
     out.learner = std::find(learners.begin(), learners.end(), id) != learners.end();
-    return out;
-}
-
-// The first thing that its telemetry says.
-std::optional<client::StatusResult> askAdminSocket(const NodeSpec& node, std::int64_t withinMs) {
-    std::mutex mutex;
-    std::condition_variable came;
-    std::optional<client::StatusResult> out;
-    client::TelemetryStream::Callbacks callbacks;
-    callbacks.onEvents = [&](std::uint64_t id, const std::vector<observe::Event>& events) {
-        for (const observe::Event& event : events) {
-            const auto* const state = std::get_if<observe::Shared<observe::FullState>>(&event.kind);
-            if (state == nullptr) continue;
-            const std::lock_guard lock(mutex);
-            out = statusIn(**state, id);
-            came.notify_all();
-        }
-    };
-    const auto stream = client::TelemetryStream::open("unix:" + node.adminSocket, node.id, std::move(callbacks));
-    std::unique_lock lock(mutex);
-    came.wait_for(lock, std::chrono::milliseconds(withinMs), [&] { return out.has_value(); });
+    for (const observe::Alarm& alarm : state.alarms)
+        out.errors.push_back("memberID:" + std::to_string(alarm.member) +
+                             (alarm.type == observe::AlarmType::corrupt ? " alarm:CORRUPT " : " alarm:NOSPACE "));
     return out;
 }
 
@@ -76,7 +53,7 @@ base::Result<client::StatusResult> statusOf(const NodeSpec& node, const client::
     const Capabilities& can = capabilitiesOf(node.engine);
     const bool reportsItself = can.telemetry && !can.proxied;
     if (status || !reportsItself || !client::wantsUser(status.error())) return status;
-    if (auto told = askAdminSocket(node, withinMs)) return std::move(*told);
+    if (const auto state = reportedStateOf(node, withinMs)) return statusIn(*state, node.id);
     return status;
 }
 

@@ -9,6 +9,7 @@
 #include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/feed_parts.h"
+#include "cluster/observe/store_findings.h"
 
 #include <algorithm>
 
@@ -54,6 +55,14 @@ std::optional<FrameCaption> reopening(const History& history, TimeNs nowNs) {
         return false;
     });
     return found;
+}
+
+// Data that differs matters more than who leads, so it comes first.
+base::Text stateWithFindings(const History& history, const ClusterState& state, TimeNs nowNs) {
+    const auto findings = StoreFindings::at(StoreFindings::eventsIn(history, nowNs, kMaxEventsVisited), nowNs, state);
+    if (findings.differences().empty()) return stateCaption(state);
+    return {RAFTARIUM_TEXT("Stores", "{0}. {1}"),
+            {comparisonSummary(findings.differences().back(), state), stateCaption(state)}};
 }
 
 // Returns the time of the nearest event of these kinds that is later (1) or earlier (-1) than `timeNs`.
@@ -128,7 +137,7 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
             if (!found) found = feedCaption(history, state, event);
             return !found && !isClusterReset(event);
         });
-    return found ? *found : FrameCaption{stateCaption(state)};
+    return found ? *found : FrameCaption{stateWithFindings(history, state, nowNs)};
 }
 
 std::optional<TimeNs> CaptionFinder::neighbor(History& history, TimeNs fromNs, int direction) {

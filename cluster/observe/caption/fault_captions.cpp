@@ -10,6 +10,7 @@
 #include "cluster/observe/caption/state_caption.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/link_faults.h"
+#include "cluster/observe/store_comparison.h"
 #include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
@@ -72,6 +73,14 @@ MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFau
 }  // namespace
 
 MaybeCaption describe(const Context& context, const ActionTaken& action) {
+    if (const auto comparison = storeComparisonIn(action)) {
+        const auto hasLeft = [&context](NodeId id) {
+            const NodeState* const node = context.state.node(id);
+            return node != nullptr && node->left;
+        };
+        if (std::ranges::any_of(comparison->nodes(), hasLeft)) return std::nullopt;
+        return FrameCaption{comparisonSummary(*comparison, context.state), context.event.atNs};
+    }
     const bool heals = isAction(action, "healAll") || isAction(action, "healLink");
     const bool cuts = isAction(action, "partition") || isAction(action, "cutLink");
     const bool drops = isAction(action, "dropOnLink"), delays = isAction(action, "delayLink");

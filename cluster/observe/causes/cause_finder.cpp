@@ -3,6 +3,9 @@
 
 #include "cluster/observe/causes/cause_finder.h"
 
+#include "cluster/observe/action_names.h"
+#include "cluster/observe/store_comparison.h"
+
 #include <algorithm>
 
 namespace raftarium::observe {
@@ -287,7 +290,9 @@ struct CauseFinder::Visitor {
     }
 
     // --- the world
-    void operator()(const ActionTaken&) { all.m_actions[event.node] = {event.atNs, place}; }
+    void operator()(const ActionTaken& action) {
+        if (!isAction(action, kCompareStoresAction)) all.m_actions[event.node] = {event.atNs, place};
+    }
     void operator()(const ProcessChanged& process) {
         addAction();
         if (process.state == ProcessState::stopped) self = {};

@@ -9,6 +9,7 @@
 #include "cluster/observe/feed/feed_links.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
+#include "cluster/observe/store_comparison.h"
 #include "cluster/telemetry/app_watch.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "cluster/telemetry/operation_text.h"
@@ -315,6 +316,10 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ActionTa
     if (action.outcome == ActionOutcome::failed)
         return feedLine(event, Say::actionFailed, {action.line, orNone(action.error)}, 2);
     if (action.json == kReopenedJson) return feedLine(event, Say::reopened, {}, 1);
+    if (const auto comparison = storeComparisonIn(action)) {
+        const std::uint8_t severity = comparison->differs() ? 2 : 1;
+        return FeedLine{event.atNs, event.node, comparisonDetails(*comparison, before), severity, refOf(event)};
+    }
     // With PreVote, nothing else would be said until the other nodes respond.
     if (isAction(action, "timeOut")) {
         const NodeState* node = before.node(event.node);

@@ -3,7 +3,9 @@
 
 #include "cluster/observe/trace/time_range_copy.h"
 
+#include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/store_findings.h"
 #include "cluster/observe/trace/earlier_state.h"
 #include "cluster/observe/trace/event_writer.h"
 
@@ -37,12 +39,22 @@ base::Status writeMarksAndCaptions(const TraceReader& from, const std::vector<Ca
     return {};
 }
 
+// The findings about the stores are not part of the state, so their events are repeated just before it.
+std::vector<Event> openingEvents(const EarlierState& before, std::vector<Event> findings, TimeNs beginNs) {
+    const std::vector<Event> state = before.events(beginNs);
+    TimeNs atNs = (state.empty() ? beginNs : state.front().atNs) - std::ssize(findings);
+    for (Event& event : findings) event.atNs = atNs++;
+    findings.insert(findings.end(), state.begin(), state.end());
+    return findings;
+}
+
 }  // namespace
 
 base::Result<CopyResult> copyTimeRange(TraceReader& from, const std::vector<Caption>& captions, const TimeRange& range,
                                        std::unique_ptr<TraceWriter> to) {
     EventWriter writer(std::move(to));
     EarlierState before;
+    std::vector<Event> findings;
     CopyResult copied;
     const auto write = [&](const Event& event) {
         copied.endNs = std::max(copied.endNs, event.atNs);
@@ -57,11 +69,13 @@ base::Result<CopyResult> copyTimeRange(TraceReader& from, const std::vector<Capt
             if (event.atNs > range.toNs) break;
             if (copied.events == 0 && event.atNs < range.fromNs) {
                 before.add(event);
+                if (StoreFindings::isRelevant(event)) findings.push_back(event);
+                if (isClusterReset(event)) findings.clear();
                 continue;
             }
             if (copied.events == 0) {
                 copied.beginNs = before.empty() ? event.atNs : range.fromNs;
-                for (const Event& earlier : before.events(copied.beginNs))
+                for (const Event& earlier : openingEvents(before, findings, copied.beginNs))
                     if (auto written = write(earlier); !written) return written.error();
             }
             if (auto written = write(event); !written) return written.error();

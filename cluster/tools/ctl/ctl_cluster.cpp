@@ -14,6 +14,7 @@
 #include "cluster/observe/storage/storage_names.h"
 #include "cluster/telemetry/hanging_disk.h"
 #include "cluster/tools/ctl/ctl_cluster_engine.h"
+#include "cluster/tools/ctl/ctl_cluster_health.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -72,6 +73,7 @@ nlohmann::json statusJson(const ClusterStatus& status) {
         node["term"] = known ? nlohmann::json(standing.term) : nlohmann::json();
         node["revision"] = known ? nlohmann::json(standing.revision) : nlohmann::json();
     }
+    ClusterHealth(status, answers).addTo(out);
     return out;
 }
 
@@ -136,8 +138,10 @@ std::string statusText(const ClusterStatus& status) {
         out += "etcdctl    " + control::etcdctlCall(control::serversOf(status.spec)) + "\n";
     }
     out += std::string("protocol   pre-vote ") + (status.spec.preVote ? "on" : "off") + ", check-quorum " +
-           (status.spec.checkQuorum ? "on" : "off") + "\n\n";
+           (status.spec.checkQuorum ? "on" : "off") + "\n";
     const auto answers = status.running ? askNodes(status) : std::map<std::uint64_t, client::StatusResult>();
+    if (status.running) out += ClusterHealth(status, answers).text();
+    out += "\n";
     std::vector<std::vector<std::string>> rows{
         {"NODE", "STATE", "PID", "ROLE", "TERM", "REVISION", "ENDPOINT", "ID", ""}};
     std::map<std::uint64_t, std::string> names;
@@ -266,8 +270,9 @@ void addClusterCommands(Commands& commands) {
     addRewindCommands(commands, cluster);
     addHeldCommand(commands, cluster);
     addFeedCommand(commands, cluster);
-    commands.onRun(cluster->add_subcommand("status", "Shows the nodes, faults and pace"),
-                   [&] { return showStatus(commands); });
+    commands.onRun(
+        cluster->add_subcommand("status", "Shows the nodes, faults, pace and alarms, and compares the nodes' data"),
+        [&] { return showStatus(commands); });
     commands.onRun(cluster->add_subcommand("list", "Lists your clusters"), [&] { return list(commands); });
 
     auto* log = cluster->add_subcommand("log", "Prints a node's most recent log output");

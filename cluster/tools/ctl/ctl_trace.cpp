@@ -7,6 +7,7 @@
 #include "cluster/control/fd.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
+#include "cluster/control/feed/store_monitor.h"
 #include "cluster/observe/evidence_text.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/trace/trace_file.h"
@@ -113,7 +114,7 @@ base::Status feed(const Commands& commands) {
         ended = true;
         order.end();
     };
-    const control::LiveFeed live(cluster, std::move(observer));
+    const control::LiveFeed live(cluster, control::withStoreComparisons(std::move(observer), cluster));
     while (true) {
         const bool last = ended;
         const std::string out = tell(state, order.take(kTurn), {beginNs});
@@ -161,6 +162,7 @@ base::Status record(const Commands& commands, const std::string& path, const std
         control::LiveFeed::Observer observer;
         observer.onEvents = [&](std::vector<observe::Event> batch) { events += batch.size(); };
         observer.onEnded = [&] { ended = true; };
+        observer = control::withStoreComparisons(std::move(observer), cluster, recording);
         const control::LiveFeed live(cluster, std::move(observer), std::move(recording));
         while (!ended && !wasInterrupted(signals.get()) && (!length || clock.monotonicNow() - beginNs < *length)) {
             pollfd polled{signals.get(), POLLIN, 0};

@@ -6,6 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/etcd_program.h"
+#include "cluster/control/feed/store_monitor.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner_checks.h"
 #include "cluster/control/progress.h"
@@ -14,6 +15,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/observe/action_names.h"
+#include "cluster/observe/store_findings.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/cluster_connector.h"
 #include "gui/session/models/on_pool.h"
@@ -304,6 +306,8 @@ void ClusterLink::followRewind(bool finished) {
             if (m_cluster->clock()->rewinds() != rewinds) return followRewind(true);  // there was another one
             control::LiveFeed::Observer observer = feedObserver();
             observer.knowsProcesses = !recorded.events.empty();
+            std::vector<observe::Event> findings;
+            std::ranges::copy_if(recorded.events, std::back_inserter(findings), observe::StoreFindings::isRelevant);
             m_session->restartLive(std::move(recorded.events), recorded.past);
             OpenRequest next = m_request;
             if (const QFileInfo first(m_request.recordFile); !m_request.recordFile.isEmpty())
@@ -314,6 +318,7 @@ void ClusterLink::followRewind(bool finished) {
                 m_recording = *recording;
             else
                 m_session->actions()->say(tr("Recording stopped: %1").arg(gui::say(recording.error())), {}, true);
+            observer = control::withStoreComparisons(std::move(observer), m_cluster, m_recording, findings);
             m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), m_recording);
         });
 }
@@ -344,7 +349,9 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     const bool resumed = past.resumed && status.ownedHere;
     control::LiveFeed::Observer observer = feedObserver();
     observer.knowsProcesses = (resumed || !status.ownedHere) && !recorded.events.empty() && !m_recording;
-    if (resumed || !status.ownedHere) m_session->post(std::move(recorded.events));
+    if (!resumed && status.ownedHere) recorded.events.clear();
+    observer = control::withStoreComparisons(std::move(observer), m_cluster, m_recording, recorded.events);
+    if (!recorded.events.empty()) m_session->post(std::move(recorded.events));
     m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), std::move(*recording));
     // If another process runs the cluster, its nodes stay as they are: in an exercise, a stopped node may be the task.
     const bool startsNodes = !request.remote && !resumed && (!status.running || status.ownedHere);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This indicator sums up the six safety checks: Raft's five properties, and what clients may expect. A click opens what
-// was checked, and the evidence for a violation.
+// This indicator sums up the six safety checks: Raft's five properties, and what clients may expect. It also turns red
+// if the nodes' data is wrong. A click opens what was checked, and the evidence for a violation.
 
 import QtQuick
 import QtQuick.Templates as T
+import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
 
@@ -15,6 +16,8 @@ T.AbstractButton {
     objectName: "lights"
     required property Session session
     readonly property Invariants invariants: session.invariants
+    readonly property bool dataIsWrong: health.verdict.length > 0
+    readonly property bool failing: invariants.isBroken || dataIsWrong
     property real maxTextWidth: Infinity
     signal saveAsked()
 
@@ -39,26 +42,28 @@ T.AbstractButton {
             spacing: 5 * Theme.u
             Light {
                 anchors.verticalCenter: parent.verticalCenter
-                state: root.invariants.isBroken ? Invariants.Broken
+                state: root.failing ? Invariants.Broken
                      : root.invariants.allKept ? Invariants.Kept : Invariants.Unknown
             }
             TextLabel {
                 id: word
                 anchors.verticalCenter: parent.verticalCenter
                 visible: implicitWidth <= root.maxTextWidth
-                text: root.invariants.verdict
-                color: root.invariants.isBroken ? Theme.color.danger
+                text: root.dataIsWrong && !root.invariants.isBroken ? health.verdict : root.invariants.verdict
+                color: root.failing ? Theme.color.danger
                      : root.invariants.allKept ? Theme.color.accent : Theme.color.dim
             }
         }
     }
 
+    DataHealth { id: health; session: root.session }
     Hint { text: root.Accessible.name; shown: root.hovered && !sheet.opened }
     LightsSheet {
         id: sheet
         x: root.width - width
         y: root.height + Theme.gapSmall
         invariants: root.invariants
+        dataProblems: health.reasons
         onSaveAsked: root.saveAsked()
     }
     Connections {

@@ -13,6 +13,8 @@ T.Popup {
     id: root
 
     required property Invariants invariants
+    required property var dataProblems  // sentences from DataHealth
+    readonly property bool failing: invariants.broken || dataProblems.length > 0
     property bool allShown: false  // beside a broken one: the stage behind matters more then
     signal saveAsked()
 
@@ -23,7 +25,7 @@ T.Popup {
     padding: Theme.gapLarge
     focus: true
     closePolicy: T.Popup.CloseOnEscape | T.Popup.CloseOnPressOutsideParent
-    background: Card { border.color: root.invariants.broken ? Theme.color.danger : Theme.color.strongLine }
+    background: Card { border.color: root.failing ? Theme.color.danger : Theme.color.strongLine }
     onOpenedChanged: invariants.detailed = opened
 
     component Evidence: Row {
@@ -49,8 +51,37 @@ T.Popup {
         }
     }
 
+    component AllChecksButton: PushButton {
+        text: qsTr("All safety checks")
+        checkable: true
+        checked: root.allShown
+        onToggled: root.allShown = checked
+    }
+
     contentItem: Column {
         spacing: Theme.gapLarge
+        Column {
+            width: parent.width
+            visible: root.dataProblems.length > 0
+            spacing: Theme.gap
+            TextLabel {
+                objectName: "dataProblems"
+                width: parent.width
+                text: root.dataProblems.join("\n")
+                color: Theme.color.danger
+                font.weight: Font.DemiBold
+                wrapMode: Text.Wrap
+                elide: Text.ElideNone
+            }
+            TextLabel {
+                width: parent.width
+                text: qsTr("Raft compares logs, not stored data, so it does not repair this. Wipe or replace each node that has wrong data, and then disarm any alarm.")
+                quiet: true
+                wrapMode: Text.Wrap
+                elide: Text.ElideNone
+            }
+            AllChecksButton { visible: !root.invariants.broken }
+        }
         Column {
             width: parent.width
             visible: root.invariants.broken
@@ -98,12 +129,7 @@ T.Popup {
                     hint: qsTr("Restart the checks from the nodes’ current state. The violation stays marked on the timeline.")
                     onClicked: { root.close(); root.invariants.checkOnAsked() }
                 }
-                PushButton {
-                    text: qsTr("All safety checks")
-                    checkable: true
-                    checked: root.allShown
-                    onToggled: root.allShown = checked
-                }
+                AllChecksButton {}
             }
         }
         Repeater {
@@ -115,7 +141,7 @@ T.Popup {
                 required property string meaning
                 required property string detail
                 width: parent.width
-                visible: !root.invariants.broken || root.allShown
+                visible: !root.failing || root.allShown
                 spacing: Theme.gap
                 Light { id: light; state: line.state }
                 Column {

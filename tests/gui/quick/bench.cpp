@@ -4,6 +4,7 @@
 #include "tests/gui/quick/bench.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/observe/store_comparison.h"
 #include "gui/kit/theme/shape_item.h"
 #include "tests/observe/synthetic_cluster.h"
 
@@ -121,6 +122,16 @@ void Bench::twoLeaders() {
         events.push_back({m_now + static_cast<TimeNs>(i) * 100'000'000, nodes[i].id, 1'000'000, role});
     }
     m_session->post(std::move(events));
+    pass(1);
+}
+
+void Bench::setStoreDamaged(bool damaged) {
+    const auto& nodes = m_session->roster()->nodes();
+    observe::ActionTaken damage;
+    damage.json = R"({"action":"damageStore"})";
+    observe::StoreComparison match{observe::StoreComparison::Basis::hashes, 1, {}, false};
+    match.groups.push_back({7, {nodes[0].id, nodes[1].id}});
+    m_session->post({damaged ? observe::Event{m_now, nodes[0].id, 0, damage} : observe::eventOf(match, m_now)});
     pass(1);
 }
 

@@ -49,6 +49,8 @@ public:
     Q_INVOKABLE void pass(double seconds);
     // Two members lead in one term, a tenth of a second apart; then the clock goes on as in pass().
     Q_INVOKABLE void twoLeaders();
+    // The first node's store is damaged, or is found to match the second one's; then the clock goes on as in pass().
+    Q_INVOKABLE void setStoreDamaged(bool damaged);
     // What the cluster was asked to do, oldest first.
     Q_INVOKABLE QStringList done() const;
     Q_INVOKABLE bool nodeProgramIsBuilt() const;

@@ -45,6 +45,15 @@ Item {
             mouseClick(lights())
             tryVerify(() => Find.label(all(), "Log matching") === null)
         }
+        function test_damagedDataIsNotSafe() {
+            bench.setStoreDamaged(true)
+            tryVerify(() => lights().failing)
+            compare(lights().Accessible.name, "Safety checks: Data damaged")
+            mouseClick(lights())
+            tryVerify(() => Find.label(all(), "A value in n1’s store was damaged on purpose.") !== null)
+            bench.setStoreDamaged(false)
+            tryVerify(() => !lights().failing)
+        }
         function test_redStopsThereWithItsEvidence() {
             compare(bench.session.player.mode, Player.Following)
             bench.twoLeaders()

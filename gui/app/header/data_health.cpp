@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/header/data_health.h"
+
+#include "cluster/observe/store_findings.h"
+#include "gui/session/models/text/say.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace raftarium::gui {
+
+void DataHealth::followSession() {
+    m_events.clear();
+    if (session() != nullptr) {
+        const observe::History& history = session()->history();
+        m_events = observe::StoreFindings::eventsIn(history, history.endNs(), std::numeric_limits<std::size_t>::max());
+        connect(session(), &Session::eventsArriving, this, &DataHealth::collect);
+        connect(session(), &Session::frameAdvanced, this, &DataHealth::refresh);
+        connect(session(), &Session::phaseChanged, this, &DataHealth::refresh);
+    }
+    refresh();
+}
+
+void DataHealth::collect(const std::vector<observe::Event>& events) {
+    if (session()->history().size() == 0) m_events.clear();  // another cluster was opened, or this one was rewound
+    for (const observe::Event& event : events)
+        if (observe::StoreFindings::isRelevant(event))
+            m_events.insert(std::ranges::upper_bound(m_events, event.atNs, {}, &observe::Event::atNs), event);
+}
+
+void DataHealth::refresh() {
+    QString summary;
+    QStringList sentences;
+    const auto add = [&](const QString& words, const QString& sentence) {
+        if (summary.isEmpty()) summary = words;
+        sentences.append(sentence);
+    };
+    if (session() != nullptr && session()->history().size() > 0) {
+        const observe::ClusterState& state = session()->view();
+        const auto nameOf = [&state](observe::NodeId id) { return QString::fromStdString(state.nameOf(id)); };
+        const auto findings = observe::StoreFindings::at(m_events, session()->player()->atNs(), state);
+        for (const observe::StoreComparison& difference : findings.differences())
+            add(tr("Data differs"), tr("%1.").arg(say(observe::comparisonDetails(difference, state))));
+        for (const observe::NodeId id : findings.damaged())
+            add(tr("Data damaged"), tr("A value in %1’s store was damaged on purpose.").arg(nameOf(id)));
+        for (const observe::Alarm& alarm : observe::currentAlarms(state)) {
+            if (alarm.type != observe::AlarmType::corrupt) continue;
+            add(tr("CORRUPT alarm"),
+                alarm.member == 0
+                    ? tr("A CORRUPT alarm blocks writes until it is disarmed.")
+                    : tr("A CORRUPT alarm for %1 blocks writes until it is disarmed.").arg(nameOf(alarm.member)));
+        }
+    }
+    if (summary == m_verdict && sentences == m_reasons) return;
+    m_verdict = summary;
+    m_reasons = sentences;
+    emit changed();
+}
+
+}  // namespace raftarium::gui
