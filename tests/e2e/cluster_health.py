@@ -12,6 +12,7 @@ import tempfile
 import threading
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 PATIENCE_S = 120
@@ -144,20 +145,20 @@ class TestHealth(unittest.TestCase):
                 node = f"n{chance.randrange(1, 4)}"
                 self.succeeds("cluster", *chance.choice([("kill", node), ("kill", node), ("power-off",)]))
                 done.wait(chance.choice([0, 3]))
-                self.succeeds("cluster", "start")
+                for name in ("n1", "n2", "n3"):
+                    self.succeeds("cluster", "start", "--node", name)
 
-        threads = [threading.Thread(target=write), threading.Thread(target=crash)]
-        for thread in threads:
-            thread.start()
-        try:
-            end = time.monotonic() + 45
-            while time.monotonic() < end:
-                data = self.status()["data"]
-                self.assertNotEqual(data["state"], "diverged", data)
-        finally:
-            done.set()
-            for thread in threads:
-                thread.join()
+        with ThreadPoolExecutor() as pool:
+            jobs = [pool.submit(write), pool.submit(crash)]
+            try:
+                end = time.monotonic() + 45
+                while time.monotonic() < end:
+                    data = self.status()["data"]
+                    self.assertNotEqual(data["state"], "diverged", data)
+            finally:
+                done.set()
+        for job in jobs:
+            job.result()
         self.put("last", "1")
         self.data("match")
         self.assertNotIn("The data", self.feed())

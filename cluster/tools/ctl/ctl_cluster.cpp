@@ -167,6 +167,7 @@ base::Status showStatus(const Commands& commands) {
     if (!format) return format.error();
     const auto name = commands.chosenCluster();
     if (!name) return name.error();
+    if (auto known = commands.actIn(*name); !known) return known;
     auto all = control::listClusters();
     if (!all) return all.error();
     for (ClusterStatus& status : *all) {
