@@ -22,7 +22,7 @@ bool endsBefore(std::string_view end, std::string_view other) {
 bool isRange(std::string_view key, std::string_view end) { return end.empty() || end == kToTheEnd || key < end; }
 
 void KeySpans::add(std::string key, const std::string& end) {
-    if (!isRange(key, end)) return;
+    if (key.empty() || !isRange(key, end)) return;  // etcd sorts an empty key after all others
     Span span;
     if (end.empty())
         span.end = key + '\0';  // the next key there can be

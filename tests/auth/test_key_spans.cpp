@@ -64,6 +64,8 @@ private slots:
         // etcd 3.4 took permissions that end before they begin.
         row("c-a", "b", "", false);
         row("c-a b", "b", "", true);
+        // It also took an empty key, which permits nothing there.
+        row("-c", "b", "", false);
     }
     void cover() {
         QFETCH(QString, permissions);

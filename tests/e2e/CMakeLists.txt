@@ -75,13 +75,14 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   observed_cluster.cpp
   peers.cpp
   random_requests.cpp
+  replay_decisions.cpp
   DEPS raftarium_archive raftarium_control raftarium_inspect raftarium_keys raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
 add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
-set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery PROPERTIES TIMEOUT 3600)
+set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery test_replay_decisions test_recovery_rule PROPERTIES TIMEOUT 3600)
 # These start some hundred short processes, or are the load themselves.
 set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
 set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
@@ -104,6 +105,7 @@ raftarium_test_on_new_etcd(test_ctl_beside_etcdctl test_e2e TestCtlBesideEtcdctl
 raftarium_test_on_new_etcd(test_ctl_history test_e2e TestCtlHistory)
 raftarium_test_on_new_etcd(test_ctl_postmortem test_e2e TestCtlPostMortem)
 raftarium_test_on_new_etcd(test_recovery_rule test_e2e TestRecoveryRule)
+raftarium_test_on_new_etcd(test_replay_decisions test_e2e TestReplayDecisions)
 raftarium_test_on_new_etcd(test_damaged_recovery test_e2e TestDamagedRecovery)
 raftarium_test_on_new_etcd(test_history_behind_relay test_e2e TestHistoryBehindRelay)
 raftarium_test_on_new_etcd(test_inference_on_etcd test_e2e TestInferenceOnEtcd)

@@ -8,11 +8,11 @@
 #include "tests/e2e/node_api.h"
 #include "tests/e2e/random_requests.h"
 
+#include <grpcpp/generic/generic_stub.h>
 #include <grpcpp/grpcpp.h>
 
 #include <algorithm>
 #include <condition_variable>
-#include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -27,7 +27,13 @@ struct Answer {
     std::string text;  // the response without what differs between clusters, or the error
     bool ok = false;
     std::int64_t revision = 0;
+    std::string error{};              // the message alone
+    std::optional<bool> succeeded{};  // of a transaction
 };
+
+inline const google::protobuf::Message& messageOf(const Request& request) {
+    return std::visit([](const auto& each) -> const google::protobuf::Message& { return each; }, request);
+}
 
 inline void strip(etcdserverpb::ResponseHeader* header) {
     header->clear_cluster_id();
@@ -39,15 +45,14 @@ inline void settle(etcdserverpb::LeaseTimeToLiveResponse& response) {
     if (response.ttl() > 0) response.set_ttl(1);
     std::sort(response.mutable_keys()->begin(), response.mutable_keys()->end());
 }
-template <typename Response>
-void settle(Response&) {}
 
 // One server, asked without waiting for the other.
 class AskedServer {
+    using Message = google::protobuf::Message;
+
 public:
     explicit AskedServer(const QString& endpoint)
         : m_channel(openChannel(endpoint)),
-          m_kv(etcdserverpb::KV::NewStub(m_channel)),
           m_lease(etcdserverpb::Lease::NewStub(m_channel)),
           m_maintenance(etcdserverpb::Maintenance::NewStub(m_channel)),
           m_watch(etcdserverpb::Watch::NewStub(m_channel)) {
@@ -59,14 +64,68 @@ public:
         m_reader.join();
     }
 
-    void ask(const Request& request) {
-        std::visit([this](const auto& message) { start(message); }, request);
+    // The client is anonymous if `user` is empty or cannot log in.
+    void ask(const Request& request, const std::string& user = {}) {
+        const Message& message = messageOf(request);
+        const google::protobuf::MethodDescriptor& method = methodOf(message);
+        m_call = std::make_unique<Call>();
+        prepare(m_call->context, user);
+        m_call->response.reset(
+            google::protobuf::MessageFactory::generated_factory()->GetPrototype(method.output_type())->New());
+        m_call->reader = grpc::TemplatedGenericStub<Message, Message>(m_channel).PrepareUnaryCall(
+            &m_call->context, m_call->path = "/" + method.service()->full_name() + "/" + method.name(), message,
+            &m_queue);
+        m_call->reader->StartCall();
+        m_call->reader->Finish(m_call->response.get(), &m_call->status, this);
     }
     Answer answer() {
         void* tag = nullptr;
         bool ok = false;
         m_queue.Next(&tag, &ok);
-        return m_finish();
+        const grpc::Status& status = m_call->status;
+        if (!status.ok())
+            return {"error " + std::to_string(status.error_code()) + ": " + status.error_message(), false, 0,
+                    status.error_message()};
+        if (m_call->path.starts_with("/etcdserverpb.Auth/")) m_tokens.clear();
+        Message& response = *m_call->response;
+        auto* header = dynamic_cast<etcdserverpb::ResponseHeader*>(
+            response.GetReflection()->MutableMessage(&response, response.GetDescriptor()->FindFieldByName("header")));
+        Answer out{{}, true, header->revision()};
+        strip(header);
+        if (auto* lease = dynamic_cast<etcdserverpb::LeaseTimeToLiveResponse*>(&response)) settle(*lease);
+        if (auto* list = dynamic_cast<etcdserverpb::AlarmResponse*>(&response))
+            std::sort(list->mutable_alarms()->begin(), list->mutable_alarms()->end(), [](const auto& a, const auto& b) {
+                return std::pair(a.alarm(), a.memberid()) < std::pair(b.alarm(), b.memberid());
+            });
+        if (const auto* txn = dynamic_cast<etcdserverpb::TxnResponse*>(&response)) out.succeeded = txn->succeeded();
+        out.text = response.ShortDebugString();
+        return out;
+    }
+    Answer call(const Request& request, const std::string& user) {
+        ask(request, user);
+        return answer();
+    }
+
+    // Returns the user's token, or an empty string if the user cannot log in.
+    const std::string& token(const std::string& user) {
+        const auto [known, isNew] = m_tokens.try_emplace(user);
+        if (!isNew || user.empty()) return known->second;
+        grpc::ClientContext context;
+        prepare(context, {});
+        etcdserverpb::AuthenticateRequest login;
+        login.set_name(user);
+        login.set_password(passwordOf(user));
+        etcdserverpb::AuthenticateResponse response;
+        if (etcdserverpb::Auth::NewStub(m_channel)->Authenticate(&context, login, &response).ok())
+            known->second = response.token();
+        return known->second;
+    }
+    etcdserverpb::StatusResponse status() {
+        grpc::ClientContext context;
+        prepare(context, "root");
+        etcdserverpb::StatusResponse response;
+        static_cast<void>(m_maintenance->Status(&context, {}, &response));
+        return response;
     }
 
     std::string hash(std::int64_t revision) {
@@ -119,8 +178,7 @@ public:
     // How many events a watcher has to get, by what the first one, on all keys, has got up to this revision.
     std::size_t expectedEvents(const etcdserverpb::WatchCreateRequest& watch, std::int64_t from, std::int64_t upTo) {
         std::unique_lock lock(m_mutex);
-        m_changed.wait_for(lock, std::chrono::seconds(60),
-                           [&] { return !m_all.empty() && m_all.back().revision >= upTo; });
+        waitForRevision(lock, upTo);
         const auto filtered = [&](bool deleted) {
             for (const int filter : watch.filters())
                 if (filter ==
@@ -131,12 +189,18 @@ public:
         const std::string key = watch.key().empty() ? std::string(1, '\0') : watch.key();
         const std::string& end = watch.range_end();
         std::size_t count = 0;
-        for (auto it = m_all.rbegin(); it != m_all.rend() && it->revision >= from; ++it) {
+        for (auto it = m_all.rbegin(); it != m_all.rend() && it->mod_revision() >= from; ++it) {
             const bool inside =
-                end.empty() ? it->key == key : it->key >= key && (end == std::string(1, '\0') || it->key < end);
-            if (inside && !filtered(it->deleted)) ++count;
+                end.empty() ? it->key() == key : it->key() >= key && (end == std::string(1, '\0') || it->key() < end);
+            if (inside && !filtered(it->version() == 0)) ++count;
         }
         return count;
+    }
+    // Returns what the first watcher, on all keys, has received up to this revision. A deletion has version 0.
+    std::vector<mvccpb::KeyValue> allChanges(std::int64_t upTo) {
+        std::unique_lock lock(m_mutex);
+        waitForRevision(lock, upTo);
+        return m_all;
     }
     bool waitCanceled(std::int64_t id) {
         std::unique_lock lock(m_mutex);
@@ -144,68 +208,33 @@ public:
     }
 
 private:
-    template <typename Reader, typename Response>
-    void await(std::shared_ptr<grpc::ClientContext> context, std::unique_ptr<Reader> reader, Response* kind) {
-        static_cast<void>(kind);
-        auto response = std::make_shared<Response>();
-        auto status = std::make_shared<grpc::Status>();
-        reader->Finish(response.get(), status.get(), this);
-        m_finish = [context, response, status, held = std::shared_ptr<Reader>(std::move(reader))] {
-            Answer out;
-            out.ok = status->ok();
-            if (!out.ok) {
-                out.text = "error " + std::to_string(status->error_code()) + ": " + status->error_message();
-                return out;
+    struct Call {
+        std::string path;
+        grpc::ClientContext context;
+        std::unique_ptr<grpc::ClientAsyncResponseReader<Message>> reader;
+        std::unique_ptr<Message> response;
+        grpc::Status status;
+    };
+
+    static const google::protobuf::MethodDescriptor& methodOf(const Message& request) {
+        const google::protobuf::FileDescriptor& file = *request.GetDescriptor()->file();
+        for (int service = 0; service < file.service_count(); ++service) {
+            for (int i = 0; i < file.service(service)->method_count(); ++i) {
+                const google::protobuf::MethodDescriptor& method = *file.service(service)->method(i);
+                if (method.input_type() == request.GetDescriptor() && !method.server_streaming()) return method;
             }
-            out.revision = response->header().revision();
-            strip(response->mutable_header());
-            settle(*response);
-            out.text = response->ShortDebugString();
-            return out;
-        };
+        }
+        qFatal("no method takes %s", request.GetTypeName().c_str());
     }
-    std::shared_ptr<grpc::ClientContext> context() {
-        auto out = std::make_shared<grpc::ClientContext>();
-        out->set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(60));
-        return out;
-    }
-    void start(const etcdserverpb::PutRequest& r) {
-        auto c = context();
-        await(c, m_kv->AsyncPut(c.get(), r, &m_queue), static_cast<etcdserverpb::PutResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::DeleteRangeRequest& r) {
-        auto c = context();
-        await(c, m_kv->AsyncDeleteRange(c.get(), r, &m_queue),
-              static_cast<etcdserverpb::DeleteRangeResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::RangeRequest& r) {
-        auto c = context();
-        await(c, m_kv->AsyncRange(c.get(), r, &m_queue), static_cast<etcdserverpb::RangeResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::TxnRequest& r) {
-        auto c = context();
-        await(c, m_kv->AsyncTxn(c.get(), r, &m_queue), static_cast<etcdserverpb::TxnResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::CompactionRequest& r) {
-        auto c = context();
-        await(c, m_kv->AsyncCompact(c.get(), r, &m_queue), static_cast<etcdserverpb::CompactionResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::LeaseGrantRequest& r) {
-        auto c = context();
-        await(c, m_lease->AsyncLeaseGrant(c.get(), r, &m_queue),
-              static_cast<etcdserverpb::LeaseGrantResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::LeaseRevokeRequest& r) {
-        auto c = context();
-        await(c, m_lease->AsyncLeaseRevoke(c.get(), r, &m_queue),
-              static_cast<etcdserverpb::LeaseRevokeResponse*>(nullptr));
-    }
-    void start(const etcdserverpb::LeaseTimeToLiveRequest& r) {
-        auto c = context();
-        await(c, m_lease->AsyncLeaseTimeToLive(c.get(), r, &m_queue),
-              static_cast<etcdserverpb::LeaseTimeToLiveResponse*>(nullptr));
+    void prepare(grpc::ClientContext& context, const std::string& user) {
+        if (!user.empty() && !token(user).empty()) context.AddMetadata("token", token(user));
+        context.set_deadline(std::chrono::system_clock::now() + std::chrono::seconds(60));
     }
 
+    void waitForRevision(std::unique_lock<std::mutex>& lock, std::int64_t revision) {
+        m_changed.wait_for(lock, std::chrono::seconds(60),
+                           [&] { return !m_all.empty() && m_all.back().mod_revision() >= revision; });
+    }
     void readWatches() {
         etcdserverpb::WatchResponse response;
         while (m_stream->Read(&response)) {
@@ -219,21 +248,19 @@ private:
             }
             for (const auto& event : response.events()) {
                 m_events[response.watch_id()].push_back(event.ShortDebugString());
-                if (response.watch_id() == 0)
-                    m_all.push_back(
-                        {event.kv().mod_revision(), event.kv().key(), event.type() == mvccpb::Event::DELETE});
+                if (response.watch_id() == 0) m_all.push_back(event.kv());
             }
             m_changed.notify_all();
         }
     }
 
     std::shared_ptr<grpc::Channel> m_channel;
-    std::unique_ptr<etcdserverpb::KV::Stub> m_kv;
     std::unique_ptr<etcdserverpb::Lease::Stub> m_lease;
     std::unique_ptr<etcdserverpb::Maintenance::Stub> m_maintenance;
     std::unique_ptr<etcdserverpb::Watch::Stub> m_watch;
     grpc::CompletionQueue m_queue;
-    std::function<Answer()> m_finish;
+    std::unique_ptr<Call> m_call;
+    std::map<std::string, std::string> m_tokens;
 
     grpc::ClientContext m_watchContext;
     std::unique_ptr<grpc::ClientReaderWriter<etcdserverpb::WatchRequest, etcdserverpb::WatchResponse>> m_stream;
@@ -242,12 +269,7 @@ private:
     std::condition_variable m_changed;
     std::optional<etcdserverpb::WatchResponse> m_created;
     std::map<std::int64_t, std::vector<std::string>> m_events;
-    struct Change {
-        std::int64_t revision = 0;
-        std::string key;
-        bool deleted = false;
-    };
-    std::vector<Change> m_all;  // of watcher 0
+    std::vector<mvccpb::KeyValue> m_all;  // of watcher 0
     std::set<std::int64_t> m_canceled;
 };
 

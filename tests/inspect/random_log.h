@@ -208,7 +208,7 @@ private:
         const mvcc::RowKey next({revision() + 1, 0}, false);
         while (m_store.store().consistentIndex() < index)
             RAFTARIUM_CHECK(m_store.apply(log.entries[m_store.store().consistentIndex()]).ok());
-        if (!m_store.store().alarms().empty()) m_alarmed.insert(index);
+        if (!m_store.alarms().empty()) m_alarmed.insert(index);
         m_store.backend().scan(mvcc::Bucket::key, next.view(), {}, [&](std::string_view, std::string_view record) {
             mvcc::KeyValueView kv;
             RAFTARIUM_CHECK(mvcc::decodeKeyValue(record, kv));

@@ -322,6 +322,73 @@ private slots:
         QCOMPARE(doubtsOf(*OfflineStore::load(path()).value()).at("b").others.at(0).value.value(), "kept");
     }
 
+    void aNestedWriteWithoutPermissionIsKeptAndDoubtful() {
+        fixture::FakeLog log = logWithUsers();
+        log.put("a", "old", 0, kUser);
+        etcdserverpb::TxnRequest txn;
+        txn.add_success()->mutable_request_put()->set_key("a");
+        txn.add_success()->mutable_request_txn()->add_success()->mutable_request_put()->set_key("b");
+        log.request(Field::txn, txn, kUser);
+        log.put("certain", "1", 0, kRoot);
+        write(log, 0);
+        loseDatabase();
+        const auto store = OfflineStore::load(path()).value();
+        QCOMPARE(fixture::RecoveryCheck::valuesOf(*store),
+                 fixture::RecoveryCheck::Values({{"a", ""}, {"b", ""}, {"certain", "1"}}));
+        QCOMPARE(doubtsOf(*store).size(), 2U);
+        QCOMPARE(doubtsOf(*store).at("a").others.at(0).value.value(), "old");
+    }
+
+    // Neither applying both transactions nor rejecting both gives "a" the value "first", or creates "c".
+    void anyMixOfAmbiguousOutcomesIsCovered() {
+        fixture::FakeLog log = logWithUsers();
+        addAmbiguousPut(log, "first");
+        addAmbiguousPut(log, "second");
+        etcdserverpb::TxnRequest txn;
+        auto& compare = *txn.add_compare();
+        compare.set_key("a");
+        compare.set_target(etcdserverpb::Compare::VALUE);
+        compare.set_value("first");
+        txn.add_success()->mutable_request_put()->set_key("c");
+        const raft::Index dependent = log.request(Field::txn, txn, kRoot), last = log.put("d", "1", 0, kRoot);
+        write(log, 0);
+        loseDatabase();
+        const auto doubts = doubtsOf(*OfflineStore::load(path()).value());
+        QCOMPARE(doubts.size(), 2U);
+        QCOMPARE(doubts.at("a").others.at(0).value.value(), "first");
+        QCOMPARE(doubts.at("c").others.at(0).entryIndex, dependent);
+        QCOMPARE(outcomes()->outcome(dependent)->branch, TxnBranch::none);
+        QCOMPARE(outcomes()->outcome(last)->revision, 2);
+        QCOMPARE(outcomes()->outcome(last)->maxRevision, 5);
+    }
+
+    void aNestedPutUnderNoSpaceDependsOnTheRelease() {
+        fixture::FakeLog log(1);
+        log.add(wire::encodeV2Put(1, wire::kClusterVersionPath, "3.5.0"));
+        const raft::Index purged = log.put("a", "old");
+        etcdserverpb::AlarmRequest alarm;
+        alarm.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
+        alarm.set_alarm(etcdserverpb::NOSPACE);
+        log.request(Field::alarm, alarm);
+        etcdserverpb::TxnRequest txn;
+        txn.add_success()->mutable_request_txn()->add_success()->mutable_request_put()->set_key("a");
+        const raft::Index nested = log.request(Field::txn, txn);
+        for (const raft::Index start : {raft::Index{0}, purged}) {
+            write(log, start);
+            loseDatabase();
+            QCOMPARE(outcomes()->outcome(nested)->kind(), EntryOutcome::Kind::unknown);
+            QVERIFY(doubtsOf(*repaired(false)).contains("a"));
+        }
+
+        // This is the database of a release that rejected the put.
+        write(log, 0);
+        loseDatabase();
+        fixture::FakeLog rejected = log.upTo(nested - 1);
+        rejected.add({});
+        fixture::FakeMember{.log = rejected}.writeDatabase(path("m/member/snap/db"), nested);
+        QCOMPARE(outcomes()->outcome(nested)->error, base::apiErrorText(base::ApiError::noSpace));
+    }
+
     void aReplayThatMissesTheDatabaseIsNotExported() {
         fixture::FakeLog ours(1), theirs(1);
         for (int i = 0; i < 5; ++i) {

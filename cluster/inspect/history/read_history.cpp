@@ -63,7 +63,7 @@ public:
         m_info.partial = m_files.incomplete;
         (void)m_store->withStore([this](ReplayedStore& replayed) {
             m_info.noSpaceAlarm =
-                std::ranges::count(replayed.store().alarms(), mvcc::AlarmType::noSpace, &mvcc::Alarm::type) > 0;
+                std::ranges::count(replayed.alarms(), mvcc::AlarmType::noSpace, &mvcc::Alarm::type) > 0;
         });
         m_info.usesWal = options.fromWal && !m_files.walDirectory.empty();
     }

@@ -92,10 +92,6 @@ struct Repairer {
     KeyRepairs& repairs;
 };
 
-void setAlarms(ReplayedStore& store, const std::vector<mvcc::Alarm>& alarms, mvcc::AlarmAction action) {
-    for (const mvcc::Alarm& alarm : alarms) store.applyOutsideLog(mvcc::AlarmOp{action, alarm.member, alarm.type});
-}
-
 }  // namespace
 }  // namespace repair
 
@@ -127,9 +123,6 @@ base::Status repairKeys(ReplayedStore& store, const LogChain& chain, const Repai
         return read;
     if (const auto inferred = model.infer(progress); !inferred) return inferred.error();
 
-    // The store's own alarms would reject the repairs.
-    const auto alarms = options.changesStore ? store.store().alarms() : std::vector<mvcc::Alarm>();
-    repair::setAlarms(store, alarms, mvcc::AlarmAction::deactivate);
     for (const auto& [id, ttlSeconds] : leases)
         if (ttlSeconds) store.applyOutsideLog(mvcc::LeaseGrantOp{id, *ttlSeconds});
     repair::Repairer repairer{store, table, model, options, doubts, repairs};
@@ -137,7 +130,6 @@ base::Status repairKeys(ReplayedStore& store, const LogChain& chain, const Repai
     for (const auto& [id, ttlSeconds] : leases)
         if (const auto lease = store.store().lease(id, 0, !ttlSeconds); !ttlSeconds && lease && lease->keys.empty())
             store.applyOutsideLog(mvcc::LeaseRevokeOp{id});
-    repair::setAlarms(store, alarms, mvcc::AlarmAction::activate);
 
     repairs.knowsUsers = !options.followsGap || model.rejections().knowsUsers();
     repairs.authEnabled = model.rejections().authEnabled();

@@ -5,10 +5,8 @@
 #include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/outcomes/key_repair.h"
 #include "cluster/inspect/outcomes/offline_store_state.h"
-#include "cluster/mvcc/index/key_index.h"
 
 #include <algorithm>
-#include <set>
 
 namespace raftarium::inspect {
 namespace offline_doubts {
@@ -46,44 +44,6 @@ base::Text lostUsersText(const ReplayedStore& store) {
 
 }  // namespace
 }  // namespace offline_doubts
-
-// The replay has applied the requests that only some releases of etcd permit. A second one rejects them.
-base::Status OfflineStore::State::compareWithStrictReplay(const ProgressCallback& progress) {
-    const auto opened = storeBeforeReplay();
-    if (!opened) return opened.error();
-    ReplayedStore& strict = **opened;
-    const raft::Index last =
-        replayStopped ? replayed->store().consistentIndex() : std::min(options.lastIndex, chain->lastIndex);
-    base::Status status;
-    const auto visited = chain->visitEntries(strict.startIndex() + 1, last, [&](const raft::Entry& entry) {
-        strict.followEtcd(entry.index < ambiguousIndex ? laxAt(entry.index) : 0);
-        const bool canceled = progress && !progress({LoadPhase::replaying, entry.index, last});
-        status = canceled ? loadCanceled() : strict.apply(entry);
-        return status && strict.store().revision() < options.lastRevision;
-    });
-    if (!visited || !status) return visited ? status : visited;
-
-    const mvcc::RowKey firstRow({replayed->revisionAfter(ambiguousIndex - 1) + 1, 0}, false);
-    std::set<std::string> written;
-    for (ReplayedStore* store : {replayed.get(), &strict})
-        store->backend().scan(mvcc::Bucket::key, firstRow.view(), {}, [&](std::string_view, std::string_view record) {
-            if (mvcc::KeyValueView kv; mvcc::decodeKeyValue(record, kv)) written.emplace(kv.key);
-            return true;
-        });
-    for (const std::string& key : written) {
-        const auto ours = currentRow(replayed->store(), key), theirs = currentRow(strict.store(), key);
-        if (ours && theirs ? ours->value == theirs->value : !ours && !theirs) continue;
-        doubts.set({key,
-                    {theirs ? KeyDoubt::State{theirs->value, strict.entryOfRevision(theirs->modRevision)}
-                            : KeyDoubt::State()}});
-    }
-    addCaveat({RAFTARIUM_TEXT("Offline",
-                              "Whether the request at index {0} takes effect depends on etcd’s release, so "
-                              "keys and revisions from there on may differ from etcd’s."),
-               {ambiguousIndex}});
-    ambiguousIndex = 0;
-    return {};
-}
 
 // Without --repair, this only finds the keys on which a damaged store disagrees with the log.
 base::Status OfflineStore::State::repair(const ProgressCallback& progress) {
@@ -135,8 +95,18 @@ base::Status OfflineStore::State::repair(const ProgressCallback& progress) {
 }
 
 base::Status OfflineStore::State::findDoubts(const ProgressCallback& progress) {
-    if (auto compared = ambiguousIndex != 0 ? compareWithStrictReplay(progress) : base::Status(); !compared)
-        return compared;
+    if (replayed->possible().firstIndex() != 0 && replayed->store().revision() >= options.lastRevision) {
+        base::Status visited =
+            chain->visitEntries(replayed->store().consistentIndex() + 1, std::min(options.lastIndex, chain->lastIndex),
+                                [this](const raft::Entry& entry) { return replayed->lookAhead(entry); });
+        if (!visited) return visited;
+    }
+    for (KeyDoubt& doubt : replayed->possible().doubts()) doubts.set(std::move(doubt));
+    if (const raft::Index first = replayed->possible().firstIndex(); first != 0)
+        addCaveat({RAFTARIUM_TEXT("Offline",
+                                  "Whether the request at index {0} takes effect depends on etcd’s release, so "
+                                  "keys and revisions from there on may differ from etcd’s."),
+                   {first}});
     // A compaction leaves only the last row of each key, so a page from before it cannot have replaced another row.
     for (const RevisionGap& gap : info.gaps)
         if (gap.before == 0 || gap.before - 1 > replayed->startCompactRevision())

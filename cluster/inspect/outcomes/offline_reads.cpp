@@ -175,7 +175,6 @@ std::optional<EntryOutcome> OfflineStore::outcome(std::uint64_t index) const {
     auto outcome = m_state->replayed->outcome(index);
     if (!outcome) return outcome;
     outcome->origin = m_state->originOf(index);
-    if (index <= m_state->confirmedIndex) outcome->mayBeRejected = false;
     return outcome;
 }
 

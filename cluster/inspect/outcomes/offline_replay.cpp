@@ -10,6 +10,7 @@
 #include "cluster/inspect/outcomes/rejection_tracker.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raftarium::inspect {
 namespace {
@@ -95,23 +96,25 @@ base::Status OfflineStore::State::checkBackup(const ProgressCallback& progress) 
     return restartReplay();
 }
 
-base::Result<std::unique_ptr<ReplayedStore>> OfflineStore::State::storeBeforeReplay() const {
-    auto store = std::make_unique<ReplayedStore>(database.get());
+base::Status OfflineStore::State::restartReplay() {
+    replayed.reset();  // two key indexes would double the memory
+    replayed = std::make_unique<ReplayedStore>(database.get());
     for (const auto& [name, value] : {std::pair("consistent_index", restoreIndex), {"term", 1}}) {
         std::string bytes;
         base::putFixed64Be(bytes, value);
-        if (restoreIndex != 0) store->backend().put(mvcc::Bucket::meta, name, bytes);
+        if (restoreIndex != 0) replayed->backend().put(mvcc::Bucket::meta, name, bytes);
     }
-    if (auto opened = store->open(); !opened) return opened.error();
-    return store;
+    base::Status opened = replayed->open();
+    if (!opened) replayed = LogEvidence::withoutKeys(nullptr);
+    replayed->confirmUpTo(confirmedIndex);
+    noteEarlierAlarms();
+    return opened;
 }
 
-base::Status OfflineStore::State::restartReplay() {
-    replayed.reset();  // two key indexes would double the memory
-    auto store = storeBeforeReplay();
-    replayed = store ? std::move(*store) : LogEvidence::withoutKeys(nullptr);
-    ambiguousIndex = 0;
-    return store ? base::Status() : store.error();
+void OfflineStore::State::noteEarlierAlarms() const {
+    for (const MemberLog& log : logs)
+        for (const auto& [index, change] : log.alarms)
+            if (index <= replayed->startIndex()) replayed->noteEarlierAlarm(change);
 }
 
 base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
@@ -169,6 +172,7 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
                             "An earlier --force-new-cluster overwrote the log from index {0} to {1}. The database may "
                             "have kept those writes, but the replay lacks them. Look them up in the WAL."),
              {first, last}});
+    noteEarlierAlarms();
     chain = std::move(planned);
     return {};
 }
@@ -182,17 +186,16 @@ base::Status OfflineStore::State::verifyChecksum(const ProgressCallback& progres
     return {};
 }
 
-unsigned OfflineStore::State::laxAt(raft::Index index) const {
-    if (files.database.ends_with(".lmdb")) return 0;
-    return index <= databaseIndex ? laxInDatabase : ReplayedStore::kLaxAll;
+void OfflineStore::State::chooseQuirks(raft::Index index) const {
+    replayed->stopAt(options.lastRevision);
+    if (!files.database.ends_with(".lmdb"))
+        replayed->followEtcd(index <= databaseIndex ? quirksInDatabase : quirk::kFirstGuess);
 }
 
 base::Status OfflineStore::State::applyNext(const raft::Entry& entry) {
     const auto lock = mutex.lockAfterReaders();
-    replayed->followEtcd(laxAt(entry.index));
+    chooseQuirks(entry.index);
     const base::Status applied = replayed->apply(entry);
-    if (ambiguousIndex == 0 && entry.index > confirmedIndex && replayed->lastAmbiguousEntry() == entry.index)
-        ambiguousIndex = entry.index;
     if (applied) return {};
     replayStopped = true;
     if (applied.error().code != base::Errc::unimplemented) return explain(applied.error(), 0);
@@ -219,7 +222,7 @@ base::Status OfflineStore::State::applyUpTo(raft::Index index, std::int64_t revi
 }
 
 // A replay that did not begin with the member's database has to arrive at it. That also settles the requests whose
-// effect depends on etcd's release: if applying them leads elsewhere, they are replayed again as rejected.
+// effect depends on etcd's quirks: if the first guess leads elsewhere, the log is replayed with the other combinations.
 base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& progress) {
     const bool startsElsewhere = options.database == DatabaseMode::none || !options.backup.empty();
     if (!startsElsewhere || restoreIndex != 0 || files.database.empty() || logs.empty()) return {};
@@ -238,9 +241,9 @@ base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& p
                                           kNoRevisionLimit, !own.get(mvcc::Bucket::keyBounds, "dropped")};
         return compareRows(own, *replayed->backend().readView(), revisions);
     };
-    const auto restartWith = [&](unsigned lax) {
+    const auto restartWith = [&](Quirks quirks) {
         const std::lock_guard lock(mutex);
-        laxInDatabase = lax;
+        quirksInDatabase = quirks;
         return restartReplay();
     };
     const auto matches = [&](const base::Result<RowDifferences>& found) {
@@ -248,21 +251,27 @@ base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& p
     };
     databaseIndex = index;
     auto found = compare();
-    const bool isAmbiguous = ambiguousIndex != 0 || laxInDatabase != ReplayedStore::kLaxAll;
-    for (const unsigned lax : {ReplayedStore::kLaxNoSpace, ReplayedStore::kLaxTxn, 0U}) {
-        if (!found || matches(found) || !isAmbiguous) break;
-        if (auto restarted = restartWith(lax); !restarted) return restarted;
+    // Only the quirks that decided something are varied, which usually means one more replay or none.
+    Quirks decisive = 0;
+    std::set<Quirks> tried{0};
+    while (found && !matches(found)) {
+        decisive |= replayed->decisiveQuirks();
+        Quirks changed = 1;
+        while (changed <= decisive && ((changed & ~decisive) != 0 || tried.contains(changed))) ++changed;
+        if (changed > decisive) break;
+        tried.insert(changed);
+        if (auto restarted = restartWith(quirk::kFirstGuess ^ changed); !restarted) return restarted;
         found = compare();
     }
     if (!found) return found.error();
     if (replayStopped) return {};
-    if (!own.status() || restoreMismatch(own, ownRevision(), logs.front())) return restartWith(ReplayedStore::kLaxAll);
+    if (!own.status() || restoreMismatch(own, ownRevision(), logs.front())) return restartWith(quirk::kFirstGuess);
 
     const bool matched = matches(found);
     if (matched) {
         const std::lock_guard lock(mutex);
         confirmedIndex = index;
-        ambiguousIndex = 0;
+        replayed->confirmUpTo(index);
     }
     if (!matched && options.lastRevision < std::max(ownRevision(), replayed->store().revision()))
         return base::sayError(base::Errc::corruption,
@@ -270,9 +279,8 @@ base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& p
                                               "cannot rebuild revision {0}, because a replay of the WAL does not lead "
                                               "to the member’s database; `db get --from-wal` shows what is known"),
                                {options.lastRevision}});
-    if (replayed->store().revision() > options.lastRevision || (!matched && isAmbiguous))
-        if (auto restarted = restartWith(matched ? laxInDatabase : ReplayedStore::kLaxAll); !restarted)
-            return restarted;
+    if (replayed->store().revision() > options.lastRevision || (!matched && quirksInDatabase != quirk::kFirstGuess))
+        if (auto restarted = restartWith(matched ? quirksInDatabase : quirk::kFirstGuess); !restarted) return restarted;
 
     const std::lock_guard lock(mutex);
     info.matchesDatabase = matched;
@@ -297,6 +305,7 @@ base::Status OfflineStore::replay(const ProgressCallback& progress) {
     if (auto applied = state.applyUpTo(last, state.options.lastRevision, progress); !applied) return applied;
 
     const std::lock_guard lock(state.mutex);
+    state.chooseQuirks(last + 1);  // OutcomeReplay goes on applying new entries
     if (auto found = state.findDoubts(progress); !found) return found;
     state.replayEnded = true;
     return state.databaseStatus();

@@ -52,16 +52,15 @@ struct OfflineStore::State {
     base::Status checkBackup(const ProgressCallback& progress);
     void addCaveat(const base::Text& text);
     base::Status verifyChecksum(const ProgressCallback& progress);
-    base::Result<std::unique_ptr<ReplayedStore>> storeBeforeReplay() const;
+    void noteEarlierAlarms() const;
     base::Status restartReplay();
-    unsigned laxAt(raft::Index index) const;
+    void chooseQuirks(raft::Index index) const;
     base::Status applyNext(const raft::Entry& entry);
     base::Status applyUpTo(raft::Index index, std::int64_t revision, const ProgressCallback& progress);
     base::Status checkAgainstDatabase(const ProgressCallback& progress);
 
     // These are defined in offline_doubts.cpp.
     base::Status findDoubts(const ProgressCallback& progress);
-    base::Status compareWithStrictReplay(const ProgressCallback& progress);
     base::Status repair(const ProgressCallback& progress);
     ChangeOrigin originOf(raft::Index index) const;
     base::Status databaseStatus() const { return database ? database->status() : base::Status(); }
@@ -75,17 +74,16 @@ struct OfflineStore::State {
     std::deque<MemberLog> logs;  // the member's own log comes first
     std::optional<LogChain> chain;
     bool isChecked = false, replayStopped = false, replayEnded = false;
-    raft::Index restoreIndex = 0;                     // see BackupFit
-    raft::Index databaseIndex = 0;                    // of the member's database, if the replay is checked against it
-    unsigned laxInDatabase = ReplayedStore::kLaxAll;  // up to that index
-    raft::Index ambiguousIndex = 0;  // the first unconfirmed entry whose effect depends on etcd's release
+    raft::Index restoreIndex = 0;                  // see BackupFit
+    raft::Index databaseIndex = 0;                 // of the member's database, if the replay is checked against it
+    Quirks quirksInDatabase = quirk::kFirstGuess;  // up to that index
+    raft::Index confirmedIndex = 0;                // the member's database has confirmed the replay up to here
 
     ReadersFirstMutex mutex;  // guards the rest
     OfflineInfo info;
     std::unique_ptr<DatabaseFile> database;
     std::unique_ptr<ReplayedStore> replayed;
     KeyDoubts doubts;
-    raft::Index confirmedIndex = 0;  // the member's database has confirmed the replay up to here
 };
 
 }  // namespace raftarium::inspect

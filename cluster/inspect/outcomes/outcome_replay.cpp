@@ -40,7 +40,7 @@ struct OutcomeReplay::State {
     void release();
     base::Status read(const OfflineStore* given, const ProgressCallback& progress);
     base::Status start(const OfflineStore* given, const ProgressCallback& progress);
-    base::Status replayFromEmptyStore(const MemberLog& log, const ProgressCallback& progress);
+    base::Status replayFromEmptyStore(const MemberLog& log, bool isOurs, const ProgressCallback& progress);
     base::Result<bool> load(const MemberLog& log, DatabaseMode mode, const ProgressCallback& progress);
     base::Status readWithStore(const OfflineStore& source, const ProgressCallback& progress);
     base::Status readWithoutStore(const MemberLog& log, const ProgressCallback& progress);
@@ -77,17 +77,19 @@ void OutcomeReplay::State::end(base::Text reason) {
 bool OutcomeReplay::State::apply(const raft::Entry& entry) {
     if (const base::Status applied = store->apply(entry); !applied) {
         end({RAFTARIUM_TEXT("Offline", "The replay stopped early, because {0}."), {reasonOf(applied.error())}});
-    } else if (const auto outcome = store->outcome(entry.index)) {
+    } else if (const auto outcome = store->certainOutcome(entry.index)) {
         for (const std::string& key : store->revokedKeys(entry.index)) table->addRevokedKey(entry.index, key);
         table->append(*outcome, entry.term);
     }
     return !ended;
 }
 
-base::Status OutcomeReplay::State::replayFromEmptyStore(const MemberLog& log, const ProgressCallback& progress) {
+base::Status OutcomeReplay::State::replayFromEmptyStore(const MemberLog& log, bool isOurs,
+                                                        const ProgressCallback& progress) {
     empty = std::make_unique<ReplayedStore>(nullptr);
     store = empty.get();
     if (auto opened = store->open(); !opened) return opened;
+    if (!isOurs) store->followEtcd();
     table->restart(1, store->store().revision(), {});
     bool canceled = false;
     const base::Status visited = log.visitEntries(1, log.lastIndex, [&](const raft::Entry& entry) {
@@ -125,10 +127,14 @@ void OutcomeReplay::State::addReplayed(const OfflineStore& source, const MemberL
     const OfflineInfo info = source.info();
     table->setPositions(info.consistentIndex, info.commit);
     raft::Index index = info.consistentIndex + 1;
-    for (; const auto outcome = source.outcome(index); ++index) {
+    for (; index <= info.replayedIndex; ++index) {
+        std::optional<EntryOutcome> outcome;
         (void)source.withStore([&](ReplayedStore& replayed) {
+            outcome = replayed.certainOutcome(index);
+            if (!outcome) return;
             for (const std::string& key : replayed.revokedKeys(index)) table->addRevokedKey(index, key);
         });
+        if (!outcome) break;
         table->append(*outcome, log.termAt(index));
     }
     if (index <= log.lastIndex && !info.warnings.empty()) table->end(info.warnings.back());
@@ -195,7 +201,8 @@ base::Status OutcomeReplay::State::start(const OfflineStore* given, const Progre
     if (given != nullptr && given->info().incomplete) given = nullptr;
     const bool replaysAll = startsFromEmptyStore(log) && (given == nullptr || given->info().consistentIndex > 0);
     // A running member's database is expensive to copy, so its replay is not checked.
-    if (replaysAll && (!isMember || files->inUse)) return replayFromEmptyStore(log, progress);
+    if (replaysAll && (!isMember || files->inUse))
+        return replayFromEmptyStore(log, isMember && files->database.ends_with(".lmdb"), progress);
 
     auto found = replaysAll ? load(log, DatabaseMode::none, progress) : false;
     if (found && !*found && given == nullptr && isMember) found = load(log, DatabaseMode::automatic, progress);

@@ -32,7 +32,8 @@ Known isDenied(const ReplayedStore& store, const wire::DecodedRequest& request) 
     const auth::Caller caller{request.caller.user, UINT64_MAX};
     if (!store.authEnabled()) return Known::maybe;
     if (auth::checkRequest(store.users(), caller, request.store, store.store())) return Known::no;
-    return store.someEtcdPermits(caller, request.store) ? Known::maybe : Known::yes;
+    return checkPermissions(store.users(), caller, request.store, store.store(), quirk::kAll) ? Known::maybe
+                                                                                              : Known::yes;
 }
 
 Known stronger(Known a, Known b) {
@@ -76,13 +77,18 @@ void RejectionTracker::note(std::uint32_t entryId, const wire::DecodedRequest& r
             noteChange(entryId, request);
         }
     } else if (const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store)) {
-        if (alarm->action != mvcc::AlarmAction::get) m_alarmChanges.emplace_back(entryId, *alarm);
+        if (alarm->action != mvcc::AlarmAction::get && alarm->alarm != mvcc::AlarmType::none)
+            m_alarmChanges.emplace_back(entryId, *alarm);
     }
 }
 
 void RejectionTracker::noteChange(std::uint32_t entryId, const wire::DecodedRequest& request) {
     ReplayedStore& earlier = *m_evidence.earlier;
     earlier.changeUsers(request);
+    if (std::holds_alternative<auth::Disable>(request.users) && earlier.authEnabled() &&
+        (!m_alarmChanges.empty() || !earlier.alarms().empty() ||
+         (m_evidence.later && !m_evidence.later->alarms().empty())))
+        m_mayBeDisabledUnchecked = true;
     m_authenticated.clear();
     Period& period = m_periods.emplace_back(Period{.firstId = entryId,
                                                    .byRoot = request.caller.user == auth::kRoot,
@@ -128,7 +134,11 @@ std::size_t RejectionTracker::periodOf(std::uint32_t entryId) const {
 void RejectionTracker::finish(std::uint32_t lastJudgedId) {
     const std::size_t lastJudged = periodOf(lastJudgedId);
     findEnabled(lastJudged);
-    m_earlierApplies = m_evidence.startsEmpty || (m_evidence.assumes && agreesWithEarlier());
+    // etcd accepts some changes that `earlier` has rejected (see ReplayedUsers).
+    const bool missedChange = m_mayBeDisabledUnchecked || std::ranges::any_of(m_periods, [](const Period& each) {
+                                  return each.seenRevision > each.earlierRevision;
+                              });
+    m_earlierApplies = !missedChange && (m_evidence.startsEmpty || (m_evidence.assumes && agreesWithEarlier()));
     if (m_earlierApplies) {
         for (Period& period : m_periods) {
             period.enabled = period.enabledEarlier ? Known::yes : Known::no;
@@ -172,7 +182,7 @@ Known RejectionTracker::wasEnabled(std::size_t first, std::size_t end, std::size
     // The remaining rules are assumptions about the start of the log.
     if (!m_evidence.assumes || first != 0) return Known::maybe;
     // A client would have had to log in to enable authentication a second time.
-    if (!reachesEndOfLog && m_periods[end].start == Period::Start::enabling && m_periods[end].byAnonymous)
+    if (!namesUser && !reachesEndOfLog && m_periods[end].start == Period::Start::enabling && m_periods[end].byAnonymous)
         return Known::no;
     // Neither the requests nor the earlier store show any sign of authentication.
     if (!namesUser && !m_periods[first].enabledEarlier) return Known::no;
@@ -185,7 +195,6 @@ bool RejectionTracker::agreesWithEarlier() const {
     if (firstSeen == m_periods.end() || firstSeen->seenRevision != firstSeen->earlierRevision) return false;
     if (m_evidence.later && m_evidence.later->users().revision() > m_periods.back().earlierRevision) return false;
     for (const Period& period : m_periods) {
-        if (period.seenRevision > period.earlierRevision) return false;
         // Here, "maybe" fits only an earlier store that has authentication enabled.
         const bool mayBeEnabled = period.enabled != Known::no;
         if (mayBeEnabled != period.enabledEarlier) return false;
@@ -232,7 +241,7 @@ RejectionTracker::AlarmStates RejectionTracker::alarmsBeforeLog(const AlarmActio
     if (m_evidence.startsEmpty) return states;
     // An alarm that the log does not change is as in the later store. The earlier one's may have been disarmed since.
     const ReplayedStore& nearest = m_evidence.later ? *m_evidence.later : *m_evidence.earlier;
-    for (const mvcc::Alarm& alarm : nearest.store().alarms())
+    for (const mvcc::Alarm& alarm : nearest.alarms())
         states[{alarm.type, alarm.member}] = m_evidence.later ? Known::yes : Known::maybe;
     // An alarm can be activated twice, or disarmed while it is not active, so its first change proves nothing. It is
     // assumed to start where the log first activates it, unless a database could say so only by chance.
@@ -255,18 +264,34 @@ void RejectionTracker::findAlarms() {
         if (action != mvcc::AlarmAction::activate) probablyActive.insert(id);
 
     // One member's alarm is enough for the whole cluster to reject writes.
-    const auto addPeriod = [&](std::uint32_t firstId) {
-        AlarmPeriod period{.firstId = firstId, .isProbable = !probablyActive.empty()};
-        for (const auto& [id, state] : states) {
-            if (id.first == mvcc::AlarmType::noSpace) period.noSpace = rejections::stronger(period.noSpace, state);
-            if (id.first == mvcc::AlarmType::corrupt) period.corrupt = rejections::stronger(period.corrupt, state);
-        }
-        m_alarms.push_back(period);
+    const auto stateOf = [&](mvcc::AlarmType type) {
+        Known active = Known::no;
+        for (const auto& [id, state] : states)
+            if (id.first == type) active = rejections::stronger(active, state);
+        return active;
     };
+    // With quirk::kLastAlarmOnly, an active alarm is certain to be in effect only until the other type changes.
+    std::set<mvcc::AlarmType> mayBeLifted;
+    const auto otherThan = [](mvcc::AlarmType type) {
+        return type == mvcc::AlarmType::noSpace ? mvcc::AlarmType::corrupt : mvcc::AlarmType::noSpace;
+    };
+    const auto effectOf = [&](mvcc::AlarmType type) {
+        const Known active = stateOf(type);
+        return active == Known::yes && mayBeLifted.contains(type) ? Known::maybe : active;
+    };
+    const auto addPeriod = [&](std::uint32_t firstId) {
+        m_alarms.push_back(
+            {firstId, effectOf(mvcc::AlarmType::noSpace), effectOf(mvcc::AlarmType::corrupt), !probablyActive.empty()});
+    };
+    for (const auto& [id, state] : states)
+        if (state != Known::no) mayBeLifted.insert(otherThan(id.first));
     addPeriod(0);
     for (const auto& [entryId, change] : m_alarmChanges) {
         const AlarmId id{change.alarm, change.member};
+        const Known before = stateOf(change.alarm);
         states[id] = change.action == mvcc::AlarmAction::activate ? Known::yes : Known::no;
+        if (before == Known::maybe || before != stateOf(change.alarm)) mayBeLifted.insert(otherThan(change.alarm));
+        if (before == Known::no) mayBeLifted.erase(change.alarm);
         probablyActive.erase(id);
         addPeriod(entryId);
     }
@@ -317,11 +342,13 @@ RejectionTracker::Verdict RejectionTracker::judge(std::uint32_t entryId, const s
                                                   const Check& check) const {
     Verdict verdict = judgePermission(entryId, user, check);
     // Up to 3.5, a member checks no permissions from the moment that NOSPACE is raised until it restarts.
-    const bool mayBeUnchecked = judgeAlarms(entryId, true).rejected != Known::no && !check.grows;
+    const bool mayLackSpace = m_alarms[rejections::positionOfPeriod(m_alarms, entryId)].noSpace != Known::no;
+    const bool mayBeUnchecked = mayLackSpace && !check.grows;
     if (verdict.rejected == Known::yes &&
         (check.mayPass || mayBeUnchecked || m_periods[periodOf(entryId)].enabled == Known::maybe))
         verdict.rejected = Known::maybe;
-    const Verdict alarms = judgeAlarms(entryId, check.grows);
+    Verdict alarms = judgeAlarms(entryId, check.grows);
+    if (mayLackSpace && check.growsNested) alarms.rejected = rejections::stronger(alarms.rejected, Known::maybe);
     if (alarms.rejected == Known::no) return verdict;
     // etcd checks alarms first, so an alarm that may have been active hides the reason.
     return {rejections::stronger(alarms.rejected, verdict.rejected),

@@ -37,8 +37,9 @@ public:
         std::uint32_t authRevision = 0;
         Known deniedEarlier : 2 = Known::maybe, deniedLater : 2 = Known::maybe;
         bool isAdminEarlier : 1 = false, isAdminLater : 1 = false;
-        bool grows : 1 = false;    // NOSPACE applies to it
-        bool mayPass : 1 = false;  // even without permission: a nested transaction, or a lease that has no keys
+        bool grows : 1 = false;        // NOSPACE applies to it
+        bool growsNested : 1 = false;  // NOSPACE applies to it in some releases
+        bool mayPass : 1 = false;      // even without permission: a nested transaction, or a lease that has no keys
         friend bool operator==(const Check&, const Check&) = default;
     };
     struct Verdict {
@@ -100,6 +101,7 @@ private:
     std::map<std::string, std::uint32_t, std::less<>> m_userChanges, m_roleChanges;  // the last entry for each name
     std::uint32_t m_lastRoleDeletion = 0;
     bool m_earlierApplies = false;
+    bool m_mayBeDisabledUnchecked = false;  // see quirk::kAnyoneChangesUsers
 
     std::vector<std::pair<std::uint32_t, mvcc::AlarmOp>> m_alarmChanges;
     std::size_t m_writesBeforeAlarms = 0;

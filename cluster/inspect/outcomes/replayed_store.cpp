@@ -3,7 +3,6 @@
 
 #include "cluster/inspect/outcomes/replayed_store.h"
 
-#include "cluster/auth/request_access.h"
 #include "cluster/base/api_error.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/mvcc/side_work.h"
@@ -38,90 +37,147 @@ mvcc::StoreOptions replayStoreOptions(DatabaseFile* database) {
     return options;
 }
 
-// Returns the transaction without its reads, or nullopt if it has a nested transaction.
-std::optional<mvcc::Request> onlyWritesOf(const mvcc::TxnOp& txn, bool withLeases) {
-    mvcc::TxnOp writes{txn.compares, {}, {}};
-    for (const auto branch : {&mvcc::TxnOp::success, &mvcc::TxnOp::failure}) {
-        for (const mvcc::Operation& operation : txn.*branch) {
-            if (std::holds_alternative<mvcc::NestedTxn>(operation.op)) return std::nullopt;
-            if (const auto* deletion = std::get_if<mvcc::DeleteOp>(&operation.op))
-                (writes.*branch).push_back({*deletion});
-            if (const auto* put = std::get_if<mvcc::PutOp>(&operation.op)) {
-                mvcc::PutOp plain = *put;
-                plain.prevKv = false;
-                if (!withLeases) plain.lease = 0;
-                (writes.*branch).push_back({plain});
-            }
-        }
-    }
-    return mvcc::Request(std::move(writes));
+bool isAlarmError(const base::Status& status) {
+    return !status && (base::apiErrorOf(status.error()) == base::ApiError::noSpace ||
+                       base::apiErrorOf(status.error()) == base::ApiError::corrupt);
 }
 
 }  // namespace
 
 ReplayedStore::ReplayedStore(DatabaseFile* database)
-    : m_backend(database), m_store(m_backend, replayStoreOptions(database)), m_users(m_backend, {}) {}
+    : m_backend(database), m_store(m_backend, replayStoreOptions(database)), m_users(m_backend) {}
 
 base::Status ReplayedStore::open() {
+    if (auto opened = m_alarms.open(); !opened) return opened;
+    const std::vector<mvcc::Alarm> active = alarms();
+    for (const mvcc::Alarm& alarm : active) m_alarms.apply({mvcc::AlarmAction::deactivate, alarm.member, alarm.type});
     if (auto opened = m_store.open(); !opened) return opened;
-    m_clusterVersion = m_backend.get(mvcc::Bucket::cluster, "clusterVersion").value_or("");
+    // The order in which they were raised is unknown. This one ends with NOSPACE, which lets more requests through.
+    for (auto alarm = active.rbegin(); alarm != active.rend(); ++alarm)
+        applyAlarm({mvcc::AlarmAction::activate, alarm->member, alarm->type});
+
+    m_possibleQuirks =
+        possibleQuirks(minorVersionOf(m_backend.get(mvcc::Bucket::cluster, "clusterVersion").value_or("")));
     m_startIndex = m_store.consistentIndex();
     m_startRevision = m_store.revision();
     m_startCompactRevision = m_store.compactRevision();
     return m_users.open();
 }
 
-// etcd drops a transaction's reads if no client waits for them, so they cannot fail it. Up to 3.5.29 and 3.6.10, it
-// also checks no permissions for a put's previous value or lease, or for a nested transaction. The files do not record
-// the patch release, so this function keeps the write where it can.
-base::Result<mvcc::Response> ReplayedStore::applyAsEtcd(const raft::Entry& entry, const wire::DecodedRequest& request) {
-    const auto& txn = std::get<mvcc::TxnOp>(request.store);
-    const auto readFails = [this](const mvcc::Operation& operation) {
-        const auto* read = std::get_if<mvcc::RangeOp>(&operation.op);
-        return read != nullptr && read->revision > 0 &&
-               (read->revision < m_store.compactRevision() || read->revision > m_store.revision());
-    };
-    if (std::ranges::none_of(txn.success, readFails) && std::ranges::none_of(txn.failure, readFails) &&
-        auth::checkRequest(m_users, request.caller, request.store, m_store))
-        return m_store.apply(entry.index, entry.term, request.store);
-    const auto checked = onlyWritesOf(txn, false), applied = onlyWritesOf(txn, true);
-    const bool permitted = checked && auth::checkRequest(m_users, request.caller, *checked, m_store);
-    if (permitted || !checked) m_lastAmbiguous = entry.index;
-    if (permitted && applied) return m_store.apply(entry.index, entry.term, *applied);
-    return auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
+// Only the first alarm of a type and the end of the last one change what etcd checks.
+void ReplayedStore::applyAlarm(const mvcc::AlarmOp& change) {
+    const bool wasRaised = m_alarms.raised(change.alarm);
+    m_alarms.apply(change);
+    if (m_alarms.raised(change.alarm) == wasRaised) return;
+    m_skipsPermissions = !wasRaised;
+    m_lastAlarm = wasRaised ? mvcc::AlarmType::none : change.alarm;
 }
 
-bool ReplayedStore::someEtcdPermits(const auth::Caller& caller, const mvcc::Request& request) const {
-    const auto* txn = std::get_if<mvcc::TxnOp>(&request);
-    if (txn == nullptr) return false;
-    const auto checked = onlyWritesOf(*txn, false);
-    return !checked || auth::checkRequest(m_users, caller, *checked, m_store);
+// Disarming the other type of alarm may have lifted the active one.
+void ReplayedStore::noteEarlierAlarm(const mvcc::AlarmOp& change) {
+    if (change.action == mvcc::AlarmAction::deactivate && change.alarm != mvcc::AlarmType::none &&
+        !m_alarms.raised(change.alarm))
+        m_lastAlarm = mvcc::AlarmType::none;
 }
 
-base::Result<mvcc::Response> ReplayedStore::applyRequest(const raft::Entry& entry,
-                                                         const wire::DecodedRequest& request) {
-    using Kind = wire::DecodedRequest::Kind;
-    if (request.kind == Kind::clusterVersion) m_clusterVersion = request.clusterVersion;
-    // Up to 3.5, raising NOSPACE replaces the code that checks permissions, until the member restarts.
-    if (request.kind == Kind::store && (m_lax & kLaxNoSpace) != 0 && m_store.noSpaceRaised() &&
-        minorVersionOf(m_clusterVersion) <= 5 && !auth::checkRequest(m_users, request.caller, request.store, m_store)) {
-        auto response = m_store.apply(entry.index, entry.term, request.store);
-        if (response && !std::holds_alternative<mvcc::RangeOp>(request.store)) m_lastAmbiguous = entry.index;
-        return response;
+base::Status ReplayedStore::admit(const wire::DecodedRequest& request, Quirks quirks) const {
+    base::Status alarm;
+    if ((quirks & quirk::kLastAlarmOnly) != 0) {
+        alarm = checkAlarm(m_lastAlarm, request.store, quirks);
+        if (m_skipsPermissions) return alarm;
+    } else {
+        for (const mvcc::AlarmType type : {mvcc::AlarmType::corrupt, mvcc::AlarmType::noSpace})
+            if (alarm && m_alarms.raised(type)) alarm = checkAlarm(type, request.store, quirks);
     }
-    if (request.kind == Kind::store && (m_lax & kLaxTxn) != 0 && std::holds_alternative<mvcc::TxnOp>(request.store) &&
-        minorVersionOf(m_clusterVersion) <= 6)
-        return applyAsEtcd(entry, request);
-    if (request.kind == Kind::store)
-        return auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
+    // etcd checks the alarms first, and our node the permissions.
+    if (!alarm && m_etcdQuirks) return alarm;
+    const base::Status permitted = checkPermissions(users(), request.caller, request.store, m_store, quirks);
+    return permitted ? alarm : permitted;
+}
+
+void ReplayedStore::trackDoubts(raft::Index index, const wire::DecodedRequest& request, StoredOutcome& outcome) {
+    const base::Status strict = admit(request, 0), lax = strict ? strict : admit(request, m_possibleQuirks);
+    PossibleStore::Admission admission{.passes = strict ? Known::yes
+                                                 : lax  ? Known::maybe
+                                                        : Known::no,
+                                       .mayDropReads = (m_possibleQuirks & quirk::kDropsReads) != 0};
+    if (m_users.mayDifferFor(request.caller) && !isAlarmError(lax)) admission.passes = Known::maybe;
+    const bool dependsOnReads = admission.mayDropReads && outermostReadFails(request.store, m_store);
+    if (admission.passes != Known::maybe && !dependsOnReads && m_possible.firstIndex() == 0) return;
+
+    if (dependsOnReads) m_decisiveQuirks |= quirk::kDropsReads;
+    for (Quirks each = 1; !strict && lax && each <= m_possibleQuirks; each <<= 1U)
+        if ((each & m_possibleQuirks) != 0 && (admit(request, each) || !admit(request, m_possibleQuirks & ~each)))
+            m_decisiveQuirks |= each;
+
+    admission.needsLeaseKeys = !users().checkAdmin(request.caller.user) && !isAlarmError(lax);
+    const PossibleStore::Effect effect = m_possible.add(index, request.store, admission);
+    outcome.isOpen = (admission.passes == Known::maybe || dependsOnReads) && effect.applied == Known::maybe &&
+                     !effect.wouldChangeKeys;
+    m_doubts.push_back({index, m_possible.revision(), effect});
+    if (index <= m_confirmedIndex) confirmUpTo(m_confirmedIndex);
+}
+
+bool ReplayedStore::lookAhead(const raft::Entry& entry) {
+    if (m_possible.firstIndex() == 0 || m_possible.revision().min + m_revisionsAhead >= m_store.revision())
+        return false;
+    if (entry.type != raft::EntryType::normal) return true;
+    const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
+    const bool changesUsers =
+        request.kind == wire::DecodedRequest::Kind::users && !std::holds_alternative<auth::Authenticate>(request.users);
+    if (changesUsers || std::holds_alternative<mvcc::AlarmOp>(request.store)) m_admissionChangedAhead = true;
+    if (request.kind != wire::DecodedRequest::Kind::store) return true;
+    const auto* put = std::get_if<mvcc::PutOp>(&request.store);
+    if (put != nullptr && put->lease == 0 && !put->ignoreValue && !put->ignoreLease && !m_admissionChangedAhead &&
+        !m_users.mayDifferFor(request.caller) && admit(request, 0))
+        ++m_revisionsAhead;
+    m_possible.add(entry.index, request.store, {.passes = Known::maybe, .mayDropReads = true});
+    return true;
+}
+
+void ReplayedStore::confirmUpTo(raft::Index index) {
+    m_confirmedIndex = index;
+    m_possible.clear();
+    m_doubts.clear();
+}
+
+base::Status ReplayedStore::applyToUsers(const raft::Entry& entry, const wire::DecodedRequest& request,
+                                         StoredOutcome& outcome) {
+    const bool mayBeUnchecked = m_skipsPermissions && (m_possibleQuirks & quirk::kAnyoneChangesUsers) != 0;
+    const bool isUnchecked = mayBeUnchecked && (quirks() & quirk::kAnyoneChangesUsers) != 0;
+    base::Status done = m_users.apply(request.users, isUnchecked ? users().asRoot() : request.caller, entry.index);
+    if (!m_etcdQuirks) return done;
+    // The replay does not run requests that only read users and roles.
+    outcome.isOpen = std::holds_alternative<std::monostate>(request.users) ||
+                     (!done && m_users.defer(entry, request, mayBeUnchecked && !isUnchecked));
+    if (outcome.isOpen && mayBeUnchecked) m_decisiveQuirks |= quirk::kAnyoneChangesUsers;
+    return done;
+}
+
+base::Result<mvcc::Response> ReplayedStore::applyRequest(const raft::Entry& entry, const wire::DecodedRequest& request,
+                                                         StoredOutcome& outcome) {
+    using Kind = wire::DecodedRequest::Kind;
     if (request.kind == Kind::unsupported)
         return base::sayError(
             base::Errc::unimplemented,
             {RAFTARIUM_TEXT("Offline", "entry {0} has a request type from a later version of etcd"), {entry.index}});
+    if (request.kind == Kind::clusterVersion) m_possibleQuirks = possibleQuirks(minorVersionOf(request.clusterVersion));
+    if (auto settled = m_users.settle(request.caller); !settled) return settled.error();
     if (request.kind == Kind::users) {
-        if (auto done = m_users.apply(request.users, request.caller, {entry.index, 0}); !done) return done.error();
+        if (auto done = applyToUsers(entry, request, outcome); !done) return done.error();
     }
-    return mvcc::Response();
+    if (request.kind != Kind::store) return mvcc::Response();
+    if (const auto* alarm = std::get_if<mvcc::AlarmOp>(&request.store)) {
+        applyAlarm(*alarm);
+        return mvcc::Response();
+    }
+
+    if (m_etcdQuirks) trackDoubts(entry.index, request, outcome);
+    if (auto admitted = admit(request, quirks()); !admitted) return admitted.error();
+    if ((quirks() & quirk::kDropsReads) != 0 && outermostReadFails(request.store, m_store))
+        return m_store.apply(entry.index, entry.term,
+                             withoutOverlooked(std::get<mvcc::TxnOp>(request.store), quirk::kDropsReads));
+    return m_store.apply(entry.index, entry.term, request.store);
 }
 
 base::Status ReplayedStore::apply(const raft::Entry& entry) {
@@ -129,8 +185,7 @@ base::Status ReplayedStore::apply(const raft::Entry& entry) {
     StoredOutcome outcome;
     if (entry.type == raft::EntryType::normal) {
         const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
-        const auto response = applyRequest(entry, request);
-        outcome.isAmbiguous = m_lastAmbiguous == entry.index;
+        const auto response = applyRequest(entry, request, outcome);
         outcome.revokes = std::holds_alternative<mvcc::LeaseRevokeOp>(request.store);
         if (!response) {
             const base::Error& error = response.error();
@@ -196,7 +251,8 @@ std::optional<EntryOutcome> ReplayedStore::outcome(raft::Index index) const {
     outcome.revision = revisionAfter(index);
     outcome.changedKeys = outcome.revision != revisionAfter(index - 1);
     outcome.branch = stored.branch;
-    outcome.mayBeRejected = stored.isAmbiguous && stored.error == 0;
+    const DoubtfulOutcome* doubt = doubtAt(index);
+    outcome.mayBeRejected = stored.error == 0 && doubt != nullptr && doubt->index == index && !doubt->effect.isExact;
     const auto deletion = std::partition_point(m_deletions.begin(), m_deletions.end(),
                                                [position](const Deletion& each) { return each.position < position; });
     if (deletion != m_deletions.end() && deletion->position == position) outcome.deletedKeys = deletion->keys;
@@ -206,6 +262,37 @@ std::optional<EntryOutcome> ReplayedStore::outcome(raft::Index index) const {
         outcome.error = base::apiErrorText(static_cast<base::ApiError>(stored.error));
     }
     return outcome;
+}
+
+// Returns the last one up to `index`.
+const ReplayedStore::DoubtfulOutcome* ReplayedStore::doubtAt(raft::Index index) const {
+    const auto next = std::ranges::upper_bound(m_doubts, index, {}, &DoubtfulOutcome::index);
+    return next == m_doubts.begin() ? nullptr : &*std::prev(next);
+}
+
+std::optional<EntryOutcome> ReplayedStore::certainOutcome(raft::Index index) const {
+    std::optional<EntryOutcome> certain = outcome(index);
+    if (!certain) return certain;
+    certain->mayBeRejected = m_outcomes[index - m_startIndex - 1].isOpen && !certain->changedKeys;
+    const DoubtfulOutcome* doubt = doubtAt(index);
+    if (doubt != nullptr && doubt->revision.min < doubt->revision.max) {
+        certain->revision = doubt->revision.min;
+        certain->maxRevision = doubt->revision.max;
+    }
+    if (doubt != nullptr && doubt->index == index) {
+        const PossibleStore::Effect& effect = doubt->effect;
+        certain->mayBeRejected = effect.applied == Known::maybe;
+        certain->changedKeys = effect.changesKeys == Known::yes;
+        certain->mayChangeKeys = effect.changesKeys == Known::maybe;
+        if (effect.applied == Known::no) certain->error = "rejected";  // the reason may be in doubt
+        if (effect.succeeded == Known::maybe) certain->branch = TxnBranch::none;
+        certain->deletedKeys = 0;
+    }
+    if (certain->mayBeRejected) {
+        certain->error.clear();
+        certain->branch = TxnBranch::none;
+    }
+    return certain;
 }
 
 raft::Index ReplayedStore::entryOfRevision(std::int64_t revision) const {

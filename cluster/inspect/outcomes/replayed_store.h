@@ -5,9 +5,12 @@
 // It does not remove compacted rows, because reads already ignore them. The class is not thread-safe.
 #pragma once
 
-#include "cluster/auth/user_store.h"
 #include "cluster/inspect/database/overlay_backend.h"
 #include "cluster/inspect/offline_values.h"
+#include "cluster/inspect/outcomes/etcd_quirks.h"
+#include "cluster/inspect/outcomes/possible_store.h"
+#include "cluster/inspect/outcomes/replayed_users.h"
+#include "cluster/mvcc/alarms.h"
 #include "cluster/mvcc/store.h"
 #include "cluster/raft/types.h"
 #include "cluster/wire/requests.h"
@@ -28,21 +31,29 @@ public:
 
     // This serves repairKeys(). It uses up an index, so no entry may be applied afterward.
     bool applyOutsideLog(const mvcc::Request& request);
-    void changeUsers(const wire::DecodedRequest& request) { (void)m_users.apply(request.users, request.caller, {}); }
+    void changeUsers(const wire::DecodedRequest& request) { (void)m_users.apply(request.users, request.caller); }
     base::Status copyUsersFrom(ReplayedStore& other);
 
-    // etcd applies some requests that our node rejects, depending on its release and on the member. These name the two
-    // kinds: a transaction whose reads fail (see applyAsEtcd()), and a denied deletion under the NOSPACE alarm.
-    static constexpr unsigned kLaxTxn = 1, kLaxNoSpace = 2, kLaxAll = 3;
-    void followEtcd(unsigned lax = kLaxAll) { m_lax = lax; }
-    // Returns true if some release of etcd applies a request that the caller lacks a permission for.
-    bool someEtcdPermits(const auth::Caller& caller, const mvcc::Request& request) const;
-    // Returns the last entry whose effect depends on etcd's release or on the member, or 0.
-    raft::Index lastAmbiguousEntry() const { return m_lastAmbiguous; }
+    // Applies the next entries as an etcd member with these quirks, instead of as our node. Whatever the quirks, the
+    // replay then tracks what else the cluster's etcd can have done.
+    void followEtcd(Quirks quirks = quirk::kFirstGuess) { m_etcdQuirks = quirks; }
+    // Takes a change to the alarms from before the replay, which can decide whether an active alarm is in effect.
+    void noteEarlierAlarm(const mvcc::AlarmOp& change);
+    // Checks the permissions and the alarms for the next entry.
+    base::Status admit(const wire::DecodedRequest& request, Quirks quirks) const;
+    // Returns the quirks that have decided the outcome of some entry so far.
+    Quirks decisiveQuirks() const { return m_decisiveQuirks; }
+    const PossibleStore& possible() const { return m_possible; }
+    // A replay that stops at a revision may not stop where etcd reached it. Call stopAt() before the replay, and give
+    // lookAhead() the entries after it for as long as it returns true. That only adds doubts.
+    void stopAt(std::int64_t revision) { m_possible.stopAt(revision); }
+    bool lookAhead(const raft::Entry& entry);
+    // Drops the doubts about the entries up to `index`, which must not be below the store's.
+    void confirmUpTo(raft::Index index);
 
-    bool authEnabled() const { return m_users.enabled(); }
-
-    const auth::UserStore& users() const { return m_users; }
+    bool authEnabled() const { return users().enabled(); }
+    const auth::UserStore& users() const { return m_users.store(); }
+    const std::vector<mvcc::Alarm>& alarms() const { return m_alarms.all(); }  // store() has none
     // These three describe the store before the replay.
     raft::Index startIndex() const { return m_startIndex; }
     std::int64_t startRevision() const { return m_startRevision; }
@@ -51,36 +62,59 @@ public:
     const mvcc::Store& store() const { return m_store; }
     OverlayBackend& backend() { return m_backend; }
 
+    // Returns what the entry did in this store. `mayBeRejected` is set if it may have done something else on etcd.
     std::optional<EntryOutcome> outcome(raft::Index index) const;  // does not set `origin`
-    std::int64_t revisionAfter(raft::Index index) const;           // clamps the index to the replayed range
-    std::vector<std::string> revokedKeys(raft::Index index);       // that the entry deleted by revoking their lease
-    raft::Index entryOfRevision(std::int64_t revision) const;      // 0 if no replayed entry created the revision
+    // Returns only what is certain about the entry on etcd, as a LogModel would.
+    std::optional<EntryOutcome> certainOutcome(raft::Index index) const;
+    std::int64_t revisionAfter(raft::Index index) const;       // clamps the index to the replayed range
+    std::vector<std::string> revokedKeys(raft::Index index);   // that the entry deleted by revoking their lease
+    raft::Index entryOfRevision(std::int64_t revision) const;  // 0 if no replayed entry created the revision
 
 private:
     struct StoredOutcome {
         std::uint32_t newRevisions = 0;  // since the start of the replay
         std::uint8_t error = 0;          // a base::ApiError
         TxnBranch branch = TxnBranch::none;
-        bool revokes = false, isAmbiguous = false;
+        bool revokes = false;
+        bool isOpen = false;  // not even a database's keys can show whether it was rejected
+    };
+    struct DoubtfulOutcome {
+        raft::Index index = 0;
+        PossibleStore::Bounds revision;
+        PossibleStore::Effect effect;
     };
     struct Deletion {
         std::uint32_t position = 0;  // in m_outcomes
         std::uint32_t keys = 0;
     };
 
-    base::Result<mvcc::Response> applyRequest(const raft::Entry& entry, const wire::DecodedRequest& request);
-    base::Result<mvcc::Response> applyAsEtcd(const raft::Entry& entry, const wire::DecodedRequest& request);
+    base::Result<mvcc::Response> applyRequest(const raft::Entry& entry, const wire::DecodedRequest& request,
+                                              StoredOutcome& outcome);
+    base::Status applyToUsers(const raft::Entry& entry, const wire::DecodedRequest& request, StoredOutcome& outcome);
+    void applyAlarm(const mvcc::AlarmOp& change);
+    void trackDoubts(raft::Index index, const wire::DecodedRequest& request, StoredOutcome& outcome);
+    const DoubtfulOutcome* doubtAt(raft::Index index) const;
+    Quirks quirks() const { return m_etcdQuirks ? *m_etcdQuirks & m_possibleQuirks : quirk::kOurNode; }
 
     OverlayBackend m_backend;
     mvcc::Store m_store;
-    auth::UserStore m_users;
+    ReplayedUsers m_users;
+    // The alarms are kept apart from the store, because admit() decides which of them are in effect.
+    mvcc::StoreCore m_alarmCore{m_backend, {}};
+    mvcc::Alarms m_alarms{m_alarmCore};
+    mvcc::AlarmType m_lastAlarm = mvcc::AlarmType::none;  // this and the next are for quirk::kLastAlarmOnly
+    bool m_skipsPermissions = false;
     wire::RequestDecoder m_decoder;
-    unsigned m_lax = 0;
-    std::string m_clusterVersion;
-    raft::Index m_startIndex = 0, m_lastAmbiguous = 0;
+    std::optional<Quirks> m_etcdQuirks;
+    Quirks m_possibleQuirks = quirk::kAll, m_decisiveQuirks = 0;
+    PossibleStore m_possible{m_store};
+    std::int64_t m_revisionsAhead = 0;  // that lookAhead() is certain of
+    bool m_admissionChangedAhead = false;
+    raft::Index m_startIndex = 0, m_confirmedIndex = 0;
     std::int64_t m_startRevision = 1, m_startCompactRevision = 0;
     std::deque<StoredOutcome> m_outcomes;
     std::deque<Deletion> m_deletions;  // kept apart, because most entries delete nothing
+    std::deque<DoubtfulOutcome> m_doubts;
 };
 
 }  // namespace raftarium::inspect

@@ -15,6 +15,8 @@ namespace raftarium::inspect {
 
 enum class Known : std::uint8_t { maybe, yes, no };
 
+inline constexpr std::int64_t kMaxLeaseTtlSeconds = 9'000'000'000;
+
 // An entry's possible outcomes are a set of these. A request that is not a transaction has only the success branch.
 inline constexpr std::uint8_t kSuccess = 1, kFailure = 2, kRejected = 4;
 

@@ -34,10 +34,9 @@ void WriteLogReader::noteLater(std::uint32_t entryId, const wire::DecodedRequest
     if (const auto* grant = std::get_if<mvcc::LeaseGrantOp>(&request.store)) {
         // A server takes a new lease's ID from the same counter as the request's ID.
         constexpr std::uint64_t kMaxIdDistance = 1 << 16;
-        constexpr std::int64_t kMaxTtlSeconds = 9'000'000'000;
         const bool isNew = grant->id > UINT32_MAX &&
                            (request.requestId & INT64_MAX) - static_cast<std::uint64_t>(grant->id) < kMaxIdDistance;
-        m_grants.push_back({entryId, m_table.leaseId(grant->id), isNew, grant->ttlSeconds > kMaxTtlSeconds});
+        m_grants.push_back({entryId, m_table.leaseId(grant->id), isNew, grant->ttlSeconds > kMaxLeaseTtlSeconds});
         m_leases[m_grants.back().leaseId].exists = Known::maybe;  // before this grant
     }
 }
@@ -135,6 +134,7 @@ base::Status WriteLogReader::add(std::uint32_t entryId, const wire::DecodedReque
     for (std::size_t i = firstOp; i < m_pending.size(); ++i) {
         const KeyOp& op = m_pending[i];
         check.grows = check.grows || (op.kind == KeyOp::Kind::put && !op.nested);
+        check.growsNested = check.growsNested || (op.kind == KeyOp::Kind::put && op.nested);
         check.mayPass = check.mayPass || op.nested || op.cause == DeletionCause::lease;
     }
     if (m_checks.empty() || m_checks.back().first != check) m_checks.emplace_back(check, 0);

@@ -88,7 +88,7 @@ private:
         raft::Index reached = 0;
         const base::Status read = chain.visitEntries(1, last, [&](const raft::Entry& entry) {
             canceled = m_exam.progress && !m_exam.progress({LoadPhase::replaying, entry.index, last});
-            if (!canceled && replay.apply(entry) && replay.lastAmbiguousEntry() == 0) reached = entry.index;
+            if (!canceled && replay.apply(entry) && replay.possible().firstIndex() == 0) reached = entry.index;
             return reached == entry.index;
         });
         if (canceled || !read) return canceled ? loadCanceled() : read;

@@ -68,7 +68,7 @@ base::Status readSmallBuckets(DatabaseFile& file, DatabaseEvidence& database) {
     const base::Status opened = store.open();
     file.skipOlderRevisions(std::numeric_limits<std::int64_t>::max());
     database.membership = storedMembership(file);
-    database.alarms = store.store().alarms();
+    database.alarms = store.alarms();
     database.hasLeases = !store.store().leases(0).empty();
     database.hasAuth = store.authEnabled();
     return opened;
