@@ -45,6 +45,13 @@ inline void settle(etcdserverpb::LeaseTimeToLiveResponse& response) {
     if (response.ttl() > 0) response.set_ttl(1);
     std::sort(response.mutable_keys()->begin(), response.mutable_keys()->end());
 }
+// etcd lists the alarms in no order, and 3.4 leaves the header empty.
+inline void settle(etcdserverpb::AlarmResponse& response) {
+    response.clear_header();
+    std::sort(response.mutable_alarms()->begin(), response.mutable_alarms()->end(), [](const auto& a, const auto& b) {
+        return std::pair(a.alarm(), a.memberid()) < std::pair(b.alarm(), b.memberid());
+    });
+}
 
 // One server, asked without waiting for the other.
 class AskedServer {
@@ -86,17 +93,15 @@ public:
         if (!status.ok())
             return {"error " + std::to_string(status.error_code()) + ": " + status.error_message(), false, 0,
                     status.error_message()};
-        if (m_call->path.starts_with("/etcdserverpb.Auth/")) m_tokens.clear();
+        for (const char* method : {"/AuthEnable", "/AuthDisable", "/UserAdd", "/UserDelete", "/UserChangePassword"})
+            if (m_call->path.ends_with(method)) m_tokens.clear();
         Message& response = *m_call->response;
         auto* header = dynamic_cast<etcdserverpb::ResponseHeader*>(
             response.GetReflection()->MutableMessage(&response, response.GetDescriptor()->FindFieldByName("header")));
         Answer out{{}, true, header->revision()};
         strip(header);
         if (auto* lease = dynamic_cast<etcdserverpb::LeaseTimeToLiveResponse*>(&response)) settle(*lease);
-        if (auto* list = dynamic_cast<etcdserverpb::AlarmResponse*>(&response))
-            std::sort(list->mutable_alarms()->begin(), list->mutable_alarms()->end(), [](const auto& a, const auto& b) {
-                return std::pair(a.alarm(), a.memberid()) < std::pair(b.alarm(), b.memberid());
-            });
+        if (auto* list = dynamic_cast<etcdserverpb::AlarmResponse*>(&response)) settle(*list);
         if (const auto* txn = dynamic_cast<etcdserverpb::TxnResponse*>(&response)) out.succeeded = txn->succeeded();
         out.text = response.ShortDebugString();
         return out;

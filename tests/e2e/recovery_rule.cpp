@@ -19,7 +19,8 @@ class Workload {
 public:
     explicit Workload(unsigned seed)
         : m_cluster(Engine::etcd35, findPorts(1),
-                    {"--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4", "--unsafe-no-fsync"}),
+                    {"--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4", "--unsafe-no-fsync",
+                     "--log-level=error"}),
           m_random(seed, {.extraKeys = 12, .leasesExpire = true}) {}
 
     void run() {

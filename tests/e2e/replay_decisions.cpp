@@ -8,6 +8,7 @@
 #include "cluster/inspect/outcomes/key_doubts.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/wal/member_log.h"
 #include "tests/e2e/asked_server.h"
 #include "tests/e2e/node_cluster.h"
@@ -30,6 +31,7 @@ using inspect::ReplayedStore;
 using Tally = std::map<std::string, int>;
 
 constexpr int kRequestsPerCluster = 1000;
+constexpr const char* kUnexplained = "unexplained differences";
 
 struct Exchange {
     UserRequest sent;  // without the user if the login failed
@@ -66,6 +68,23 @@ bool isDenied(const Answer& answer) {
 
 bool isBlocked(const Answer& answer) {
     return isDenied(answer) || isAnyOf(answer, {base::ApiError::noSpace, base::ApiError::corrupt});
+}
+
+bool isEmptyPermission(const Request& request) {
+    const auto isEmpty = [](const auto& range) {
+        return range.key().empty() || !auth::isRange(range.key(), range.range_end());
+    };
+    const auto* grant = std::get_if<pb::AuthRoleGrantPermissionRequest>(&request);
+    const auto* revocation = std::get_if<pb::AuthRoleRevokePermissionRequest>(&request);
+    return (grant != nullptr && isEmpty(grant->perm())) || (revocation != nullptr && isEmpty(*revocation));
+}
+
+bool isRead(const Request& request) {
+    const auto* txn = std::get_if<pb::TxnRequest>(&request);
+    if (txn == nullptr) return std::holds_alternative<pb::RangeRequest>(request);
+    const auto reads = [](const pb::RequestOp& operation) { return operation.has_request_range(); };
+    return std::all_of(txn->success().begin(), txn->success().end(), reads) &&
+           std::all_of(txn->failure().begin(), txn->failure().end(), reads);
 }
 
 // Adds the names of the fields that the message sets, at any depth, and as 0 those that it could have set.
@@ -107,26 +126,30 @@ std::string explainDifference(const Exchange& exchange, const ReplayedStore& bef
         return isAnyOf(answer, {keyNotFound, leaseNotFound, compacted, futureRevision});
     };
     if (!exchange.etcd.ok && (isBlocked(exchange.ours) || (failsOnData(exchange.ours) && failsOnData(exchange.etcd))))
-        return "both reject, for different reasons: " + type;
+        return "both reject it, for different reasons";
 
     if (const std::string entry = logEntryOf(exchange, before); !entry.empty()) {
         wire::RequestDecoder decoder;
         const wire::DecodedRequest& decoded = decoder.decode(entry);
-        if (!isBlocked(exchange.ours) || before.admit(decoded, 0) || !before.admit(decoded, quirks)) return {};
+        // A read does not go through the log, so no alarm applies to it.
+        const auto passes = [&](Quirks some) {
+            if (!isRead(request)) return before.admit(decoded, some).ok();
+            return inspect::checkPermissions(before.users(), decoded.caller, decoded.store, before.store(), some).ok();
+        };
+        if (!isBlocked(exchange.ours) || passes(0) || !passes(quirks)) return {};
         for (const auto& [each, name] : {std::pair(quirk::kPermitsEmptyRanges, "an empty range"),
                                          {quirk::kSkipsPutOptions, "a put's lease or previous value in a transaction"},
                                          {quirk::kSkipsNestedTxns, "a nested transaction"},
                                          {quirk::kNestedPutsNeedNoSpace, "a nested put under NOSPACE"},
                                          {quirk::kLastAlarmOnly, "a check that an alarm has replaced"}})
-            if ((quirks & each) != 0 && before.admit(decoded, each)) return std::string("only etcd permits ") + name;
+            if ((quirks & each) != 0 && passes(each)) return std::string("only etcd permits ") + name;
         return "only etcd permits a request with several of these";
     }
     if (isDenied(exchange.ours) && !before.users().checkAdmin(exchange.sent.user))
         return "only etcd lets this user send " + type;
     if (isAnyOf(exchange.ours, {corrupt, noSpace}) && (quirks & quirk::kLastAlarmOnly) != 0 && !before.alarms().empty())
         return "only etcd permits a check that an alarm has replaced";
-    const auto* grant = std::get_if<pb::AuthRoleGrantPermissionRequest>(&request);
-    if (grant != nullptr && isAnyOf(exchange.ours, {invalidAuthMgmt})) return "only etcd grants an empty range";
+    if (isEmptyPermission(request)) return "only etcd accepts a permission for an empty range";
     return {};
 }
 
@@ -168,17 +191,16 @@ void verifyKeys(const ReplayedStore& guessed, const ReplayedStore& exact) {
 // Round is one run of both servers, from an empty store.
 class Round {
 public:
-    Round(Engine engine, Tally& tally)
-        : m_cluster(engine, findPorts(1), flags() << "--unsafe-no-fsync"), m_tally(tally) {}
+    Round(Engine engine, Tally& tally) : m_cluster(engine, findPorts(1), flags()), m_tally(tally) {}
 
     void send(std::uint64_t seed, int count, Tally& fields) {
-        NodeCluster node(Engine::raftarium, findPorts(1), flags() << "--unsafe-no-fsync");
+        NodeCluster node(Engine::raftarium, findPorts(1), flags());
         node.startAll();
         m_cluster.startAll();
         QVERIFY(node.waitHealthy() && m_cluster.waitHealthy());
         {
             AskedServer ours(node.endpoint(0)), etcd(m_cluster.endpoint(0));
-            release = QVersionNumber::fromString(QString::fromStdString(etcd.status().version()));
+            m_release = QVersionNumber::fromString(QString::fromStdString(etcd.status().version()));
             RandomRequests random(seed);
             for (int i = 0; i < count && !QTest::currentTestFailed(); ++i) {
                 Exchange& exchange = m_exchanges.emplace_back(Exchange{random.nextWithUsers(), {}, {}});
@@ -227,6 +249,9 @@ public:
         QCOMPARE(fixture::RecoveryCheck::valuesOf(*stored), replayed);
         QCOMPARE(stored->info().revision, all.revision);
 
+        const auto report = inspect::examineCluster({m_cluster.dataDir(0).toStdString()}, {}, {}).value();
+        QCOMPARE(report.members.at(0).differingKeys, std::vector<std::string>());
+
         const auto table = std::make_shared<inspect::OutcomeTable>();
         QVERIFY(inspect::OutcomeReplay(walDirectory(), table).readOnce(nullptr, {}).ok());
         for (const auto& [index, real] : m_outcomes) {
@@ -237,10 +262,13 @@ public:
         }
     }
 
-    QVersionNumber release;
+    QVersionNumber release() const { return m_release; }
 
 private:
-    static QStringList flags() { return {"--heartbeat-interval=20", "--election-timeout=200", "--bcrypt-cost=4"}; }
+    static QStringList flags() {
+        return {"--heartbeat-interval=20", "--election-timeout=200", "--bcrypt-cost=4", "--unsafe-no-fsync",
+                "--log-level=error"};
+    }
     std::string walDirectory() const { return m_cluster.dataDir(0).toStdString() + "/member/wal"; }
     const Exchange& exchangeAt(raft::Index index) const {
         return *std::ranges::lower_bound(m_exchanges, index, {}, &Exchange::lastIndex);
@@ -254,7 +282,7 @@ private:
         };
         setAlarms(pb::AlarmRequest::DEACTIVATE);
         const Answer forced = ours.call(exchange.sent.request, "root");
-        QVERIFY2(forced.text == exchange.etcd.text || isAnyOf(forced, {base::ApiError::invalidAuthMgmt}),
+        QVERIFY2(forced.text == exchange.etcd.text || isEmptyPermission(exchange.sent.request),
                  (exchange.text() + "\nas root: " + forced.text).c_str());
         setAlarms(pb::AlarmRequest::ACTIVATE);
     }
@@ -262,14 +290,14 @@ private:
     void compareOurNode(const Exchange& exchange) {
         ++m_tally["requests"];
         if (exchange.ours.text == exchange.etcd.text) return;
-        const std::string reason = explainDifference(exchange, m_exact, quirksOf(release));
-        if (reason.empty() && m_tally["UNEXPLAINED"]++ < 25) qWarning("%s", exchange.text().substr(0, 1500).c_str());
-        ++m_tally[reason + " | " + exchange.ours.error + " | " + exchange.etcd.error];
+        const std::string reason = explainDifference(exchange, m_exact, quirksOf(m_release));
+        ++m_tally[reason.empty() ? kUnexplained : reason];
+        if (reason.empty() && m_tally[kUnexplained] <= 10) qWarning("%s", exchange.text().c_str());
     }
 
     void replayEntry(const raft::Entry& entry, const Exchange& exchange) {
         // Only the response tells what etcd's tree of permissions made of an empty range.
-        m_exact.followEtcd(quirksOf(release) & ~(isDenied(exchange.etcd) ? quirk::kPermitsEmptyRanges : 0));
+        m_exact.followEtcd(quirksOf(m_release) & ~(isDenied(exchange.etcd) ? quirk::kPermitsEmptyRanges : 0));
         QVERIFY(m_exact.apply(entry).ok() && m_guessed.apply(entry).ok());
         m_exact.confirmUpTo(entry.index);
         if (entry.type != raft::EntryType::normal) return;
@@ -291,6 +319,7 @@ private:
     }
 
     NodeCluster m_cluster;
+    QVersionNumber m_release;
     Tally& m_tally;
     std::deque<Exchange> m_exchanges;
     ReplayedStore m_exact{nullptr}, m_guessed{nullptr};
@@ -326,13 +355,13 @@ private slots:
             round.send(static_cast<std::uint64_t>(seed), std::min(left, kRequestsPerCluster), fields);
             if (!QTest::currentTestFailed()) round.replay();
             if (!QTest::currentTestFailed()) round.verifyFiles();
-            release = round.release;
+            release = round.release();
             if (QTest::currentTestFailed()) break;
         }
         for (const auto& [name, count] : tally)
             qInfo("etcd %s: %d %s", qPrintable(release.toString()), count, name.c_str());
         QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("RAFTARIUM_MIX_SEED=%1").arg(seed)));
-        QVERIFY(tally["UNEXPLAINED"] == 0);
+        QVERIFY(!tally.contains(replay_decisions::kUnexplained));
 
         // A replay must not pass by knowing nothing, nor the generator by leaving a field out.
         QVERIFY(4 * tally["entries known without the database"] > tally["entries"]);
