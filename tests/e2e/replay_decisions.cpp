@@ -128,6 +128,10 @@ std::string explainDifference(const Exchange& exchange, const ReplayedStore& bef
     if (!exchange.etcd.ok && (isBlocked(exchange.ours) || (failsOnData(exchange.ours) && failsOnData(exchange.etcd))))
         return "both reject it, for different reasons";
 
+    // Our node needs a user even for a lease without keys.
+    if (std::holds_alternative<pb::LeaseRevokeRequest>(request) && isAnyOf(exchange.ours, {userEmpty}) &&
+        exchange.sent.user.empty() && before.authEnabled())
+        return "only etcd lets this user send " + type;
     if (const std::string entry = logEntryOf(exchange, before); !entry.empty()) {
         wire::RequestDecoder decoder;
         const wire::DecodedRequest& decoded = decoder.decode(entry);

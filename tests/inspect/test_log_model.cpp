@@ -362,6 +362,28 @@ private slots:
         QCOMPARE(outcomes()->outcome(last)->maxRevision, 5);
     }
 
+    // Either of the two transactions can have created the one revision that is compacted.
+    void aCompactedDatabaseDoesNotSettleWhichWriteHappened() {
+        fixture::FakeLog log = logWithUsers(), applied = log;
+        etcdserverpb::TxnRequest txn;
+        txn.add_success()->mutable_request_put()->set_key("a");
+        txn.add_success()->mutable_request_txn()->add_success()->mutable_request_delete_range()->set_key("b");
+        const raft::Index first = log.request(Field::txn, txn, kUser), second = addAmbiguousPut(log, "denied");
+        applied.put("a", "", 0, kUser);
+        applied.add({});
+        etcdserverpb::CompactionRequest compaction;
+        compaction.set_revision(3);
+        for (fixture::FakeLog* each : {&log, &applied}) {
+            each->put("a", "last", 0, kRoot);
+            each->request(Field::compaction, compaction, kRoot);
+        }
+        write(log, 0);
+        loseDatabase();
+        fixture::FakeMember{.log = applied}.writeDatabase(path("m/member/snap/db"), applied.entries.size());
+        QCOMPARE(outcomes()->outcome(first)->kind(), EntryOutcome::Kind::unknown);
+        QCOMPARE(outcomes()->outcome(second)->kind(), EntryOutcome::Kind::unknown);
+    }
+
     void aNestedPutUnderNoSpaceDependsOnTheRelease() {
         fixture::FakeLog log(1);
         log.add(wire::encodeV2Put(1, wire::kClusterVersionPath, "3.5.0"));

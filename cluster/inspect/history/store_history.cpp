@@ -64,7 +64,8 @@ void StoreHistory::visitCandidates(KeyId id, std::int64_t revision, Visitor visi
         const HistoryVersion& version = all[i];
         if (version.revision > revision || (revision >= m_info.compactRevision && version.compacted)) continue;
         const bool applies = !version.uncertain && version.maxRevision() <= revision;
-        if (!visit(i, applies) || applies) return;
+        // A put with ignore_value has no value here if it may have kept that of several earlier versions.
+        if (!visit(i, applies) || (applies && (version.deleted || version.hasValue()))) return;
     }
 }
 

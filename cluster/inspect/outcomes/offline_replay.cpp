@@ -187,7 +187,7 @@ base::Status OfflineStore::State::verifyChecksum(const ProgressCallback& progres
 }
 
 void OfflineStore::State::chooseQuirks(raft::Index index) const {
-    replayed->stopAt(options.lastRevision);
+    if (isChecked) replayed->stopAt(options.lastRevision);  // the check runs on to the database
     if (!files.database.ends_with(".lmdb"))
         replayed->followEtcd(index <= databaseIndex ? quirksInDatabase : quirk::kFirstGuess);
 }
@@ -268,7 +268,8 @@ base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& p
     if (!own.status() || restoreMismatch(own, ownRevision(), logs.front())) return restartWith(quirk::kFirstGuess);
 
     const bool matched = matches(found);
-    if (matched) {
+    // Of the compacted writes, the database shows only how many there were.
+    if (matched && replayed->isOnlyWayTo(own.compactRevision())) {
         const std::lock_guard lock(mutex);
         confirmedIndex = index;
         replayed->confirmUpTo(index);
@@ -279,7 +280,9 @@ base::Status OfflineStore::State::checkAgainstDatabase(const ProgressCallback& p
                                               "cannot rebuild revision {0}, because a replay of the WAL does not lead "
                                               "to the member’s database; `db get --from-wal` shows what is known"),
                                {options.lastRevision}});
-    if (replayed->store().revision() > options.lastRevision || (!matched && quirksInDatabase != quirk::kFirstGuess))
+    const PossibleStore& others = replayed->possible();
+    const std::int64_t highest = others.firstIndex() != 0 ? others.revision().max : replayed->store().revision();
+    if (highest > options.lastRevision || (!matched && quirksInDatabase != quirk::kFirstGuess))
         if (auto restarted = restartWith(matched ? quirksInDatabase : quirk::kFirstGuess); !restarted) return restarted;
 
     const std::lock_guard lock(mutex);

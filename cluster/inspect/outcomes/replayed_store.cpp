@@ -135,6 +135,11 @@ bool ReplayedStore::lookAhead(const raft::Entry& entry) {
     return true;
 }
 
+bool ReplayedStore::isOnlyWayTo(std::int64_t revision) const {
+    const DoubtfulOutcome* doubt = doubtAt(entryOfRevision(revision));
+    return doubt == nullptr || revision == doubt->revision.min || revision == doubt->revision.max;
+}
+
 void ReplayedStore::confirmUpTo(raft::Index index) {
     m_confirmedIndex = index;
     m_possible.clear();

@@ -48,6 +48,8 @@ public:
     // lookAhead() the entries after it for as long as it returns true. That only adds doubts.
     void stopAt(std::int64_t revision) { m_possible.stopAt(revision); }
     bool lookAhead(const raft::Entry& entry);
+    // Returns false if another mix of outcomes may also lead to this revision. It takes at least two doubtful writes.
+    bool isOnlyWayTo(std::int64_t revision) const;
     // Drops the doubts about the entries up to `index`, which must not be below the store's.
     void confirmUpTo(raft::Index index);
 
