@@ -240,7 +240,8 @@ pb::AlarmRequest RandomRequests::alarm() {
     if (!disarming.empty() && chance(0.65)) return disarming[below(disarming.size())];
     const auto action = chance(0.8) ? pb::AlarmRequest::ACTIVATE : static_cast<pb::AlarmRequest::AlarmAction>(below(3));
     const pb::AlarmType type = chance(0.05) ? pb::NONE : chance(0.65) ? pb::NOSPACE : pb::CORRUPT;
-    return alarmRequest(action, type, 1 + below(2));
+    // etcd 3.4 stores an alarm without a type, or crashes on it.
+    return alarmRequest(type == pb::NONE ? pb::AlarmRequest::GET : action, type, 1 + below(2));
 }
 
 void RandomRequests::queueSetup(const std::string& user) {

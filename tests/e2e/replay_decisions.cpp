@@ -250,8 +250,18 @@ public:
         fixture::RecoveryCheck::Values replayed;
         const mvcc::RangeResult all = m_exact.store().range({.range = inspect::kAllKeys}).value();
         for (const mvcc::KeyValue& kv : all.kvs) replayed[kv.key] = kv.value;
-        QCOMPARE(fixture::RecoveryCheck::valuesOf(*stored), replayed);
-        QCOMPARE(stored->info().revision, all.revision);
+        // etcd 3.4 does not record in its database that it has rejected the last entries, so they can be in doubt.
+        fixture::RecoveryCheck::Values values = fixture::RecoveryCheck::valuesOf(*stored);
+        const auto resolve = [&](const inspect::KeyDoubt& doubt) {
+            for (const inspect::KeyDoubt::State& other : doubt.others) {
+                const bool exists = replayed.contains(doubt.key);
+                if (!exists && !other.value) values.erase(doubt.key);
+                if (exists && other.value == replayed.at(doubt.key)) values[doubt.key] = replayed.at(doubt.key);
+            }
+        };
+        QVERIFY(stored->visitDoubts(inspect::RangeQuery::allKeys(), resolve).ok());
+        QCOMPARE(values, replayed);
+        if (stored->info().caveats.empty()) QCOMPARE(stored->info().revision, all.revision);
 
         const auto report = inspect::examineCluster({m_cluster.dataDir(0).toStdString()}, {}, {}).value();
         QCOMPARE(report.members.at(0).differingKeys, std::vector<std::string>());

@@ -112,9 +112,11 @@ base::Status OfflineStore::State::restartReplay() {
 }
 
 void OfflineStore::State::noteEarlierAlarms() const {
-    for (const MemberLog& log : logs)
-        for (const auto& [index, change] : log.alarms)
-            if (index <= replayed->startIndex()) replayed->noteEarlierAlarm(change);
+    if (logs.empty()) return;
+    std::vector<mvcc::AlarmOp> changes;
+    for (const auto& [index, change] : logs.front().alarms)
+        if (index <= replayed->startIndex()) changes.push_back(change);
+    replayed->noteEarlierAlarms(changes);
 }
 
 base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 #include <future>
+#include <map>
+#include <set>
 
 namespace raftarium::inspect {
 namespace {
@@ -73,11 +75,20 @@ void ReplayedStore::applyAlarm(const mvcc::AlarmOp& change) {
     m_lastAlarm = wasRaised ? mvcc::AlarmType::none : change.alarm;
 }
 
-// Disarming the other type of alarm may have lifted the active one.
-void ReplayedStore::noteEarlierAlarm(const mvcc::AlarmOp& change) {
-    if (change.action == mvcc::AlarmAction::deactivate && change.alarm != mvcc::AlarmType::none &&
-        !m_alarms.raised(change.alarm))
-        m_lastAlarm = mvcc::AlarmType::none;
+// The changes may be incomplete, so disarming an alarm counts even if none of them has raised it.
+void ReplayedStore::noteEarlierAlarms(const std::vector<mvcc::AlarmOp>& changes) {
+    std::map<mvcc::AlarmType, std::set<std::uint64_t>> raisedBy;
+    for (const mvcc::AlarmOp& change : changes) {
+        std::set<std::uint64_t>& members = raisedBy[change.alarm];
+        const bool isStillActive = m_alarms.raised(change.alarm);
+        if (change.action == mvcc::AlarmAction::activate) {
+            if (members.empty() && isStillActive) m_lastAlarm = change.alarm;
+            members.insert(change.member);
+        } else if (change.action == mvcc::AlarmAction::deactivate && change.alarm != mvcc::AlarmType::none) {
+            members.erase(change.member);
+            if (!isStillActive) m_lastAlarm = mvcc::AlarmType::none;
+        }
+    }
 }
 
 base::Status ReplayedStore::admit(const wire::DecodedRequest& request, Quirks quirks) const {

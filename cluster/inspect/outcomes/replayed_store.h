@@ -37,8 +37,8 @@ public:
     // Applies the next entries as an etcd member with these quirks, instead of as our node. Whatever the quirks, the
     // replay then tracks what else the cluster's etcd can have done.
     void followEtcd(Quirks quirks = quirk::kFirstGuess) { m_etcdQuirks = quirks; }
-    // Takes a change to the alarms from before the replay, which can decide whether an active alarm is in effect.
-    void noteEarlierAlarm(const mvcc::AlarmOp& change);
+    // Takes the known changes to the alarms before the replay, which decide whether an active alarm is in effect.
+    void noteEarlierAlarms(const std::vector<mvcc::AlarmOp>& changes);
     // Checks the permissions and the alarms for the next entry.
     base::Status admit(const wire::DecodedRequest& request, Quirks quirks) const;
     // Returns the quirks that have decided the outcome of some entry so far.
