@@ -197,7 +197,7 @@ class Round {
 public:
     Round(Engine engine, Tally& tally) : m_cluster(engine, findPorts(1), flags()), m_tally(tally) {}
 
-    void send(std::uint64_t seed, int count, Tally& fields) {
+    void send(std::uint64_t seed, int count) {
         NodeCluster node(Engine::raftarium, findPorts(1), flags());
         node.startAll();
         m_cluster.startAll();
@@ -209,7 +209,6 @@ public:
             for (int i = 0; i < count && !QTest::currentTestFailed(); ++i) {
                 Exchange& exchange = m_exchanges.emplace_back(Exchange{random.nextWithUsers(), {}, {}});
                 auto& [user, request] = exchange.sent;
-                countFields(messageOf(request), fields);
                 if (etcd.token(user).empty()) user.clear();
                 ours.ask(request, user);
                 exchange.etcd = etcd.call(request, user);
@@ -361,12 +360,12 @@ private slots:
         QFETCH(Engine, engine);
         QFETCH(int, requests);
         if (const int count = qEnvironmentVariableIntValue("RAFTARIUM_MIX_COUNT"); count > 0) requests = count;
-        replay_decisions::Tally tally, fields;
+        replay_decisions::Tally tally;
         QVersionNumber release;
         int seed = qEnvironmentVariableIntValue("RAFTARIUM_MIX_SEED");
         for (int left = requests; left > 0; left -= kRequestsPerCluster, ++seed) {
             replay_decisions::Round round(engine, tally);
-            round.send(static_cast<std::uint64_t>(seed), std::min(left, kRequestsPerCluster), fields);
+            round.send(static_cast<std::uint64_t>(seed), std::min(left, kRequestsPerCluster));
             if (!QTest::currentTestFailed()) round.replay();
             if (!QTest::currentTestFailed()) round.verifyFiles();
             release = round.release();
@@ -377,10 +376,16 @@ private slots:
         QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("RAFTARIUM_MIX_SEED=%1").arg(seed)));
         QVERIFY(!tally.contains(replay_decisions::kUnexplained));
 
-        // A replay must not pass by knowing nothing, nor the generator by leaving a field out.
+        // A replay must not pass by knowing nothing.
         QVERIFY(4 * tally["entries known without the database"] > tally["entries"]);
+    }
+
+    void theGeneratorSetsEveryField() {
+        RandomRequests random(0);
+        replay_decisions::Tally fields;
+        for (int i = 0; i < 30'000; ++i)
+            replay_decisions::countFields(messageOf(random.nextWithUsers().request), fields);
         fields.erase("etcdserverpb.PutRequest.keep_versions");  // our extension
-        if (requests < 3000) return;
         for (const auto& [name, count] : fields) QVERIFY2(count > 0, name.c_str());
     }
 };
