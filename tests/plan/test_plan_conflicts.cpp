@@ -178,9 +178,9 @@ private slots:
     }
 
     void aCopyRecognizesItsOwnCluster() {
-        const PlanServer twin(nodeForPlans());
+        const PlanServer own(program()), twin(nodeForPlans());  // other tests compact the shared server
         twin.put({{"p/a", "other"}});
-        server->put({{"p/a", "1"}, {"p/bak/old", "0"}});
+        own.put({{"p/a", "1"}, {"p/bak/old", "0"}});
         const auto withId = [](const PlanServer& cluster, std::uint64_t id, bool linearizable = true) {
             const auto read = [real = control::clusterReader(cluster.root(), false), id](
                                   const std::string& key, const client::RangeOptions& options) {
@@ -194,17 +194,21 @@ private slots:
             const auto plan = control::planCopyBetween(source, target, {"p/", to, true});
             return plan ? QString("Keys: %1. ").arg(plan->steps.size()) + notesText(*plan) : errorText(plan.error());
         };
-        const control::CopyEnd source = withId(*server, 7);
-        VERIFY_CONTAINS(preview(source, withId(*server, 7), "p/bak/"),
+        const control::CopyEnd source = withId(own, 7);
+        VERIFY_CONTAINS(preview(source, withId(own, 7), "p/bak/"),
                         "Keys: 1. The target has the source's cluster ID, so");
-        VERIFY_CONTAINS(preview(source, withId(*server, 7), "p/"),
-                        "are the same. The target has the source's cluster ID");
-        VERIFY_CONTAINS(preview(source, withId(*server, 0), "p/bak/"), "Keys: 1. A cluster ID is unknown");
+        VERIFY_CONTAINS(preview(source, withId(own, 7), "p/"), "are the same. The target has the source's cluster ID");
+        VERIFY_CONTAINS(preview(source, withId(own, 0), "p/bak/"), "Keys: 1. A cluster ID is unknown");
         QCOMPARE(preview(source, withId(twin, 8), "p/bak/"), "Keys: 2. ");
         QCOMPARE(preview(source, withId(twin, 0), "p/"), "Keys: 2. ");
         VERIFY_CONTAINS(preview(source, withId(twin, 7), "p/"), "Keys: 2. The target has the source's cluster ID but");
         // Revisions prove nothing if the reads may be stale, so only the keys tell these two apart.
-        VERIFY_CONTAINS(preview(withId(*server, 7, false), withId(twin, 7, false), "p/"), "Keys: 2. ");
+        VERIFY_CONTAINS(preview(withId(own, 7, false), withId(twin, 7, false), "p/"), "Keys: 2. ");
+        // After a compaction, the keys cannot be compared, and the twin could be a member that lags behind.
+        own.put({{"q", "1"}});
+        QVERIFY(own.etcd().compact(own.revision(), false));
+        VERIFY_CONTAINS(preview(withId(own, 7, false), withId(twin, 7, false), "p/"), "are the same");
+        VERIFY_CONTAINS(preview(source, withId(twin, 7), "p/"), "Keys: 2. The target has the source's cluster ID but");
     }
 
     void aPlanIsNotWrittenToAnotherCluster() {
