@@ -18,6 +18,17 @@ base::Error unreadableText(const std::string& path, int errorNumber) {
                                                 {path, std::strerror(errorNumber != 0 ? errorNumber : EIO)}});
 }
 
+// Returns what the stream's first read delivers, and leaves it in the stream's buffer.
+std::string peekAtHead(std::istream& in) {
+    std::string head;
+    if (in.peek() == std::istream::traits_type::eof()) return head;
+    std::streambuf& buffer = *in.rdbuf();
+    head.resize(static_cast<std::size_t>(buffer.in_avail()));
+    for (char& byte : head) byte = static_cast<char>(buffer.sbumpc());
+    for (std::size_t i = 0; i < head.size(); ++i) buffer.sungetc();
+    return head;
+}
+
 }  // namespace
 
 std::string_view TextBlocks::next() {
@@ -39,11 +50,14 @@ std::string_view TextBlocks::next() {
 }
 
 base::Status openText(const std::string& path, std::ifstream& in, archive::FileUse use) {
-    if (auto checked = archive::checkFileKind(path, use); !checked) return checked;
+    const archive::FileType type = archive::detectFile(path);
+    if (auto checked = archive::checkFileKind(path, type, use); !checked) return checked;
     errno = 0;
     in.open(path, std::ios::binary);
     if (!in) return unreadableText(path, errno != 0 ? errno : ENOENT);
-    return {};
+    if (type.kind != archive::FileKind::special) return {};
+    // A pipe can be read only once, so its content could not be examined before.
+    return archive::checkFileKind(path, archive::detectContent(peekAtHead(in)), use);
 }
 
 base::Result<std::string> readText(const std::string& path, archive::FileUse use) {

@@ -4,6 +4,8 @@
 // Keys in files and in the words of an action: any bytes are read back as they were, and a bad file is refused with its
 // line.
 #include "cluster/control/action/key_set.h"
+#include "cluster/control/plan/plan_sources.h"
+#include "cluster/control/plan/plan_writer.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_spans.h"
 #include "tests/runner/test_class.h"
@@ -16,6 +18,7 @@
 #include <algorithm>
 #include <map>
 #include <random>
+#include <unistd.h>
 
 using namespace raftarium;
 using namespace raftarium::control;
@@ -189,6 +192,71 @@ private slots:
         QVERIFY2(QString::fromStdString(said).contains(says), said.c_str());
     }
 
+    void wordsThatDecodeToBinaryGetANote() {
+        const auto notesOfValue = [this](const QByteArray& shape, const char* value) {
+            const auto read = readKeyFile(write(QByteArray(shape).replace("%", value)).toStdString());
+            std::string notes;
+            for (const base::Text& note : read.value().notes) notes += note.english();
+            return QString::fromStdString(notes);
+        };
+        for (const char* shape :
+             {R"([{"key":"a","value":"%","flags":0},{"key":"b","value":"MQ==","flags":0}])",
+              R"({"kvs":[{"key":"YQ==","value":"%"}]})", R"({"key":"YQ==","value":"%","mod_revision":2})"}) {
+            for (const char* word : {"prod", "true", "True", "8080", "INFO", "ReadOnly", "/var/log"})
+                QVERIFY2(notesOfValue(shape, word).contains("decoded to binary data: \"a\"."), word);
+            // The first is the beginning of a Kubernetes object.
+            for (const char* coded : {"azhzAAoJCgJ2MRIDUG9k", "AAAAAAAB", "/wA=", "////", "q83vEjRW", "cHJvZHVj", ""})
+                QCOMPARE(notesOfValue(shape, coded), "");
+        }
+        QVERIFY(notesOfValue(R"({"kvs":[{"key":"YQ=="},{"key":"%"}]})", "mode").contains("binary data: \"mode\"."));
+    }
+
+    void keysOnlyNeverErasesAValue_data() {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<bool>("isRejected");
+        const QByteArray keysOnly = R"({"kvs":[{"key":"Yg=="}]})", full = R"({"kvs":[{"key":"YQ==","value":"MQ=="}]})";
+        const QByteArray both = R"({"kvs":[{"key":"YQ==","value":"MQ=="},{"key":"Yg=="}]})";
+        const QByteArray loose = R"({"key":"Yg==","mod_revision":2})";
+        const auto row = [](const char* name, const QByteArray& text, bool isRejected) {
+            QTest::newRow(name) << text << isRejected;
+        };
+        row("alone", keysOnly, true);
+        row("first", keysOnly + full, true);
+        row("last, in a list", "[" + full + "," + keysOnly + "]", true);
+        row("beside a row", keysOnly + R"({"key":"a","value":"1"})", true);
+        row("its row beside a response", loose + full, true);
+        row("an empty value", both, false);
+        row("an empty value among rows", loose + R"({"key":"YQ==","mod_revision":3,"value":"MQ=="})", false);
+        row("replaced by a later response", keysOnly + both, false);
+    }
+    void keysOnlyNeverErasesAValue() {
+        QFETCH(QByteArray, text);
+        QFETCH(bool, isRejected);
+        WritePlan plan = planImport(write(text).toStdString()).value();
+        const auto namesKey = [](const base::Text& note) { return note.english().ends_with("--keys-only: \"b\"."); };
+        QCOMPARE(std::ranges::any_of(plan.notes, namesKey), isRejected);
+        plan.overwrite = true;
+        for (WriteStep& step : plan.steps) step.modRevision = 5;  // the cluster has another value
+        QCOMPARE(checkWritable(plan).ok(), !isRejected);
+        plan.steps.back().modRevision = 0;  // the cluster does not have "b"
+        QVERIFY(checkWritable(plan).ok());
+    }
+
+    void aPipeIsExaminedLikeAFile() {
+        const auto readPiped = [](std::string_view bytes) {
+            int ends[2];
+            if (::pipe(ends) != 0 || ::write(ends[1], bytes.data(), bytes.size()) < 0) qFatal("cannot fill a pipe");
+            ::close(ends[1]);
+            auto read = readKeyFile("/dev/fd/" + std::to_string(ends[0]));
+            ::close(ends[0]);
+            return read;
+        };
+        QCOMPARE(readPiped(R"({"a":"1"})").value().keys, (std::vector<StoredKey>{{"a", "1"}}));
+        const auto gzip = readPiped({"\x1f\x8b\x08\0\0\0\0\0\0\x03\xab\xae\x05\0", 14});
+        QVERIFY(!gzip.ok());
+        QVERIFY2(gzip.error().text.ends_with("unpack it with gunzip first"), gzip.error().text.c_str());
+    }
+
     void valuesAsTheyAreWritten() {
         const auto read = readKeyFile(
             write(R"({"a":1.50,"b":-0,"c":12345678901234567890123,"d":true,"e":"","f":1e5,"g":-7,"key":"h"})")
@@ -224,7 +292,17 @@ private slots:
         const QByteArray good = "{\"key\":\"a\",\"value\":\"1\"}\n";
         row("empty", "\n\n", "contains no keys");
         row("no keys there", "{\"header\":{\"revision\":5}}", "contains no keys");
-        row("no JSON", good + "hello\n", "line 2: \"h\" is not allowed here");
+        row("no JSON", good + "hello\n", "line 2: other text follows the JSON");
+        row("trailing text", R"({"a":"1"} trailing)", "other text follows the JSON");
+        row("a bare word", R"({"a":tru})", "without double quotes");
+        row("an equals sign", R"({"a"=1})", "\"=\" is not allowed here");
+        row("a high surrogate", "{\"a\":\"\\ud83d\"}", "surrogate pair");
+        row("a low surrogate", "{\"a\":\"\\ude00\"}", "surrogate pair");
+        row("a backslash", "{\"a\":\"C:\\dir\"}", "write a literal backslash twice");
+        row("a backslash and u", "{\"a\":\"UTF-8 C:\\users\"}", "write a literal backslash twice");
+        row("del", R"({"header":{"revision":5},"deleted":1,"prev_kvs":[{"key":"YQ=="}]})", "{kvs: .prev_kvs}");
+        row("watch", R"({"Header":{"revision":5},"Events":[{"kv":{"key":"YQ=="}}]})", "a command other than \"get\"");
+        row("a key named header", R"({"header":{"color":"red"},"a":"1"})", "\"header\" contains an object");
         row("no end", good + "{\"key\":\"b\",\"value\":\"1\"\n" + good,
             "line 2: the object that starts here is not closed");
         row("cut off", good + "{\"key\":\"b\",\n\"value\"", "line 2: the object that starts here is not closed");
@@ -257,7 +335,7 @@ private slots:
         row("other field names, once", R"([{"name":"a","data":"1"}])", choices);
         row("rows and maps", good + R"({"exported":"today"})", "line 2: the file has both rows");
         row("two spellings", R"({"key":"a","Key":"b","value":"1"})", "\"Key\" appears twice");
-        row("two codings", R"({"key":"a","value":"1","value64":"Mg=="})", "\"value64\" appears twice");
+        row("two codings", R"({"key":"a","value":"1","value64":"Mg=="})", "has both \"value\" and \"value64\"");
         row("Consul, decoded", R"([{"key":"a","flags":0,"value":"on"}])", "is not Base64");
         row("Consul, in part", R"({"key":"b","flags":0,"value":"MQ=="})" + good, "only some rows");
         row("half decoded", R"({"key":"a/b","mod_revision":3,"value":"MQ=="})", "only the keys or only the values");

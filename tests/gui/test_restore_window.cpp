@@ -95,13 +95,13 @@ private slots:
         QVERIFY(user.start({folder}));
         QVERIFY(user.click("Restore…"));
         QVERIFY(chooseCluster(user));
-        QTRY_VERIFY_WITH_TIMEOUT(user.control("Skip: no value chosen (2)"), kWithinMs);
+        QTRY_VERIFY_WITH_TIMEOUT(user.control("Skip: doubtful (2)"), kWithinMs);
         QVERIFY(!user.control("Restore"));
         QVERIFY(user.control("Guess the newest value for 2 keys"));
         QVERIFY(user.control("perhaps rejected"));
         QVERIFY(user.click("certain"));
         QVERIFY(user.click("Restore"));
-        QTRY_VERIFY_WITH_TIMEOUT(user.control("Created (1) · Skip: no value chosen (1)"), kWithinMs);
+        QTRY_VERIFY_WITH_TIMEOUT(user.control("Created (1) · Skip: doubtful (1)"), kWithinMs);
         QVERIFY(stored("app/") == (Values{{"app/a", "certain"}}));
     }
 

@@ -109,23 +109,28 @@ base::Result<WritePlan> planImport(const std::string& file) {
     plan.notes = std::move(read->notes);
     if (!std::ranges::is_sorted(keys, {}, &StoredKey::key)) std::ranges::stable_sort(keys, {}, &StoredKey::key);
     plan.steps.reserve(keys.size());
-    NameExamples repeated, deleted;
-    bool hasValue = false, omitsValue = false;
+    NameExamples repeated, deleted, omitted;
     for (std::size_t i = 0; i < keys.size(); ++i) {
         StoredKey& key = keys[i];
-        if (!key.deleted && !key.valueUnknown) (key.valueOmitted ? omitsValue : hasValue) = true;
-        if (i + 1 < keys.size() && keys[i + 1].key == key.key)
+        if (i + 1 < keys.size() && keys[i + 1].key == key.key) {
             repeated.add(key.key);
-        else if (key.deleted)
+        } else if (key.deleted) {
             deleted.add(key.key);
-        else
+        } else {
+            if (key.valueOmitted && !key.valueUnknown) omitted.add(key.key);
             plan.steps.push_back(stepOfImportedKey(std::move(key)));
+        }
     }
     if (plan.steps.empty())
         return base::sayError(
             base::Errc::invalidArgument,
             {RAFTARIUM_TEXT("Plan", "{0} marks all of its keys as deleted, so there is nothing to import"), {file}});
-    plan.valuesOmitted = omitsValue && !hasValue;
+    plan.valuesOmitted = omitted.count() > 0;
+    if (plan.valuesOmitted)
+        plan.notes.push_back(
+            {RAFTARIUM_TEXT(
+                 "Plan", "These keys have no value in the file, so they may have been exported with --keys-only: {0}."),
+             {omitted.text()}});
     if (repeated.count() > 0)
         plan.notes.push_back(
             {RAFTARIUM_TEXT("Plan",

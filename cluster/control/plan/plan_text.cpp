@@ -25,7 +25,7 @@ base::Text plannedText(const WritePlan& plan, WriteKind kind) {
         case WriteKind::changed:
             return {RAFTARIUM_TEXT("Plan", "Skip: changed since B"), {}};
         case WriteKind::undecided:
-            return {RAFTARIUM_TEXT("Plan", "Skip: no value chosen"), {}};
+            return {RAFTARIUM_TEXT("Plan", "Skip: doubtful"), {}};
         case WriteKind::unknownValue:
             break;
     }
@@ -106,9 +106,6 @@ std::vector<base::Text> notesOf(const WritePlan& plan, bool afterWriting) {
     if (detached > 0)
         notes.push_back(
             {RAFTARIUM_TEXT("Plan", "Overwriting detaches {0} of the existing keys from their leases."), {detached}});
-    if (plan.valuesOmitted)
-        notes.push_back(
-            {RAFTARIUM_TEXT("Plan", "All values are empty. The file may have been exported with --keys-only."), {}});
     if (unknown > 0 && plan.operation == WritePlan::Operation::move)
         notes.push_back(
             {RAFTARIUM_TEXT("Plan", "A key whose outcome is unknown is either at its source or at its target."), {}});

@@ -242,14 +242,15 @@ private:
 }  // namespace
 
 // The output of --keys-only looks the same as keys with empty values, so it is rejected only if it would erase a value.
+// If a part of a file looks like that, none of the file's empty values is trusted.
 base::Status checkWritable(const WritePlan& plan) {
     if (!plan.valuesOmitted) return {};
     for (const WriteStep& step : plan.steps)
-        if (step.modRevision && plan.kindOf(step) == WriteKind::overwrite)
+        if (step.modRevision && plan.kindOf(step) == WriteKind::overwrite && step.chosenState().value == "")
             return base::sayError(base::Errc::invalidArgument,
                                   {RAFTARIUM_TEXT("Plan",
-                                                  "the file has no values and would erase the value of \"{0}\". Export "
-                                                  "the keys again without --keys-only"),
+                                                  "all or part of the file has no values and would erase the value of "
+                                                  "\"{0}\". Export the keys again without --keys-only"),
                                    {base::byteTextBegin(step.key, kKeyBytesInError)}});
     return {};
 }

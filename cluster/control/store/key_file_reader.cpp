@@ -9,12 +9,15 @@
 #include "cluster/control/json_text.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_shapes.h"
+#include "cluster/control/store/omitted_values.h"
 
+#include <absl/strings/ascii.h>
 #include <nlohmann/json.hpp>
 
 #include <cerrno>
 #include <cstring>
 #include <fstream>
+#include <ranges>
 #include <string_view>
 
 namespace raftarium::control {
@@ -72,6 +75,7 @@ private:
     std::vector<KeyFileObject> m_rows;  // the objects that are open
     std::size_t m_skipped = 0;          // so deep in something that is not looked at
     std::size_t m_innerObjects = 0;     // those that are kept in a field
+    std::size_t m_firstKeyOfResponse = 0;
     bool m_hasBegun = false;
 };
 
@@ -138,21 +142,26 @@ bool RowReader::start_array(std::size_t) {
     } else {
         Field& field = m_rows.back().fields.back();
         field.kind = Field::Kind::list;
-        if (field.role == FieldRole::kvs && m_rows.size() == 1)
+        if (field.role == FieldRole::kvs && m_rows.size() == 1) {
             m_levels.push_back(Level::kvs);
-        else if (field.role == FieldRole::doubtfulKeys || field.role == FieldRole::otherValues)
+            m_firstKeyOfResponse = m_shapes.file().keys.size();
+        } else if (field.role == FieldRole::doubtfulKeys || field.role == FieldRole::otherValues) {
             m_levels.push_back(Level::fieldList);
-        else
+        } else {
             m_skipped = 1;
+        }
     }
     return true;
 }
 
 bool RowReader::end_array() {
-    if (m_skipped > 0)
+    if (m_skipped > 0) {
         --m_skipped;
-    else
-        m_levels.pop_back();
+        return true;
+    }
+    std::vector<StoredKey>& keys = m_shapes.file().keys;
+    if (m_levels.back() == Level::kvs) resolveOmittedValues(keys, std::views::iota(m_firstKeyOfResponse, keys.size()));
+    m_levels.pop_back();
     return true;
 }
 
@@ -171,15 +180,41 @@ bool RowReader::end_object() {
     return true;
 }
 
+// Whether the parser stopped in a word or just after one, as it does for {"a":hello} and {"a":tru}.
+bool stoppedAtBareWord(std::string_view reason, std::string_view character) {
+    if (!reason.ends_with("invalid literal")) return false;
+    return character.empty() || absl::ascii_isalnum(static_cast<unsigned char>(character.front())) ||
+           std::string_view(",:}]\"' \t\r\n").find(character) != std::string_view::npos;
+}
+
 bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::detail::exception& error) {
-    const std::string_view character = m_text.last(), reason = error.what();
+    const std::string_view character = m_text.last(), message = error.what();
+    const std::string_view reason = message.substr(0, message.find("; last read"));  // the rest quotes the file
+    const auto mentions = [reason](std::string_view words) { return reason.find(words) != std::string_view::npos; };
+    const bool isBinary = character == std::string_view("\0", 1);
+    if (!m_hasBegun && !isBinary && character != "/") return refuseOtherFormat();
+    if (!character.empty() && mentions("surrogate"))
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control",
+                                                     "a string has only one half of a Unicode surrogate pair; complete "
+                                                     "or remove the escape between {0} and {1}"),
+                                      {R"(\ud800)", R"(\udfff)"}});
+    if (!character.empty() && (mentions("after backslash") || mentions("hex digits")))
+        return refuse(
+            m_text.line(),
+            {RAFTARIUM_TEXT(
+                 "Control",
+                 "a backslash in a string does not start a valid escape; write a literal backslash twice, as in {0}"),
+             {R"("C:\\dir")"}});
+    if (stoppedAtBareWord(reason, character))
+        return refuse(m_text.line(),
+                      {m_levels.empty() ? RAFTARIUM_TEXT("Control", "other text follows the JSON; remove it")
+                                        : RAFTARIUM_TEXT("Control", "found a word without double quotes around it"),
+                       {}});
     // A bracket is missing: that shows at the next row, or at the end of the file.
     if (!m_rows.empty() && (character.empty() || character == "{"))
         return refuse(m_rows.back().line, {RAFTARIUM_TEXT("Control", "the object that starts here is not closed"), {}});
-    const bool isBinary = character == std::string_view("\0", 1);
-    if (!m_hasBegun && !isBinary && character != "/") return refuseOtherFormat();
     if (character.empty()) return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "unexpected end of file"), {}});
-    if (reason.find("UTF-8") != std::string_view::npos)
+    if (mentions("UTF-8"))
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "the file is not valid UTF-8: save it as UTF-8"), {}});
     if (character == "\n" || character == "\r")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a string is missing its closing quote"), {}});
@@ -192,7 +227,7 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
              {}});
     if (character == "/" || character == "#")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "JSON does not allow comments"), {}});
-    if (reason.find("overflow") != std::string_view::npos)
+    if (mentions("overflow"))
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a number is too large: write it as a string"), {}});
     if (const auto odd = base::oddCharacterAt(character))
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "{0} is not allowed here"), {odd->name}});

@@ -44,6 +44,26 @@ base::Text rowOrMapProblem(const KeyFileField& first, const KeyFileField& second
             {quotedName(first.name), quotedName(second.name), "`jq 'to_entries[]'`"}};
 }
 
+// Every etcd response has such a header, but only that of "get" has "kvs".
+std::optional<base::Text> otherResponseProblem(const KeyFileObject& object) {
+    const KeyFileField* const header = object.find(FieldRole::header);
+    const auto isOfEtcd = [](const KeyFileField& field) {
+        return absl::EqualsIgnoreCase(field.name, "cluster_id") || absl::EqualsIgnoreCase(field.name, "revision");
+    };
+    if (header == nullptr || header->objects.empty() || std::ranges::none_of(header->objects.front().fields, isOfEtcd))
+        return std::nullopt;
+    for (const KeyFileField& field : object.fields)
+        if (field.name == "prev_kvs" || field.name == "prev_kv")
+            return base::Text{RAFTARIUM_TEXT("Control",
+                                             "this is the output of etcdctl's \"del\" or \"put\", not of \"get\". To "
+                                             "import the previous values that it lists, convert it with {0}"),
+                              {field.name == "prev_kvs" ? "`jq '{kvs: .prev_kvs}'`" : "`jq '{kvs: [.prev_kv]}'`"}};
+    return base::Text{RAFTARIUM_TEXT("Control",
+                                     "this is etcd's response to a command other than \"get\", such as \"watch\", "
+                                     "\"del\" or \"txn\". Export the keys with \"get\""),
+                      {}};
+}
+
 }  // namespace
 
 bool KeyShapes::reject(std::size_t line, base::Text problem) {
@@ -68,6 +88,7 @@ bool KeyShapes::add(KeyFileObject&& object) {
     if (std::ranges::any_of(object.fields, isRowList) ||
         (object.find(FieldRole::header) != nullptr && std::ranges::all_of(object.fields, isOfEmptyResponse)))
         return addResponse(object);
+    if (auto problem = otherResponseProblem(object)) return reject(object.line, std::move(*problem));
 
     const bool hasKey = findBytesField(object, FieldRole::key) != nullptr;
     const bool hasValue = findBytesField(object, FieldRole::value) != nullptr;
@@ -251,6 +272,7 @@ bool KeyShapes::checkText(std::size_t line, const KeyFileField& field) {
 // Reads the key or the value, in whichever spellings the object has it. Leaves `out` empty if it has none.
 bool KeyShapes::readBytes(const KeyFileObject& object, FieldRole role, Coding coding, std::optional<std::string>& out) {
     const FieldRole codedRole = role == FieldRole::key ? FieldRole::key64 : FieldRole::value64;
+    const KeyFileField* previous = nullptr;
     for (const KeyFileField& field : object.fields) {
         if (field.role != role && field.role != codedRole) continue;
         if (!checkText(object.line, field)) return false;
@@ -262,7 +284,14 @@ bool KeyShapes::readBytes(const KeyFileObject& object, FieldRole role, Coding co
         if (!bytes)
             return reject(object.line,
                           {RAFTARIUM_TEXT("Control", "the row's \"{0}\" field is not valid Base64"), {field.name}});
-        if (out && out != bytes) return reject(object.line, repeatedFieldProblem(field));
+        if (previous != nullptr && out != bytes) {
+            if (previous->role == field.role) return reject(object.line, repeatedFieldProblem(field));
+            return reject(
+                object.line,
+                {RAFTARIUM_TEXT("Control", "the row has both {0} and {1}, and they differ; keep only one of them"),
+                 {quotedName(previous->name), quotedName(field.name)}});
+        }
+        previous = &field;
         out = std::move(bytes);
     }
     return true;

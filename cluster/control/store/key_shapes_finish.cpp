@@ -4,8 +4,10 @@
 // This file has the decisions of KeyShapes that need the whole file.
 #include "cluster/base/text_encoding.h"
 #include "cluster/control/store/key_shapes.h"
+#include "cluster/control/store/omitted_values.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/escaping.h>
 
 #include <iterator>
 #include <utility>
@@ -13,17 +15,53 @@
 namespace raftarium::control {
 namespace {
 
+bool isReadableText(const std::string& bytes) {
+    const auto isControl = [](unsigned char byte) { return absl::ascii_iscntrl(byte) && !absl::ascii_isspace(byte); };
+    return base::isValidUtf8(bytes) && std::ranges::none_of(bytes, isControl);
+}
+
+// Whether binary bytes were decoded from something like "prod", "8080", "INFO", "ReadOnly" or "/var/log". The Base64 of
+// real binary data has padding, mixes the letter cases at random, or has runs of "A" for its zero bytes.
+bool wasDecodedFromWord(const std::string& bytes) {
+    if (bytes.size() % 3 != 0 || isReadableText(bytes)) return false;
+    const std::string text = absl::Base64Escape(bytes);
+    if (text.find('+') != std::string::npos || text.find("//") != std::string::npos) return false;
+    const auto isLower = [](unsigned char letter) { return absl::ascii_islower(letter); };
+    if (std::ranges::none_of(text, isLower)) return text.find("AA") == std::string::npos;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (!absl::ascii_isupper(static_cast<unsigned char>(text[i]))) continue;
+        if (i + 2 >= text.size() || !std::ranges::all_of(text.substr(i + 1, 2), isLower)) return false;
+    }
+    return true;
+}
+
+// A short binary value can be encoded as a word by chance, so this cannot be an error.
+void noteDecodedWords(KeyFile& file, const std::vector<std::size_t>& rows) {
+    NameExamples keys;
+    for (const std::size_t row : rows) {
+        const StoredKey& one = file.keys[row];
+        if (wasDecodedFromWord(one.key))
+            keys.add(absl::Base64Escape(one.key));
+        else if (wasDecodedFromWord(one.value))
+            keys.add(one.key);
+    }
+    if (keys.count() == 0) return;
+    file.notes.push_back(
+        {RAFTARIUM_TEXT("Plan",
+                        "These keys or their values look like plain text, but this format uses Base64, so they are "
+                        "decoded to binary data: {0}. To import plain text, use rows with only \"key\" and \"value\"."),
+         {keys.text()}});
+}
+
 // A word that happens to be valid Base64, such as "true", has no padding and rarely decodes to text.
 bool looksLikeBase64(const std::vector<StoredKey>& keys, const std::vector<std::size_t>& rows,
                      std::string StoredKey::*part) {
-    const auto isControl = [](unsigned char byte) { return absl::ascii_iscntrl(byte) && !absl::ascii_isspace(byte); };
     bool hasEvidence = false;
     for (const std::size_t row : rows) {
         const std::string& text = keys[row].*part;
         const auto bytes = strictBase64(text);
         if (!bytes) return false;
-        const bool isText = !text.empty() && base::isValidUtf8(*bytes) && std::ranges::none_of(*bytes, isControl);
-        hasEvidence = hasEvidence || isText || text.ends_with('=');
+        hasEvidence = hasEvidence || (!text.empty() && isReadableText(*bytes)) || text.ends_with('=');
     }
     return hasEvidence;
 }
@@ -32,10 +70,14 @@ bool looksLikeBase64(const std::vector<StoredKey>& keys, const std::vector<std::
 
 bool KeyShapes::finish() {
     if (m_objects == 1 && m_problemIfAlone) return reject(m_firstLine, *m_problemIfAlone);
+    // Outside of a response, only their shape shows which rows belong together.
+    for (const auto& [shape, rows] : m_shapes)
+        if (shape != Shape::etcd) resolveOmittedValues(m_file.keys, rows);
     addNotes();
     if (!decodeLooseRows()) return false;
     applyDoubts();
     for (const auto& [shape, rows] : m_shapes) {
+        if (shape == Shape::etcd || shape == Shape::consul) noteDecodedWords(m_file, rows);
         base::Text name{RAFTARIUM_TEXT("Control", "rows with a key and a value"), {}};
         if (shape == Shape::map)
             name.pattern = RAFTARIUM_TEXT("Control", "a map of keys to values");
@@ -84,8 +126,8 @@ bool KeyShapes::decodeLooseRows() {
         one.value = *strictBase64(one.value);
         for (std::string& other : one.otherValues) other = strictBase64(other).value_or(other);
     }
+    std::ranges::copy(rows, std::back_inserter(m_shapes[Shape::etcd]));
     m_shapes.erase(loose);
-    m_shapes.try_emplace(Shape::etcd);
     return true;
 }
 

@@ -134,7 +134,10 @@ base::Result<ActionOutcome> importKeys(const std::string& file, const client::Cl
     outcome->keysSkipped = static_cast<std::int64_t>(plan->counts().of(WriteOutcome::conflict));
     outcome->leasesLost = std::ranges::count_if(
         plan->steps, [](const WriteStep& step) { return step.lease != 0 && step.outcome == WriteOutcome::written; });
-    outcome->withoutValues = outcome->keys > 0 && plan->valuesOmitted;
+    outcome->withoutValues =
+        outcome->keys > 0 && plan->valuesOmitted && std::ranges::all_of(plan->steps, [](const WriteStep& step) {
+            return !step.wanted.value || step.wanted.value->empty();
+        });
     outcome->fileNotes = sourceNotesOf(*plan);
     if (plan->format) outcome->fileNotes.insert(outcome->fileNotes.begin(), formatText(*plan->format));
     if (plan->counts().of(WriteKind::undecided) > 0)
