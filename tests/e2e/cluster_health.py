@@ -78,7 +78,7 @@ class TestHealth(unittest.TestCase):
             data = self.status()["data"]
             compared = [sum(len(group["nodes"]) for group in data[basis]["groups"])
                         for basis in ("revisions", "hashes") if data[basis]]
-            return data if data["state"] == state and compared[0] == 3 else None
+            return data if data["state"] == state and compared[:1] == [3] else None
         return wait_for(f"the state {state}", current)
 
     def follower(self):
@@ -120,6 +120,16 @@ class TestHealth(unittest.TestCase):
         majority, outlier = data["revisions"]["groups"]
         self.assertLess(outlier["revision"], majority["revision"])
         wait_for("the feed", lambda: f"The data on {node} differs" in self.feed())
+
+    def test_revisions_are_compared_without_a_user(self):
+        self.start()
+        self.ctl("--cluster", "health", "user", "add", "root:secret")
+        self.ctl("--cluster", "health", "auth", "enable")
+        self.assertIn("The hashes were not compared: that takes the root role, so add --user",
+                      self.data("partial")["messages"])
+        node = self.follower()
+        self.ctl("cluster", "stop", node)
+        self.assertIn(f"The data on {node} was not compared", self.data_of_the_others()["messages"])
 
     def data_of_the_others(self):
         return wait_for("two equal revisions", lambda: (data := self.status()["data"])["revisions"] and data)

@@ -3,33 +3,11 @@
 
 #include "cluster/control/store/node_access.h"
 
-#include "cluster/client/users_client.h"
-#include "cluster/control/capabilities.h"
-#include "cluster/control/store/reported_state.h"
+#include "cluster/control/store/reported_status.h"
 
-#include <algorithm>
 #include <string>
 
 namespace raftarium::control {
-namespace {
-
-client::StatusResult statusIn(const observe::FullState& state, std::uint64_t id) {
-    client::StatusResult out;
-    out.header = {state.clusterId, id, state.term, state.revision};
-    out.version = state.version;
-    out.leader = state.leader;
-    out.raftTerm = state.term;
-    out.raftIndex = state.commitIndex;
-    out.raftAppliedIndex = state.appliedIndex;
-    const auto& learners = state.configuration.learners;
-    out.learner = std::find(learners.begin(), learners.end(), id) != learners.end();
-    for (const observe::Alarm& alarm : state.alarms)
-        out.errors.push_back("memberID:" + std::to_string(alarm.member) +
-                             (alarm.type == observe::AlarmType::corrupt ? " alarm:CORRUPT " : " alarm:NOSPACE "));
-    return out;
-}
-
-}  // namespace
 
 NodeAccess realNodeAccess() {
     NodeAccess access;
@@ -49,12 +27,7 @@ base::Result<client::StatusResult> statusOf(const NodeSpec& node, const client::
     options.endpoints = {node.clientUrl()};
     options.credentials = credentials;
     options.dialTimeoutMs = options.requestTimeoutMs = withinMs;
-    auto status = client::EtcdClient::create(options)->status();
-    const Capabilities& can = capabilitiesOf(node.engine);
-    const bool reportsItself = can.telemetry && !can.proxied;
-    if (status || !reportsItself || !client::wantsUser(status.error())) return status;
-    if (const auto state = reportedStateOf(node, withinMs)) return statusIn(*state, node.id);
-    return status;
+    return orReportedStatus(client::EtcdClient::create(options)->status(), node, withinMs);
 }
 
 }  // namespace raftarium::control

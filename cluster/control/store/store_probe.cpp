@@ -6,6 +6,7 @@
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/store/reported_state.h"
+#include "cluster/control/store/reported_status.h"
 
 #include <chrono>
 #include <map>
@@ -31,7 +32,7 @@ public:
         auto response = clientOf(node).status();
         // A channel that saw its node die would wait before it reconnects.
         if (!response && response.error().code == base::Errc::unavailable) m_clients.erase(node.clientUrl());
-        return response;
+        return orReportedStatus(std::move(response), node, kDialTimeoutMs);
     }
 
     base::Result<client::HashKvResult> hash(const NodeSpec& node, std::int64_t revision) override {

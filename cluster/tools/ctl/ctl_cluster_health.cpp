@@ -60,20 +60,24 @@ std::vector<std::string> ClusterHealth::dataLines() const {
     std::vector<std::string> lines;
     for (const observe::StoreComparison& difference : m_findings.differences())
         lines.push_back(observe::comparisonDetails(difference, m_names).english());
-    if (!lines.empty()) return lines;
-    if (m_report.hashes) {
+    std::vector<observe::NodeId> leftOut = nodesNotIn(m_report.hashes ? m_report.hashes : m_report.revisions);
+    if (!lines.empty()) {
+        // A node that only the revisions include may be the one that differs.
+        if (m_report.revisions)
+            for (const observe::NodeId node : m_report.revisions->nodes()) std::erase(leftOut, node);
+    } else if (m_report.hashes) {
         lines.push_back(observe::comparisonDetails(*m_report.hashes, m_names).english());
-    } else if (m_report.revisions) {
-        const observe::StoreComparison::Group& all = m_report.revisions->groups.front();
-        lines.push_back(base::Text{{"", "The revisions of {0} match at applied index {1}"},
-                                   {observe::captions::nameList(m_names, all.nodes), m_report.revisions->at}}
-                            .english());
-    }
-    if (!m_report.hashes)
+    } else {
+        if (m_report.revisions)
+            lines.push_back(base::Text{{"", "The revisions of {0} match at applied index {1}"},
+                                       {observe::captions::nameList(m_names, m_report.revisions->groups.front().nodes),
+                                        m_report.revisions->at}}
+                                .english());
         lines.push_back("The hashes were not compared: " + whyNotHashed());
-    else if (const auto others = nodesNotIn(m_report.hashes); !others.empty())
+    }
+    if (!leftOut.empty() && m_responses >= 2)
         lines.push_back(
-            base::Text{{"", "The data on {0} was not compared"}, {observe::captions::nameList(m_names, others)}}
+            base::Text{{"", "The data on {0} was not compared"}, {observe::captions::nameList(m_names, leftOut)}}
                 .english());
     return lines;
 }
