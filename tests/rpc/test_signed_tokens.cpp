@@ -115,6 +115,7 @@ private slots:
         row("jwt,sign-method=HS256", "priv-key=FILE: this option is missing");
         row("jwt,sign-method=RS256", "one of these options is required");
         row("jwt,sign-method=RS256,priv-key=%1/none", "none: No such file or directory");
+        row("jwt,sign-method=RS256,priv-key=%1/", "the file is empty or cannot be read");
         row("jwt,sign-method=RS256,priv-key=%1/secret", "the file does not contain a PEM key of this kind");
         row("jwt,sign-method=RS256,priv-key=%1/prime256v1.pem", "not an RSA key");
         row("jwt,sign-method=ES384,priv-key=%1/prime256v1.pem",

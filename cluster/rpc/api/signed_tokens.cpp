@@ -17,9 +17,9 @@
 #include <cmath>
 #include <cstring>
 #include <fstream>
-#include <iterator>
 #include <mutex>
 #include <set>
+#include <sstream>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -54,11 +54,11 @@ base::Error wrong(const std::string& option, const std::string& why) {
 
 base::Result<std::string> readFile(const char* option, const std::string& path) {
     std::ifstream file(path, std::ios::binary);
-    std::string content{std::istreambuf_iterator<char>(file), {}};
-    if (!file || content.empty())
+    std::ostringstream content;
+    if (!file || !(content << file.rdbuf()))
         return wrong(std::string(option) + "=" + path,
                      file.is_open() ? "the file is empty or cannot be read" : std::strerror(errno));
-    return content;
+    return content.str();
 }
 
 BioPtr memory(const std::string& text) { return BioPtr(BIO_new_mem_buf(text.data(), static_cast<int>(text.size()))); }
