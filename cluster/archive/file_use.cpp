@@ -125,13 +125,39 @@ UseRule ruleOf(FileUse use) {
     return {nameOfKind(pem), {pem, text, unknown, empty, special, folder}};
 }
 
-std::string_view unpackerOf(std::string_view format) {
-    constexpr std::pair<std::string_view, std::string_view> kUnpackers[] = {
-        {"zip", "unzip"},     {"gzip", "gunzip"}, {"xz", "unxz"},   {"zstd", "unzstd"},
-        {"bzip2", "bunzip2"}, {"7z", "7z"},       {"RAR", "unrar"}, {"LZ4", "unlz4"}};
-    for (const auto& [packed, program] : kUnpackers)
-        if (packed == format) return program;
-    return "tar";
+base::Text adviceOnArchive(std::string_view format, const std::string& word) {
+    using Unpacker = std::pair<std::string_view, std::string_view>;
+    // These reject a file name without their suffix, but read anything from standard input.
+    constexpr Unpacker kFilters[] = {
+        {"gzip", "gunzip"}, {"xz", "unxz"}, {"zstd", "unzstd"}, {"bzip2", "bunzip2"}, {"LZ4", "unlz4"}};
+    for (const auto& [packed, program] : kFilters)
+        if (packed == format)
+            return {RAFTARIUM_TEXT("FileKind", "unpack it with {0} first, as in '{0} < {1} > NEW_FILE'"),
+                    {program, word}};
+    constexpr Unpacker kExtractors[] = {{"zip", "unzip"}, {"7z", "7z"}, {"RAR", "unrar"}};
+    std::string_view extractor = "tar";
+    for (const auto& [packed, program] : kExtractors)
+        if (packed == format) extractor = program;
+    return {RAFTARIUM_TEXT("FileKind", "unpack it with {0} first"), {extractor}};
+}
+
+// Returns true if the file's description names what is needed, so that adding "not ..." would contradict it.
+bool resemblesAccepted(const FileType& type, FileUse use, const UseRule& rule) {
+    const auto accepts = [&rule](FileKind kind) { return std::ranges::count(rule.accepted, kind) > 0; };
+    switch (type.kind == FileKind::archive ? type.content : type.kind) {
+        case FileKind::unknown:
+            return false;
+        case FileKind::unpackedSituation:
+            return accepts(FileKind::situation);
+        case FileKind::raftSnapshot:
+        case FileKind::sqlite:
+        case FileKind::sqliteFolder:
+            return accepts(FileKind::database);
+        default:
+            // The app opens data directories too, but checks only files.
+            return type.kind == FileKind::archive &&
+                   (accepts(type.content) || (use == FileUse::app && type.content == FileKind::dataDirectory));
+    }
 }
 
 }  // namespace
@@ -202,7 +228,7 @@ std::optional<base::Text> adviceOnFile(const std::string& path, const FileType& 
         case FileKind::html:
             return say(RAFTARIUM_TEXT("FileKind", "open it in a browser"));
         case FileKind::archive:
-            return base::Text{RAFTARIUM_TEXT("FileKind", "unpack it with {0} first"), {unpackerOf(type.format)}};
+            return adviceOnArchive(type.format, word);
         case FileKind::sqlite:
         case FileKind::sqliteFolder:
             return say(RAFTARIUM_TEXT("FileKind",
@@ -217,6 +243,9 @@ base::Status checkFileKind(const std::string& path, const FileType& type, FileUs
     if (type.kind == FileKind::unreadable || std::ranges::count(rule.accepted, type.kind) > 0) return {};
     const base::Text advice =
         adviceOnFile(path, type).value_or(base::Text{RAFTARIUM_TEXT("FileKind", "choose another file"), {}});
+    if (resemblesAccepted(type, use, rule))
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("FileKind", "{0} is {1}; {2}"), {path, describeFile(type), advice}});
     return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("FileKind", "{0} is {1}, not {2}; {3}"),
                                                         {path, describeFile(type), base::Text{rule.name, {}}, advice}});
 }

@@ -203,7 +203,7 @@ void TestWorkspaces::pathsAreResolved() {
     const QString packed = path("packed.raftrace");
     QFile file(packed);
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write("BZh91AY&SY") > 0 && file.flush());
-    QVERIFY(resolved({packed}).endsWith("unpack it with bunzip2 first"));
+    QVERIFY(resolved({packed}).contains("unpack it with bunzip2 first"));
     QCOMPARE(parseOptions({"raftarium", packed})->offlinePaths, QStringList{packed});
 }
 

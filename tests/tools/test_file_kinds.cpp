@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests give every kind of file to every command that reads a path. The commands run inside this process.
-#include "cluster/archive/file_kind.h"
+#include "cluster/archive/file_use.h"
 #include "cluster/control/rewind/situation_file.h"
 #include "cluster/tools/ctl/ctl_program.h"
 #include "tests/runner/test_class.h"
@@ -54,7 +54,8 @@ void addTextReaders(std::vector<PathReader>& readers) {
                     {"trace lesson", "lesson", "@ %new", lesson},
                     {"schedule check", "schedule", "@", schedule, true},
                     {"schedule play", "schedule", "@", schedule},
-                    {"schedule shorten", "file", "@", schedule},
+                    // The real program would replace this process.
+                    {"schedule shorten", "file", "@ --node-program %missing", schedule},
                     {"exercise check", "exercise", "@", exercise, true},
                     {"exercise run", "exercise", "@", exercise},
                     {"exercise try", "exercise", "@", exercise},
@@ -171,7 +172,7 @@ class TestFileKinds : public QObject {
 
 private slots:
     void initTestCase() {
-        qputenv("XDG_DATA_HOME", m_folder.filePath("home").toUtf8());
+        for (const char* name : {"HOME", "XDG_DATA_HOME"}) qputenv(name, m_folder.filePath("home").toUtf8());
         m_samples = fixture::writeSampleFiles(m_folder.path().toStdString());
     }
 
@@ -198,6 +199,7 @@ private slots:
 
     void everyCommandSaysWhatAFileIs() {
         QStringList wrong;
+        int runs = 0;
         for (const PathReader& reader : pathReaders()) {
             const QStringList accepted = reader.accepted.split(u' ');
             for (const fixture::SampleFile& sample : m_samples) {
@@ -206,6 +208,7 @@ private slots:
                 if (isAccepted && (!reader.isOffline || id == "fifo" || id == "huge")) continue;
                 const QString line = reader.command + " " + QString(reader.arguments).replace(u'@', "%" + id);
                 const Outcome outcome = run(line);
+                ++runs;
                 const QString description = " is " + QString::fromStdString(sample.description);
                 const bool needsAdvice = reader.option != "recording" || sample.advice != "choose another file";
                 const bool isExplained = !outcome.ok && outcome.text.contains(description) &&
@@ -213,6 +216,7 @@ private slots:
                 if (isAccepted == isExplained) wrong.append(line + ": " + outcome.text.right(300));
             }
         }
+        qInfo("%zu files, %zu path arguments, %d runs", m_samples.size(), pathReaders().size(), runs);
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
         QVERIFY(!std::filesystem::exists(pathOf("new")));
     }
@@ -225,6 +229,56 @@ private slots:
             const Outcome outcome = run(line);
             QVERIFY2(outcome.ok, qPrintable(line + (": " + outcome.text)));
         }
+    }
+
+    void theDataDirectoriesBelowAFolderAreNamed() {
+        const auto addMember = [this](const QString& id) {
+            std::filesystem::create_directories(pathOf(id));
+            std::filesystem::copy(pathOf("member"), pathOf(id), std::filesystem::copy_options::recursive);
+            return QString::fromStdString(pathOf(id));
+        };
+        const QString one = addMember("one/b1"), k3s = addMember("server/db/etcd");
+        const QString first = addMember("two/a/m1"), second = addMember("two/b/m2");
+        const std::pair<const char*, QString> folders[] = {{"%one", "use " + one + " instead"},
+                                                           {"%one/", "use " + one + " instead"},
+                                                           {"%server", "use " + k3s + " instead"},
+                                                           {"%two", "use one of them: " + first + ", " + second}};
+        for (const PathReader& reader : pathReaders()) {
+            // The post-mortem and grading search the folder, and a proxy may start before its member has any files.
+            const bool mayAccept = reader.option == "recording" || reader.command == "proxy" ||
+                                   reader.command + reader.arguments == "postmortem@";
+            if (mayAccept || !reader.accepted.split(u' ').contains("member")) continue;
+            for (const auto& [folder, advice] : folders) {
+                const QString line = reader.command + " " + QString(reader.arguments).replace(u'@', folder);
+                const Outcome outcome = run(line);
+                QVERIFY2(!outcome.ok && outcome.text.contains(advice), qPrintable(line + ": " + outcome.text));
+            }
+        }
+        QVERIFY(run("db dump %one/b1/member/snap").ok);
+        QVERIFY(run("wal dump %one/b1/member/snap").text.contains("contains no write-ahead log"));
+    }
+
+    void noMessageContradictsItself() {
+        fixture::writeWholeFile(pathOf("keys.json"),
+                                fixture::outputOfTool("gzip", {"-c", QString::fromStdString(pathOf("json"))}));
+        for (const char* line :
+             {"cluster start c --from %wrapped", "cluster start c --from %unpacked", "trace dump %recording.gz",
+              "keys import %keys.json --endpoints %socket", "db dump %tar.gz", "wal dump %member.zip",
+              "db dump %sqlite", "db dump %k3s", "snapshot status %snap"}) {
+            const Outcome outcome = run(line);
+            QVERIFY2(!outcome.ok && !outcome.text.contains(", not "), qPrintable(line + (": " + outcome.text)));
+        }
+        QVERIFY(run("trace dump %keys.json").text.contains("contains a JSON file, not a Raftarium recording"));
+    }
+
+    void theCommandThatUnpacksAFileWorksForAnyName() {
+        std::filesystem::copy(pathOf("recording.gz"), pathOf("it's a.raftrace"));
+        const base::Status checked = archive::checkFileKind(pathOf("it's a.raftrace"), archive::FileUse::recording);
+        QVERIFY(!checked);
+        const QString command = QString::fromStdString(checked.error().text).section("as in '", 1);
+        QVERIFY(command.endsWith("NEW_FILE'"));
+        fixture::outputOfTool("sh", {"-c", "cd \"$0\" && " + command.chopped(1), m_folder.path()});
+        QVERIFY(run("trace dump %NEW_FILE").ok);
     }
 
     void damagedFilesAreStillCalledDamaged() {

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/database/database.h"
 
-#include "cluster/archive/file_use.h"
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/storage/backend/live_rows.h"
 #include "cluster/storage/files/posix_file_system.h"
 
@@ -74,9 +74,9 @@ base::Result<std::unique_ptr<Database>> Database::open(const std::string& path) 
     if (!fs.list(path)) return openFile(path);
     for (const char* name :
          {"/member/snap/backend.lmdb", "/snap/backend.lmdb", "/backend.lmdb", "/member/snap/db", "/snap/db", "/db"}) {
-        if (fs.exists(path + name)) return openFile(path + name);
+        if (fs.exists(path + name) && !fs.list(path + name)) return openFile(path + name);
     }
-    if (auto checked = archive::checkFileKind(path, archive::FileUse::store); !checked) return checked.error();
+    if (auto checked = checkMemberPath(path, archive::FileUse::store); !checked) return checked.error();
     return base::Error{base::Errc::notFound,
                        path + " contains no database (member/snap/backend.lmdb or member/snap/db)"};
 }

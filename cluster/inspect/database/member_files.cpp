@@ -4,6 +4,7 @@
 #include "cluster/inspect/database/member_files.h"
 
 #include "cluster/archive/file_use.h"
+#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 
@@ -38,44 +39,8 @@ MemberFiles filesInMemberFolder(const std::filesystem::path& member) {
     return files;
 }
 
-void collectDataDirectories(const std::filesystem::path& path, int levels, std::vector<std::string>& found) {
-    std::error_code error;
-    if (!std::filesystem::is_directory(path, error)) return;
-    // etcd cannot start from a renamed `member` folder, so a recovery must not rely on one.
-    if (const auto files = findMemberFiles(path); files
-                                                      ? std::filesystem::exists(files->dataDirectory + "/member", error)
-                                                      : files.error().code == base::Errc::ioError) {
-        found.push_back(files ? files->dataDirectory : path.string());
-        return;
-    }
-    // k3s and RKE2 keep the member deep in their tree, often next to an outdated etcd-old-*.
-    for (const char* inner :
-         {"server", "k3s/server", "rke2/server", "var/lib/rancher/k3s/server", "var/lib/rancher/rke2/server", ""}) {
-        const std::filesystem::path member = path / inner / "db/etcd";
-        // A folder named "db" may also be one of several members' folders, which the loop below finds.
-        const bool isServerFolder = *inner != '\0' || levels < 2 || path.filename() == "server";
-        if (levels >= 0 && isServerFolder && std::filesystem::is_directory(member, error))
-            return collectDataDirectories(member, -1, found);
-    }
-    const auto names = storage::posixFileSystem().list(path);
-    if (levels <= 0 || !names) return;
-    for (const std::string& name : *names) collectDataDirectories(path / name, levels - 1, found);
-}
-
-}  // namespace
-
-bool isFileLocked(const std::string& path) {
-    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (descriptor < 0) return false;
-    struct flock whole {};
-    whole.l_type = F_WRLCK;
-    whole.l_whence = SEEK_SET;
-    const bool locked = ::fcntl(descriptor, F_OFD_GETLK, &whole) == 0 && whole.l_type != F_UNLCK;
-    ::close(descriptor);
-    return locked;
-}
-
-base::Result<MemberFiles> findMemberFiles(const std::string& path) {
+// Like findMemberFiles(), but does not look at what else a folder may be.
+base::Result<MemberFiles> memberFilesAt(const std::string& path) {
     if (path.empty())
         return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Offline", "the path is empty"), {}});
     std::error_code error;
@@ -108,13 +73,55 @@ base::Result<MemberFiles> findMemberFiles(const std::string& path) {
         return base::Error{base::Errc::ioError, names.error().text};
     if (const auto names = storage::posixFileSystem().list(real); !names && std::filesystem::is_directory(real, error))
         return base::Error{base::Errc::unavailable, names.error().text};
-    if (auto checked = archive::checkFileKind(path, archive::FileUse::store); !checked)
-        return base::sayError(base::Errc::notFound, *checked.error().said);
     return base::sayError(
         base::Errc::notFound,
         {RAFTARIUM_TEXT("Offline",
                         "{0} is not a data directory: it has no WAL in member/wal and no database in member/snap"),
          {path}});
+}
+
+void collectDataDirectories(const std::filesystem::path& path, int levels, std::vector<std::string>& found) {
+    std::error_code error;
+    if (!std::filesystem::is_directory(path, error)) return;
+    // etcd cannot start from a renamed `member` folder, so a recovery must not rely on one.
+    if (const auto files = memberFilesAt(path); files ? std::filesystem::exists(files->dataDirectory + "/member", error)
+                                                      : files.error().code == base::Errc::ioError) {
+        found.push_back(files ? files->dataDirectory : path.string());
+        return;
+    }
+    // k3s and RKE2 keep the member deep in their tree, often next to an outdated etcd-old-*.
+    for (const char* inner :
+         {"server", "k3s/server", "rke2/server", "var/lib/rancher/k3s/server", "var/lib/rancher/rke2/server", ""}) {
+        const std::filesystem::path member = path / inner / "db/etcd";
+        // A folder named "db" may also be one of several members' folders, which the loop below finds.
+        const bool isServerFolder = *inner != '\0' || levels < 2 || path.filename() == "server";
+        if (levels >= 0 && isServerFolder && std::filesystem::is_directory(member, error))
+            return collectDataDirectories(member, -1, found);
+    }
+    const auto names = storage::posixFileSystem().list(path);
+    if (levels <= 0 || !names) return;
+    for (const std::string& name : *names) collectDataDirectories(path / name, levels - 1, found);
+}
+
+}  // namespace
+
+bool isFileLocked(const std::string& path) {
+    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (descriptor < 0) return false;
+    struct flock whole {};
+    whole.l_type = F_WRLCK;
+    whole.l_whence = SEEK_SET;
+    const bool locked = ::fcntl(descriptor, F_OFD_GETLK, &whole) == 0 && whole.l_type != F_UNLCK;
+    ::close(descriptor);
+    return locked;
+}
+
+base::Result<MemberFiles> findMemberFiles(const std::string& path) {
+    auto files = memberFilesAt(path);
+    if (files || files.error().code != base::Errc::notFound) return files;
+    if (auto checked = checkMemberPath(path, archive::FileUse::store); !checked)
+        return base::sayError(base::Errc::notFound, *checked.error().said);
+    return files;
 }
 
 std::vector<std::string> findDataDirectories(const std::string& path) {

@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/listing/wal_dump.h"
 
-#include "cluster/archive/file_use.h"
 #include "cluster/base/coding.h"
+#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_lines.h"
 #include "cluster/inspect/wal/local_files.h"
@@ -45,8 +45,8 @@ std::string parentOf(const std::string& path) {
 
 base::Result<Source> sourceOf(base::FileSystem& fs, const std::string& path, const std::string& walDir) {
     const auto use = walDir.empty() ? archive::FileUse::wal : archive::FileUse::dataDirectory;
-    if (auto checked = archive::checkFileKind(path, use); !checked) return checked.error();
-    if (auto checked = archive::checkFileKind(walDir, archive::FileUse::walDirectory); !checked) return checked.error();
+    if (auto checked = checkMemberPath(path, use); !checked) return checked.error();
+    if (auto checked = checkMemberPath(walDir, archive::FileUse::walDirectory); !checked) return checked.error();
     if (walDir.empty() && !fs.list(path) && fs.exists(path)) {
         const std::string name = path.substr(path.rfind('/') + 1);
         const auto parsed = storage::parseWalSegmentName(name);  // a copy may have any name

@@ -4,6 +4,7 @@
 #include "cluster/tools/ctl/ctl_offline.h"
 
 #include "cluster/archive/file_use.h"
+#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/os/atomic_write.h"
 #include "cluster/storage/backend/lmdb_backend.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
@@ -93,7 +94,7 @@ std::string walOf(const MemberFolders& member) { return member.wal.empty() ? mem
 }  // namespace
 
 base::Result<StoreSize> defragmentStore(base::FileSystem& fs, const std::string& dataDir) {
-    if (auto checked = archive::checkFileKind(dataDir, archive::FileUse::dataDirectory); !checked)
+    if (auto checked = inspect::checkMemberPath(dataDir, archive::FileUse::dataDirectory); !checked)
         return checked.error();
     const bool ours = fs.exists(dataDir + kOurs);
     StoreSize size{dataDir + (ours ? kOurs : kEtcds), 0, 0};
@@ -111,8 +112,8 @@ base::Result<StoreSize> defragmentStore(base::FileSystem& fs, const std::string&
 }
 
 base::Status copyMember(base::FileSystem& fs, const MemberFolders& from, const MemberFolders& to) {
-    if (auto checked = archive::checkFileKind(from.data, archive::FileUse::dataDirectory); !checked) return checked;
-    if (auto checked = archive::checkFileKind(from.wal, archive::FileUse::walDirectory); !checked) return checked;
+    if (auto checked = inspect::checkMemberPath(from.data, archive::FileUse::dataDirectory); !checked) return checked;
+    if (auto checked = inspect::checkMemberPath(from.wal, archive::FileUse::walDirectory); !checked) return checked;
     const std::string ours = from.data + kOurs, etcds = from.data + kEtcds;
     std::unique_ptr<storage::LmdbBackend> backend;  // holds the lock during the copy
     if (fs.exists(ours)) {

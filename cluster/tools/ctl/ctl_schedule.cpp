@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl schedule", which shows step by step what breaks when a Raft rule is disabled.
+#include "cluster/archive/file_use.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/laboratory/find_schedule.h"
 #include "cluster/laboratory/player.h"
@@ -224,7 +225,11 @@ void addScheduleCommands(Commands& commands) {
     auto shortened = std::make_shared<ScheduleArguments>();
     shorten->add_option("file", shortened->name, "Schedule file")->required();
     addScheduleProgram(shorten, *shortened);
-    commands.onRun(shorten, [shortened] { return runFinder(*shortened, {"--shorten", shortened->name}); });
+    commands.onRun(shorten, [shortened]() -> base::Status {
+        if (auto checked = archive::checkFileKind(shortened->name, archive::FileUse::schedule); !checked)
+            return checked;
+        return runFinder(*shortened, {"--shorten", shortened->name});
+    });
 }
 
 }  // namespace raftarium::tools

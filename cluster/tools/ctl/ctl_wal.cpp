@@ -4,6 +4,7 @@
 // raftariumctl wal dump, db dump, db damage, db relocate.
 #include "cluster/archive/file_use.h"
 #include "cluster/base/url.h"
+#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/inspect/listing/database_dump.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/node/start/damage_store.h"
@@ -22,7 +23,7 @@ void addDamage(Commands& commands, CLI::App& database) {
     damage->add_option("directory", *directory, "Data directory of the member")->required();
     damage->add_option("key", *key, "Key whose latest value will be corrupted")->required();
     commands.onRun(damage, [directory, key]() -> base::Status {
-        if (auto checked = archive::checkFileKind(*directory, archive::FileUse::dataDirectory); !checked)
+        if (auto checked = inspect::checkMemberPath(*directory, archive::FileUse::dataDirectory); !checked)
             return checked;
         const auto revision = node::damageStore(storage::posixFileSystem(), *directory, *key);
         if (!revision) return revision.error();
@@ -47,7 +48,7 @@ void addRelocate(Commands& commands, CLI::App& database) {
                 return usage(pair + ": must be two URLs, such as http://10.0.0.1:2380=http://10.0.0.2:2380");
             changes[before] = after;
         }
-        if (auto checked = archive::checkFileKind(*directory, archive::FileUse::dataDirectory); !checked)
+        if (auto checked = inspect::checkMemberPath(*directory, archive::FileUse::dataDirectory); !checked)
             return checked;
         return node::relocateMember(storage::posixFileSystem(), *directory, changes);
     });

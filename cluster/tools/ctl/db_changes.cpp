@@ -5,6 +5,7 @@
 #include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/keys/key_exporter.h"
@@ -38,7 +39,8 @@ constexpr std::array kChangeKinds{"added", "changed", "deleted", "created_and_de
 base::Result<ChangeSet> compareFiles(const ChangesArguments& arguments) {
     if (arguments.key.empty() || arguments.to != 0)
         return usage("db changes needs --from REV (0 for the oldest known revision), or two snapshot files");
-    if (auto checked = archive::checkFileKind(arguments.key, archive::FileUse::store); !checked) return checked.error();
+    if (auto checked = inspect::checkMemberPath(arguments.key, archive::FileUse::store); !checked)
+        return checked.error();
     if (!inspect::findMemberFiles(arguments.key))
         return usage(arguments.key +
                      " is not a snapshot file or data directory; if it is a prefix, add --from REV (0 for the oldest "

@@ -11,7 +11,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <fstream>
-#include <iterator>
 #include <string_view>
 
 namespace raftarium::tools {
@@ -21,6 +20,7 @@ using schedule::MissingRule;
 using schedule::Schedule;
 
 constexpr int kNothingFound = 1, kBadArguments = 2;
+constexpr std::size_t kMaxScheduleBytes = 16 << 20;
 
 int fail(const std::string& text, int code) {
     std::fprintf(stderr, "%s\n", text.c_str());
@@ -60,8 +60,11 @@ std::optional<Schedule> shortest(MissingRule rule, const FinderOptions& options)
 int findSchedule(const std::vector<std::string>& arguments) {
     if (arguments.size() == 2 && arguments.front() == "--shorten") {
         std::ifstream file(arguments[1]);
-        if (!file) return fail("cannot read " + arguments[1], kBadArguments);
-        const std::string text{std::istreambuf_iterator<char>(file), {}};
+        std::string text(kMaxScheduleBytes, '\0');
+        file.read(text.data(), std::ssize(text));
+        if (file) return fail(arguments[1] + " is too large for a schedule", kBadArguments);
+        if (!file.eof()) return fail("cannot read " + arguments[1], kBadArguments);
+        text.resize(static_cast<std::size_t>(file.gcount()));
         const auto whole = schedule::parseSchedule(text, arguments[1], "");
         if (!whole) return fail(whole.error().text, kBadArguments);
         if (!whole->breaks) return fail("this schedule does not demonstrate a safety violation", kBadArguments);
