@@ -142,7 +142,7 @@ base::Text adviceOnArchive(std::string_view format, const std::string& word) {
 }
 
 // Returns true if the file's description names what is needed, so that adding "not ..." would contradict it.
-bool resemblesAccepted(const FileType& type, FileUse use, const UseRule& rule) {
+bool resemblesAccepted(const FileType& type, const UseRule& rule) {
     const auto accepts = [&rule](FileKind kind) { return std::ranges::count(rule.accepted, kind) > 0; };
     switch (type.kind == FileKind::archive ? type.content : type.kind) {
         case FileKind::unknown:
@@ -154,9 +154,9 @@ bool resemblesAccepted(const FileType& type, FileUse use, const UseRule& rule) {
         case FileKind::sqliteFolder:
             return accepts(FileKind::database);
         default:
-            // The app opens data directories too, but checks only files.
+            // A data directory has a database in it.
             return type.kind == FileKind::archive &&
-                   (accepts(type.content) || (use == FileUse::app && type.content == FileKind::dataDirectory));
+                   (accepts(type.content) || (type.content == FileKind::dataDirectory && accepts(FileKind::database)));
     }
 }
 
@@ -243,7 +243,7 @@ base::Status checkFileKind(const std::string& path, const FileType& type, FileUs
     if (type.kind == FileKind::unreadable || std::ranges::count(rule.accepted, type.kind) > 0) return {};
     const base::Text advice =
         adviceOnFile(path, type).value_or(base::Text{RAFTARIUM_TEXT("FileKind", "choose another file"), {}});
-    if (resemblesAccepted(type, use, rule))
+    if (resemblesAccepted(type, rule))
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("FileKind", "{0} is {1}; {2}"), {path, describeFile(type), advice}});
     return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("FileKind", "{0} is {1}, not {2}; {3}"),
