@@ -57,7 +57,9 @@ base::Result<KeyChanges> RecoveredReader::changesUpTo(std::int64_t revision) con
         // A delete request alone does not show that the key ever existed.
         const bool onlyRequested = std::ranges::all_of(
             m_history.versions(keys.begin), [](const auto& version) { return version.deleted && version.uncertain; });
-        if (last.compacted && last.revision <= window->to && !onlyRequested)
+        const bool exists =
+            std::ranges::any_of(m_history.versions(keys.begin), [](const auto& version) { return version.latest; });
+        if (!exists && last.compacted && last.revision <= window->to && !onlyRequested)
             deletions.push_back(
                 {std::string(m_history.key(keys.begin)), {}, 0, last.deleted && last.exact() ? last.revision : 0});
     }

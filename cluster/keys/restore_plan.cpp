@@ -4,6 +4,7 @@
 #include "cluster/keys/restore_plan.h"
 
 #include "cluster/control/store/key_spans.h"
+#include "cluster/inspect/history/uncertain_writes.h"
 
 #include <algorithm>
 #include <set>
@@ -42,17 +43,23 @@ base::Status addDeletedKey(WritePlan& plan, const StoreHistory& history, StoreHi
     // A delete request alone does not show that the key ever existed.
     const bool onlyRequested =
         std::ranges::all_of(versions, [](const HistoryVersion& each) { return each.deleted && each.uncertain; });
-    if (std::ranges::any_of(versions, [](const HistoryVersion& each) { return each.latest; }) || onlyRequested)
-        return {};
+    const bool mayExist = std::ranges::any_of(versions, [](const HistoryVersion& each) { return each.latest; });
+    if ((mayExist && !last.deleted) || onlyRequested) return {};
     // Without a recorded deletion, the key disappeared at some point up to the compaction.
     if ((last.deleted ? last.maxRevision() : history.info().compactRevision) < since) return {};
     WriteStep& step = plan.steps.emplace_back(WriteStep{std::string(history.key(id))});
-    step.deletedAt = last.deleted && last.exact() ? last.revision : 0;
+    step.deletedAt = last.deleted && last.exact() && !inspect::mayHaveNoEffect(last) ? last.revision : 0;
     const HistoryVersion* put = history.lastPut(id, history.info().revision);
     if (put != nullptr)
         if (auto set = setWanted(step, history, *put); !set) return set;
     inspect::KeyDoubt doubt;
     if (auto added = history.addLastValues(doubt, id, history.info().revision, step.wanted.value); !added) return added;
+    // The key may have been gone before `since`, or may not have been deleted at all.
+    const bool mayNotMatch = last.layer == HistoryVersion::Layer::stored && last.deleted &&
+                             (last.revision < since || (inspect::mayHaveNoEffect(last) && (since > 1 || mayExist)));
+    if (mayNotMatch && put != nullptr &&
+        std::ranges::all_of(doubt.others, [](const auto& state) { return state.value.has_value(); }))
+        doubt.others.emplace_back();
     setStates(step, std::move(doubt));
     step.valueUnknown = put == nullptr && step.others.empty();
     return {};
@@ -154,6 +161,9 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
 
 base::Result<WritePlan> planRestore(const RestoreSource& source, const RestoreQuery& query,
                                     const control::Progress& progress) {
+    if (source.files && source.history && source.history->info().usesWal &&
+        inspect::isUncertainPastRevision(*source.files, query.revision))
+        return planFromHistory(*source.history, query, progress);
     const bool compacted = !query.deleted && query.revision > 0 && query.revision < source.compactRevision;
     if (auto kept = compacted ? planKeptVersion(source, query) : std::nullopt) {
         if (auto added = source.files ? addDoubtsOfFiles(*kept, *source.files, query) : base::Status(); !added)

@@ -138,6 +138,47 @@ class TestRestorePlan : public QObject {
         return {.backup = path + "/backup", .repair = true};
     }
 
+    // Under NOSPACE, etcd's releases disagree about a transaction with a nested put. Two of them write "new" and delete
+    // "d", so the deletion of all keys has revision 4, 5 or 6. If the first one was rejected, "fallback" was written
+    // too.
+    static void writeMemberWithUnknownOutcomes(const std::string& path, bool hasFallback = false) {
+        using wire::RequestField;
+        fixture::FakeLog log(1);
+        log.add(wire::encodeV2Put(1, wire::kClusterVersionPath, "3.5.0"));
+        log.put("d", "dd");
+        log.put("keep", "orig");
+        etcdserverpb::AlarmRequest alarm;
+        alarm.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
+        alarm.set_alarm(etcdserverpb::NOSPACE);
+        log.request(RequestField::alarm, alarm);
+        etcdserverpb::TxnRequest txn;
+        auto& put = *txn.add_success()->mutable_request_txn()->add_success()->mutable_request_put();
+        put.set_key("new");
+        put.set_value("n");
+        log.request(RequestField::txn, txn);
+        txn.add_success()->mutable_request_delete_range()->set_key("d");
+        log.request(RequestField::txn, txn);
+        alarm.set_action(etcdserverpb::AlarmRequest::DEACTIVATE);
+        log.request(RequestField::alarm, alarm);
+        txn.Clear();
+        auto& compare = *txn.add_compare();
+        compare.set_key("new");
+        compare.set_target(etcdserverpb::Compare::VERSION);
+        compare.set_version(0);
+        txn.add_success()->mutable_request_put()->set_key("fallback");
+        if (hasFallback) log.request(RequestField::txn, txn);
+        etcdserverpb::DeleteRangeRequest all;
+        all.set_key("a");
+        all.set_range_end("z");
+        log.request(RequestField::deleteRange, all);
+        log.put("z", R"({"apiVersion":"example.com/v1","kind":"Thing","metadata":{"name":"t"}})");
+        etcdserverpb::CompactionRequest compaction;
+        compaction.set_revision(4);
+        const raft::Index last = log.request(RequestField::compaction, compaction);
+        std::filesystem::remove(fixture::FakeMember{.log = log, .commit = last, .applied = last}.write(path) +
+                                "/member/snap/db");
+    }
+
     static QString doubtfulKeys(const control::WritePlan& plan) {
         QStringList names;
         for (const control::WriteStep& step : plan.steps)
@@ -276,6 +317,56 @@ private slots:
         db("export", {folder.filePath("out.db")});
         VERIFY_CONTAINS(errors, "Doubtful: stale could also be");
         VERIFY_CONTAINS(errors, "A snapshot cannot mark keys as doubtful");
+    }
+
+    void everyKeyThatMayHaveChangedIsListed() {
+        const QTemporaryDir folder;
+        const std::string path = folder.path().toStdString();
+        writeMemberWithUnknownOutcomes(path, true);
+        const keys::RestoreSource source = openFiles(path);
+        const auto set = inspect::ChangeSet::between(source.history, "", 5, 7).value();
+        QStringList deleted;
+        for (const inspect::KeyChange& change : set.changes)
+            if (change.wasDeleted() && change.uncertain && set.doubtOf(change).value())
+                deleted << QString::fromStdString(std::string(change.key));
+        QCOMPARE(deleted.join(' '), "d fallback keep new");
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}, true, 6}).value()), "d fallback keep new");
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}, false, 5}).value()), "d fallback keep new z");
+        // Every outcome ends in the same store, and begins with the same two writes.
+        for (auto ids = source.history->find("", true); ids.begin < ids.end; ++ids.begin) {
+            QVERIFY(source.history->stateAt(ids.begin, 3).certain);
+            QVERIFY(source.history->stateAt(ids.begin, 7).certain);
+        }
+    }
+
+    void commandsAgreeOnAnUncertainRevision() {
+        const QTemporaryDir folder;
+        writeMemberWithUnknownOutcomes(folder.path().toStdString());
+        const auto db = [&](const QString& command, const QStringList& rest) {
+            QProcess process;
+            process.start(buildPath("bin/raftariumctl"), QStringList{"db", command, folder.path()} + rest);
+            process.waitForFinished(-1);
+            return QString(process.readAllStandardError());
+        };
+        for (const QString& errors :
+             {db("get", {"", "--prefix", "--rev=5", "--from-wal"}), db("get", {"", "--prefix", "--rev=5"}),
+              db("export", {folder.filePath("out.db"), "--rev=5"})}) {
+            for (const char* key : {"keep", "new"})
+                VERIFY_CONTAINS(errors, QString("Doubtful: %1 could also be absent").arg(key));
+            VERIFY_CONTAINS(errors, "Doubtful: d could also be");
+            QVERIFY2(!errors.contains("do not show"), qPrintable(errors));
+        }
+
+        const QString json = folder.filePath("keys.json");
+        const QString errors = db("changes", {"--from=0", "--deleted", "--export", json});
+        VERIFY_CONTAINS(errors, "Doubtful: new could be \"n\"");
+        VERIFY_CONTAINS(errors, "lacks 1 of the keys and does not record the omission");
+        QCOMPARE(fixture::readWholeFile(json.toStdString()),
+                 "{\"key\":\"d\",\"value\":\"dd\"}\n{\"key\":\"keep\",\"value\":\"orig\"}\n");
+        const QString yaml = folder.filePath("keys.yaml");
+        db("changes", {"--from=0", "--export", yaml});
+        VERIFY_CONTAINS(QString::fromStdString(fixture::readWholeFile(yaml.toStdString())),
+                        "# Left out, because its value is doubtful: \"new\"\n");
     }
 
     void aFailedReadIsNeverTakenForNoDoubt() {

@@ -5,6 +5,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/lease_id.h"
+#include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/inspect/values/decoded_value.h"
 
@@ -21,6 +22,9 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
                                      std::int64_t to) {
     KeyChange change{.key = history.key(id), .uncertain = true};
     const HistoryVersion *first = nullptr, *lastPut = nullptr, *deletedPut = nullptr;
+    // The latest revision follows every write, whichever number etcd gave it.
+    const std::int64_t end = to == history.info().revision ? INT64_MAX : to;
+    bool mayBeRecreated = false;
     for (const HistoryVersion& version : history.versions(id)) {
         if (version.revision > to) continue;
         if (version.hasValue()) lastPut = &version;
@@ -28,23 +32,25 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
         if (!first) first = &version;
         change.last = &version;
         ++change.writes;
-        if (version.deleted && !version.uncertain && version.revision > from && version.maxRevision() <= to) {
-            change.recreated = true;
+        const bool isProven = !mayHaveNoEffect(version) && version.revision > from && version.maxRevision() <= end;
+        if (isProven) change.uncertain = false;
+        if (version.deleted && (isProven || (version.layer == HistoryVersion::Layer::stored && !change.recreated))) {
+            (isProven ? change.recreated : mayBeRecreated) = true;
             deletedPut = lastPut;
         }
-        if (!version.uncertain && version.revision > from && version.maxRevision() <= to) change.uncertain = false;
     }
     if (!first || from == to) return std::nullopt;
     const StoreHistory::KeyState a = history.stateAt(id, from), b = history.stateAt(id, to);
     const bool gone = b.certain ? !b.put : change.last->deleted;
     const bool created = !a.put && (a.certain || first->version == 1);
     if (a.certain && b.certain && a.put != b.put) change.uncertain = false;
-    if (!b.certain && (change.last->uncertain || change.last->maxRevision() > to)) change.uncertain = true;
+    if (!b.certain && (change.last->uncertain || change.last->maxRevision() > end)) change.uncertain = true;
     change.kind = gone                      ? (created ? transient : deleted)
                   : created                 ? added
                   : a.put || first->existed ? changed
                                             : written;
     change.after = gone ? nullptr : b.put;
+    if (mayBeRecreated && !change.recreated && !gone) change.recreated = change.uncertain = true;
     change.recreated = change.recreated && !gone;
     if (change.recreated && deletedPut) lastPut = deletedPut;
     change.recoveredIsAtA = a.put && a.certain;
@@ -169,6 +175,14 @@ std::int64_t deletionOfRecovered(const ChangeSet& set, const KeyChange& change) 
     return deletion == versions.end() ? 0 : deletion->revision;
 }
 
+// Returns true if a key that is shown as recreated may never have been deleted.
+bool mayLackDeletion(const ChangeSet& set, const KeyChange& change) {
+    return change.recreated &&
+           std::ranges::none_of(set.newer->versions(change.last->keyId), [&](const HistoryVersion& each) {
+               return each.deleted && !mayHaveNoEffect(each) && each.maxRevision() > set.from;
+           });
+}
+
 base::Text doubtfulKeysNote() {
     return {RAFTARIUM_TEXT("History", "Some keys are doubtful, so changes to them may be missing or wrong."), {}};
 }
@@ -240,8 +254,11 @@ base::Result<ChangeSet> ChangeSet::ofStores(const SharedHistory& older, const Sh
         KeyChange change{.key = order <= 0 ? older->key(a.begin) : newer->key(b.begin), .uncertain = partial};
         const StoreHistory::KeyState atA = order <= 0 ? older->stateAt(a.begin++, set.from) : StoreHistory::KeyState();
         const HistoryVersion* before = atA.put;
-        if (order >= 0) change.last = &*std::prev(newer->versions(b.begin++).end());
-        if (change.last && change.last->latest) change.after = change.last;
+        if (order >= 0)
+            for (const HistoryVersion& version : newer->versions(b.begin++)) {
+                if (!change.after) change.last = &version;
+                if (version.latest) change.after = &version;
+            }
         if (!before && !change.after) continue;
         // The stores may be unrelated, so equal revisions prove nothing.
         bool equal = false;
@@ -280,8 +297,9 @@ base::Result<std::optional<KeyDoubt>> ChangeSet::doubtOf(const KeyChange& change
     base::Status status =
         older->stateAt(id, from).certain ? base::Status() : older->addOtherStates(doubt, id, from, *value);
     // As of the compaction's revision, the compacted versions would no longer be candidates.
-    const std::int64_t writtenBy = std::min(
-        change.recovered->maxRevision(), change.recovered->compacted ? older->info().compactRevision - 1 : INT64_MAX);
+    const bool isRemoved = change.recovered->compacted && change.recovered->layer != HistoryVersion::Layer::stored;
+    const std::int64_t writtenBy =
+        std::min(change.recovered->maxRevision(), isRemoved ? older->info().compactRevision - 1 : INT64_MAX);
     if (status && change.recovered->uncertain) status = older->addOtherStates(doubt, id, writtenBy, *value);
     if (status && change.recovered == change.after && !older->stateAt(id, to).certain)
         status = older->addOtherStates(doubt, id, to, *value);
@@ -310,7 +328,7 @@ base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
         details.summary = {RAFTARIUM_TEXT("History", "Deleted and recreated: {0}"), {details.summary}};
     if (change.uncertain)
         details.summary = {
-            change.writes > 0 && !change.last->uncertain
+            change.writes > 0 && !mayHaveNoEffect(*change.last) && !history::mayLackDeletion(*this, change)
                 ? RAFTARIUM_TEXT("History", "Happened at an unknown revision, perhaps outside this range: {0}")
                 : RAFTARIUM_TEXT("History", "May not have happened: {0}"),
             {details.summary}};
@@ -343,7 +361,7 @@ base::Text provenanceOf(const StoreHistory& history, const HistoryVersion& versi
     if (version.origin == ChangeOrigin::walBeyondCommit)
         return {RAFTARIUM_TEXT("History", "{0}, from the WAL, which records no commit for it"), values};
     if (version.entryId == 0) return {RAFTARIUM_TEXT("History", "{0}, from the WAL"), values};
-    return {version.uncertain
+    return {mayHaveNoEffect(version)
                 ? RAFTARIUM_TEXT("History", "{0}, from WAL entry {1}, which may have had no effect on this key")
                 : RAFTARIUM_TEXT("History", "{0}, recovered from WAL entry {1}"),
             values};

@@ -98,14 +98,44 @@ void HistoryBuilder::completeKey(std::size_t first, std::size_t end) {
     }
 }
 
+// Puts one key's possible writes in log order, and replaces the replay's revisions with those that etcd may have used.
+void HistoryBuilder::applyBounds(std::size_t first, std::size_t rowsEnd, std::size_t end) {
+    const auto at = [this](std::size_t i) { return versions().begin() + static_cast<std::ptrdiff_t>(i); };
+    const auto isStored = [](const HistoryVersion& version) { return version.layer == HistoryVersion::Layer::stored; };
+    // The merge is stable, so a possible write comes before the row that the replay wrote next.
+    const auto rows = std::find_if(at(first), at(rowsEnd), isStored);
+    std::inplace_merge(rows, std::rotate(rows, at(rowsEnd), at(end)), at(end),
+                       [](const HistoryVersion& a, const HistoryVersion& b) { return a.revision < b.revision; });
+    bool exists = false;  // for certain
+    for (std::size_t i = first; i < end; ++i) {
+        HistoryVersion& version = versions()[i];
+        if (isStored(version) && m_bounds.contains(version.entryId)) {
+            const auto [min, max] = m_bounds[version.entryId];
+            version.revision = std::min(min, info().revision);
+            version.revisionSpread = static_cast<std::uint32_t>(max - version.revision);
+            if (i > first) version.existed = version.existed && exists;
+            if (i == first && !version.deleted && !version.existed) version.version = 1;
+        }
+        exists = !version.deleted && (exists || !version.uncertain);
+    }
+}
+
 std::shared_ptr<const StoreHistory> HistoryBuilder::finish() {
     freeKeyTable();
+    // Like a compacted version, a possible write is not in the store. Until completeKey(), no row has that flag.
+    for (HistoryVersion& version : m_possible) {
+        version.compacted = true;
+        versions().push_back(version);
+    }
     sortVersions();
     StoreHistory& history = *m_history;
     for (std::uint32_t id = 0; id < keyCount(); ++id) {
         const std::size_t first = history.m_firstVersion[id], end = history.m_firstVersion[id + 1];
         for (std::size_t i = first; i < end; ++i) versions()[i].keyId = id;
-        completeKey(first, end);
+        std::size_t rowsEnd = end;
+        while (!m_possible.empty() && rowsEnd > first && versions()[rowsEnd - 1].compacted) --rowsEnd;
+        completeKey(first, rowsEnd);
+        if (!m_bounds.empty()) applyBounds(first, rowsEnd, end);
     }
     history.m_keyBytes = std::move(m_keyBytes);
     history.m_keys = std::move(m_keys);

@@ -6,6 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/history/other_usage.h"
+#include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/history/wal_versions.h"
 #include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
@@ -262,6 +263,16 @@ std::int64_t firstDoubtfulRevision(const OfflineStore& store) {
     }
     for (const RevisionGap& gap : info.gaps) exact = std::min(exact, gap.after);
     return std::min(exact + 1, info.revision);
+}
+
+bool isUncertainPastRevision(const OfflineStore& store, std::int64_t revision) {
+    bool uncertain = false;
+    (void)store.withStore([&](ReplayedStore& replayed) {
+        const std::uint64_t first = replayed.possible().firstIndex();
+        uncertain =
+            first != 0 && revision > replayed.revisionAfter(first - 1) && revision < replayed.store().revision();
+    });
+    return uncertain;
 }
 
 base::Result<std::unique_ptr<OfflineStore>> loadStoreAt(const std::string& path, OfflineOptions options,

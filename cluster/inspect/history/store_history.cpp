@@ -62,8 +62,11 @@ void StoreHistory::visitCandidates(KeyId id, std::int64_t revision, Visitor visi
     const Versions all = versions(id);
     for (std::size_t i = all.size(); i-- > 0;) {
         const HistoryVersion& version = all[i];
-        if (version.revision > revision || (revision >= m_info.compactRevision && version.compacted)) continue;
-        const bool applies = !version.uncertain && version.maxRevision() <= revision;
+        // A stored version outlives a compaction if the write that replaced it may not have happened by then.
+        const bool isRemoved =
+            revision >= m_info.compactRevision && version.compacted && version.layer != HistoryVersion::Layer::stored;
+        if (version.revision > revision || isRemoved) continue;
+        const bool applies = !version.uncertain && std::min(version.maxRevision(), m_info.revision) <= revision;
         // A put with ignore_value has no value here if it may have kept that of several earlier versions.
         if (!visit(i, applies) || (applies && (version.deleted || version.hasValue()))) return;
     }
@@ -207,7 +210,7 @@ base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_
     if (!status) return status;
     if (!decided) {
         // Before its known versions, the key was absent or had an older value.
-        if (all[0].createRevision == 0 || all[0].createRevision > revision) others.add({});
+        if (all[0].version == 1 || all[0].createRevision == 0 || all[0].createRevision > revision) others.add({});
         if (!isAbsentBeforeVersions(id, revision)) doubt.mayBeUnknown = true;
     }
     auto stored = doubtOfStore(key(id), revision);
@@ -237,7 +240,11 @@ base::Status StoreHistory::addLastValues(KeyDoubt& doubt, KeyId id, std::int64_t
         if (!bytes) return bytes.error();
         others.add({std::move(*bytes), entryIndex(version)});
     }
-    if (!proven) doubt.mayBeUnknown = true;
+    // If no put is proven, the key may never have existed, or its last value is older than the history.
+    const bool listsAllPuts = m_info.completeFrom == 1 && !m_info.partial && m_info.gaps.empty() &&
+                              all[0].layer == HistoryVersion::Layer::stored && all[0].version == 1;
+    if (!proven && listsAllPuts) others.add({});
+    if (!proven && !listsAllPuts) doubt.mayBeUnknown = true;
     auto stored = doubtOfStore(key(id), upTo);
     if (!stored) return stored.error();
     std::erase_if(stored->others, [](const KeyDoubt::State& state) { return !state.value; });
@@ -257,8 +264,9 @@ bool StoreHistory::isAbsentBeforeVersions(KeyId id, std::int64_t revision) const
     if (all[0].createRevision > 0 && all[0].createRevision <= revision && revision < all[0].revision) return false;
     if (revision == 1 || (!m_info.partial && (stored || inBackup))) return true;
     constexpr std::size_t kMaxChecked = 256;
-    const bool createdLater = m_info.untracedDeletions.size() <= kMaxChecked && all[0].version == 1 &&
-                              !all[0].uncertain && revision >= m_info.completeFrom;
+    const bool isFirst = !all[0].uncertain || (all[0].layer == HistoryVersion::Layer::stored && !m_info.partial);
+    const bool createdLater = m_info.untracedDeletions.size() <= kMaxChecked && all[0].version == 1 && isFirst &&
+                              revision >= m_info.completeFrom;
     return createdLater && std::ranges::none_of(m_info.untracedDeletions, mayHaveDeleted);
 }
 

@@ -3,10 +3,13 @@
 
 #include "cluster/inspect/history/wal_versions.h"
 
+#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/outcomes/store_evidence.h"
 #include "cluster/mvcc/index/key_index.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace raftarium::inspect::history {
 
@@ -27,6 +30,169 @@ DeletionCause causeOfDeletion(const mvcc::Request& request, TxnBranch branch, st
     return DeletionCause::request;
 }
 
+// The store's rows show one outcome of each request that etcd may or may not have applied. From the first such request
+// on, PossibleWrites adds the writes of the other outcomes, and the revisions that etcd may have given to each entry.
+class PossibleWrites {
+public:
+    using Rows = std::vector<HistoryVersion*>;
+
+    PossibleWrites(HistoryBuilder& builder, std::size_t rowCount, const OfflineStore& store)
+        : m_builder(builder), m_rowCount(rowCount), m_store(store) {
+        m_status = store.withStore([this](ReplayedStore& replayed) { m_first = replayed.possible().firstIndex(); });
+    }
+
+    const base::Status& status() const { return m_status; }
+
+    // Takes each replayed entry in order, with the rows that the replay wrote for it.
+    void add(const wire::DecodedRequest& request, const EntryOutcome& replayed, const Rows& rows) {
+        if (m_first == 0 || replayed.index < m_first || !m_status) return;
+        std::optional<EntryOutcome> certain;
+        m_status = m_store.withStore([&](ReplayedStore& store) { certain = store.certainOutcome(replayed.index); });
+        if (!certain) return;
+        const std::int64_t before = replayed.revision - (replayed.changedKeys ? 1 : 0);
+        if (m_max == 0) startAt(before);
+
+        m_write = HistoryVersion{.revision = before + 1,
+                                 .entryId = static_cast<std::uint32_t>(replayed.index - m_builder.indexBase()),
+                                 .userId = m_builder.userId(request.caller.user),
+                                 .origin = ChangeOrigin::walCompacted};
+        m_isCommitted = replayed.origin != ChangeOrigin::walBeyondCommit;
+        m_isExact = !replayed.mayBeRejected && !certain->mayBeRejected && !certain->mayChangeKeys;
+        m_rows.clear();
+        for (HistoryVersion* row : rows) m_rows[row->keyId] = row;
+        if (certain->error.empty()) addRequest(request.store, *certain);
+        for (const HistoryVersion* row : rows) track(*row);
+
+        m_builder.setRevisionBounds(m_write.entryId, m_min + 1, m_max + 1);
+        m_min = certain->revision;
+        m_max = std::max(certain->revision, certain->maxRevision);
+    }
+
+private:
+    struct Key {
+        std::uint32_t id = 0;
+        std::set<std::uint32_t> leases;  // that it may have; 0 stands for none
+        bool isOpen = false;             // its state may differ from the replay's
+    };
+
+    void startAt(std::int64_t revision) {
+        m_min = m_max = revision;
+        const auto& rows = m_builder.versions();
+        for (std::size_t i = 0; i < m_rowCount && rows[i].revision <= revision; ++i) track(rows[i]);
+    }
+
+    void track(const HistoryVersion& version) {
+        const std::string_view name = m_builder.key(version.keyId);
+        if (!version.uncertain) m_keys.erase(name);
+        if (version.deleted && !m_keys.contains(name)) return;
+        Key& key = m_keys[name];
+        key.id = version.keyId;
+        key.isOpen = version.uncertain;
+        if (!version.deleted) addLease(name, version.leaseId);
+    }
+
+    void addLease(std::string_view name, std::uint32_t lease) {
+        m_keys[name].leases.insert(lease);
+        if (lease != 0) m_leaseKeys[lease].insert(name);
+    }
+
+    // Here and below, `runs` means that an operation ran for certain.
+    void addRequest(const mvcc::Request& request, const EntryOutcome& certain) {
+        const bool applied = !certain.mayBeRejected && m_isCommitted;
+        if (const auto* op = std::get_if<mvcc::PutOp>(&request)) addPut(*op);
+        if (const auto* op = std::get_if<mvcc::DeleteOp>(&request)) addDeletion(op->range, applied);
+        if (const auto* op = std::get_if<mvcc::LeaseRevokeOp>(&request)) addRevocation(op->id, applied);
+        struct Branch {
+            const std::vector<mvcc::Operation>* operations;
+            bool runs;
+        };
+        std::vector<Branch> branches;
+        const auto enter = [&branches](const mvcc::TxnOp& txn, TxnBranch taken, bool runs) {
+            if (txn.compares.empty()) taken = TxnBranch::success;
+            if (taken != TxnBranch::failure) branches.push_back({&txn.success, runs && taken != TxnBranch::none});
+            if (taken != TxnBranch::success) branches.push_back({&txn.failure, runs && taken != TxnBranch::none});
+        };
+        if (const auto* txn = std::get_if<mvcc::TxnOp>(&request)) enter(*txn, certain.branch, applied);
+        for (std::size_t i = 0; i < branches.size(); ++i) {
+            const Branch branch = branches[i];
+            for (const mvcc::Operation& operation : *branch.operations) {
+                if (const auto* op = std::get_if<mvcc::PutOp>(&operation.op)) addPut(*op);
+                if (const auto* op = std::get_if<mvcc::DeleteOp>(&operation.op)) addDeletion(op->range, branch.runs);
+                if (const auto* nested = std::get_if<mvcc::NestedTxn>(&operation.op); nested && *nested)
+                    enter(**nested, TxnBranch::none, branch.runs);
+            }
+        }
+    }
+
+    void addDeletion(const mvcc::KeyRange& range, bool runs) {
+        std::vector<std::string_view> names;
+        for (auto key = m_keys.lower_bound(range.key); key != m_keys.end() && mvcc::contains(range, key->first); ++key)
+            names.push_back(key->first);
+        for (const std::string_view name : names)
+            erase(m_keys[name], range.end.empty() ? DeletionCause::request : DeletionCause::range, 0, runs);
+    }
+
+    void addRevocation(std::int64_t id, bool runs) {
+        const std::uint32_t lease = m_builder.leaseId(id);
+        for (const std::string_view name : runs ? std::exchange(m_leaseKeys[lease], {}) : m_leaseKeys[lease])
+            if (const auto key = m_keys.find(name); key != m_keys.end() && key->second.leases.contains(lease))
+                erase(key->second, DeletionCause::lease, lease, runs && key->second.leases.size() == 1);
+    }
+
+    void erase(const Key& key, DeletionCause cause, std::uint32_t lease, bool runs) {
+        if (const auto row = m_rows.find(key.id); row != m_rows.end() && row->second->deleted) {
+            if (runs) row->second->uncertain = false;
+            return;
+        }
+        if (m_isExact && (!key.isOpen || m_rows.contains(key.id))) return;
+        HistoryVersion deletion = m_write;
+        deletion.keyId = key.id;
+        deletion.leaseId = lease;
+        deletion.cause = cause;
+        deletion.deleted = true;
+        deletion.uncertain = !runs;
+        m_builder.addPossible(deletion);
+        track(deletion);
+    }
+
+    void addPut(const mvcc::PutOp& op) {
+        if (m_isExact || op.key.empty()) return;
+        HistoryVersion put = m_write;
+        put.keyId = m_builder.keyId(op.key);
+        put.leaseId = m_builder.leaseId(op.lease);
+        put.uncertain = true;
+        const std::string_view name = m_builder.key(put.keyId);
+        if ((op.ignoreValue || op.ignoreLease) && !m_keys.contains(name)) return;
+        if (op.ignoreLease) put.leaseId = *m_keys[name].leases.rbegin();
+        track(put);
+        const auto row = m_rows.find(put.keyId);
+        if (op.ignoreValue || (row != m_rows.end() && row->second->hasValue() &&
+                               std::string_view(row->second->value, row->second->valueBytes) == op.value))
+            return;
+        const auto value = m_builder.copyValue(op.value);
+        if (!value) {
+            m_status = value.error();
+            return;
+        }
+        put.value = value->empty() ? "" : value->data();
+        put.valueBytes = static_cast<std::uint32_t>(value->size());
+        m_builder.addPossible(put);
+    }
+
+    HistoryBuilder& m_builder;
+    std::size_t m_rowCount;
+    const OfflineStore& m_store;
+    base::Status m_status;
+    std::uint64_t m_first = 0;
+    std::int64_t m_min = 0, m_max = 0;       // etcd's revision before the current entry
+    std::map<std::string_view, Key> m_keys;  // that may exist
+    std::unordered_map<std::uint32_t, std::set<std::string_view>> m_leaseKeys;  // that have had the lease
+    // These describe the current entry.
+    HistoryVersion m_write;
+    std::map<std::uint32_t, HistoryVersion*> m_rows;  // the last of each key
+    bool m_isExact = true, m_isCommitted = true;
+};
+
 class WalVersions {
 public:
     WalVersions(HistoryBuilder& builder, std::size_t rowCount, const OfflineStore& store,
@@ -44,11 +210,15 @@ public:
         LogModel early(m_builder, {.assumes = false}, true);
         base::Status status =
             fragments.spans.empty() ? base::Status() : early.read(fragments, 0, fragments.lastIndex, m_progress);
+        PossibleWrites possible(m_builder, m_rowCount, m_store);
         if (status)
             status = main.read(m_progress, [&](raft::Index index, const wire::DecodedRequest& request) {
-                if (const auto outcome = index > main.last ? m_store.outcome(index) : std::nullopt)
-                    attributeReplayed(static_cast<std::uint32_t>(index - m_builder.indexBase()), request, *outcome);
+                const auto outcome = index > main.last ? m_store.outcome(index) : std::nullopt;
+                if (!outcome) return;
+                const auto entryId = static_cast<std::uint32_t>(index - m_builder.indexBase());
+                possible.add(request, *outcome, attributeReplayed(entryId, request, *outcome));
             });
+        if (status) status = possible.status();
         if (!status) return status;
         m_builder.freeKeyTable();
 
@@ -110,9 +280,13 @@ private:
             if (rows[m_nextRow].revision == revision) visit(rows[m_nextRow]);
     }
 
-    void attributeReplayed(std::uint32_t entryId, const wire::DecodedRequest& request, const EntryOutcome& outcome) {
-        if (!outcome.changedKeys) return;
+    // Returns the entry's rows.
+    PossibleWrites::Rows attributeReplayed(std::uint32_t entryId, const wire::DecodedRequest& request,
+                                           const EntryOutcome& outcome) {
+        PossibleWrites::Rows rows;
+        if (!outcome.changedKeys) return rows;
         visitRowsAt(outcome.revision, [&](HistoryVersion& row) {
+            rows.push_back(&row);
             row.entryId = entryId;
             row.uncertain = row.uncertain || outcome.mayBeRejected;
             row.userId = m_builder.userId(request.caller.user);
@@ -120,6 +294,7 @@ private:
             if (const auto* revocation = std::get_if<mvcc::LeaseRevokeOp>(&request.store))
                 row.leaseId = m_builder.leaseId(revocation->id);
         });
+        return rows;
     }
 
     void attributeInferred(const WriteLog& log, std::uint32_t position, const Inference& inference) {

@@ -6,9 +6,11 @@
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/history/doubt_text.h"
+#include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/values/decoded_value.h"
 #include "cluster/tools/ctl/db_command.h"
 #include "cluster/tools/ctl/doubt_printer.h"
+#include "cluster/tools/ctl/progress_line.h"
 
 namespace raftarium::tools {
 namespace db {
@@ -44,7 +46,7 @@ std::string recoveredText(const KeyVersion& version, const inspect::StoreHistory
     out.front() = 'r';
     if (const auto cause = inspect::causeOf(history, known)) out += " (" + cause->english() + ")";
     if (!history.user(known).empty()) out += ", user " + base::byteText(history.user(known));
-    if (known.uncertain)
+    if (inspect::mayHaveNoEffect(known))
         out += " [may not have happened]";
     else if (!known.exact())
         out += " [happened at an unknown revision]";
@@ -144,8 +146,7 @@ void suggestWal(const inspect::OfflineInfo& info) {
         printNote("Note: the WAL may still have compacted versions; add --from-wal to include them");
 }
 
-base::Status getFromWal(const Arguments& arguments) {
-    const auto loaded = loadHistory(arguments);
+base::Status getFromHistory(const base::Result<LoadedHistory>& loaded, const Arguments& arguments) {
     if (!loaded) return loaded.error();
     const inspect::StoreHistory& history = *loaded->history;
     const std::int64_t revision = arguments.revision > 0 ? arguments.revision : history.info().revision;
@@ -224,9 +225,16 @@ void noteDeletion(const inspect::OfflineStore& store, const Arguments& arguments
 
 base::Status runGet(const Arguments& arguments) {
     if (arguments.key.empty() && !arguments.prefix) return usage("the key is empty; add --prefix to read all keys");
-    if (arguments.fromWal) return getFromWal(arguments);
-    const auto store = loadStore(arguments);
+    if (arguments.fromWal) return getFromHistory(loadHistory(arguments), arguments);
+    auto store = loadStore(arguments);
     if (!store) return store.error();
+    if (arguments.revision >= (*store)->info().compactRevision &&
+        inspect::isUncertainPastRevision(**store, arguments.revision)) {
+        const std::shared_ptr<const inspect::OfflineStore> shared = std::move(*store);
+        const auto history = inspect::readHistory(shared, {.fromWal = true}, ProgressLine().callback());
+        if (!history) return history.error();
+        return getFromHistory(LoadedHistory{shared, *history}, arguments);
+    }
     inspect::RangeQuery query = queryOf(arguments);
     VersionPrinter printer(arguments, (*store)->info(), false);
     if (auto added = printer.doubts.addAll(**store, query); !added) return added;

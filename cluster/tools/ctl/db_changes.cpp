@@ -169,32 +169,53 @@ base::Status printChanges(const ChangeSet& set, const ChangesArguments& argument
     return print(out + (arguments.json ? "]}\n" : ""));
 }
 
+// The export lacks such a key, so its newest value is listed as one possibility among the others.
+base::Status nameSkippedKey(const ChangeSet& set, const KeyChange& change, std::optional<inspect::KeyDoubt> doubt,
+                            std::uint64_t earlier, const ChangesArguments& arguments, DoubtPrinter& doubts) {
+    constexpr std::uint64_t kMaxLines = 1000;
+    const inspect::StoreHistory& history = set.ownerOfRecovered(change);
+    const auto value = history.value(*change.recovered);
+    if (!value) return value.error();
+    if (!doubt) doubt.emplace().key = change.key;
+    doubt->others.insert(doubt->others.begin(), {*value, history.entryIndex(*change.recovered)});
+    if (arguments.json)
+        doubts.add(*doubt);
+    else if (earlier < kMaxLines)
+        printNote("Doubtful: " + base::byteText(change.key) + " could be " +
+                  inspect::otherStatesText(*doubt).english());
+    else if (earlier == kMaxLines)
+        printNote("Warning: more of the skipped keys are doubtful; -w json lists them all");
+    return {};
+}
+
+// The name is escaped to ASCII, because some YAML parsers end a comment at a Unicode line separator.
+std::string omissionComment(const KeyChange& change) {
+    return std::string("# Left out, because its value is ") + (change.recovered ? "doubtful: " : "unknown: ") +
+           parts::Json(base::byteText(change.key)).dump(-1, ' ', true, parts::Json::error_handler_t::replace) + "\n";
+}
+
 // Returns the number of keys that were written.
 base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArguments& arguments,
                                        keys::KeyExporter::Format format, const std::string& path,
                                        DoubtPrinter& doubts) {
     const auto file = storage::posixFileSystem().open(path, base::OpenMode::createNew);
     if (!file) return file.error();
+    const bool isJson = format == keys::KeyExporter::Format::json;
     std::uint64_t offset = 0, uncertain = 0;
-    keys::KeyExporter exporter(format, [&](const std::string& text) {
+    const auto write = [&](const std::string& text) {
         return (*file)->writeAt(std::exchange(offset, offset + text.size()), text);
-    });
+    };
+    keys::KeyExporter exporter(format, write);
     for (const KeyChange& change : set.changes) {
         const std::size_t before = exporter.count();
         const bool skips = change.recovered && !change.isProven() && !arguments.includeUncertain;
         auto doubt = skips ? set.doubtOf(change) : exporter.add(set, change);
         if (!doubt) return doubt.error();
-        if (!skips && exporter.count() == before) continue;
-        if (skips) {
-            ++uncertain;
-            // The export lacks the key, so its newest value is one of the other possibilities too.
-            const inspect::StoreHistory& history = set.ownerOfRecovered(change);
-            const auto value = history.value(*change.recovered);
-            if (!value) return value.error();
-            if (!*doubt) doubt->emplace().key = change.key;
-            (*doubt)->others.insert((*doubt)->others.begin(), {*value, history.entryIndex(*change.recovered)});
-        }
-        if (*doubt) doubts.add(**doubt);
+        base::Status named;
+        if (!isJson && (skips || !change.recovered)) named = write(omissionComment(change));
+        if (named && skips) named = nameSkippedKey(set, change, *doubt, uncertain++, arguments, doubts);
+        if (!named) return named.error();
+        if (*doubt && exporter.count() > before) doubts.add(**doubt);
     }
     base::Status status = exporter.finish();
     if (status) status = (*file)->sync();
@@ -202,8 +223,12 @@ base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArgume
     for (const base::Text& note : exporter.notes()) printNote("Note: " + note.english());
     if (uncertain > 0)
         printNote("Note: skipped " + std::to_string(uncertain) +
-                  " of the keys, because their last write may not have happened; add --include-uncertain to export "
-                  "their newest values, which are guesses");
+                  " of the keys, because their last write may not have happened in this range; add "
+                  "--include-uncertain to export their newest values, which are guesses");
+    // Older releases reject a file with a row that has no value, and a script would write such a row as an empty key.
+    if (isJson && exporter.count() > 0 && exporter.count() < set.changes.size())
+        printNote("Warning: " + arguments.output + " lacks " + std::to_string(set.changes.size() - exporter.count()) +
+                  " of the keys and does not record the omission, so an import will look complete; keep this output");
     if (exporter.count() > 0) return exporter.count();
     return base::Error{base::Errc::notFound, "there is nothing to export, so " + arguments.output + " was not written"};
 }

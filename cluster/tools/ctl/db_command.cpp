@@ -6,6 +6,7 @@
 #include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/values/value_format.h"
 #include "cluster/tools/ctl/ctl_text.h"
 #include "cluster/tools/ctl/progress_line.h"
@@ -69,8 +70,8 @@ parts::Json versionFields(const inspect::KeyVersion& version, const Arguments& a
 void addHistoryFields(parts::Json& object, const inspect::StoreHistory& history,
                       const inspect::HistoryVersion& version) {
     constexpr const char* kCauses[] = {"", "request", "range", "lease"};
-    object["certain"] = version.exact();
-    parts::addUnlessZero(object, "outcome_unknown", version.uncertain);
+    object["certain"] = version.exact() && !inspect::mayHaveNoEffect(version);
+    parts::addUnlessZero(object, "outcome_unknown", inspect::mayHaveNoEffect(version));
     if (version.revisionSpread > 0) {
         object.erase("mod_revision");
         object["min_revision"] = version.revision;

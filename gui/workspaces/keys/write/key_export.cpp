@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/write/key_export.h"
 
+#include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/keys/key_exporter.h"
 #include "gui/session/files/private_file.h"
 #include "gui/session/models/text/say.h"
@@ -36,7 +37,8 @@ base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& re
     const keys::RestoreQuery& query = request.query;
     const keys::RestoreSource source = request.open(true);
     const bool compacted = query.revision > 0 && query.revision < source.compactRevision;
-    const bool hasDoubts = source.files && source.files->info().doubtfulKeys > 0;
+    const bool hasDoubts = source.files && (source.files->info().doubtfulKeys > 0 ||
+                                            inspect::isUncertainPastRevision(*source.files, query.revision));
     if (!query.deleted && !compacted && !hasDoubts) {
         if (source.files) notes = source.files->info().caveats;
         client::RangeOptions options;
