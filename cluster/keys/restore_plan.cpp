@@ -149,7 +149,8 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
         WriteStep& step =
             found != end && found->key == doubt.key ? *found : plan.steps.emplace_back(WriteStep{doubt.key});
         setStates(step, isLatest ? doubt : inspect::KeyDoubt{doubt.key, {}, true});
-        step.valueUnknown = !step.wanted.value && step.others.empty();
+        // If no entry is lost, a key that an earlier revision lacks has no lost value. It may just not have existed.
+        step.valueUnknown = (isLatest || info.incomplete) && !step.wanted.value && step.others.empty();
     };
     for (const client::KeySpan& span : control::spansOf(query.keys))
         if (auto visited = files.visitDoubts({span.key, span.rangeEnd}, addDoubt); !visited) return visited;

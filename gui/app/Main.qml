@@ -190,6 +190,7 @@ T.ApplicationWindow {
         session: window.session
         opener: window.opener
         locked: window.mode.guided || window.bare
+        dataVerdict: header.dataVerdict
         onOpenRequested: openHost.show(OpenDialog.File)
     }
 

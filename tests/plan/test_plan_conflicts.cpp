@@ -171,7 +171,7 @@ private slots:
         const auto notes = [&](const char* from, const char* to) {
             return notesText(server->previewCopy({from, to, true, true}).value());
         };
-        VERIFY_CONTAINS(notes("/app", "/new"), R"(also matches "/app-eu/", "/apple" (keys in all: 3))");
+        VERIFY_CONTAINS(notes("/app", "/new"), R"(also matches "/app-eu/", "/apple", which adds 3 of the keys)");
         QCOMPARE(notes("/app/", "/new/"), "");
         QCOMPARE(notes("/app-eu", "/new"), "");
         QCOMPARE(notes("u:", "v:"), "");

@@ -157,8 +157,8 @@ void noteNeighbors(WritePlan& plan, const std::string& prefix) {
     const bool endsInSeparator = std::string_view(":.-_|").find(prefix.back()) != std::string_view::npos;
     if (neighbors.count() == 0 || (endsInSeparator && neighbors.count() == plan.steps.size())) return;
     plan.notes.push_back({RAFTARIUM_TEXT("Plan",
-                                         "The prefix \"{0}\" does not end in a slash, so it also matches {1} (keys "
-                                         "in all: {2}). To leave them out, use \"{0}/\"."),
+                                         "The prefix \"{0}\" does not end in a slash, so it also matches {1}, which "
+                                         "adds {2} of the keys. To leave them out, use \"{0}/\"."),
                           {shortKeyText(prefix), neighbors.text(), neighbors.count()}});
 }
 

@@ -65,7 +65,8 @@ public:
         if (wal && wal->verdict != willStart) return diagnosis;
         // etcd 3.7 no longer reads .snap files.
         const raft::Index snapshot = minor >= 7 ? m_recorded.first : m_readable;
-        if (m_member.database() || m_emptyDatabase)
+        // A missing database has no index that could pass the check, but it fails if there is a snapshot.
+        if (m_member.database() || (m_emptyDatabase && snapshot > 0))
             step(FileCheck::consistentIndex, compareWithSnapshot(snapshot, minor));
         step(FileCheck::snapshots, openWalAt(snapshot));
         if (const Outcome v2 = checksV2Data ? checkV2Data(snapshot, minor) : std::nullopt)

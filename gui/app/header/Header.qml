@@ -39,6 +39,7 @@ Item {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: workspace === "cluster" && !offline
     readonly property string etcdVersion: offline ? postMortemVersion : session.summary.etcdVersion
+    readonly property string dataVerdict: lights.dataVerdict
     readonly property var named: mode.inLesson ? lessons.mentionedValues : []
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
 
@@ -251,11 +252,13 @@ Item {
         spacing: Theme.gapSmall
 
         Lights {
+            id: lights
             anchors.verticalCenter: parent.verticalCenter
             visible: root.session.invariants.broken
-                     || (root.mode.inLesson ? root.named.includes("checks") : root.stageShown && !root.empty)
+                     || (root.mode.inLesson ? root.named.includes("checks")
+                                            : dataIsWrong || root.stageShown && !root.empty)
             session: root.session
-            maxTextWidth: (root.room > 1150 && !root.mode.guided ? 14 : 3) * Theme.bodySize
+            maxTextWidth: ((root.room > 1150 || !root.stageShown) && !root.mode.guided ? 14 : 3) * Theme.bodySize
             onSaveAsked: root.saveAsked()
         }
         PushButton {

@@ -16,7 +16,8 @@ T.AbstractButton {
     objectName: "lights"
     required property Session session
     readonly property Invariants invariants: session.invariants
-    readonly property bool dataIsWrong: health.verdict.length > 0
+    readonly property string dataVerdict: health.verdict
+    readonly property bool dataIsWrong: dataVerdict.length > 0
     readonly property bool failing: invariants.isBroken || dataIsWrong
     property real maxTextWidth: Infinity
     signal saveAsked()

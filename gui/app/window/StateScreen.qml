@@ -39,7 +39,9 @@ Rectangle {
         TextLabel {
             width: parent.width
             horizontalAlignment: Text.AlignHCenter
-            text: root.failed ? qsTr("The cluster could not be opened") : root.session.phase === Session.Opening
+            text: root.failed ? (root.session.clusterName.length > 0 ? qsTr("The cluster could not be opened")
+                                                                     : qsTr("Opening failed"))
+                  : root.session.phase === Session.Opening
                   ? qsTr("Opening %1").arg(root.session.clusterName) : qsTr("No cluster is open")
             font.pixelSize: Theme.captionSize
             font.weight: Font.Medium

@@ -17,6 +17,7 @@ FocusScope {
     required property ClusterOpener opener
     property alias current: navigator.current
     property alias locked: navigator.locked
+    property string dataVerdict  // such as "Data differs"; empty if nothing is wrong with the nodes' data
     signal openRequested()
 
     readonly property OfflineSource source: session.offline
@@ -107,6 +108,7 @@ FocusScope {
             needed: root.current === "keys" && !root.placeholderShown
             sourceComponent: KeysWorkspace {
                 session: root.session
+                dataVerdict: root.dataVerdict
                 onOpenRequested: root.openRequested()
                 onTargetRequested: target => targetDialog.load().ask(target)
             }

@@ -4,6 +4,7 @@
 #include "gui/session/models/entry_outcomes.h"
 
 #include "cluster/inspect/outcomes/outcome_replay.h"
+#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "gui/session/models/offline_source.h"
@@ -187,9 +188,19 @@ std::optional<inspect::EntryOutcome> EntryOutcomes::outcome(std::uint64_t index,
 }
 
 std::optional<observe::EntryRef> EntryOutcomes::entryOfRevision(std::int64_t revision) const {
-    const auto entry = m_data->job->table->entryOfRevision(revision);
-    if (!entry) return std::nullopt;
-    return observe::EntryRef{entry->index, entry->term};
+    const inspect::OutcomeTable& table = *m_data->job->table;
+    if (const auto entry = table.entryOfRevision(revision)) return observe::EntryRef{entry->index, entry->term};
+    // After a request with an unknown outcome, etcd may have numbered its revisions differently. The versions that are
+    // shown have the numbers of the open store's replay, which knows the entry that it took each of them from.
+    const OfflineSource* offline = m_data->offline;
+    if (!m_data->replayed || offline->state() != OfflineSource::Loaded || !belongsToOfflineStore() ||
+        revision <= offline->info().databaseRevision)
+        return std::nullopt;
+    std::uint64_t index = 0;
+    (void)offline->store()->withStore([&](inspect::ReplayedStore& store) { index = store.entryOfRevision(revision); });
+    const std::uint64_t term = index == 0 ? 0 : table.termAt(index);
+    if (term == 0) return std::nullopt;
+    return observe::EntryRef{index, term};
 }
 
 QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const {

@@ -2,7 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What went wrong, in our sentence, with the server's own text under it and, if it may help, a way to try again.
+// The text scrolls if the box is lower than its implicit height.
 import QtQuick
+import QtQuick.Controls.Basic as C
 import Raftarium.Theme
 
 Rectangle {
@@ -26,25 +28,34 @@ Rectangle {
     Accessible.name: text
     Accessible.description: server
 
-    Column {
-        id: words
-        x: Theme.gapLarge * 0.75
-        y: Theme.gap
-        width: parent.width - 2 * x - (retry.visible ? retry.width + Theme.gap : 0)
-        spacing: Theme.gapSmall
-        TextLabel {
-            id: sentence
-            width: parent.width
-            text: root.text
-            color: root.ink
-            wrapMode: Text.Wrap
-            maximumLineCount: root.maxLines
-            font.weight: Font.DemiBold
+    Flickable {
+        anchors.fill: parent
+        contentHeight: root.implicitHeight
+        interactive: contentHeight > height
+        clip: interactive
+        boundsBehavior: Flickable.StopAtBounds
+        C.ScrollBar.vertical: ThinScrollBar {}
 
-            HoverHandler { id: hover }
-            Hint { text: root.text; shown: hover.hovered && sentence.truncated; timeout: -1 }
+        Column {
+            id: words
+            x: Theme.gapLarge * 0.75
+            y: Theme.gap
+            width: parent.width - 2 * x - (retry.visible ? retry.width + Theme.gap : 0)
+            spacing: Theme.gapSmall
+            TextLabel {
+                id: sentence
+                width: parent.width
+                text: root.text
+                color: root.ink
+                wrapMode: Text.Wrap
+                maximumLineCount: root.maxLines
+                font.weight: Font.DemiBold
+
+                HoverHandler { id: hover }
+                Hint { text: root.text; shown: hover.hovered && sentence.truncated; timeout: -1 }
+            }
+            TextLabel { width: parent.width; visible: text.length > 0; text: root.server; isData: true; fixed: true; wrapMode: Text.Wrap; font.pixelSize: Theme.smallSize }
         }
-        TextLabel { width: parent.width; visible: text.length > 0; text: root.server; isData: true; fixed: true; wrapMode: Text.Wrap; font.pixelSize: Theme.smallSize }
     }
     PushButton {
         id: retry

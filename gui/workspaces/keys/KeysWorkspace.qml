@@ -18,6 +18,7 @@ FocusScope {
     id: root
 
     required property Session session
+    property string dataVerdict  // such as "Data differs"; empty if nothing is wrong with the nodes' data
     readonly property var hints: showsChanges ? [
         {keys: qsTr("Space"), text: qsTr("Select")},
         {keys: "Enter", text: qsTr("Show history")}
@@ -135,6 +136,7 @@ FocusScope {
         commands: commands
         store: wholeStore
         showsUnplaced: unplaced.current >= 0
+        dataVerdict: root.dataVerdict
         onKeysMoved: overview.prefix = ""
         onTargetRequested: target => root.targetRequested(target)
     }

@@ -195,6 +195,16 @@ Item {
             field("copyTarget").text = "room/"
             confirm("Create (3)", "Copy", "Created (3)")
         }
+        function test_transfer_1_wrongDataIsNotCopiedSilently() {
+            workspace.dataVerdict = "Data differs"
+            for (const command of ["Copy…", "Move…", "Export…"]) {
+                press(command)
+                tryVerify(() => Find.beginning(Find.top(root), "Data differs. The keys are read from") !== null)
+                Find.finishLayout(Find.top(root))
+                press("Cancel")
+            }
+            workspace.dataVerdict = ""
+        }
         function test_transfer_2_exportAndImport() {
             chooseFromMenu("room/", "Export…")
             Find.field(Find.top(root), "file").text = bench.file("keys.jsonl")
@@ -213,7 +223,9 @@ Item {
             Find.field(Find.top(root), "file").text = bench.file("keys.jsonl")
             shown("Skip: already the same (2) · Skip: already exists (1)")
             shown("File format: rows with a key and a value")
-            shown('currently "mine"')
+            const current = shown('currently "mine"')
+            verify(current.width >= current.implicitWidth)
+            verify(current.mapToItem(null, 0, 0).y > shown("Skip: already exists").mapToItem(null, 0, 0).y)
             verify(!Find.button(Find.top(root), "Import").enabled)
             press("Overwrite existing keys")
             confirm("Overwrite (1) · Skip: already the same (2)", "Import",

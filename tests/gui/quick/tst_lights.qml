@@ -54,6 +54,18 @@ Item {
             bench.setStoreDamaged(false)
             tryVerify(() => !lights().failing)
         }
+        function test_damagedDataIsShownInEveryWorkspace() {
+            const header = Find.first(all(), item => item.hasPostMortem !== undefined && item.named !== undefined)
+            for (const name of ["keys", "wal"]) {
+                header.workspaceRequested(name)
+                compare(header.workspace, name)
+                tryVerify(() => Find.label(all(), "Data damaged") === null && !lights()?.visible)
+                bench.setStoreDamaged(true)
+                tryVerify(() => Find.label(all(), "Data damaged") !== null)
+                compare(Find.first(all(), item => item.keysItem !== undefined).dataVerdict, "Data damaged")
+                bench.setStoreDamaged(false)
+            }
+        }
         function test_redStopsThereWithItsEvidence() {
             compare(bench.session.player.mode, Player.Following)
             bench.twoLeaders()

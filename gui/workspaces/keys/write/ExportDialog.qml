@@ -14,6 +14,7 @@ Dialog {
     required property HistorySource store
     readonly property KeyScope scope: KeyScope { store: root.store }
     readonly property alias needsHistory: scopeForm.needsHistory
+    property string sourceWarning  // why the keys that are read from the open cluster may be wrong
     property bool yaml: false
     property string summary  // of a successful export
     property string message  // its notes, or the reason for a failure
@@ -113,6 +114,13 @@ Dialog {
             color: Theme.color.warning
         }
     }
+    WrappedLabel {
+        visible: text.length > 0
+        text: root.sourceWarning
+        color: Theme.color.danger
+        font.pixelSize: Theme.smallSize
+        font.weight: Font.DemiBold
+    }
     WorkProgress {
         width: parent.width
         visible: exporter.work.active
@@ -120,9 +128,9 @@ Dialog {
     }
     ErrorBox {
         width: parent.width
+        height: Math.min(implicitHeight, Math.max(4 * Theme.bodySize, Window.height - 15 * Theme.bodySize - y))
         visible: text.length > 0
         text: root.message
-        maxLines: 14
         grave: root.summary.length === 0
         canRetry: false
     }

@@ -19,6 +19,16 @@ Rectangle {
     readonly property bool working: preview.phase === WritePreview.Planning || preview.phase === WritePreview.Writing
     readonly property bool choosing: preview.phase === WritePreview.Planned && preview.choices.length > 0
 
+    component Value: SmallText {
+        required property real room
+        width: Math.min(Math.ceil(implicitWidth), room)
+        visible: text.length > 0
+        isData: true
+        fixed: true
+        wrapMode: Text.WrapAnywhere
+        elide: Text.ElideNone
+    }
+
     radius: Theme.radiusSmall
     color: Theme.color.sunken
     clip: true
@@ -43,9 +53,9 @@ Rectangle {
         }
         ErrorBox {
             Layout.fillWidth: true
+            Layout.maximumHeight: (list.count > 0 ? 0.5 : 1) * root.height - 2 * Theme.gap
             visible: text.length > 0
             text: root.preview.error
-            maxLines: 4
             canRetry: root.preview.phase === WritePreview.Idle
             onAgain: root.preview.planAgain()
         }
@@ -73,17 +83,22 @@ Rectangle {
             text: root.preview.format
             wrapMode: Text.Wrap
         }
-        SmallText {
-            id: notes
+        Flickable {
             Layout.fillWidth: true
-            visible: text.length > 0 && !root.working
-            text: Array.from(root.preview.notes).join("\n")
-            color: Theme.color.warning
-            wrapMode: Text.Wrap
-            maximumLineCount: Math.max(2, Math.floor(0.25 * root.height / Theme.smallSize))
+            Layout.preferredHeight: Math.min(contentHeight, 0.36 * root.height)
+            visible: notes.text.length > 0 && !root.working
+            contentHeight: notes.height
+            clip: true
+            boundsBehavior: Flickable.StopAtBounds
+            C.ScrollBar.vertical: ThinScrollBar {}
 
-            HoverHandler { id: notesHover }
-            Hint { text: notes.text; shown: notesHover.hovered && notes.truncated; timeout: -1 }
+            WrappedLabel {
+                id: notes
+                rightPadding: Theme.gap
+                text: Array.from(root.preview.notes).join("\n")
+                color: Theme.color.warning
+                font.pixelSize: Theme.smallSize
+            }
         }
         RowLayout {
             Layout.fillHeight: true
@@ -93,6 +108,8 @@ Rectangle {
                 id: list
                 property real detailWidth: 0  // these two are the widest so far, so that the columns line up
                 property real actionWidth: 0
+                // The values get a line of their own, where they are never cut.
+                readonly property bool stacked: root.preview.rows.hasCurrent || root.choosing
                 Layout.fillWidth: true
                 Layout.fillHeight: true
                 clip: true
@@ -117,10 +134,10 @@ Rectangle {
                     required property writeRow row
 
                     width: list.width
-                    height: Math.round(1.8 * Theme.smallSize)
+                    height: firstLine.height + (values.visible && values.height > 0 ? values.height + Theme.gapSmall : 0)
                     selected: index === root.preview.current && (root.choosing || list.activeFocus)
                     focused: list.activeFocus
-                    hint: name.truncated || newValue.truncated || currentValue.truncated
+                    hint: name.truncated || newValue.visible && newValue.truncated
                         ? [row.name, row.value, row.current].filter(part => part.length > 0).join("\n") : ""
                     Accessible.name: `${row.name}: ${row.action}`
                     Accessible.description: `${row.value} ${row.current}`
@@ -130,7 +147,10 @@ Rectangle {
                     }
 
                     RowLayout {
-                        anchors { fill: parent; leftMargin: Theme.gapSmall; rightMargin: Theme.gapLarge }
+                        id: firstLine
+                        x: Theme.gapSmall
+                        width: step.width - x - Theme.gapLarge
+                        height: Math.round(1.8 * Theme.smallSize)
                         spacing: Theme.gapLarge
 
                         SmallText {
@@ -145,37 +165,39 @@ Rectangle {
                         SmallText {
                             id: newValue
                             Layout.fillWidth: true
-                            Layout.preferredWidth: 0.22 * step.width
+                            Layout.preferredWidth: 0.35 * step.width
+                            visible: !list.stacked
                             text: step.row.value
                             isData: true
                             fixed: true
-                        }
-                        SmallText {
-                            id: currentValue
-                            Layout.fillWidth: true
-                            Layout.preferredWidth: 0.33 * step.width
-                            visible: root.preview.rows.hasCurrent
-                            text: step.row.current
-                            isData: true
-                            fixed: true
-                            quiet: true
                         }
                         SmallText {
                             Layout.minimumWidth: Math.min(list.detailWidth, 0.3 * step.width)
                             Layout.maximumWidth: 0.3 * step.width
                             horizontalAlignment: Text.AlignRight
                             onImplicitWidthChanged: list.detailWidth = Math.max(list.detailWidth, implicitWidth)
-                            visible: step.width > (currentValue.visible ? 60 : 40) * Theme.smallSize
+                            visible: step.width > 40 * Theme.smallSize
                             text: step.row.detail
                             quiet: true
                         }
                         SmallText {
-                            Layout.minimumWidth: list.actionWidth
+                            Layout.minimumWidth: list.stacked ? implicitWidth : list.actionWidth
+                            horizontalAlignment: Text.AlignRight
                             onImplicitWidthChanged: list.actionWidth = Math.max(list.actionWidth, implicitWidth)
                             text: step.row.action
                             color: step.row.alarming ? Theme.color.danger
                                 : step.row.writes ? Theme.color.accent : Theme.color.warning
                         }
+                    }
+                    Flow {
+                        id: values
+                        x: Theme.gapLarge
+                        y: firstLine.height
+                        width: step.width - x - Theme.gap
+                        visible: list.stacked
+
+                        Value { text: step.row.value; rightPadding: Theme.gapLarge; room: values.width }
+                        Value { text: step.row.current; quiet: true; room: values.width }
                     }
                 }
             }

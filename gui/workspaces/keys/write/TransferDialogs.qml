@@ -11,6 +11,10 @@ Item {
     required property KeyCommands commands
     required property HistorySource store
     property bool showsUnplaced: false  // the selected version of the key has no known revision
+    property string dataVerdict
+    readonly property string sourceWarning: dataVerdict.length === 0 ? ""
+        : qsTr("%1. The keys are read from a node that may have wrong values, so repair the cluster first.")
+            .arg(dataVerdict)
     readonly property KeyBrowser browser: commands.browser
     readonly property KeyHistory history: browser.history
     readonly property bool opened: writeDialog.visible || exportDialog.visible
@@ -86,6 +90,7 @@ Item {
         objectName: "writeDialog"
         session: root.browser.session
         store: root.store
+        sourceWarning: root.sourceWarning
         onTargetRequested: target => root.targetRequested(target)
         onKeysWritten: {
             if (!target.isOpenCluster)
@@ -99,5 +104,6 @@ Item {
     ExportDialog {
         id: exportDialog
         store: root.store
+        sourceWarning: root.sourceWarning
     }
 }

@@ -33,6 +33,7 @@ Dialog {
         : copies && !to.readable ? to.problem
         : copies && target.isOpenCluster && to.text === scope.keyText
         ? (scope.prefix ? qsTr("Enter the new prefix.") : qsTr("Enter the new name.")) : ""
+    property string sourceWarning  // why the keys that are read from the open cluster may be wrong
     property bool closedForPause: false
     signal targetRequested(target: WriteTarget)
     signal keysWritten()
@@ -177,6 +178,13 @@ Dialog {
                     : root.restores && root.target.isOpenCluster && root.scope.prefix && !root.scope.deleted
                     ? qsTr("Overwrite or delete newer keys") : qsTr("Overwrite existing keys")
             }
+        }
+        WrappedLabel {
+            visible: text.length > 0 && !root.imports
+            text: root.sourceWarning
+            color: Theme.color.danger
+            font.pixelSize: Theme.smallSize
+            font.weight: Font.DemiBold
         }
     }
     SmallText {

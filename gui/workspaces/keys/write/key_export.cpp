@@ -51,6 +51,9 @@ base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& re
     const auto plan = keys::planRestore(source, query, progress);
     if (!plan) return plan.error();
     notes = plan->notes;
+    // The exporter names the doubtful keys that were selected, which replaces the list for the whole store.
+    const base::Text allDoubts{RAFTARIUM_TEXT("Offline", "The value of {0} of the keys is doubtful: {1}"), {}};
+    std::erase_if(notes, [&allDoubts](const base::Text& note) { return note.pattern == allDoubts.pattern; });
     for (const control::WriteStep& step : plan->steps)
         if (auto added = exporter.add(step); !added) return added;
     return {};

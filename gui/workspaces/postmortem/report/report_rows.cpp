@@ -46,6 +46,8 @@ QString writeSummary(const inspect::WalOnlyWrite& write) {
         for (const telemetry::BasicOperation& each : operations) {
             if (each.kind == telemetry::OperationKind::put)
                 changes.append(QStringLiteral("put ") + textOfBytes(each.key));
+            else if (each.kind == telemetry::OperationKind::txn)  // whose operations are not recorded
+                changes.append(QStringLiteral("nested txn"));
             else if (each.kind != telemetry::OperationKind::range)
                 changes.append(QString::fromStdString(telemetry::summaryOf(telemetry::Operation(each))));
         }
