@@ -4,7 +4,6 @@
 #include "gui/session/models/entry_outcomes.h"
 
 #include "cluster/inspect/outcomes/outcome_replay.h"
-#include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "gui/session/models/offline_source.h"
@@ -196,11 +195,18 @@ std::optional<observe::EntryRef> EntryOutcomes::entryOfRevision(std::int64_t rev
     if (!m_data->replayed || offline->state() != OfflineSource::Loaded || !belongsToOfflineStore() ||
         revision <= offline->info().databaseRevision)
         return std::nullopt;
-    std::uint64_t index = 0;
-    (void)offline->store()->withStore([&](inspect::ReplayedStore& store) { index = store.entryOfRevision(revision); });
-    const std::uint64_t term = index == 0 ? 0 : table.termAt(index);
-    if (term == 0) return std::nullopt;
-    return observe::EntryRef{index, term};
+    const auto store = offline->store();
+    std::uint64_t index = offline->info().consistentIndex + 1;
+    for (std::uint64_t end = offline->info().replayedIndex + 1; index < end;) {
+        const std::uint64_t middle = index + (end - index) / 2;
+        if (const auto each = store->outcome(middle); each && each->revision < revision)
+            index = middle + 1;
+        else
+            end = middle;
+    }
+    const auto found = store->outcome(index);
+    if (!found || found->revision != revision || table.termAt(index) == 0) return std::nullopt;
+    return observe::EntryRef{index, table.termAt(index)};
 }
 
 QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const {
