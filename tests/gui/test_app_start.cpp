@@ -27,7 +27,8 @@ private slots:
     void aFileAloneIsARecording() {
         QTemporaryDir folder;
         const QString file = folder.filePath("a lesson.raftrace");
-        QVERIFY(QFile(file).open(QIODevice::WriteOnly));
+        QFile recording(file);
+        QVERIFY(recording.open(QIODevice::WriteOnly) && recording.write("RAFTRACE") > 0 && recording.flush());
         const auto options = parseOptions({"raftarium", file});
         QVERIFY(options.ok());
         QCOMPARE(options->replay, file);

@@ -281,7 +281,9 @@ private Q_SLOTS:
         QCOMPARE(OfflineStore::load(path("absent")).error().code, base::Errc::notFound);
         QVERIFY(OfflineStore::load(path("")).error().text.find("is not a data directory") != std::string::npos);
         writeWholeFile(path("text"), std::string(10000, 'x'));
-        QCOMPARE(OfflineStore::load(path("text")).error().code, base::Errc::corruption);
+        const base::Error text = OfflineStore::load(path("text")).error();
+        QCOMPARE(text.code, base::Errc::invalidArgument);
+        QVERIFY2(text.text.find("is a text file") != std::string::npos, text.text.c_str());
         FakeLog log;
         const auto last = log.puts(1000);
         FakeMember{.log = log}.writeDatabase(path("good.db"), last);
