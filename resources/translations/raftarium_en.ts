@@ -297,10 +297,10 @@
 <context>
     <name>PlanView</name>
     <message numerus="yes">
-        <source>Use the newest value for %Ln keys</source>
+        <source>Guess the newest value for %Ln keys</source>
         <translation>
-            <numerusform>Use the newest value for %Ln key</numerusform>
-            <numerusform>Use the newest value for %Ln keys</numerusform>
+            <numerusform>Guess the newest value for %Ln key</numerusform>
+            <numerusform>Guess the newest value for %Ln keys</numerusform>
         </translation>
     </message>
 </context>

@@ -1713,7 +1713,7 @@
     </message>
     <message>
         <source>No matches. Try a topic, such as “WAL”, or “kn3” for “Kill n3”.</source>
-        <translation>没有匹配项。可以试试主题（如“WAL”）或缩写（“kn3”能找到“Kill n3”）。</translation>
+        <translation>没有匹配项。可以试试主题（如“WAL”）或缩写（“杀n3”能找到“杀死 n3”）。</translation>
     </message>
 </context>
 <context>
@@ -2215,10 +2215,6 @@
     <message>
         <source>{0} is larger than {1} GiB; split it into smaller files</source>
         <translation>{0} 超过 {1} GiB，请拆分成多个较小的文件</translation>
-    </message>
-    <message>
-        <source>{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; an object of keys and values such as {4}; or the output of &apos;{5}&apos;</source>
-        <translation>{0}，第 {1}&#xa0;行：{2}。支持的格式：{3} 这样的行，每行一个或放在列表中；由键和值组成的对象，例如 {4}；以及“{5}”的输出</translation>
     </message>
     <message>
         <source>{0} contains no keys</source>
@@ -2808,6 +2804,102 @@
         <source>the file is binary. If it is a snapshot, open it in the app and click Restore</source>
         <translation>这是一个二进制文件。如果它是快照，请在应用中打开它并点击“恢复”</translation>
     </message>
+    <message>
+        <source>it was zipped again with a password or an unsupported compression method; unpack it, and zip it with the default settings</source>
+        <translation>它被重新打包时加了密码或用了不支持的压缩方法；请先解压，再用默认设置打成 zip 包</translation>
+    </message>
+    <message>
+        <source>it contains {0}, so it is damaged or was zipped again with other files; use the original, or remove that file from the archive</source>
+        <translation>它含有 {0}，说明它已损坏，或与其他文件一起被重新打包；请使用原文件，或从压缩包中删除该文件</translation>
+    </message>
+    <message>
+        <source>the file is not JSON; convert CSV, YAML or plain text to JSON first</source>
+        <translation>文件不是 JSON；请先把 CSV、YAML 或纯文本转换为 JSON</translation>
+    </message>
+    <message>
+        <source>{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; a map of keys to values such as {4}; or the output of &apos;{5}&apos; or &apos;{6}&apos;</source>
+        <translation>{0}，第 {1}&#xa0;行：{2}。支持的格式：{3} 这样的行，每行一个或放在列表中；键到值的映射，例如 {4}；以及“{5}”或“{6}”的输出</translation>
+    </message>
+    <message>
+        <source>the object with the fields {0} and {1} could be one row, or a map of keys to values. For a row, use only the fields &quot;key&quot; and &quot;value&quot;. For a map, write a row for each key, as {2} does</source>
+        <translation>含有字段 {0} 和 {1} 的对象既可能是一行，也可能是键到值的映射。若是一行，请只使用字段“key”和“value”；若是映射，请把每个键写成一行，例如使用 {2}</translation>
+    </message>
+    <message>
+        <source>the row has Consul&apos;s fields, but the value of {0} is not Base64. Import Consul&apos;s output unchanged, or keep only &quot;key&quot; and &quot;value&quot; to import the values as plain text</source>
+        <translation>该行含有 Consul 的字段，但 {0} 的值不是 Base64。请导入未经修改的 Consul 输出；若要按纯文本导入这些值，请只保留“key”和“value”</translation>
+    </message>
+    <message>
+        <source>&quot;kvs&quot; has several versions of {0}. Keep only the version that you want to import, or export the key with &quot;get&quot; instead of &quot;history&quot;</source>
+        <translation>“kvs”中有 {0} 的多个版本。请只保留要导入的版本，或改用“get”而不是“history”导出该键</translation>
+    </message>
+    <message>
+        <source>the file has both rows, with the fields &quot;key&quot; and &quot;value&quot;, and objects that could be maps of keys to values. Use only rows or only maps</source>
+        <translation>文件中既有含字段“key”和“value”的行，又有可能是键到值映射的对象。请只使用行，或只使用映射</translation>
+    </message>
+    <message>
+        <source>only some rows have Consul&apos;s fields, so the values could be Base64 or plain text. Give &quot;flags&quot; to every row for Base64, or to none for text</source>
+        <translation>只有部分行含有 Consul 的字段，因此值既可能是 Base64，也可能是纯文本。若是 Base64，请给每一行加上“flags”；若是纯文本，请全部去掉</translation>
+    </message>
+    <message>
+        <source>rows with a key and a value</source>
+        <translation>含有键和值的行</translation>
+    </message>
+    <message>
+        <source>a map of keys to values</source>
+        <translation>键到值的映射</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s JSON (Base64 is decoded; revisions and other metadata are not imported)</source>
+        <translation>etcd 的 JSON（解码 Base64；不导入 revision 等元数据）</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s rows as plain text (revisions and other metadata are not imported)</source>
+        <translation>纯文本形式的 etcd 行（不导入 revision 等元数据）</translation>
+    </message>
+    <message>
+        <source>Consul&apos;s JSON (Base64 values are decoded; flags and indexes are not imported)</source>
+        <translation>Consul 的 JSON（解码 Base64 值；不导入 flags 和索引）</translation>
+    </message>
+    <message>
+        <source>{0}, and also {1}</source>
+        <translation>{0}，以及 {1}</translation>
+    </message>
+    <message>
+        <source>only the keys or only the values look like Base64. Name a Base64 field &quot;key64&quot; or &quot;value64&quot;, or keep only &quot;key&quot; and &quot;value&quot; for plain text</source>
+        <translation>只有键或只有值看起来是 Base64。请把 Base64 字段命名为“key64”或“value64”；若是纯文本，请只保留“key”和“value”</translation>
+    </message>
+    <message>
+        <source>To write the doubtful values anyway, use &apos;{0}&apos;.</source>
+        <translation>若仍要写入存疑的值，请使用“{0}”。</translation>
+    </message>
+    <message>
+        <source>a string has only one half of a Unicode surrogate pair; complete or remove the escape between {0} and {1}</source>
+        <translation>字符串中的 Unicode 代理对只有一半；请补全或删除介于 {0} 和 {1} 之间的转义序列</translation>
+    </message>
+    <message>
+        <source>a backslash in a string does not start a valid escape; write a literal backslash twice, as in {0}</source>
+        <translation>字符串中的反斜杠没有构成有效的转义序列；反斜杠本身要写两次，例如 {0}</translation>
+    </message>
+    <message>
+        <source>other text follows the JSON; remove it</source>
+        <translation>JSON 之后还有其他文本；请将其删除</translation>
+    </message>
+    <message>
+        <source>found a word without double quotes around it</source>
+        <translation>发现未用双引号括起的单词</translation>
+    </message>
+    <message>
+        <source>this is the output of etcdctl&apos;s &quot;del&quot; or &quot;put&quot;, not of &quot;get&quot;. To import the previous values that it lists, convert it with {0}</source>
+        <translation>这是 etcdctl 的“del”或“put”的输出，而不是“get”的输出。若要导入其中列出的旧值，请用 {0} 转换</translation>
+    </message>
+    <message>
+        <source>this is etcd&apos;s response to a command other than &quot;get&quot;, such as &quot;watch&quot;, &quot;del&quot; or &quot;txn&quot;. Export the keys with &quot;get&quot;</source>
+        <translation>这是 etcd 对“get”以外的命令（如“watch”“del”或“txn”）的响应。请用“get”导出这些键</translation>
+    </message>
+    <message>
+        <source>the row has both {0} and {1}, and they differ; keep only one of them</source>
+        <translation>该行同时有 {0} 和 {1}，且内容不同；请只保留其中一个</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -3067,10 +3159,6 @@
         <translation>zip 压缩包超出限制（{0}）。请先解压再评分。</translation>
     </message>
     <message>
-        <source>This file is not a Raftarium recording.</source>
-        <translation>此文件不是 Raftarium 录像。</translation>
-    </message>
-    <message>
         <source>Symbolic links to folders are not followed. To grade this folder, pass it on the command line.</source>
         <translation>不会进入指向文件夹的链接。如需评分，请在命令行中直接指定它。</translation>
     </message>
@@ -3193,6 +3281,14 @@
     <message>
         <source>2nd vote: {0}</source>
         <translation>第二轮：{0}</translation>
+    </message>
+    <message>
+        <source>This file is not a Raftarium recording. It is {0}.</source>
+        <translation>此文件不是 Raftarium 录像，而是{0}。</translation>
+    </message>
+    <message>
+        <source>This file is not a Raftarium recording. It is {0}; {1}.</source>
+        <translation>此文件不是 Raftarium 录像，而是{0}；{1}。</translation>
     </message>
 </context>
 <context>
@@ -5034,6 +5130,233 @@
     </message>
 </context>
 <context>
+    <name>FileKind</name>
+    <message>
+        <source>a pipe, socket or device</source>
+        <translation>管道、套接字或设备</translation>
+    </message>
+    <message>
+        <source>an empty file</source>
+        <translation>空文件</translation>
+    </message>
+    <message>
+        <source>a folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>a member&apos;s data directory</source>
+        <translation>成员的数据目录</translation>
+    </message>
+    <message>
+        <source>a folder of WAL segments</source>
+        <translation>存放 WAL 段的文件夹</translation>
+    </message>
+    <message>
+        <source>the folder of a Raftarium cluster</source>
+        <translation>一个 Raftarium 集群的文件夹</translation>
+    </message>
+    <message>
+        <source>an unpacked situation</source>
+        <translation>已解压的局面</translation>
+    </message>
+    <message>
+        <source>a k3s folder with a SQLite database</source>
+        <translation>含有 SQLite 数据库的 k3s 文件夹</translation>
+    </message>
+    <message>
+        <source>a WAL segment</source>
+        <translation>一个 WAL 段</translation>
+    </message>
+    <message>
+        <source>an etcd database or snapshot</source>
+        <translation>一个 etcd 数据库或快照</translation>
+    </message>
+    <message>
+        <source>the database of a Raftarium node</source>
+        <translation>一个 Raftarium 节点的数据库</translation>
+    </message>
+    <message>
+        <source>a compressed snapshot</source>
+        <translation>压缩过的快照</translation>
+    </message>
+    <message>
+        <source>a Raft snapshot (.snap)</source>
+        <translation>一个 Raft 快照（.snap）</translation>
+    </message>
+    <message>
+        <source>a Raftarium recording</source>
+        <translation>一份 Raftarium 录像</translation>
+    </message>
+    <message>
+        <source>a situation</source>
+        <translation>局面</translation>
+    </message>
+    <message>
+        <source>the settings file of a Raftarium cluster</source>
+        <translation>一个 Raftarium 集群的设置文件</translation>
+    </message>
+    <message>
+        <source>a lesson</source>
+        <translation>课程文件</translation>
+    </message>
+    <message>
+        <source>an exercise</source>
+        <translation>练习文件</translation>
+    </message>
+    <message>
+        <source>a schedule</source>
+        <translation>剧本文件</translation>
+    </message>
+    <message>
+        <source>a JSON file</source>
+        <translation>一个 JSON 文件</translation>
+    </message>
+    <message>
+        <source>a PEM certificate or key</source>
+        <translation>一个 PEM 证书或私钥</translation>
+    </message>
+    <message>
+        <source>an HTML page</source>
+        <translation>一个 HTML 页面</translation>
+    </message>
+    <message>
+        <source>a text file</source>
+        <translation>文本文件</translation>
+    </message>
+    <message>
+        <source>an archive ({0})</source>
+        <translation>压缩包（{0}）</translation>
+    </message>
+    <message>
+        <source>a truncated or damaged archive ({0})</source>
+        <translation>不完整或已损坏的压缩包（{0}）</translation>
+    </message>
+    <message>
+        <source>an office document</source>
+        <translation>办公文档</translation>
+    </message>
+    <message>
+        <source>a SQLite database</source>
+        <translation>一个 SQLite 数据库</translation>
+    </message>
+    <message>
+        <source>a file in {0} format</source>
+        <translation>一个 {0} 格式的文件</translation>
+    </message>
+    <message>
+        <source>a binary file of an unknown format</source>
+        <translation>格式未知的二进制文件</translation>
+    </message>
+    <message>
+        <source>a write-ahead log</source>
+        <translation>预写日志</translation>
+    </message>
+    <message>
+        <source>a WAL directory</source>
+        <translation>一个 WAL 目录</translation>
+    </message>
+    <message>
+        <source>a data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>a database, snapshot or data directory</source>
+        <translation>数据库、快照或数据目录</translation>
+    </message>
+    <message>
+        <source>a database or snapshot</source>
+        <translation>数据库或快照</translation>
+    </message>
+    <message>
+        <source>an etcd snapshot</source>
+        <translation>一个 etcd 快照</translation>
+    </message>
+    <message>
+        <source>a situation, recording, WAL or snapshot</source>
+        <translation>局面、录像、WAL 或快照</translation>
+    </message>
+    <message>
+        <source>an archive ({0}) that contains {1}</source>
+        <translation>包含{1}的压缩包（{0}）</translation>
+    </message>
+    <message>
+        <source>read it with &apos;raftariumctl {0} {1}&apos;</source>
+        <translation>请用“raftariumctl {0} {1}”读取它</translation>
+    </message>
+    <message>
+        <source>check it with &apos;raftariumctl {0} check {1}&apos;</source>
+        <translation>请用“raftariumctl {0} check {1}”检查它</translation>
+    </message>
+    <message>
+        <source>save its content to a regular file first</source>
+        <translation>请先把它的内容保存为普通文件</translation>
+    </message>
+    <message>
+        <source>save or copy it again</source>
+        <translation>请重新保存或复制</translation>
+    </message>
+    <message>
+        <source>read it with &apos;raftariumctl db dump {0}&apos;, or create a snapshot of it with &apos;raftariumctl db export&apos;</source>
+        <translation>请用“raftariumctl db dump {0}”读取它，或用“raftariumctl db export”为它生成快照</translation>
+    </message>
+    <message>
+        <source>it holds no v3 keys, so use the data directory that contains it</source>
+        <translation>它不含 v3 的键，请改用它所在的数据目录</translation>
+    </message>
+    <message>
+        <source>open it in the app, or examine its nodes&apos; data directories with &apos;raftariumctl postmortem {0}&apos;</source>
+        <translation>请在应用中打开它，或用“raftariumctl postmortem {0}”检查各节点的数据目录</translation>
+    </message>
+    <message>
+        <source>open the cluster&apos;s folder in the app</source>
+        <translation>请在应用中打开集群的文件夹</translation>
+    </message>
+    <message>
+        <source>open it by itself in the app, or with &apos;raftariumctl cluster start NAME --from {0}&apos;</source>
+        <translation>请在应用中单独打开它，或使用“raftariumctl cluster start NAME --from {0}”</translation>
+    </message>
+    <message>
+        <source>zip it again, and open the archive in the app or with &apos;raftariumctl cluster start NAME --from FILE&apos;</source>
+        <translation>请重新把它打成 zip 包，再在应用中打开，或使用“raftariumctl cluster start NAME --from FILE”</translation>
+    </message>
+    <message>
+        <source>if it holds keys, import them with &apos;raftariumctl keys import {0}&apos;</source>
+        <translation>如果其中是键，请用“raftariumctl keys import {0}”导入</translation>
+    </message>
+    <message>
+        <source>pass it to --cacert, --cert or --key</source>
+        <translation>请把它传给 --cacert、--cert 或 --key</translation>
+    </message>
+    <message>
+        <source>open it in a browser</source>
+        <translation>请在浏览器中打开它</translation>
+    </message>
+    <message>
+        <source>unpack it with {0} first</source>
+        <translation>请先用 {0} 解压</translation>
+    </message>
+    <message>
+        <source>k3s uses SQLite instead of etcd unless it was started with --cluster-init</source>
+        <translation>除非启动时加了 --cluster-init，否则 k3s 使用 SQLite 而不是 etcd</translation>
+    </message>
+    <message>
+        <source>choose another file</source>
+        <translation>请选择其他文件</translation>
+    </message>
+    <message>
+        <source>{0} is {1}, not {2}; {3}</source>
+        <translation>{0} 是{1}，不是{2}；{3}</translation>
+    </message>
+    <message>
+        <source>unpack it with {0} first, as in &apos;{0} &lt; {1} &gt; NEW_FILE&apos;</source>
+        <translation>请先用 {0} 解压，例如 &apos;{0} &lt; {1} &gt; NEW_FILE&apos;</translation>
+    </message>
+    <message>
+        <source>{0} is {1}; {2}</source>
+        <translation>{0} 是{1}；{2}</translation>
+    </message>
+</context>
+<context>
     <name>FilterBar</name>
     <message numerus="yes">
         <source>%Ln matches</source>
@@ -5911,6 +6234,26 @@
         <source>its lease expired or was revoked</source>
         <translation>其租约已过期或被撤销</translation>
     </message>
+    <message>
+        <source>Some keys are doubtful, so changes to them may be missing or wrong.</source>
+        <translation>有些键存疑，因此它们的变更可能缺失或有误。</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot mark keys as doubtful. It has a guess for each of them, which looks certain after a restore, so keep the list of these keys.</source>
+        <translation>快照无法标记存疑的键。这些键在快照中的值只是猜测，恢复后却与确定的值无异，因此请保留这些键的列表。</translation>
+    </message>
+    <message>
+        <source>Each doubtful value is a guess. The file marks it with &quot;certain&quot;:false, and lists the other possible values.</source>
+        <translation>存疑的值只是猜测。文件用 &quot;certain&quot;:false 标记它们，并列出其他可能的值。</translation>
+    </message>
+    <message>
+        <source>Each doubtful object is a guess. YAML can only mark it with a comment, which kubectl ignores, so review these objects before you apply the file.</source>
+        <translation>存疑的对象只是猜测。YAML 只能用注释标记它们，而 kubectl 会忽略注释，因此请在应用该文件前检查这些对象。</translation>
+    </message>
+    <message>
+        <source>The file lacks {0} of the doubtful keys, because they may not have existed. Restore shows their possible values: {1}</source>
+        <translation>有 {0} 个存疑的键可能并不存在，因此未写入文件。“恢复”会显示它们可能的值：{1}</translation>
+    </message>
 </context>
 <context>
     <name>HistoryAxis</name>
@@ -6435,6 +6778,10 @@
     <message>
         <source>%1 s left</source>
         <translation>剩余 %1 秒</translation>
+    </message>
+    <message>
+        <source>Doubtful: this key’s latest state is a guess. It could also be %1.</source>
+        <translation>存疑：此键的最新状态只是猜测，也可能是 %1。</translation>
     </message>
 </context>
 <context>
@@ -7854,6 +8201,10 @@
     <message>
         <source>%1 (not checked)</source>
         <translation>%1（未检查）</translation>
+    </message>
+    <message>
+        <source>Raft compares logs, not stored data, so it does not repair this. Wipe or replace each node that has wrong data, and then disarm any alarm.</source>
+        <translation>Raft 只比较日志，不比较存储的数据，因此不会自行修复。请清空或替换数据有误的节点，然后解除告警。</translation>
     </message>
 </context>
 <context>
@@ -10339,18 +10690,6 @@
         <translation>{0} 位于成员自己的文件夹中；请将快照保存到其他文件夹</translation>
     </message>
     <message>
-        <source>{0} is not a database or snapshot: the file is empty</source>
-        <translation>{0} 不是数据库或快照：文件为空</translation>
-    </message>
-    <message>
-        <source>{0} is compressed or archived; unpack it with {1} first</source>
-        <translation>{0} 是压缩或归档文件；请先用 {1} 解开</translation>
-    </message>
-    <message>
-        <source>{0} is not a database; open the data directory that contains it</source>
-        <translation>{0} 不是数据库；请打开它所在的数据目录</translation>
-    </message>
-    <message>
         <source>{0} is not a database or snapshot, or its first pages are damaged</source>
         <translation>{0} 不是数据库或快照，或者其开头几页已损坏</translation>
     </message>
@@ -10369,10 +10708,6 @@
     <message>
         <source>the compressed file {0} is truncated or damaged; copy it again</source>
         <translation>压缩文件 {0} 不完整或已损坏；请重新复制</translation>
-    </message>
-    <message>
-        <source>{0} is not a compressed snapshot; if it is an archive of directories, unpack it with tar or unzip first</source>
-        <translation>{0} 不是压缩的快照；如果它是目录的归档，请先用 tar 或 unzip 解开</translation>
     </message>
     <message>
         <source>the compressed file {0} holds more than {1} GiB; unpack it first</source>
@@ -10467,18 +10802,6 @@
         <translation>该数据库是从快照恢复的，不属于这份 WAL</translation>
     </message>
     <message>
-        <source>{0} is a SQLite database, not an etcd store; k3s uses SQLite unless it was started with --cluster-init</source>
-        <translation>{0} 是 SQLite 数据库，不是 etcd 存储；除非启动时加了 --cluster-init，否则 k3s 使用 SQLite</translation>
-    </message>
-    <message>
-        <source>{0} is not a database or snapshot of etcd; its format is {1}</source>
-        <translation>{0} 不是 etcd 的数据库或快照；它的格式是 {1}</translation>
-    </message>
-    <message>
-        <source>{0} is not a database or snapshot: the file contains text</source>
-        <translation>{0} 不是数据库或快照：文件内容是文本</translation>
-    </message>
-    <message>
         <source>The cluster’s requests name users, but its users and roles are lost, so this store has authentication disabled. After a restore, any client can read and write all keys.</source>
         <translation>集群的请求带有用户名，但用户和角色已经丢失，因此这份存储没有启用认证。恢复之后，任何客户端都能读写所有键。</translation>
     </message>
@@ -10537,6 +10860,18 @@
     <message>
         <source>the backup ends at index {0}, but the log starts at index {1}</source>
         <translation>备份止于索引 {0}，但日志从索引 {1} 开始</translation>
+    </message>
+    <message>
+        <source>{0} is {1}</source>
+        <translation>{0} 是{1}</translation>
+    </message>
+    <message>
+        <source>{0} is {1} that contains a data directory; use {2} instead</source>
+        <translation>{0} 是{1}，其中含有一个数据目录；请改用 {2}</translation>
+    </message>
+    <message>
+        <source>{0} is {1} that contains several data directories; use one of them: {2}</source>
+        <translation>{0} 是{1}，其中含有多个数据目录；请使用其中之一：{2}</translation>
     </message>
 </context>
 <context>
@@ -11503,10 +11838,6 @@
         <translation>跳过：B 之后有变更</translation>
     </message>
     <message>
-        <source>Skip: no value chosen</source>
-        <translation>跳过：未选择值</translation>
-    </message>
-    <message>
         <source>Skip: value unknown</source>
         <translation>跳过：值未知</translation>
     </message>
@@ -11543,10 +11874,6 @@
         <translation>已覆盖</translation>
     </message>
     <message>
-        <source>All values are empty. The file may have been exported with --keys-only.</source>
-        <translation>所有值都是空的。这个文件可能是用 --keys-only 导出的。</translation>
-    </message>
-    <message>
         <source>A key whose outcome is unknown is either at its source or at its target.</source>
         <translation>结果未知的键要么还在源位置，要么已在目标位置。</translation>
     </message>
@@ -11565,10 +11892,6 @@
     <message>
         <source>the request containing the key &quot;{0}&quot; is too large (the key and its value take {1} bytes). Leave the key out, or raise --max-request-bytes. The cluster reported: {2}</source>
         <translation>包含键“{0}”的请求太大（键和值共 {1} 字节）。请去掉这个键，或调高 --max-request-bytes。集群报告：{2}</translation>
-    </message>
-    <message>
-        <source>the file has no values and would erase the value of &quot;{0}&quot;. Export the keys again without --keys-only</source>
-        <translation>文件中没有值，导入会清空“{0}”的值。请去掉 --keys-only 重新导出</translation>
     </message>
     <message>
         <source>These keys were deleted at different revisions, from {0} to {1}. To leave out the earlier deletions, enter a revision.</source>
@@ -11595,10 +11918,6 @@
         <translation>文件表明还有更多的键，它很可能是用 --limit 导出的。</translation>
     </message>
     <message>
-        <source>Some keys appear more than once in the file. The last value of each is used.</source>
-        <translation>有些键在文件中出现了不止一次，将使用各自的最后一个值。</translation>
-    </message>
-    <message>
         <source>Only &quot;{0}&quot; ends in a slash, so &quot;{1}&quot; becomes &quot;{2}&quot;.</source>
         <translation>只有“{0}”以斜杠结尾，因此“{1}”会变成“{2}”。</translation>
     </message>
@@ -11618,18 +11937,106 @@
         <source>Keys that were deleted before the compaction at revision {0} are not listed. A copy of a member&apos;s data directory may still have them.</source>
         <translation>在修订版本 {0} 的压缩之前删除的键不会列出。成员数据目录的副本中可能还有这些键。</translation>
     </message>
+    <message>
+        <source>The target has the source&apos;s cluster ID but different data, so it is treated as another cluster.</source>
+        <translation>目标与源的集群 ID 相同，但数据不同，因此视为另一个集群。</translation>
+    </message>
+    <message>
+        <source>The target has the source&apos;s cluster ID, so it is treated as the same cluster. If it is a separate one, use Export and Import instead.</source>
+        <translation>目标与源的集群 ID 相同，因此视为同一个集群。如果它是独立的集群，请改用导出和导入。</translation>
+    </message>
+    <message>
+        <source>A cluster ID is unknown, so the target is treated as the same cluster as the source. If it is a separate one, use Export and Import instead.</source>
+        <translation>有一方的集群 ID 未知，因此把目标与源视为同一个集群。如果它是独立的集群，请改用导出和导入。</translation>
+    </message>
+    <message>
+        <source>{0}. {1}</source>
+        <translation>{0}。{1}</translation>
+    </message>
+    <message>
+        <source>{0} marks all of its keys as deleted, so there is nothing to import</source>
+        <translation>{0} 把所有键都标记为已删除，因此没有可导入的内容</translation>
+    </message>
+    <message>
+        <source>These keys appear more than once in the file, and the last value of each is used: {0}.</source>
+        <translation>以下键在文件中出现多次，各自使用最后一个值：{0}。</translation>
+    </message>
+    <message>
+        <source>These keys are left out, because the file marks them as deleted: {0}.</source>
+        <translation>文件把以下键标记为已删除，因此不导入：{0}。</translation>
+    </message>
+    <message>
+        <source>File format: {0}</source>
+        <translation>文件格式：{0}</translation>
+    </message>
+    <message>
+        <source>These keys are skipped, because the file marks their values as doubtful: {0}.</source>
+        <translation>文件把以下键的值标记为存疑，因此跳过：{0}。</translation>
+    </message>
+    <message>
+        <source>These keys are included, although the file marks their values as doubtful: {0}.</source>
+        <translation>虽然文件把以下键的值标记为存疑，仍会包含它们：{0}。</translation>
+    </message>
+    <message>
+        <source>These keys are skipped, because the file marks their values as unknown: {0}.</source>
+        <translation>文件把以下键的值标记为未知，因此跳过：{0}。</translation>
+    </message>
+    <message>
+        <source>These keys are left out, because the file is not certain that they existed: {0}.</source>
+        <translation>文件无法确定以下键是否存在过，因此不导入：{0}。</translation>
+    </message>
+    <message>
+        <source>These fields of the file are ignored: {0}.</source>
+        <translation>已忽略文件中的以下字段：{0}。</translation>
+    </message>
+    <message>
+        <source>The file says that its source was incomplete, so keys may be missing or outdated.</source>
+        <translation>文件表明其来源不完整，因此键可能缺失或已过时。</translation>
+    </message>
+    <message>
+        <source>Every &quot;{0}&quot; looks like Base64, but is imported as it is written. To decode it, rename the field to &quot;{0}64&quot;.</source>
+        <translation>每个“{0}”看起来都是 Base64，但仍按原样导入。若要解码，请把该字段改名为“{0}64”。</translation>
+    </message>
+    <message>
+        <source>Every key is binary after decoding its Base64. If the file has plain text, import only the list inside &quot;kvs&quot;, with the fields &quot;key&quot; and &quot;value&quot;.</source>
+        <translation>解码 Base64 后，所有键都是二进制数据。如果文件内容是纯文本，请只导入“kvs”中的列表，并只保留字段“key”和“value”。</translation>
+    </message>
+    <message>
+        <source>(hidden)</source>
+        <translation>（已隐藏）</translation>
+    </message>
+    <message>
+        <source>These keys have no value in the file, so they may have been exported with --keys-only: {0}.</source>
+        <translation>以下键在文件中没有值，可能是用 --keys-only 导出的：{0}。</translation>
+    </message>
+    <message>
+        <source>The prefix &quot;{0}&quot; does not end in a slash, so it also matches {1}, which adds {2} of the keys. To leave them out, use &quot;{0}/&quot;.</source>
+        <translation>前缀“{0}”不以斜杠结尾，因此也匹配 {1}，多出 {2} 个键。若要排除它们，请使用“{0}/”。</translation>
+    </message>
+    <message>
+        <source>Skip: doubtful</source>
+        <translation>跳过：存疑</translation>
+    </message>
+    <message>
+        <source>all or part of the file has no values and would erase the value of &quot;{0}&quot;. Export the keys again without --keys-only</source>
+        <translation>文件的全部或部分内容没有值，会清空“{0}”的值。请不带 --keys-only 重新导出这些键</translation>
+    </message>
+    <message>
+        <source>These keys or their values look like plain text, but this format uses Base64, so they are decoded to binary data: {0}. To import plain text, use rows with only &quot;key&quot; and &quot;value&quot;.</source>
+        <translation>以下键或它们的值看起来是纯文本，但此格式使用 Base64，因此会被解码为二进制数据：{0}。若要导入纯文本，请使用只含“key”和“value”的行。</translation>
+    </message>
 </context>
 <context>
     <name>PlanView</name>
-    <message numerus="yes">
-        <source>Use the newest value for %Ln keys</source>
-        <translation>
-            <numerusform>对 %Ln 个键使用最新的值</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Preview</source>
         <translation>预览</translation>
+    </message>
+    <message numerus="yes">
+        <source>Guess the newest value for %Ln keys</source>
+        <translation>
+            <numerusform>对 %Ln 个键猜用最新值</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16034,6 +16441,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)</source>
         <translation>打开集群、录像、WAL 或运行中的 etcd（Ctrl+O）</translation>
     </message>
+    <message>
+        <source>Opening failed</source>
+        <translation>打开失败</translation>
+    </message>
 </context>
 <context>
     <name>StatusPill</name>
@@ -16660,6 +17071,41 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>Stores</name>
+    <message>
+        <source>{0}. {1}</source>
+        <translation>{0}。{1}</translation>
+    </message>
+    <message>
+        <source>The data on {0} matches</source>
+        <translation>{0} 上的数据一致</translation>
+    </message>
+    <message>
+        <source>The data on {0} differs from the majority</source>
+        <translation>{0} 上的数据与多数派不一致</translation>
+    </message>
+    <message>
+        <source>The data differs between {0}, and no majority shows which is right</source>
+        <translation>{0} 的数据不一致，且没有多数派能表明哪一份正确</translation>
+    </message>
+    <message>
+        <source>{0} on {1}</source>
+        <translation>{0}（{1}）</translation>
+    </message>
+    <message>
+        <source>{0}, but {1}</source>
+        <translation>{0}，而另有 {1}</translation>
+    </message>
+    <message>
+        <source>{0}: at revision {1}, the hash is {2}</source>
+        <translation>{0}：在修订版本 {1} 处，哈希为 {2}</translation>
+    </message>
+    <message>
+        <source>{0}: at applied index {1}, the revision is {2}</source>
+        <translation>{0}：在已应用索引 {1} 处，修订版本为 {2}</translation>
+    </message>
+</context>
+<context>
     <name>StudentDialogs</name>
     <message>
         <source>Open an exercise file</source>
@@ -17188,6 +17634,13 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Describe each stage</source>
         <translation>说明每个阶段</translation>
+    </message>
+</context>
+<context>
+    <name>TransferDialogs</name>
+    <message>
+        <source>%1. The keys are read from a node that may have wrong values, so repair the cluster first.</source>
+        <translation>%1。读取这些键的节点上的值可能有误，请先修复集群。</translation>
     </message>
 </context>
 <context>
@@ -19555,10 +20008,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 <context>
     <name>WriteDialog</name>
     <message>
-        <source>Choose a file that Raftarium exported, or the output of “etcdctl get --prefix -w json”.</source>
-        <translation>请选择 Raftarium 导出的文件，或“etcdctl get --prefix -w json”的输出。</translation>
-    </message>
-    <message>
         <source>Choose the cluster to write to.</source>
         <translation>请选择要写入的集群。</translation>
     </message>
@@ -19717,6 +20166,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>No node is reachable.</source>
         <translation>没有可连接的节点。</translation>
+    </message>
+    <message>
+        <source>Choose a file from Raftarium’s Export, “etcdctl get --prefix -w json” or “consul kv export”.</source>
+        <translation>请选择 Raftarium 导出的文件，或“etcdctl get --prefix -w json”、“consul kv export”的输出。</translation>
     </message>
 </context>
 <context>
@@ -19901,12 +20354,16 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>在修订版本 %1 之后被标记为删除</translation>
     </message>
     <message>
-        <source>Possible at A</source>
-        <translation>在 A 处可能是</translation>
-    </message>
-    <message>
         <source>Unknown, because a read failed: %1</source>
         <translation>读取失败，无法确定：%1</translation>
+    </message>
+    <message>
+        <source>Could also be</source>
+        <translation>也可能是</translation>
+    </message>
+    <message>
+        <source>Possible at B</source>
+        <translation>在 B 处可能是</translation>
     </message>
 </context>
 <context>
@@ -20125,10 +20582,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1 no longer exists.</source>
         <translation>%1 已经不存在。</translation>
-    </message>
-    <message>
-        <source>%1 is not a situation, recording, WAL or snapshot.</source>
-        <translation>%1 不是局面、录像、WAL 或快照。</translation>
     </message>
 </context>
 <context>
@@ -20422,6 +20875,37 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>truncated at byte %1</source>
         <translation>从字节 %1 开始截断</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::DataHealth</name>
+    <message>
+        <source>Data differs</source>
+        <translation>数据不一致</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Data damaged</source>
+        <translation>数据已损坏</translation>
+    </message>
+    <message>
+        <source>A value in %1’s store was damaged on purpose.</source>
+        <translation>%1 的存储中有一个值被故意损坏。</translation>
+    </message>
+    <message>
+        <source>CORRUPT alarm</source>
+        <translation>CORRUPT 告警</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm blocks writes until it is disarmed.</source>
+        <translation>CORRUPT 告警会阻止写入，直到告警被解除。</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm for %1 blocks writes until it is disarmed.</source>
+        <translation>针对 %1 的 CORRUPT 告警会阻止写入，直到告警被解除。</translation>
     </message>
 </context>
 <context>
@@ -22206,6 +22690,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Decoded from CBOR</source>
         <translation>已从 CBOR 解码</translation>
     </message>
+    <message>
+        <source>The copied value is a guess, because the files do not prove it.</source>
+        <translation>复制的值只是猜测，因为文件无法证实它。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::VersionList</name>
@@ -22368,6 +22856,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>This bypasses the Kubernetes API server. It is safer to export YAML and apply it.</source>
         <translation>这会绕过 Kubernetes API 服务器。更安全的做法是导出 YAML 再应用。</translation>
     </message>
+    <message>
+        <source>doubtful</source>
+        <translation>存疑</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::WriteRows</name>
@@ -22384,10 +22876,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>删除于 %1</translation>
     </message>
     <message>
-        <source>Newest</source>
-        <translation>最新</translation>
-    </message>
-    <message>
         <source>WAL entry %1</source>
         <translation>WAL 条目 %1</translation>
     </message>
@@ -22402,6 +22890,18 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>loses its lease</source>
         <translation>失去租约</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>原为 %1</translation>
+    </message>
+    <message>
+        <source>currently %1</source>
+        <translation>当前为 %1</translation>
+    </message>
+    <message>
+        <source>Newest (a guess)</source>
+        <translation>最新（猜测）</translation>
     </message>
 </context>
 </TS>
