@@ -5,7 +5,6 @@
 
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/member_files.h"
-#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/storage/backend/live_rows.h"
 #include "cluster/storage/files/posix_file_system.h"
 

@@ -3,8 +3,6 @@
 
 #include "cluster/inspect/database/member_files.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 

@@ -4,6 +4,7 @@
 // These functions find the files of a member's data directory, Raftarium's or etcd's.
 #pragma once
 
+#include "cluster/archive/file_use.h"
 #include "cluster/base/result.h"
 
 #include <string>
@@ -24,6 +25,10 @@ bool isFileLocked(const std::string& path);
 // `path` is a data directory, its `member`, `member/wal` or `member/snap` folder, or a database file. Fails with
 // Errc::invalidArgument for a file of another kind, and with Errc::notFound for any other folder.
 base::Result<MemberFiles> findMemberFiles(const std::string& path);
+
+// This is archive::checkFileKind() for a reader of one member's files. Given a folder above the data directories, such
+// as an unpacked archive, it fails with Errc::notFound and names them.
+base::Status checkMemberPath(const std::string& path, archive::FileUse use);
 
 // Returns `path` if it is a data directory, and otherwise the data directories up to two levels below it, also inside
 // copied k3s and RKE2 trees. The paths are absolute and sorted.

@@ -4,7 +4,7 @@
 #include "cluster/inspect/listing/wal_dump.h"
 
 #include "cluster/base/coding.h"
-#include "cluster/inspect/database/parent_folder.h"
+#include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_lines.h"
 #include "cluster/inspect/wal/local_files.h"

@@ -4,7 +4,7 @@
 #include "cluster/tools/ctl/ctl_offline.h"
 
 #include "cluster/archive/file_use.h"
-#include "cluster/inspect/database/parent_folder.h"
+#include "cluster/inspect/database/member_files.h"
 #include "cluster/os/atomic_write.h"
 #include "cluster/storage/backend/lmdb_backend.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"

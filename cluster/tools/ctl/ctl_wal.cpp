@@ -4,7 +4,7 @@
 // raftariumctl wal dump, db dump, db damage, db relocate.
 #include "cluster/archive/file_use.h"
 #include "cluster/base/url.h"
-#include "cluster/inspect/database/parent_folder.h"
+#include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/listing/database_dump.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/node/start/damage_store.h"

@@ -5,7 +5,6 @@
 #include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/database/member_files.h"
-#include "cluster/inspect/database/parent_folder.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/keys/key_exporter.h"
