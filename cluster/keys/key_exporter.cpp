@@ -113,7 +113,7 @@ std::vector<base::Text> KeyExporter::notes() const {
             {m_format == Format::json
                  ? RAFTARIUM_TEXT("History",
                                   "Each doubtful value is a guess. The file marks it with \"certain\":false, "
-                                  "and lists the other possible values.")
+                                  "and lists any other values that are known.")
                  : RAFTARIUM_TEXT("History",
                                   "Each doubtful object is a guess. YAML can only mark it with a comment, "
                                   "which kubectl ignores, so review these objects before you apply the file."),
@@ -121,7 +121,7 @@ std::vector<base::Text> KeyExporter::notes() const {
     if (m_maybeAbsent > 0)
         notes.push_back({RAFTARIUM_TEXT("History",
                                         "The file lacks {0} of the doubtful keys, because they may not have existed. "
-                                        "Restore shows their possible values: {1}"),
+                                        "Restore shows what is known about them: {1}"),
                          {m_maybeAbsent, inspect::keyListText(m_firstMaybeAbsent)}});
     if (m_terminating > 0)
         notes.push_back({RAFTARIUM_TEXT("History",

@@ -4,6 +4,7 @@
 #include "cluster/keys/restore_plan.h"
 
 #include "cluster/control/store/key_spans.h"
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 
 #include <algorithm>
@@ -124,6 +125,24 @@ std::optional<WritePlan> planKeptVersion(const RestoreSource& source, const Rest
     return std::move(*plan);
 }
 
+// The replayed store has only a guess for this revision, and its doubtful keys are those of the latest one.
+base::Result<WritePlan> planUncertainRevision(const RestoreSource& source, const RestoreQuery& query,
+                                              const control::Progress& progress) {
+    inspect::SharedHistory history = source.history;
+    if (!history || !history->info().usesWal) {
+        const auto continues = [&progress](const inspect::LoadProgress&) { return !progress || progress(0, 0); };
+        auto read = inspect::readHistory(source.files, {.measuresOtherUsage = false}, continues);
+        if (!read) return read.error();
+        history = std::move(*read);
+    }
+    auto plan = planFromHistory(*history, query, progress);
+    if (!plan) return plan;
+    std::vector<base::Text> caveats = source.files->info().caveats;
+    std::erase_if(caveats, inspect::listsLatestDoubts);
+    plan->notes.insert(plan->notes.begin(), caveats.begin(), caveats.end());
+    return plan;
+}
+
 base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& files, const RestoreQuery& query) {
     const inspect::OfflineInfo info = files.info();
     plan.notes = info.caveats;
@@ -135,8 +154,9 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
             {RAFTARIUM_TEXT("Plan", "Values from WAL entries for which the files record no commit: {0}."),
              {beyondCommit}});
     const std::int64_t revision = query.revision != 0 ? query.revision : info.revision;
-    if (revision < inspect::firstDoubtfulRevision(files)) return {};
     const bool isLatest = revision >= info.revision;
+    if (!isLatest) std::erase_if(plan.notes, inspect::listsLatestDoubts);
+    if (revision < inspect::firstDoubtfulRevision(files)) return {};
     if (!isLatest)
         plan.notes.push_back({RAFTARIUM_TEXT("Plan",
                                              "Some values may be wrong. Their alternatives are known only as of the "
@@ -162,9 +182,8 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
 
 base::Result<WritePlan> planRestore(const RestoreSource& source, const RestoreQuery& query,
                                     const control::Progress& progress) {
-    if (source.files && source.history && source.history->info().usesWal &&
-        inspect::isUncertainPastRevision(*source.files, query.revision))
-        return planFromHistory(*source.history, query, progress);
+    if (source.files && inspect::isUncertainPastRevision(*source.files, query.revision))
+        return planUncertainRevision(source, query, progress);
     const bool compacted = !query.deleted && query.revision > 0 && query.revision < source.compactRevision;
     if (auto kept = compacted ? planKeptVersion(source, query) : std::nullopt) {
         if (auto added = source.files ? addDoubtsOfFiles(*kept, *source.files, query) : base::Status(); !added)

@@ -179,6 +179,35 @@ class TestRestorePlan : public QObject {
                                 "/member/snap/db");
     }
 
+    // Whether "pw" was overwritten and "new" was created is unknown. So "late" has revision 4, 5 or 6, and "early" is
+    // deleted at the next one.
+    static void writeMemberWithLastingDoubts(const std::string& path) {
+        using wire::RequestField;
+        fixture::FakeLog log(1);
+        log.add(wire::encodeV2Put(1, wire::kClusterVersionPath, "3.5.0"));
+        log.put("pw", "original");
+        log.put("early", "1");
+        etcdserverpb::AlarmRequest alarm;
+        alarm.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
+        alarm.set_alarm(etcdserverpb::NOSPACE);
+        log.request(RequestField::alarm, alarm);
+        for (const char* key : {"pw", "new"}) {
+            etcdserverpb::TxnRequest txn;
+            auto& put = *txn.add_success()->mutable_request_txn()->add_success()->mutable_request_put();
+            put.set_key(key);
+            put.set_value("nested");
+            log.request(RequestField::txn, txn);
+        }
+        alarm.set_action(etcdserverpb::AlarmRequest::DEACTIVATE);
+        log.request(RequestField::alarm, alarm);
+        log.put("late", "2");
+        etcdserverpb::DeleteRangeRequest deletion;
+        deletion.set_key("early");
+        const raft::Index last = log.request(RequestField::deleteRange, deletion);
+        std::filesystem::remove(fixture::FakeMember{.log = log, .commit = last, .applied = last}.write(path) +
+                                "/member/snap/db");
+    }
+
     static QString doubtfulKeys(const control::WritePlan& plan) {
         QStringList names;
         for (const control::WriteStep& step : plan.steps)
@@ -367,6 +396,28 @@ private slots:
         db("changes", {"--from=0", "--export", yaml});
         VERIFY_CONTAINS(QString::fromStdString(fixture::readWholeFile(yaml.toStdString())),
                         "# Left out, because its value is doubtful: \"new\"\n");
+    }
+
+    void aPastRevisionHasItsOwnDoubts() {
+        const QTemporaryDir folder;
+        writeMemberWithLastingDoubts(folder.path().toStdString());
+        keys::RestoreSource source = openFiles(folder.path().toStdString());
+        source.history = nullptr;  // the app reads it only for compacted revisions and deleted keys
+        QCOMPARE(doubtfulKeys(keys::planRestore(source, {{{"", true}}}).value()), "new pw");
+        for (const int revision : {3, 5}) {
+            const control::WritePlan plan = keys::planRestore(source, {{{"", true}}, false, revision}).value();
+            QCOMPARE(doubtfulKeys(plan), revision == 3 ? "" : "early late new pw");
+            QProcess process;
+            process.start(buildPath("bin/raftariumctl"),
+                          {"db", "get", folder.path(), "", "--prefix", "--rev", QString::number(revision)});
+            process.waitForFinished(-1);
+            const QString errors = process.readAllStandardError();
+            QCOMPARE(errors.count("Doubtful: "), revision == 3 ? 0 : 4);
+            for (const QString& notes : {errors, QString(notesText(plan))}) {
+                VERIFY_CONTAINS(notes, "depends on etcd");
+                QVERIFY2(!notes.contains("2 of the keys") && !notes.contains("latest revision"), qPrintable(notes));
+            }
+        }
     }
 
     void aFailedReadIsNeverTakenForNoDoubt() {

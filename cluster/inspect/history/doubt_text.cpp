@@ -35,6 +35,10 @@ base::Text otherStatesText(const KeyDoubt& doubt) {
     return list;
 }
 
+bool listsLatestDoubts(const base::Text& caveat) {
+    return caveat.pattern == RAFTARIUM_TEXT("Offline", "The value of {0} of the keys is doubtful: {1}");
+}
+
 base::Text snapshotLosesDoubtsText() {
     return {RAFTARIUM_TEXT("History",
                            "A snapshot cannot mark keys as doubtful. It has a guess for each of them, which looks "

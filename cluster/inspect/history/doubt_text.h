@@ -12,6 +12,8 @@ namespace raftarium::inspect {
 // Returns a list such as: "good" (WAL entry 83), absent, or a value that the files do not show. It shortens long
 // values, and gives only the size of a value that may be a Kubernetes Secret.
 base::Text otherStatesText(const KeyDoubt& doubt);
+// Returns true for the caveat that names a store's doubtful keys, which is right only for its latest revision.
+bool listsLatestDoubts(const base::Text& caveat);
 // Returns the warning for a snapshot that is written from a store with doubtful keys.
 base::Text snapshotLosesDoubtsText();
 

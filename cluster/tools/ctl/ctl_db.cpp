@@ -237,7 +237,8 @@ base::Status runGet(const Arguments& arguments) {
     }
     inspect::RangeQuery query = queryOf(arguments);
     VersionPrinter printer(arguments, (*store)->info(), false);
-    if (auto added = printer.doubts.addAll(**store, query); !added) return added;
+    if (arguments.revision == 0 || arguments.revision >= inspect::firstDoubtfulRevision(**store))
+        if (auto added = printer.doubts.addAll(**store, query); !added) return added;
     if (arguments.revision > 0 && arguments.revision < (*store)->info().compactRevision) suggestWal((*store)->info());
     for (bool more = true; more;) {
         const auto page = (*store)->range(query);

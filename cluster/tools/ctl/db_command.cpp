@@ -6,6 +6,7 @@
 #include "cluster/archive/file_use.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/database/member_files.h"
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/values/value_format.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -94,8 +95,11 @@ base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const Arguments& 
                      ? inspect::OfflineStore::load(arguments.path, arguments.source, ProgressLine().callback())
                      : inspect::loadStoreAt(arguments.path, arguments.source, stopRevision, ProgressLine().callback());
     if (!store) return store;
-    for (const base::Text& warning : (*store)->info().warnings) printNote("Warning: " + warning.english());
-    if ((*store)->info().incomplete && arguments.source == inspect::OfflineOptions())
+    const inspect::OfflineInfo info = (*store)->info();
+    const bool readsPast = arguments.revision > 0 && arguments.revision < info.revision;
+    for (const base::Text& warning : info.warnings)
+        if (!readsPast || !inspect::listsLatestDoubts(warning)) printNote("Warning: " + warning.english());
+    if (info.incomplete && arguments.source == inspect::OfflineOptions())
         printNote("Note: `raftariumctl postmortem` may find --database, --with and --repair flags that recover more");
     return store;
 }

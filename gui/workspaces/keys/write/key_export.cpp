@@ -3,6 +3,7 @@
 
 #include "gui/workspaces/keys/write/key_export.h"
 
+#include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/keys/key_exporter.h"
 #include "gui/session/files/private_file.h"
@@ -52,8 +53,7 @@ base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& re
     if (!plan) return plan.error();
     notes = plan->notes;
     // The exporter names the doubtful keys that were selected, which replaces the list for the whole store.
-    const base::Text allDoubts{RAFTARIUM_TEXT("Offline", "The value of {0} of the keys is doubtful: {1}"), {}};
-    std::erase_if(notes, [&allDoubts](const base::Text& note) { return note.pattern == allDoubts.pattern; });
+    std::erase_if(notes, inspect::listsLatestDoubts);
     for (const control::WriteStep& step : plan->steps)
         if (auto added = exporter.add(step); !added) return added;
     return {};
