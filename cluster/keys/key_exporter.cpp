@@ -3,6 +3,7 @@
 
 #include "cluster/keys/key_exporter.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/inspect/database/row_comparison.h"
 
@@ -37,7 +38,7 @@ base::Status KeyExporter::add(std::string_view key, std::string_view value, std:
 base::Result<std::optional<inspect::KeyDoubt>> KeyExporter::add(const inspect::ChangeSet& set,
                                                                 const inspect::KeyChange& change) {
     if (!change.recovered) {
-        skipUnknown(change.key);
+        if (auto skipped = skipUnknown(change.key); !skipped) return skipped.error();
         return std::optional<inspect::KeyDoubt>();
     }
     const inspect::StoreHistory& history = set.ownerOfRecovered(change);
@@ -57,11 +58,10 @@ base::Result<std::optional<inspect::KeyDoubt>> KeyExporter::add(const inspect::C
 
 base::Status KeyExporter::add(const control::WriteStep& step) {
     if (!step.wanted.value) {
-        if (step.valueUnknown)
-            skipUnknown(step.key);
-        else if (step.isDoubtful() && ++m_maybeAbsent <= inspect::kMaxListedKeys + 1)
-            m_firstMaybeAbsent.push_back(step.key);
-        return {};
+        if (step.valueUnknown) return skipUnknown(step.key);
+        if (!step.isDoubtful()) return {};
+        if (++m_maybeAbsent <= inspect::kMaxListedKeys + 1) m_firstMaybeAbsent.push_back(step.key);
+        return skipDoubtful(step.key);
     }
     std::optional<inspect::KeyDoubt> doubt;
     if (step.isDoubtful()) doubt = inspect::KeyDoubt{step.key, {}, step.mayBeUnknown};
@@ -75,8 +75,17 @@ void KeyExporter::countTerminating(std::string_view recoveredValue) {
     if (m_format == Format::json && inspect::isTerminating(recoveredValue)) ++m_terminating;
 }
 
-void KeyExporter::skipUnknown(std::string_view key) {
+base::Status KeyExporter::skipUnknown(std::string_view key) {
     if (++m_withoutValue <= inspect::kMaxListedKeys + 1) m_firstWithoutValue.emplace_back(key);
+    return writeOmission(key, "unknown");
+}
+
+// The name is escaped to ASCII, because some YAML parsers end a comment at a Unicode line separator.
+base::Status KeyExporter::writeOmission(std::string_view key, const std::string& reason) const {
+    if (m_format == Format::json) return {};
+    return m_sink("# Left out, because its value is " + reason + ": " +
+                  nlohmann::json(base::byteText(key)).dump(-1, ' ', true, nlohmann::json::error_handler_t::replace) +
+                  "\n");
 }
 
 base::Result<bool> KeyExporter::addKey(std::string_view key, std::string_view value, std::int64_t lease,

@@ -3,6 +3,7 @@
 
 // KeyExporter writes keys as JSON lines that `raftariumctl keys import` reads, or as YAML for `kubectl apply`.
 // A doubtful key has "certain":false and its "other_values" in JSON, and a comment in YAML.
+// YAML also has a comment for each key that is left out for a doubtful or unknown value.
 #pragma once
 
 #include "cluster/control/plan/write_plan.h"
@@ -23,13 +24,15 @@ public:
     // Adds the change's recovered value, and returns the doubt about that value, if there is any.
     base::Result<std::optional<inspect::KeyDoubt>> add(const inspect::ChangeSet& set, const inspect::KeyChange& change);
     base::Status add(const control::WriteStep& step);  // its wanted value
+    base::Status skipDoubtful(std::string_view key) const { return writeOmission(key, "doubtful"); }
     base::Status finish() const { return m_manifest.write(m_sink); }
 
     std::size_t count() const { return m_count; }  // without the skipped keys
     std::vector<base::Text> notes() const;
 
 private:
-    void skipUnknown(std::string_view key);
+    base::Status skipUnknown(std::string_view key);
+    base::Status writeOmission(std::string_view key, const std::string& reason) const;
     void countTerminating(std::string_view recoveredValue);
     // Returns true unless the format leaves the key out.
     base::Result<bool> addKey(std::string_view key, std::string_view value, std::int64_t lease,

@@ -420,6 +420,25 @@ private slots:
         }
     }
 
+    void yamlNamesTheKeysThatItLacks() {
+        using enum keys::KeyExporter::Format;
+        for (const auto format : {json, yaml}) {
+            std::string file;
+            keys::KeyExporter exporter(format, [&file](const std::string& text) {
+                file += text;
+                return base::Status();
+            });
+            QVERIFY(exporter.add(control::WriteStep{.key = "absent"}));
+            QVERIFY(exporter.add(control::WriteStep{.key = "lost", .valueUnknown = true}));
+            QVERIFY(exporter.add(control::WriteStep{.key = "maybe", .mayBeUnknown = true}));
+            QVERIFY(exporter.finish());
+            QCOMPARE(QString::fromStdString(file), format == json
+                                                       ? ""
+                                                       : "# Left out, because its value is unknown: \"lost\"\n"
+                                                         "# Left out, because its value is doubtful: \"maybe\"\n");
+        }
+    }
+
     void aFailedReadIsNeverTakenForNoDoubt() {
         const QTemporaryDir folder;
         const std::string path = folder.path().toStdString();

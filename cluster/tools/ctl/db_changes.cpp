@@ -187,12 +187,6 @@ base::Status nameSkippedKey(const ChangeSet& set, const KeyChange& change, std::
     return {};
 }
 
-// The name is escaped to ASCII, because some YAML parsers end a comment at a Unicode line separator.
-std::string omissionComment(const KeyChange& change) {
-    return std::string("# Left out, because its value is ") + (change.recovered ? "doubtful: " : "unknown: ") +
-           parts::Json(base::byteText(change.key)).dump(-1, ' ', true, parts::Json::error_handler_t::replace) + "\n";
-}
-
 // Returns the number of keys that were written.
 base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArguments& arguments,
                                        keys::KeyExporter::Format format, const std::string& path,
@@ -210,8 +204,7 @@ base::Result<std::size_t> writeChanges(const ChangeSet& set, const ChangesArgume
         const bool skips = change.recovered && !change.isProven() && !arguments.includeUncertain;
         auto doubt = skips ? set.doubtOf(change) : exporter.add(set, change);
         if (!doubt) return doubt.error();
-        base::Status named;
-        if (!isJson && (skips || !change.recovered)) named = write(omissionComment(change));
+        base::Status named = skips ? exporter.skipDoubtful(change.key) : base::Status();
         if (named && skips) named = nameSkippedKey(set, change, *doubt, uncertain++, arguments, doubts);
         if (!named) return named.error();
         if (*doubt && exporter.count() > before) doubts.add(**doubt);
