@@ -439,6 +439,45 @@ private slots:
         }
     }
 
+    void aPutThatKeepsTheValueHidesNoEarlierOne() {
+        using wire::RequestField;
+        fixture::RandomLog random(0);
+        fixture::FakeLog& log = random.log;
+        for (int i = 0; i < 3; ++i) log.put("old", "purged");
+        const raft::Index purged = log.entries.size();
+        log.put("k", "first");
+        // No file shows which of these two comparisons held. Each key was deleted before the compaction.
+        for (const char* key : {"k", "other"}) {
+            etcdserverpb::TxnRequest txn;
+            auto& compare = *txn.add_compare();
+            compare.set_key("old");
+            compare.set_target(etcdserverpb::Compare::VALUE);
+            compare.set_value(key == std::string("k") ? "another" : "purged");
+            auto& put = *txn.add_success()->mutable_request_put();
+            put.set_key(key);
+            put.set_value("second");
+            log.request(RequestField::txn, txn);
+        }
+        etcdserverpb::PutRequest keeps;
+        keeps.set_key("k");
+        keeps.set_ignore_value(true);
+        log.request(RequestField::put, keeps);
+        etcdserverpb::DeleteRangeRequest all;
+        all.set_key("a");
+        all.set_range_end("z");
+        log.request(RequestField::deleteRange, all);
+        log.put("z", "1");
+        random.compact(9);
+        const raft::Index last = log.entries.size();
+        const QTemporaryDir folder;
+        const keys::RestoreSource source = openFiles(
+            fixture::FakeMember{.log = log, .commit = last, .applied = last, .receivedSnapshot = purged}.write(
+                folder.path().toStdString()));
+        const control::WriteStep step = keys::planRestore(source, {{{"k"}}, true}).value().steps.at(0);
+        QCOMPARE(step.wanted.value.value(), "second");
+        QCOMPARE(std::ranges::count(step.others, State("first"), &control::WantedState::value), 1);
+    }
+
     void aFailedReadIsNeverTakenForNoDoubt() {
         const QTemporaryDir folder;
         const std::string path = folder.path().toStdString();

@@ -220,22 +220,30 @@ base::Status StoreHistory::addOtherStates(KeyDoubt& doubt, KeyId id, std::int64_
 }
 
 // The last value of a deleted key is that of its last put. If that put may have been rejected, the puts before it are
-// possible too, back to one that certainly took effect.
+// possible too, back to one that certainly took effect. A put with ignore_value has no value here if it may have kept
+// that of several earlier puts, so these are possible as well, back to a deletion.
 base::Status StoreHistory::addLastValues(KeyDoubt& doubt, KeyId id, std::int64_t upTo,
                                          const std::optional<std::string>& shown) const {
     OtherStates others(doubt, shown);
     const Versions all = versions(id);
-    bool proven = false;
+    bool proven = false, precedesDeletion = false, valueWasKept = false;
     for (std::size_t i = all.size(); !proven && i-- > 0;) {
         const HistoryVersion& version = all[i];
         if (version.revision > upTo) continue;
         if (mayPrecedeLostWrite(all, i, upTo)) doubt.mayBeUnknown = true;
-        if (version.deleted) continue;
-        proven = !version.uncertain;
-        if (!version.hasValue()) {
-            doubt.mayBeUnknown = true;
+        if (version.deleted) {
+            precedesDeletion = true;
+            proven = valueWasKept && !version.uncertain;
             continue;
         }
+        // This put recreated the key, in the deletion's transaction or at a revision that overlaps with it.
+        if (!precedesDeletion && !version.uncertain && version.maxRevision() >= upTo) continue;
+        if (!version.hasValue()) {
+            doubt.mayBeUnknown = true;
+            valueWasKept = valueWasKept || !version.uncertain;
+            continue;
+        }
+        proven = !version.uncertain;
         auto bytes = value(version);
         if (!bytes) return bytes.error();
         others.add({std::move(*bytes), entryIndex(version)});
