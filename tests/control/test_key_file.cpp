@@ -242,6 +242,22 @@ private slots:
         QVERIFY(checkWritable(plan).ok());
     }
 
+    void aPossibleDeletionIsOfferedButDeletesNothing() {
+        const char* const inRow = R"({"key":"a","value":"1","other_values":[{"deleted":true}]})";
+        const char* const inList = R"({"kvs":[{"key":"YQ==","value":"MQ=="}],)"
+                                   R"("doubtful_keys":[{"key":"YQ==","other_values":[{"deleted":true,"index":4}]}]})";
+        for (const char* text : {inRow, inList}) {
+            WritePlan plan = planImport(write(text).toStdString()).value();
+            WriteStep& step = plan.steps.at(0);
+            QVERIFY(step.others.size() == 1 && !step.others[0].value && !step.mayBeUnknown);
+            QCOMPARE(plan.kindOf(step), WriteKind::undecided);
+            plan.overwrite = true;
+            step.modRevision = 5;  // the cluster has the key
+            step.choice = 1;
+            QCOMPARE(plan.kindOf(step), WriteKind::exists);
+        }
+    }
+
     void aPipeIsExaminedLikeAFile() {
         const auto readPiped = [](std::string_view bytes) {
             int ends[2];

@@ -54,6 +54,7 @@ WriteStep stepOfImportedKey(StoredKey&& stored) {
     if (!stored.valueUnknown) step.wanted.value = std::move(stored.value);
     step.mayBeUnknown = stored.mayBeUnlisted;
     for (std::string& value : stored.otherValues) step.others.push_back({std::move(value)});
+    if (stored.mayBeDeleted) step.others.emplace_back();
     return step;
 }
 

@@ -71,7 +71,7 @@ std::vector<base::Text> sourceNotesOf(const WritePlan& plan) {
         if (step.valueUnknown)
             unknown.add(step.key);
         else if (step.isDoubtful())
-            (step.choice ? chosen : skipped).add(step.key);
+            (step.choice && step.chosenState().value ? chosen : skipped).add(step.key);
     }
     if (skipped.count() > 0)
         notes.push_back(

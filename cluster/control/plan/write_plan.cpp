@@ -14,7 +14,9 @@ WriteKind WritePlan::kindOf(const WriteStep& step) const {
     // A move must delete its source even if the target has the same value.
     if (state.isCurrent && operation != Operation::move) return WriteKind::unchanged;
     if (!overwrite && !step.isReplaceable) return undoesChanges ? WriteKind::changed : WriteKind::exists;
-    if (!state.value) return WriteKind::remove;
+    // An import never deletes, even if the user decides that a doubtful key did not exist.
+    if (!state.value)
+        return operation == Operation::import && step.isDoubtful() ? WriteKind::exists : WriteKind::remove;
     return step.modRevision == 0 ? WriteKind::create : WriteKind::overwrite;
 }
 

@@ -29,6 +29,7 @@ struct StoredKey {
     bool doubtful = false;                   // the file does not vouch for the value
     bool mayBeUnlisted = false;              // a doubtful key may also have had a state that is not listed here
     std::vector<std::string> otherValues{};  // of a doubtful key
+    bool mayBeDeleted = false;               // likewise
     // An omitted value equals an empty one.
     friend bool operator==(const StoredKey& a, const StoredKey& b) {
         return a.key == b.key && a.value == b.value && a.hadLease == b.hadLease;

@@ -204,7 +204,7 @@ bool KeyShapes::addRow(const KeyFileObject& row) {
     stored.hadLease = lease != nullptr && !lease->text.empty() && lease->text != "0";
     if (!readOtherValues(row, coding, stored)) return false;
     stored.doubtful = row.says(FieldRole::certain, "false") || row.says(FieldRole::outcomeUnknown, "true") ||
-                      stored.mayBeUnlisted || !stored.otherValues.empty();
+                      stored.mayBeUnlisted || stored.mayBeDeleted || !stored.otherValues.empty();
     m_shapes[shape].push_back(m_file.keys.size());
     m_file.keys.push_back(std::move(stored));
     return true;
@@ -297,7 +297,6 @@ bool KeyShapes::readBytes(const KeyFileObject& object, FieldRole role, Coding co
     return true;
 }
 
-// An import never deletes, so a possible deletion counts as a state that is not listed.
 bool KeyShapes::readOtherValues(const KeyFileObject& object, Coding coding, StoredKey& key) {
     for (const KeyFileField& field : object.fields) {
         if (field.role != FieldRole::otherValues) continue;
@@ -306,6 +305,8 @@ bool KeyShapes::readOtherValues(const KeyFileObject& object, Coding coding, Stor
             if (!readBytes(state, FieldRole::value, coding, value)) return false;
             if (value)
                 key.otherValues.push_back(std::move(*value));
+            else if (state.says(FieldRole::deleted, "true"))
+                key.mayBeDeleted = true;
             else
                 key.mayBeUnlisted = true;
         }

@@ -138,9 +138,10 @@ void KeyShapes::applyDoubts() {
             withRow.insert(doubt->first);
             key.doubtful = true;
             key.mayBeUnlisted = key.mayBeUnlisted || doubt->second.mayBeUnlisted;
+            key.mayBeDeleted = key.mayBeDeleted || doubt->second.mayBeDeleted;
             std::ranges::copy(doubt->second.otherValues, std::back_inserter(key.otherValues));
         }
-        if (key.doubtful && key.otherValues.empty()) key.mayBeUnlisted = true;
+        if (key.doubtful && key.otherValues.empty() && !key.mayBeDeleted) key.mayBeUnlisted = true;
     }
     NameExamples withoutRow;
     for (const auto& [key, doubt] : m_doubts)
