@@ -420,6 +420,19 @@ private slots:
         }
     }
 
+    void aCertainCreationIsNotCalledUncertain() {
+        const QTemporaryDir folder;
+        writeMemberWithLastingDoubts(folder.path().toStdString());
+        const keys::RestoreSource source = openFiles(folder.path().toStdString());
+        const auto summary = [&source](const char* key, std::int64_t to) {
+            const auto set = inspect::ChangeSet::between(source.history, key, 1, to).value();
+            return set.details(set.changes.at(0)).value().summary.english();
+        };
+        QCOMPARE(summary("new", 7), "May not have happened: Created");
+        QCOMPARE(summary("pw", 7), "Created; its last write may not have happened, so its value is doubtful");
+        QCOMPARE(summary("early", 5), "Created; its later changes may be outside this range");
+    }
+
     void yamlNamesTheKeysThatItLacks() {
         using enum keys::KeyExporter::Format;
         for (const auto format : {json, yaml}) {

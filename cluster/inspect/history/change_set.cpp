@@ -18,12 +18,20 @@ namespace {
 
 using enum KeyChange::Kind;
 
+// The latest revision follows every write, whichever number etcd gave it.
+std::int64_t endOfRange(const StoreHistory& history, std::int64_t to) {
+    return to == history.info().revision ? INT64_MAX : to;
+}
+
+bool isProvenBetween(const HistoryVersion& version, std::int64_t from, std::int64_t end) {
+    return !mayHaveNoEffect(version) && version.revision > from && version.maxRevision() <= end;
+}
+
 std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::KeyId id, std::int64_t from,
                                      std::int64_t to) {
     KeyChange change{.key = history.key(id), .uncertain = true};
     const HistoryVersion *first = nullptr, *lastPut = nullptr, *deletedPut = nullptr;
-    // The latest revision follows every write, whichever number etcd gave it.
-    const std::int64_t end = to == history.info().revision ? INT64_MAX : to;
+    const std::int64_t end = endOfRange(history, to);
     bool mayBeRecreated = false;
     for (const HistoryVersion& version : history.versions(id)) {
         if (version.revision > to) continue;
@@ -32,7 +40,7 @@ std::optional<KeyChange> changeOfKey(const StoreHistory& history, StoreHistory::
         if (!first) first = &version;
         change.last = &version;
         ++change.writes;
-        const bool isProven = !mayHaveNoEffect(version) && version.revision > from && version.maxRevision() <= end;
+        const bool isProven = isProvenBetween(version, from, end);
         if (isProven) change.uncertain = false;
         if (version.deleted && (isProven || (version.layer == HistoryVersion::Layer::stored && !change.recreated))) {
             (isProven ? change.recreated : mayBeRecreated) = true;
@@ -183,6 +191,34 @@ bool mayLackDeletion(const ChangeSet& set, const KeyChange& change) {
            });
 }
 
+// Returns true if the key did not exist at A, and was certainly written between A and B.
+bool wasCertainlyCreated(const ChangeSet& set, const KeyChange& change) {
+    if (change.writes == 0) return false;  // two stores are compared
+    const StoreHistory::KeyState atA = set.newer->stateAt(change.last->keyId, set.from);
+    if (atA.put || !atA.certain) return false;
+    const std::int64_t end = endOfRange(*set.newer, set.to);
+    return std::ranges::any_of(set.newer->versions(change.last->keyId), [&](const HistoryVersion& each) {
+        return !each.deleted && isProvenBetween(each, set.from, end);
+    });
+}
+
+base::Text uncertainSummaryOf(const ChangeSet& set, const KeyChange& change, const base::Text& summary) {
+    const bool happened = change.writes > 0 && !mayHaveNoEffect(*change.last) && !mayLackDeletion(set, change);
+    if (!wasCertainlyCreated(set, change))
+        return {happened ? RAFTARIUM_TEXT("History", "Happened at an unknown revision, perhaps outside this range: {0}")
+                         : RAFTARIUM_TEXT("History", "May not have happened: {0}"),
+                {summary}};
+    if (change.wasDeleted())
+        return {happened ? RAFTARIUM_TEXT("History", "Created; its later changes may be outside this range")
+                         : RAFTARIUM_TEXT("History", "Created; a later deletion or write may not have happened"),
+                {}};
+    return {
+        happened
+            ? RAFTARIUM_TEXT("History", "Created; its last write may be outside this range, so its value is doubtful")
+            : RAFTARIUM_TEXT("History", "Created; its last write may not have happened, so its value is doubtful"),
+        {}};
+}
+
 base::Text doubtfulKeysNote() {
     return {RAFTARIUM_TEXT("History", "Some keys are doubtful, so changes to them may be missing or wrong."), {}};
 }
@@ -326,12 +362,7 @@ base::Result<ChangeDetails> ChangeSet::details(const KeyChange& change) const {
     details.summary = history::summaryOf(change, details);
     if (change.recreated && change.kind != KeyChange::Kind::added)
         details.summary = {RAFTARIUM_TEXT("History", "Deleted and recreated: {0}"), {details.summary}};
-    if (change.uncertain)
-        details.summary = {
-            change.writes > 0 && !mayHaveNoEffect(*change.last) && !history::mayLackDeletion(*this, change)
-                ? RAFTARIUM_TEXT("History", "Happened at an unknown revision, perhaps outside this range: {0}")
-                : RAFTARIUM_TEXT("History", "May not have happened: {0}"),
-            {details.summary}};
+    if (change.uncertain) details.summary = history::uncertainSummaryOf(*this, change, details.summary);
     // A deletion is never attributed to the last writer.
     if (change.last && change.last->deleted == change.isDeletion()) {
         details.user = newer->user(*change.last);

@@ -144,15 +144,18 @@ private:
             m_progress);
     }
 
-    // A repair writes the most likely value of a doubtful key, which the key may never have had.
+    // A repair writes the most likely value of a doubtful key, which the key may never have had. After a complete
+    // replay, addWalVersions() marks the uncertain writes instead, and the key's last row may not be one of them.
     base::Status markDoubtfulRows() {
+        const bool knowsWrites =
+            m_info.usesWal && !m_store->options().repair && !m_files.incomplete && m_files.gaps.empty();
         std::vector<HistoryVersion*> last(m_builder.keyCount());
         for (HistoryVersion& row : m_builder.versions()) last[row.keyId] = &row;
         m_builder.setDoubtSource(m_store);
         return m_store->visitDoubts(RangeQuery::allKeys(), [&](const KeyDoubt& doubt) {
             const std::uint32_t id = m_builder.keyId(doubt.key);
             m_builder.markDoubtful(id);
-            if (id < last.size() && last[id] && last[id]->revision > m_files.databaseRevision)
+            if (!knowsWrites && id < last.size() && last[id] && last[id]->revision > m_files.databaseRevision)
                 last[id]->uncertain = true;
         });
     }
