@@ -15,6 +15,17 @@
 namespace raftarium::e2e {
 namespace recovery_rule {
 
+// etcd logs every write that it accepts, but answers a transaction that only reads without the log.
+bool isWrite(const Request& request) {
+    if (const auto* txn = std::get_if<etcdserverpb::TxnRequest>(&request)) {
+        const auto reads = [](const etcdserverpb::RequestOp& op) { return op.has_request_range(); };
+        return !std::all_of(txn->success().begin(), txn->success().end(), reads) ||
+               !std::all_of(txn->failure().begin(), txn->failure().end(), reads);
+    }
+    return std::holds_alternative<etcdserverpb::PutRequest>(request) ||
+           std::holds_alternative<etcdserverpb::DeleteRangeRequest>(request);
+}
+
 class Workload {
 public:
     explicit Workload(unsigned seed)
@@ -45,6 +56,7 @@ public:
         saveSnapshot(".late");
 
         responses.clear();
+        writes.clear();
         sendRandomly(250 + m_random.below(250));
         finish();
     }
@@ -52,6 +64,7 @@ public:
     QString data() const { return m_cluster.dataDir(0); }
 
     std::map<std::uint64_t, Answer> responses;  // by the log's last index after the request
+    std::set<std::uint64_t> writes;             // the positions in `responses` that answer a write
     fixture::RecoveryCheck::Events events;
     std::int64_t purgedRevision = 0, compactRevision = 0, lastRevision = 0;
 
@@ -59,7 +72,11 @@ private:
     Answer send(const UserRequest& sent) {
         Answer answer = m_etcd->call(sent.request, sent.user);
         if (answer.ok) m_random.succeeded(sent.request, answer.revision);
-        responses.emplace(m_etcd->status().raftindex(), answer);
+        const std::uint64_t index = m_etcd->status().raftindex();
+        // If the index has not advanced, the request was not logged, so it must have been a read or have failed.
+        const bool isNew = responses.emplace(index, answer).second;
+        if (isWrite(sent.request) && isNew) writes.insert(index);
+        if (isWrite(sent.request) && !isNew && answer.ok) QTest::qFail("a write was not logged", __FILE__, __LINE__);
         return answer;
     }
     Answer asRoot(const Request& request) {
@@ -160,12 +177,20 @@ class TestRecoveryRule : public QObject {
     void verifyDump(const Workload& workload, const QString& name) {
         const auto writes = recovery_rule::dumpWrites(workload.data());
         QVERIFY(writes.size() > 50);
+        std::set<std::uint64_t> withoutEntry = workload.writes;
         for (const auto& [index, entry] : writes) {
-            recovery_rule::verifyEntry(entry, workload.responses.lower_bound(index)->second);
+            const auto response = workload.responses.lower_bound(index);
+            QVERIFY2(response != workload.responses.end() && withoutEntry.erase(response->first) == 1,
+                     qPrintable(QString("entry %1 has no response of its own").arg(index)));
+            recovery_rule::verifyEntry(entry, response->second);
             QVERIFY2(!QTest::currentTestFailed(), QJsonDocument(entry.toObject()).toJson());
             ++m_entries[name].first;
             if (entry["outcome"] != "unknown") ++m_entries[name].second;
         }
+        // etcd rejects an invalid write before it logs it.
+        for (const std::uint64_t index : withoutEntry)
+            QVERIFY2(!workload.responses.at(index).ok,
+                     qPrintable(QString("the dump lacks the write up to index %1").arg(index)));
     }
 
     static void verifyHistoryAgreesWithDump(const Workload& workload) {
@@ -235,6 +260,11 @@ class TestRecoveryRule : public QObject {
         const auto doubts = recovery_rule::doubtsIn(RecoveryShell::ctlJson(words));
         const auto values = fixture::RecoveryCheck::valuesOf(*inspect::OfflineStore::load(file.toStdString()).value());
         m_checks[name].verify(values, doubts, workload.events, workload.lastRevision, lostUpTo);
+        if (lostUpTo >= 0) return;
+        // A wrong key is doubtful, and a doubt comes from a repair, from lost entries, or from a request that depends
+        // on etcd's release. If nothing is lost, only the last is allowed.
+        QVERIFY(!words.contains("--repair"));
+        for (const auto& [key, doubt] : doubts) QVERIFY2(!doubt.mayBeUnknown, key.c_str());
     }
 
 private slots:
@@ -272,6 +302,8 @@ private slots:
         }
         for (const auto& [name, counts] : m_entries)
             qInfo("wal dump %s: %zu entries, %zu known", qPrintable(name), counts.first, counts.second);
+        // This need not hold for each seed. A backup changes the guesses for doubtful keys, and a better informed guess
+        // can still be wrong where the other one was right.
         QVERIFY(m_checks["older backup"].right() >= m_checks["WAL alone"].right());
         // "Everything is doubtful" must not pass. All seeds together reach 21% and 76%.
         QVERIFY(6 * exact >= keys);
