@@ -413,7 +413,7 @@ private slots:
             process.waitForFinished(-1);
             const QString errors = process.readAllStandardError();
             QCOMPARE(errors.count("Doubtful: "), revision == 3 ? 0 : 4);
-            for (const QString& notes : {errors, QString(notesText(plan))}) {
+            for (const QString& notes : {errors, notesText(plan)}) {
                 VERIFY_CONTAINS(notes, "depends on etcd");
                 QVERIFY2(!notes.contains("2 of the keys") && !notes.contains("latest revision"), qPrintable(notes));
             }
@@ -459,7 +459,8 @@ private slots:
         for (int i = 0; i < 3; ++i) log.put("old", "purged");
         const raft::Index purged = log.entries.size();
         log.put("k", "first");
-        // No file shows which of these two comparisons held. Each key was deleted before the compaction.
+        log.put("z1", "1");
+        // The rows of the z keys show that one of these comparisons held, and that the put after them took effect.
         for (const char* key : {"k", "other"}) {
             etcdserverpb::TxnRequest txn;
             auto& compare = *txn.add_compare();
@@ -474,18 +475,22 @@ private slots:
         etcdserverpb::PutRequest keeps;
         keeps.set_key("k");
         keeps.set_ignore_value(true);
+        log.put("z2", "1");
         log.request(RequestField::put, keeps);
+        log.put("z3", "1");
         etcdserverpb::DeleteRangeRequest all;
         all.set_key("a");
         all.set_range_end("z");
         log.request(RequestField::deleteRange, all);
-        log.put("z", "1");
-        random.compact(9);
+        log.put("z4", "1");
+        random.compact(12);
         const raft::Index last = log.entries.size();
         const QTemporaryDir folder;
         const keys::RestoreSource source = openFiles(
             fixture::FakeMember{.log = log, .commit = last, .applied = last, .receivedSnapshot = purged}.write(
                 folder.path().toStdString()));
+        const inspect::HistoryVersion kept = source.history->versions(source.history->find("k", false)).end()[-2];
+        QVERIFY(!kept.uncertain && !kept.deleted && !kept.hasValue());
         const control::WriteStep step = keys::planRestore(source, {{{"k"}}, true}).value().steps.at(0);
         QCOMPARE(step.wanted.value.value(), "second");
         QCOMPARE(std::ranges::count(step.others, State("first"), &control::WantedState::value), 1);
