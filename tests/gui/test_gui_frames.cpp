@@ -121,6 +121,7 @@ void TestFrames::aLargeLogStopsNoFrame() {
     QTest::qWait(500);  // what is made once is not what is measured
     const FrameStats stats(window.window());
     session.startOffline(QStringLiteral("member"), {folder.path()});
+    session.selection()->openWorkspace(QStringLiteral("wal"));  // instead of the post-mortem of the missing database
     auto* const records = window.window()->findChild<QQuickItem*>(QStringLiteral("records"));
     QVERIFY(records);
     QTRY_VERIFY_WITH_TIMEOUT(records->property("count").toInt() > 60, 60'000);

@@ -10,6 +10,7 @@
 #include "gui/session/models/offline_paths.h"
 #include "gui/session/models/state_json.h"
 #include "tests/gui/window_test.h"
+#include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 
 #include <QDirIterator>
@@ -63,6 +64,7 @@ private slots:
     void linksLeadToOtherWorkspacesAndBack();
     void filesReplaceTheClusterAndStayUnchanged();
     void aDeadMemberOpensOnItsPostMortem();
+    void aLostDatabaseOpensThePostMortem();
     void pathsAreResolved();
     void optionsNameFilesAndWorkspaces();
     void oldRecordsAreLinkedOffline();
@@ -159,7 +161,7 @@ void TestWorkspaces::filesReplaceTheClusterAndStayUnchanged() {
         QCOMPARE(state["phase"].toString(), "offline");
         QCOMPARE(state["cluster"].toString(), "m1");
         QCOMPARE(state["revision"].toInt(), 6);
-        QCOMPARE(state["workspace"].toString(), "wal");  // because there is no database
+        QCOMPARE(state["workspace"].toString(), "cluster");  // because there is no database
         QVERIFY(m_session->roster()->nodes().empty() && !m_session->controllable());
         QVERIFY(named("accessBadge")->property("visible").toBool());
 
@@ -186,6 +188,27 @@ void TestWorkspaces::aDeadMemberOpensOnItsPostMortem() {
     emit m_opener->done();
     QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Failed);
     QCOMPARE(workspace(), "cluster");
+}
+
+void TestWorkspaces::aLostDatabaseOpensThePostMortem() {
+    fixture::FakeLog log(1);
+    const raft::Index last = log.puts(3);
+    fixture::FakeMember{.log = log, .commit = last, .applied = last}.write(path("single").toStdString());
+    open();
+    m_session->startOffline("single", {path("single")});
+    emit m_opener->done();
+    QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Loaded);
+    QCOMPARE(workspace(), "keys");
+
+    QVERIFY(QFile::remove(path("single/member/snap/db")));
+    m_session->startOffline("single", {path("single")});
+    QTRY_COMPARE(workspace(), "cluster");
+
+    m_session->startOffline("single", {path("single")});
+    m_session->selection()->openWorkspace("wal");  // as --wal does
+    QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Loaded);
+    QCOMPARE(workspace(), "wal");
+    close();
 }
 
 void TestWorkspaces::pathsAreResolved() {

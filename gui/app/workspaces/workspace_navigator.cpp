@@ -96,12 +96,14 @@ void WorkspaceNavigator::showOpenedFiles() {
     m_isDefault = true;
 }
 
-// Whoever opens a member that cannot start needs the diagnosis first. That is known only once its files have been read.
+// Whoever opens a damaged member needs the diagnosis first. The damage is known only once the files have been read.
 void WorkspaceNavigator::showDeadMember() {
     const OfflineSource* offline = session()->offline();
     if (!m_isDefault || offline->postMortem() || offline->kind() != OfflineSource::DataDirectory) return;
+    // The post-mortem advises against restarting a member without a database, even if its WAL is complete.
+    const bool lostDatabase = !offline->hasDatabase() && !offline->info().inUse;
     const bool isDead = offline->state() == OfflineSource::Loaded
-                            ? offline->info().needsRecovery
+                            ? offline->info().needsRecovery || lostDatabase
                             : offline->state() == OfflineSource::Failed && !offline->walFolder().isEmpty();
     if (isDead) show(kClusterWorkspace);
 }
