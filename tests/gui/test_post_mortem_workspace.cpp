@@ -159,6 +159,16 @@ private Q_SLOTS:
         QVERIFY(!m_model->options()->rows().at(0).lossless);  // the other members may have had more
     }
 
+    void saysWhyAMemberWithoutADatabaseShouldNotRestart() {
+        write(1, m_log, 33, 31);
+        QVERIFY(std::filesystem::remove(path("d1/member/snap/db")));
+        openFolder();
+        QTRY_VERIFY(item("diagnosisHeadline"));
+        const QString headline = item("diagnosisHeadline")->property("text").toString();
+        QVERIFY2(headline.contains("should not be restarted") && headline.contains("can produce different data"),
+                 qPrintable(headline));
+    }
+
     void escapesNames() {
         inspect::PostMortemReport report;
         report.verdict = {{"", "Recover from {0}."}, {"<img src=x>"}};

@@ -101,7 +101,11 @@ private:
         if (m_emptyDatabase)
             return Problem{
                 willStart,
-                {RAFTARIUM_TEXT("PostMortem", "Its database is missing or empty, so it must replay its whole WAL."),
+                {RAFTARIUM_TEXT(
+                     "PostMortem",
+                     "Its database is missing or empty, so it would replay its whole WAL and serve the result "
+                     "unchecked. A replay can produce different data than the lost database had, for example "
+                     "after an upgrade or --force-new-cluster."),
                  {}},
                 databaseName()};
         if (!m_damage)
