@@ -169,6 +169,15 @@ private Q_SLOTS:
                  qPrintable(headline));
     }
 
+    void aNarrowWindowKeepsTheAdviceWhole() {
+        write(1, m_log, 33, 31);
+        m_view->resize(800, 530);
+        openFolder();
+        QTRY_VERIFY(m_view->rootObject()->width() < 801 && item("memberRemark"));
+        QVERIFY(!item("memberRemark")->property("text").toString().isEmpty());
+        QTRY_VERIFY(!item("memberRemark")->property("truncated").toBool());
+    }
+
     void escapesNames() {
         inspect::PostMortemReport report;
         report.verdict = {{"", "Recover from {0}."}, {"<img src=x>"}};

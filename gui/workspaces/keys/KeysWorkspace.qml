@@ -34,7 +34,7 @@ FocusScope {
     readonly property bool hasKey: browser.history.keyText.length > 0
     readonly property bool hasStore: session.phase !== Session.Empty && session.phase !== Session.Failed
         && !(browser.source.offline && !browser.source.ready && session.offline.state !== OfflineSource.Loading)
-    // In a low window, the axis folds away and the diff's lines tighten.
+    // In a low window, the axes fold away and the diff's lines tighten.
     readonly property bool low: Window.height < 744 * Theme.u
     signal openRequested()
     signal targetRequested(target: WriteTarget)
@@ -219,6 +219,7 @@ FocusScope {
                 browser: browser
                 overview: overview
                 changes: changes
+                showsAxis: !root.low
             }
             ColumnLayout {
                 anchors { fill: parent; margins: 1; bottomMargin: status.room }

@@ -176,6 +176,14 @@ Item {
             pane.changes.store.refresh()
             for (const summary of ["Same value", "Created and deleted", "1 → newer"])
                 shown(summary)
+
+            const height = root.height
+            root.height = 390  // leaves no room for both the value and its facts
+            Find.finishLayout(Find.top(root))
+            const value = field("pairValue")
+            const visibleLines = Math.min(value.height, root.height - value.mapToItem(root, 0, 0).y) / value.lineHeight
+            root.height = height
+            verify(visibleLines >= 3, `${visibleLines} lines`)
             mouseClick(shown("Overview"))
             Find.field(workspace, "Search keys").clear()
         }

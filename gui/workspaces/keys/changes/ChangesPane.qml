@@ -15,6 +15,7 @@ Item {
 
     required property KeyBrowser browser
     required property ChangeList changes
+    property bool showsAxis: true
     readonly property HistorySource store: changes.store
     readonly property real inset: 1.5 * Theme.gap
     readonly property int hidden: (changes.hideLeases ? changes.leases : 0) + (changes.hideEvents ? changes.events : 0)
@@ -52,6 +53,7 @@ Item {
         HistoryAxis {
             x: Theme.gap
             width: parent.width - 2 * x
+            visible: root.showsAxis && spans.length > 0
             changes: root.changes
         }
         WrappedLabel {

@@ -26,7 +26,6 @@ Item {
     }
 
     implicitHeight: Math.round(4 * Theme.smallSize)
-    visible: spans.length > 0
 
     Repeater {
         model: root.spans

@@ -69,9 +69,11 @@ ColumnLayout {
     Item {
         Layout.fillWidth: true
         Layout.fillHeight: true
+        Layout.minimumHeight: 3 * list.lineHeight
 
         ValueList {
             id: list
+            objectName: "pairValue"
             anchors.fill: parent
             lines: lines
             signed: root.pair.isDiff
@@ -89,24 +91,34 @@ ColumnLayout {
         }
     }
     Divider {}
-    Grid {
+    // In a low window, the facts scroll so that the value stays in view.
+    ScrollPane {
         Layout.fillWidth: true
-        Layout.margins: root.inset
-        Layout.topMargin: Theme.gapSmall
-        columns: 2
-        rowSpacing: 2
+        Layout.fillHeight: true
+        Layout.preferredHeight: contentHeight
+        Layout.maximumHeight: contentHeight
+        contentHeight: facts.y + facts.height + root.inset
+        keyboard: true
 
-        Repeater {
-            model: root.pair.facts
-            SmallText {
-                required property int index
-                required property string modelData
-                readonly property real labelWidth: Math.min(9 * Theme.smallSize, root.width / 4)
-                width: quiet ? labelWidth : root.width - 2 * root.inset - labelWidth
-                text: modelData
-                quiet: index % 2 === 0
-                rightPadding: Theme.gapSmall
-                wrapMode: Text.Wrap
+        Grid {
+            id: facts
+            x: root.inset
+            y: Theme.gapSmall
+            columns: 2
+            rowSpacing: 2
+
+            Repeater {
+                model: root.pair.facts
+                SmallText {
+                    required property int index
+                    required property string modelData
+                    readonly property real labelWidth: Math.min(9 * Theme.smallSize, root.width / 4)
+                    width: quiet ? labelWidth : root.width - 2 * root.inset - labelWidth
+                    text: modelData
+                    quiet: index % 2 === 0
+                    rightPadding: Theme.gapSmall
+                    wrapMode: Text.Wrap
+                }
             }
         }
     }

@@ -14,6 +14,7 @@ FocusScope {
     required property StoreOverview overview
     required property ChangeList changes
     property bool showsChanges: false
+    property alias showsAxis: changesPane.showsAxis
     readonly property real inset: 1.5 * Theme.gap
 
     function takeFocus() {

@@ -16,7 +16,8 @@ ReportCard {
     readonly property real spareWidth: width - 48 * Theme.smallSize - 130 * Theme.u - head.nameWidth
     readonly property real folderSpace: head.folderWidth + 32 * Theme.u
     readonly property bool foldersShown: spareWidth + 10 * Theme.smallSize >= folderSpace
-    readonly property bool narrow: spareWidth < (foldersShown ? folderSpace : 0)
+    // The titles get shorter before a remark has to move to a second line.
+    readonly property bool narrow: spareWidth - 7 * Theme.smallSize < (foldersShown ? folderSpace : 0)
     readonly property reportMemberRow longest: postMortem.longestMember
 
     function takeFocus() {
@@ -102,7 +103,7 @@ ReportCard {
             MemberLine {
                 required property int index
                 width: list.width
-                height: Math.round(Theme.smallSize * (root.compact ? 1.6 : 1.9))
+                lineHeight: Math.round(Theme.smallSize * (root.compact ? 1.6 : 1.9))
                 places: head.places
                 selected: index === root.postMortem.selectedMember
                 focused: list.activeFocus
