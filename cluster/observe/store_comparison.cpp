@@ -44,6 +44,28 @@ std::vector<std::vector<std::uint64_t>> numberLists(std::string_view json) {
     return lists;
 }
 
+Event eventWith(std::string json, TimeNs atNs) {
+    ActionTaken action;
+    action.line = "cluster status";
+    action.json = std::move(json);
+    return {atNs, 0, 0, std::move(action)};
+}
+
+base::Text reasonText(HashGap::Reason reason) {
+    switch (reason) {
+        case HashGap::Reason::denied:
+            return {RAFTARIUM_TEXT("Stores", "that takes the root role"), {}};
+        case HashGap::Reason::tooLarge:
+            return {RAFTARIUM_TEXT("Stores", "a database is larger than {0} MiB"), {kMaxHashedBytes >> 20}};
+        case HashGap::Reason::failed:
+            return {RAFTARIUM_TEXT("Stores", "a request failed or timed out"), {}};
+        case HashGap::Reason::none:
+        case HashGap::Reason::noCommonRevision:
+            break;
+    }
+    return {RAFTARIUM_TEXT("Stores", "no two voters were at the same revision and compaction"), {}};
+}
+
 }  // namespace
 }  // namespace store_comparison
 
@@ -61,10 +83,7 @@ std::set<NodeId> StoreComparison::suspects() const {
 }
 
 Event eventOf(const StoreComparison& comparison, TimeNs atNs) {
-    ActionTaken action;
-    action.line = "cluster status";
-    action.json = store_comparison::toJson(comparison);
-    return {atNs, 0, 0, std::move(action)};
+    return store_comparison::eventWith(store_comparison::toJson(comparison), atNs);
 }
 
 std::optional<StoreComparison> storeComparisonIn(const ActionTaken& action) {
@@ -106,6 +125,30 @@ base::Text comparisonDetails(const StoreComparison& comparison, const ClusterSta
                 ? RAFTARIUM_TEXT("Stores", "{0}: at revision {1}, the hash is {2}")
                 : RAFTARIUM_TEXT("Stores", "{0}: at applied index {1}, the revision is {2}"),
             {comparisonSummary(comparison, state), comparison.at, values}};
+}
+
+// The JSON has the form {"action":"compareStores","gap":REASON,"nodes":[NODE,…]}.
+Event eventOf(const HashGap& gap, TimeNs atNs) {
+    std::string json = R"({"action":")" + std::string(kCompareStoresAction) + R"(","gap":)" +
+                       std::to_string(static_cast<int>(gap.reason)) + R"(,"nodes":[)";
+    for (const NodeId node : gap.nodes) json += (json.back() == '[' ? "" : ",") + std::to_string(node);
+    return store_comparison::eventWith(json + "]}", atNs);
+}
+
+std::optional<HashGap> hashGapIn(const ActionTaken& action) {
+    if (!isAction(action, kCompareStoresAction)) return std::nullopt;
+    const auto lists = store_comparison::numberLists(action.json);
+    const std::vector<std::uint64_t>& head = lists.front();
+    if (head.size() != 1 || lists.size() != 2 ||
+        head[0] > static_cast<std::uint64_t>(HashGap::Reason::noCommonRevision))
+        return std::nullopt;
+    return HashGap{static_cast<HashGap::Reason>(head[0]), lists.back()};
+}
+
+base::Text hashGapText(const HashGap& gap, const ClusterState& state) {
+    if (!gap.nodes.empty())
+        return {RAFTARIUM_TEXT("Stores", "The data on {0} was not compared"), {captions::nameList(state, gap.nodes)}};
+    return {RAFTARIUM_TEXT("Stores", "The hashes were not compared: {0}"), {store_comparison::reasonText(gap.reason)}};
 }
 
 }  // namespace raftarium::observe

@@ -18,6 +18,8 @@
 namespace raftarium::observe {
 
 inline constexpr std::string_view kCompareStoresAction = "compareStores";
+// A node reads its whole store to hash it, so larger databases are never hashed.
+inline constexpr std::int64_t kMaxHashedBytes = std::int64_t{64} << 20;
 
 struct StoreComparison {
     enum class Basis : std::uint8_t {
@@ -50,5 +52,21 @@ std::optional<StoreComparison> storeComparisonIn(const ActionTaken& action);
 base::Text comparisonSummary(const StoreComparison& comparison, const ClusterState& state);
 // Returns the summary, followed by the values that were compared.
 base::Text comparisonDetails(const StoreComparison& comparison, const ClusterState& state);
+
+// A HashGap says that the hashes of running voters could not be compared, so a wrong value would go unnoticed.
+struct HashGap {
+    // Recordings store these numbers.
+    enum class Reason : std::uint8_t { none, denied, tooLarge, failed, noCommonRevision };
+
+    Reason reason = Reason::none;
+    std::vector<NodeId> nodes;  // the nodes that were left out; empty if no hashes were compared at all
+    friend bool operator==(const HashGap&, const HashGap&) = default;
+};
+
+// A gap lasts until the next such event. The reason `none` ends it.
+Event eventOf(const HashGap& gap, TimeNs atNs);
+std::optional<HashGap> hashGapIn(const ActionTaken& action);
+// Returns "The hashes were not compared: that takes the root role", or "The data on n2 was not compared".
+base::Text hashGapText(const HashGap& gap, const ClusterState& state);
 
 }  // namespace raftarium::observe

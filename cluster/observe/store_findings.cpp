@@ -61,6 +61,7 @@ void StoreFindings::add(const Event& event) {
     if (isClusterReset(event)) *this = StoreFindings();
     if (store_findings::isDamage(*action)) m_damaged.insert(event.node);
     if (const auto comparison = storeComparisonIn(*action)) add(*comparison);
+    if (auto recorded = hashGapIn(*action)) m_gap = std::move(*recorded);
 }
 
 void StoreFindings::add(const StoreComparison& comparison) {

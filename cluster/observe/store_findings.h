@@ -30,6 +30,7 @@ public:
     const std::vector<StoreComparison>& differences() const { return m_differences; }
     // These stores were damaged on purpose, and have not had the hash of an undamaged store since.
     const std::set<NodeId>& damaged() const { return m_damaged; }
+    const HashGap& gap() const { return m_gap; }
     friend bool operator==(const StoreFindings&, const StoreFindings&) = default;
 
 private:
@@ -38,6 +39,7 @@ private:
 
     std::vector<StoreComparison> m_differences;
     std::set<NodeId> m_damaged;
+    HashGap m_gap;
 };
 
 // Returns the alarms of the node that has applied the most, because a node that is down or lags misses a disarm.

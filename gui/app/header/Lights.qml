@@ -19,6 +19,7 @@ T.AbstractButton {
     readonly property string dataVerdict: health.verdict
     readonly property bool dataIsWrong: dataVerdict.length > 0
     readonly property bool failing: invariants.isBroken || dataIsWrong
+    readonly property bool safe: invariants.allKept && !health.unknown
     property real maxTextWidth: Infinity
     signal saveAsked()
 
@@ -43,16 +44,15 @@ T.AbstractButton {
             spacing: 5 * Theme.u
             Light {
                 anchors.verticalCenter: parent.verticalCenter
-                state: root.failing ? Invariants.Broken
-                     : root.invariants.allKept ? Invariants.Kept : Invariants.Unknown
+                state: root.failing ? Invariants.Broken : root.safe ? Invariants.Kept : Invariants.Unknown
             }
             TextLabel {
                 id: word
                 anchors.verticalCenter: parent.verticalCenter
                 visible: implicitWidth <= root.maxTextWidth
-                text: root.dataIsWrong && !root.invariants.isBroken ? health.verdict : root.invariants.verdict
-                color: root.failing ? Theme.color.danger
-                     : root.invariants.allKept ? Theme.color.accent : Theme.color.dim
+                text: root.dataIsWrong && !root.invariants.isBroken ? health.verdict
+                    : root.invariants.allKept && health.unknown ? qsTr("Data not compared") : root.invariants.verdict
+                color: root.failing ? Theme.color.danger : root.safe ? Theme.color.accent : Theme.color.dim
             }
         }
     }
@@ -65,6 +65,7 @@ T.AbstractButton {
         y: root.height + Theme.gapSmall
         invariants: root.invariants
         dataProblems: health.reasons
+        dataGap: health.gap
         onSaveAsked: root.saveAsked()
     }
     Connections {

@@ -14,15 +14,17 @@ T.Popup {
 
     required property Invariants invariants
     required property var dataProblems  // sentences from DataHealth
+    required property string dataGap  // says which data was not compared, if any
     readonly property bool failing: invariants.broken || dataProblems.length > 0
     property bool allShown: false  // beside a broken one: the stage behind matters more then
     signal saveAsked()
 
     width: Math.min(560 * Theme.u, parent ? parent.Window.width - 4 * Theme.gapLarge : 560 * Theme.u)
-    height: implicitHeight
+    height: Math.min(implicitHeight, parent ? parent.Window.height - 2 * margins : implicitHeight)
     implicitHeight: contentItem.implicitHeight + topPadding + bottomPadding
     margins: Theme.gap
     padding: Theme.gapLarge
+    rightPadding: 0  // the scroll bar is there
     focus: true
     closePolicy: T.Popup.CloseOnEscape | T.Popup.CloseOnPressOutsideParent
     background: Card { border.color: root.failing ? Theme.color.danger : Theme.color.strongLine }
@@ -58,102 +60,125 @@ T.Popup {
         onToggled: root.allShown = checked
     }
 
-    contentItem: Column {
-        spacing: Theme.gapLarge
+    contentItem: ScrollPane {
+        id: pane
+        implicitHeight: contentHeight
+        contentHeight: sections.height
+        keyboard: true
+
         Column {
-            width: parent.width
-            visible: root.dataProblems.length > 0
-            spacing: Theme.gap
-            TextLabel {
-                objectName: "dataProblems"
+            id: sections
+            width: pane.innerWidth
+            spacing: Theme.gapLarge
+            Column {
                 width: parent.width
-                text: root.dataProblems.join("\n")
-                color: Theme.color.danger
-                font.weight: Font.DemiBold
-                wrapMode: Text.Wrap
-                elide: Text.ElideNone
-            }
-            TextLabel {
-                width: parent.width
-                text: qsTr("Raft compares logs, not stored data, so it does not repair this. Wipe or replace each node that has wrong data, and then disarm any alarm.")
-                quiet: true
-                wrapMode: Text.Wrap
-                elide: Text.ElideNone
-            }
-            AllChecksButton { visible: !root.invariants.broken }
-        }
-        Column {
-            width: parent.width
-            visible: root.invariants.broken
-            spacing: Theme.gap
-            TextLabel {
-                width: parent.width
-                text: qsTr("This rule was violated: %1").arg(root.invariants.rule)
-                color: Theme.color.danger
-                font.weight: Font.DemiBold
-                wrapMode: Text.Wrap
-                elide: Text.ElideNone
-            }
-            Evidence {
-                objectName: "earlier"
-                time: root.invariants.earlierTime
-                said: root.invariants.earlier
-                hint: qsTr("Go to this moment and select the event")
-                onAsked: root.invariants.showEarlier()
-            }
-            Evidence {
-                objectName: "later"
-                time: root.invariants.laterTime
-                said: root.invariants.later
-                hint: qsTr("Go to this moment and select the event")
-                onAsked: root.invariants.showLater()
-            }
-            TextLabel {
-                width: parent.width
-                text: qsTr("These two events cannot both happen in a cluster that follows the rule. The checks stopped here because later violations might just be consequences of this one.")
-                quiet: true
-                wrapMode: Text.Wrap
-                elide: Text.ElideNone
-            }
-            Row {
+                visible: root.dataProblems.length > 0
                 spacing: Theme.gap
-                PushButton {
-                    objectName: "saveRecording"
-                    text: qsTr("Save recording…")
-                    primary: true
-                    onClicked: { root.close(); root.saveAsked() }
+                TextLabel {
+                    objectName: "dataProblems"
+                    width: parent.width
+                    text: root.dataProblems.join("\n")
+                    color: Theme.color.danger
+                    font.weight: Font.DemiBold
+                    wrapMode: Text.Wrap
+                    elide: Text.ElideNone
                 }
-                PushButton {
-                    objectName: "checkOn"
-                    text: qsTr("Resume checking")
-                    hint: qsTr("Restart the checks from the nodes’ current state. The violation stays marked on the timeline.")
-                    onClicked: { root.close(); root.invariants.checkOnAsked() }
+                TextLabel {
+                    width: parent.width
+                    text: qsTr("Raft compares logs, not stored data, so it does not repair this. Wipe or replace each node that has wrong data, and then disarm any alarm.")
+                    quiet: true
+                    wrapMode: Text.Wrap
+                    elide: Text.ElideNone
                 }
-                AllChecksButton {}
+                AllChecksButton { visible: !root.invariants.broken }
             }
-        }
-        Repeater {
-            model: root.invariants
-            Row {
-                id: line
-                required property int state
-                required property string name
-                required property string meaning
-                required property string detail
+            Column {
                 width: parent.width
-                visible: !root.failing || root.allShown
+                visible: root.invariants.broken
                 spacing: Theme.gap
-                Light { id: light; state: line.state }
-                Column {
-                    width: parent.width - light.width - parent.spacing
-                    spacing: 2
-                    TextLabel {
-                        width: parent.width
-                        text: line.state === Invariants.NotChecked ? qsTr("%1 (not checked)").arg(line.name) : line.name
-                        font.weight: Font.DemiBold
+                TextLabel {
+                    width: parent.width
+                    text: qsTr("This rule was violated: %1").arg(root.invariants.rule)
+                    color: Theme.color.danger
+                    font.weight: Font.DemiBold
+                    wrapMode: Text.Wrap
+                    elide: Text.ElideNone
+                }
+                Evidence {
+                    objectName: "earlier"
+                    time: root.invariants.earlierTime
+                    said: root.invariants.earlier
+                    hint: qsTr("Go to this moment and select the event")
+                    onAsked: root.invariants.showEarlier()
+                }
+                Evidence {
+                    objectName: "later"
+                    time: root.invariants.laterTime
+                    said: root.invariants.later
+                    hint: qsTr("Go to this moment and select the event")
+                    onAsked: root.invariants.showLater()
+                }
+                TextLabel {
+                    width: parent.width
+                    text: qsTr("These two events cannot both happen in a cluster that follows the rule. The checks stopped here because later violations might just be consequences of this one.")
+                    quiet: true
+                    wrapMode: Text.Wrap
+                    elide: Text.ElideNone
+                }
+                Row {
+                    spacing: Theme.gap
+                    PushButton {
+                        objectName: "saveRecording"
+                        text: qsTr("Save recording…")
+                        primary: true
+                        onClicked: { root.close(); root.saveAsked() }
                     }
-                    TextLabel { width: parent.width; text: line.meaning; wrapMode: Text.Wrap; elide: Text.ElideNone }
-                    TextLabel { width: parent.width; text: line.detail; quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
+                    PushButton {
+                        objectName: "checkOn"
+                        text: qsTr("Resume checking")
+                        hint: qsTr("Restart the checks from the nodes’ current state. The violation stays marked on the timeline.")
+                        onClicked: { root.close(); root.invariants.checkOnAsked() }
+                    }
+                    AllChecksButton {}
+                }
+            }
+            Row {
+                width: parent.width
+                visible: root.dataGap.length > 0
+                spacing: Theme.gap
+                Light { id: gapLight; state: Invariants.Unknown }
+                TextLabel {
+                    width: parent.width - gapLight.width - parent.spacing
+                    text: root.dataGap
+                    color: Theme.color.warning
+                    wrapMode: Text.Wrap
+                    elide: Text.ElideNone
+                }
+            }
+            Repeater {
+                model: root.invariants
+                Row {
+                    id: line
+                    required property int state
+                    required property string name
+                    required property string meaning
+                    required property string detail
+                    width: parent.width
+                    visible: !root.failing || root.allShown
+                    spacing: Theme.gap
+                    Light { id: light; state: line.state }
+                    Column {
+                        width: parent.width - light.width - parent.spacing
+                        spacing: 2
+                        TextLabel {
+                            width: parent.width
+                            text: line.state === Invariants.NotChecked ? qsTr("%1 (not checked)").arg(line.name)
+                                : line.name
+                            font.weight: Font.DemiBold
+                        }
+                        WrappedLabel { text: line.meaning }
+                        WrappedLabel { text: line.detail; quiet: true }
+                    }
                 }
             }
         }

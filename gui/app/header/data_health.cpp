@@ -31,7 +31,8 @@ void DataHealth::collect(const std::vector<observe::Event>& events) {
 }
 
 void DataHealth::refresh() {
-    QString summary;
+    QString summary, leftOut;
+    bool noHashes = false;
     QStringList sentences;
     const auto add = [&](const QString& words, const QString& sentence) {
         if (summary.isEmpty()) summary = words;
@@ -41,6 +42,10 @@ void DataHealth::refresh() {
         const observe::ClusterState& state = session()->view();
         const auto nameOf = [&state](observe::NodeId id) { return QString::fromStdString(state.nameOf(id)); };
         const auto findings = observe::StoreFindings::at(m_events, session()->player()->atNs(), state);
+        if (findings.gap().reason != observe::HashGap::Reason::none) {
+            leftOut = tr("%1. A wrong value could go unnoticed.").arg(say(observe::hashGapText(findings.gap(), state)));
+            noHashes = findings.gap().nodes.empty();
+        }
         for (const observe::StoreComparison& difference : findings.differences())
             add(tr("Data differs"), tr("%1.").arg(say(observe::comparisonDetails(difference, state))));
         for (const observe::NodeId id : findings.damaged())
@@ -53,9 +58,11 @@ void DataHealth::refresh() {
                     : tr("A CORRUPT alarm for %1 blocks writes until it is disarmed.").arg(nameOf(alarm.member)));
         }
     }
-    if (summary == m_verdict && sentences == m_reasons) return;
+    if (summary == m_verdict && sentences == m_reasons && leftOut == m_gap && noHashes == m_unknown) return;
     m_verdict = summary;
     m_reasons = sentences;
+    m_gap = leftOut;
+    m_unknown = noHashes;
     emit changed();
 }
 

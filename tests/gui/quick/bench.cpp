@@ -135,6 +135,12 @@ void Bench::setStoreDamaged(bool damaged) {
     pass(1);
 }
 
+void Bench::setHashingDenied(bool denied) {
+    using Reason = observe::HashGap::Reason;
+    m_session->post({observe::eventOf(observe::HashGap{denied ? Reason::denied : Reason::none, {}}, m_now)});
+    pass(1);
+}
+
 QStringList Bench::done() const {
     QStringList words;
     for (const std::string& one : m_cluster->done()) words.append(QString::fromStdString(one));

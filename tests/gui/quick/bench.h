@@ -51,6 +51,7 @@ public:
     Q_INVOKABLE void twoLeaders();
     // The first node's store is damaged, or is found to match the second one's; then the clock goes on as in pass().
     Q_INVOKABLE void setStoreDamaged(bool damaged);
+    Q_INVOKABLE void setHashingDenied(bool denied);  // then the clock goes on as in pass()
     // What the cluster was asked to do, oldest first.
     Q_INVOKABLE QStringList done() const;
     Q_INVOKABLE bool nodeProgramIsBuilt() const;

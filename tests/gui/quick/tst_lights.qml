@@ -54,6 +54,18 @@ Item {
             bench.setStoreDamaged(false)
             tryVerify(() => !lights().failing)
         }
+        function test_dataThatWasNotComparedIsNotSafe() {
+            const sentence = "The hashes were not compared: that takes the root role. A wrong value could go unnoticed."
+            tryVerify(() => lights().safe)
+            bench.setHashingDenied(true)
+            tryVerify(() => !lights().safe)
+            compare(lights().Accessible.name, "Safety checks: Data not compared")
+            verify(!lights().failing)
+            mouseClick(lights())
+            tryVerify(() => Find.label(all(), sentence) !== null)
+            bench.setHashingDenied(false)
+            tryVerify(() => lights().safe && Find.label(all(), sentence) === null)
+        }
         function test_damagedDataIsShownInEveryWorkspace() {
             const header = Find.first(all(), item => item.hasPostMortem !== undefined && item.named !== undefined)
             for (const name of ["keys", "wal"]) {
