@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/observe/availability.h"
+#include "cluster/observe/store_comparison.h"
 #include "cluster/telemetry/parts.h"
 
 #include <algorithm>
@@ -52,8 +53,8 @@ bool isClientWaiting(const ClusterState& state, bool reading) {
 }
 
 std::optional<AutoSpeed::Cause> causeOf(const Event& event, const ClusterState& state) {
-    if (std::holds_alternative<ActionTaken>(event.kind))  // those before the first election only set the cluster up
-        return state.term > 1 ? std::optional(AutoSpeed::Cause::change) : std::nullopt;
+    if (const auto* action = std::get_if<ActionTaken>(&event.kind))  // those before the first election are only setup
+        return state.term > 1 && !hashGapIn(*action) ? std::optional(AutoSpeed::Cause::change) : std::nullopt;
     if (const auto* client = std::get_if<Shared<ClientStatus>>(&event.kind))
         return (*client)->changedNs == (*client)->sentNs ? std::optional(AutoSpeed::Cause::request) : std::nullopt;
     const auto& change = std::get<LeaseChanged>(event.kind);

@@ -162,12 +162,33 @@ private slots:
     void comparesOnlyRevisionsIfHashingIsCostlyOrDenied() {
         FakeStores cluster(3);
         cluster.stores[2].revision = 4;
-        cluster.stores[3].bytes = control::kMaxHashedBytes + 1;
+        cluster.stores[3].bytes = observe::kMaxHashedBytes + 1;
         QVERIFY(blamed(cluster.compare().revisions) == Nodes{2});
         QCOMPARE(cluster.hashCalls, 0);
         for (auto& [id, store] : cluster.stores) store.bytes = 4096, store.denied = true;
         const control::StoreReport report = cluster.compare();
         QVERIFY(report.denied && !report.hashes && blamed(report.revisions) == Nodes{2});
+    }
+
+    void saysWhyHashesWereNotCompared() {
+        using observe::HashGap;
+        FakeStores cluster(3);
+        const auto recordedGap = [&cluster] {
+            StoreFindings findings;
+            findings.add(observe::eventOf(cluster.compare().gap, 1));
+            return findings.gap();
+        };
+        QVERIFY(recordedGap() == HashGap());
+        cluster.stores[3].respondsAs = 1;
+        QVERIFY((recordedGap() == HashGap{HashGap::Reason::failed, {3}}));
+        cluster.stores[3].running = false;
+        QVERIFY(recordedGap() == HashGap());
+        cluster.stores[2].compactRevision = 3;
+        QVERIFY((recordedGap() == HashGap{HashGap::Reason::noCommonRevision, {}}));
+        cluster.stores[2].denied = true;
+        QVERIFY((recordedGap() == HashGap{HashGap::Reason::denied, {}}));
+        cluster.stores[2].bytes = observe::kMaxHashedBytes + 1;
+        QVERIFY((recordedGap() == HashGap{HashGap::Reason::tooLarge, {}}));
     }
 
     void aFindingLastsUntilItIsRefuted() {

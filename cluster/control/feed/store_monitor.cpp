@@ -30,6 +30,8 @@ struct Intervals {
 constexpr Intervals kLocal{milliseconds(1000), milliseconds(1000)}, kRemote{milliseconds(5000), milliseconds(10'000)};
 // etcd logs each request that it rejects.
 constexpr milliseconds kAfterDenial{60'000};
+// A node that is starting or compacting misses a comparison or two, which is no news.
+constexpr int kRoundsBeforeGap = 3;
 
 client::Credentials credentialsFor(const ClusterSpec& spec) {
     client::Credentials credentials = spec.credentials();
@@ -86,8 +88,9 @@ private:
         const bool hashes = (nodesChanged && !cluster.spec.joined) || Clock::now() >= m_nextHashAt;
         const std::uint64_t noticed = m_noticed;
         const StoreReport report = compareStores(cluster, *m_probe, hashes ? Hashing::ifSmall : Hashing::never);
-        const std::int64_t hashedMib = report.largestBytes <= kMaxHashedBytes ? report.largestBytes >> 20 : 0;
+        const std::int64_t hashedMib = report.largestBytes <= observe::kMaxHashedBytes ? report.largestBytes >> 20 : 0;
         if (hashes) m_nextHashAt = Clock::now() + intervals.hashPerMib * hashedMib;
+        if (hashes || report.denied) m_gap = report.gap;
         if (report.denied) m_nextHashAt = Clock::now() + kAfterDenial;
         if (report.denied && report.largestBytes == 0) m_nextAt = m_nextHashAt;  // even Status was denied
         // A match at the old revision of a lagging node refutes nothing. Under load, the nodes are never all at the
@@ -102,6 +105,18 @@ private:
             [&cluster](observe::NodeId id) { return std::ranges::count(cluster.spec.nodes, id, &NodeSpec::id) > 0; });
         if (report.revisions) publishIfNew(*report.revisions);
         if (report.hashes && (report.hashes->differs() || report.hashes->at >= recent)) publishIfNew(*report.hashes);
+        publishGapIfNew();
+    }
+
+    void publishGapIfNew() {
+        using Reason = observe::HashGap::Reason;
+        m_gapRounds = m_gap == m_findings.gap() ? 0 : m_gapRounds + 1;
+        const bool mayPass = m_gap.reason == Reason::failed || m_gap.reason == Reason::noCommonRevision;
+        if (m_gapRounds < (mayPass ? kRoundsBeforeGap : 1)) return;
+        m_gapRounds = 0;
+        const observe::Event event = observe::eventOf(m_gap, m_cluster->clock()->stamp());
+        m_findings.add(event);
+        m_publish(event);
     }
 
     void publishIfNew(const observe::StoreComparison& comparison) {
@@ -121,6 +136,8 @@ private:
     std::unique_ptr<StoreProbe> m_probe;
     std::vector<int> m_pids;
     std::int64_t m_newestRevision = 0;
+    observe::HashGap m_gap;  // of the last attempt to hash
+    int m_gapRounds = 0;     // the rounds in a row in which m_gap was not the published one
     Clock::time_point m_nextAt, m_nextHashAt;
 
     std::mutex m_mutex;  // guards m_findings

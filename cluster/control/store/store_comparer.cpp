@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -15,6 +16,7 @@ namespace raftarium::control {
 namespace store_comparer {
 namespace {
 
+using observe::kMaxHashedBytes;
 using observe::StoreComparison;
 using MaybeComparison = std::optional<StoreComparison>;
 
@@ -73,11 +75,16 @@ public:
     StoreReport run(Hashing hashing) {
         if (m_nodes.size() < 2) return {};
         Confirmation revisions, hashes;
+        std::vector<observe::NodeId> voters;
+        voters.reserve(m_nodes.size());
+        for (const NodeReading& node : m_nodes) voters.push_back(node.spec->id);
         readStatuses();
         for (const NodeReading& node : m_nodes) {
             m_report.largestBytes = std::max(m_report.largestBytes, node.status.dbSize);
             m_report.newestRevision = std::max(m_report.newestRevision, node.status.header.revision);
-            if (node.status.learner) --m_voters;
+            if (!node.status.learner) continue;
+            --m_voters;
+            std::erase(voters, node.spec->id);
         }
         revisions.add(compareRevisions());
         if (hashing == Hashing::ifSmall && m_report.largestBytes <= kMaxHashedBytes) hashes.add(compareHashes());
@@ -89,14 +96,32 @@ public:
         }
         m_report.revisions = revisions.result();
         m_report.hashes = hashes.result();
+        if (m_report.denied || (hashing == Hashing::ifSmall && voters.size() >= 2)) m_report.gap = gapAmong(voters);
         return m_report;
     }
 
 private:
+    observe::HashGap gapAmong(const std::vector<observe::NodeId>& voters) const {
+        using Reason = observe::HashGap::Reason;
+        observe::HashGap gap;
+        if (m_report.hashes) {
+            const std::set<observe::NodeId> hashed = m_report.hashes->nodes();
+            for (const observe::NodeId id : voters)
+                if (!hashed.contains(id)) gap.nodes.push_back(id);
+            if (gap.nodes.empty()) return gap;
+        }
+        gap.reason = m_failed ? Reason::failed : Reason::noCommonRevision;
+        if (m_report.largestBytes > kMaxHashedBytes) gap.reason = Reason::tooLarge;
+        if (m_report.denied) gap.reason = Reason::denied;
+        return gap;
+    }
+
     // Behind a load balancer or a proxy, another member may respond.
     template <typename Response>
     bool isFrom(const NodeSpec& node, const base::Result<Response>& response) {
-        if (response) return response->header.memberId == node.id;
+        if (response && response->header.memberId == node.id) return true;
+        m_failed = true;
+        if (response) return false;
         for (const auto error :
              {base::ApiError::userEmpty, base::ApiError::permissionDenied, base::ApiError::authFailed})
             if (base::isApiError(response.error(), error)) m_report.denied = true;
@@ -207,6 +232,7 @@ private:
     std::size_t m_voters;  // a node that does not respond counts as a voter
     std::vector<NodeReading> m_nodes;
     StoreReport m_report;
+    bool m_failed = false;  // a node gave no usable response
 };
 
 }  // namespace

@@ -17,9 +17,6 @@
 
 namespace raftarium::control {
 
-// A node reads its whole store to hash it, so larger databases are never hashed.
-inline constexpr std::int64_t kMaxHashedBytes = std::int64_t{64} << 20;
-
 enum class Hashing : std::uint8_t { never, ifSmall };
 
 struct StoreReport {
@@ -28,6 +25,7 @@ struct StoreReport {
     std::int64_t largestBytes = 0;    // the size of the largest database
     std::int64_t newestRevision = 0;  // of any node, when the comparison began
     bool denied = false;              // a node rejected a request, because it needs a user or the root role
+    observe::HashGap gap;             // set only if hashes were requested, or a request was denied
 };
 
 StoreReport compareStores(const ClusterStatus& cluster, StoreProbe& probe, Hashing hashing);

@@ -50,6 +50,7 @@ std::optional<FrameCaption> reopening(const History& history, TimeNs nowNs) {
     std::optional<FrameCaption> found;
     history.visitBack(nowNs, kindSet<ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited, [&](const Event& event) {
         const auto* const action = std::get_if<ActionTaken>(&event.kind);
+        if (action != nullptr && hashGapIn(*action)) return true;
         if (action != nullptr && action->json == kReopenedJson && nowNs - event.atNs <= CaptionFinder::kMaxAgeNs)
             found = FrameCaption{{templateOf(Say::reopened), {}}, event.atNs};
         return false;

@@ -320,6 +320,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ActionTa
         const std::uint8_t severity = comparison->differs() ? 2 : 1;
         return FeedLine{event.atNs, event.node, comparisonDetails(*comparison, before), severity, refOf(event)};
     }
+    if (hashGapIn(action)) return std::nullopt;  // the safety checks show it
     // With PreVote, nothing else would be said until the other nodes respond.
     if (isAction(action, "timeOut")) {
         const NodeState* node = before.node(event.node);

@@ -48,12 +48,15 @@ std::vector<observe::NodeId> ClusterHealth::nodesNotIn(
 }
 
 std::string ClusterHealth::whyNotHashed() const {
-    if (m_responses < 2) return "that takes two nodes that respond";
-    if (m_report.denied) return "that takes the root role, so add --user";
-    if (m_report.largestBytes > control::kMaxHashedBytes)
-        return "a database is larger than " + std::to_string(control::kMaxHashedBytes >> 20) +
-               " MiB, so run 'etcdctl endpoint hashkv --cluster' when the load allows";
-    return "no two voters were at the same revision and compaction, so try again";
+    using Reason = observe::HashGap::Reason;
+    const Reason reason = m_report.gap.reason;
+    if (m_responses < 2 || reason == Reason::none)
+        return "The hashes were not compared: that takes two voters that respond";
+    const std::string sentence = observe::hashGapText(m_report.gap, m_names).english();
+    if (reason == Reason::denied) return sentence + ", so add --user";
+    if (reason == Reason::tooLarge)
+        return sentence + ", so run 'etcdctl endpoint hashkv --cluster' when the load allows";
+    return sentence + ", so try again";
 }
 
 std::vector<std::string> ClusterHealth::dataLines() const {
@@ -73,12 +76,10 @@ std::vector<std::string> ClusterHealth::dataLines() const {
                                        {observe::captions::nameList(m_names, m_report.revisions->groups.front().nodes),
                                         m_report.revisions->at}}
                                 .english());
-        lines.push_back("The hashes were not compared: " + whyNotHashed());
+        lines.push_back(whyNotHashed());
     }
     if (!leftOut.empty() && m_responses >= 2)
-        lines.push_back(
-            base::Text{{"", "The data on {0} was not compared"}, {observe::captions::nameList(m_names, leftOut)}}
-                .english());
+        lines.push_back(observe::hashGapText({m_report.gap.reason, leftOut}, m_names).english());
     return lines;
 }
 

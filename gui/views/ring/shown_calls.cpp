@@ -4,6 +4,7 @@
 #include "gui/views/ring/shown_calls.h"
 
 #include "cluster/observe/open_call.h"
+#include "cluster/observe/store_comparison.h"
 
 #include <map>
 
@@ -58,7 +59,8 @@ const observe::ClientCall* LastCall::at(observe::History& history, observe::Time
         const bool isOlder = lastEvents.empty() && lastActionNs - event.atNs > kAnswerShownNs;
         if (isOlder || ++visited > kCallsLookedAt) return false;
         if (!request) {
-            lastActionNs = std::max(lastActionNs, event.atNs);
+            if (!observe::hashGapIn(std::get<observe::ActionTaken>(event.kind)))
+                lastActionNs = std::max(lastActionNs, event.atNs);
             return true;
         }
         lastEvents.try_emplace(request->requestId, event.atNs);
