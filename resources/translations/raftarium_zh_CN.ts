@@ -6243,16 +6243,32 @@
         <translation>快照无法标记存疑的键。这些键在快照中的值只是猜测，恢复后却与确定的值无异，因此请保留这些键的列表。</translation>
     </message>
     <message>
-        <source>Each doubtful value is a guess. The file marks it with &quot;certain&quot;:false, and lists the other possible values.</source>
-        <translation>存疑的值只是猜测。文件用 &quot;certain&quot;:false 标记它们，并列出其他可能的值。</translation>
-    </message>
-    <message>
         <source>Each doubtful object is a guess. YAML can only mark it with a comment, which kubectl ignores, so review these objects before you apply the file.</source>
         <translation>存疑的对象只是猜测。YAML 只能用注释标记它们，而 kubectl 会忽略注释，因此请在应用该文件前检查这些对象。</translation>
     </message>
     <message>
-        <source>The file lacks {0} of the doubtful keys, because they may not have existed. Restore shows their possible values: {1}</source>
-        <translation>有 {0} 个存疑的键可能并不存在，因此未写入文件。“恢复”会显示它们可能的值：{1}</translation>
+        <source>Created; its later changes may be outside this range</source>
+        <translation>已创建；之后的更改可能不在此范围内</translation>
+    </message>
+    <message>
+        <source>Created; a later deletion or write may not have happened</source>
+        <translation>已创建；之后的某次删除或写入可能没有发生</translation>
+    </message>
+    <message>
+        <source>Created; its last write may be outside this range, so its value is doubtful</source>
+        <translation>已创建；最后一次写入可能不在此范围内，因此它的值存疑</translation>
+    </message>
+    <message>
+        <source>Created; its last write may not have happened, so its value is doubtful</source>
+        <translation>已创建；最后一次写入可能没有发生，因此它的值存疑</translation>
+    </message>
+    <message>
+        <source>Each doubtful value is a guess. The file marks it with &quot;certain&quot;:false, and lists any other values that are known.</source>
+        <translation>每个存疑的值都是猜测。文件用 &quot;certain&quot;:false 标记它，并列出已知的其他可能值（如果有）。</translation>
+    </message>
+    <message>
+        <source>The file lacks {0} of the doubtful keys, because they may not have existed. Restore shows what is known about them: {1}</source>
+        <translation>文件中缺少 {0} 个存疑的键，因为它们当时可能不存在。“恢复”会显示关于它们的已知信息：{1}</translation>
     </message>
 </context>
 <context>
@@ -8162,6 +8178,10 @@
     <message>
         <source>Safety checks: %1</source>
         <translation>安全检查：%1</translation>
+    </message>
+    <message>
+        <source>Data not compared</source>
+        <translation>数据未比较</translation>
     </message>
 </context>
 <context>
@@ -12651,10 +12671,6 @@
         <translation>{0} 的历史与 {1} 的对不上。可能有成员用空卷重新引导，或被回滚过。</translation>
     </message>
     <message>
-        <source>Its database is missing or empty, so it must replay its whole WAL.</source>
-        <translation>它的数据库缺失或为空，因此必须重放整个 WAL。</translation>
-    </message>
-    <message>
         <source>A record in its database is damaged.</source>
         <translation>它的数据库中有一条记录损坏。</translation>
     </message>
@@ -12857,6 +12873,10 @@
     <message>
         <source>The WAL of {0} could not be read ({1}), so its state is unknown. Examine it again as a user who can read it.</source>
         <translation>无法读取 {0} 的 WAL（{1}），因此它的状态未知。请换用有读取权限的用户重新检查。</translation>
+    </message>
+    <message>
+        <source>Its database is missing or empty, so it would replay its whole WAL and serve the result unchecked. A replay can produce different data than the lost database had, for example after an upgrade or --force-new-cluster.</source>
+        <translation>它的数据库缺失或为空，因此会重放整个 WAL，并且不经核对就用重放结果对外提供服务。重放得到的数据可能与丢失的数据库不同，例如在升级或使用 --force-new-cluster 之后。</translation>
     </message>
 </context>
 <context>
@@ -17104,6 +17124,30 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>{0}: at applied index {1}, the revision is {2}</source>
         <translation>{0}：在已应用索引 {1} 处，修订版本为 {2}</translation>
     </message>
+    <message>
+        <source>that takes the root role</source>
+        <translation>这需要 root 角色</translation>
+    </message>
+    <message>
+        <source>a database is larger than {0} MiB</source>
+        <translation>有数据库大于 {0} MiB</translation>
+    </message>
+    <message>
+        <source>a request failed or timed out</source>
+        <translation>有请求失败或超时</translation>
+    </message>
+    <message>
+        <source>no two voters were at the same revision and compaction</source>
+        <translation>没有两个投票成员的修订版本和压缩位置都相同</translation>
+    </message>
+    <message>
+        <source>The data on {0} was not compared</source>
+        <translation>未比较 {0} 上的数据</translation>
+    </message>
+    <message>
+        <source>The hashes were not compared: {0}</source>
+        <translation>未比较哈希：{0}</translation>
+    </message>
 </context>
 <context>
     <name>StudentDialogs</name>
@@ -20906,6 +20950,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>A CORRUPT alarm for %1 blocks writes until it is disarmed.</source>
         <translation>针对 %1 的 CORRUPT 告警会阻止写入，直到告警被解除。</translation>
+    </message>
+    <message>
+        <source>%1. A wrong value could go unnoticed.</source>
+        <translation>%1。错误的值可能不会被发现。</translation>
     </message>
 </context>
 <context>
