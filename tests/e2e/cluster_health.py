@@ -131,6 +131,18 @@ class TestHealth(unittest.TestCase):
         self.ctl("cluster", "stop", node)
         self.assertIn(f"The data on {node} was not compared", self.data_of_the_others()["messages"])
 
+    def test_a_slow_login_hides_nothing(self):
+        self.start()
+        self.ctl("--cluster", "health", "user", "add", "root:secret")
+        self.ctl("--cluster", "health", "auth", "enable")
+        self.ctl("cluster", "delay", "*", "*", "200ms")
+
+        def roles_if_hashed():
+            status = json.loads(self.ctl("--user", "root:secret", "-w", "json", "cluster", "status"))
+            return status["data"]["state"] == "match" and [node["role"] for node in status["nodes"]]
+
+        self.assertNotIn(None, wait_for("equal hashes", roles_if_hashed))
+
     def data_of_the_others(self):
         return wait_for("two equal revisions", lambda: (data := self.status()["data"])["revisions"] and data)
 

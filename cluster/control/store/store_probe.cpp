@@ -24,7 +24,7 @@ public:
         m_options.credentials.readOnly = true;
         m_options.stop = std::move(stop);
         m_options.dialTimeoutMs = kDialTimeoutMs;
-        m_options.requestTimeoutMs = kRequestTimeoutMs;
+        m_options.requestTimeoutMs = m_options.credentials.user.empty() ? kRequestTimeoutMs : kLoginTimeoutMs;
         m_options.background = true;
     }
 

@@ -17,6 +17,9 @@ namespace raftarium::control {
 
 class StoreProbe {
 public:
+    // A login is a read and a write through Raft, which take about three seconds at the classroom pace.
+    static constexpr std::int64_t kLoginTimeoutMs = 8000;
+
     // The probe keeps its connections, and is for one thread. `stop` cancels its calls.
     static std::unique_ptr<StoreProbe> create(client::Credentials credentials, std::stop_token stop = {});
     virtual ~StoreProbe() = default;

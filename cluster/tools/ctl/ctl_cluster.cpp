@@ -3,6 +3,7 @@
 
 // raftariumctl cluster ...: create, list, status, log, destroy.
 #include "cluster/base/coding.h"
+#include "cluster/client/users_client.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/etcd_program.h"
@@ -10,6 +11,7 @@
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/store/node_access.h"
+#include "cluster/control/store/store_probe.h"
 #include "cluster/control/why_not.h"
 #include "cluster/observe/storage/storage_names.h"
 #include "cluster/telemetry/hanging_disk.h"
@@ -35,11 +37,17 @@ constexpr std::int64_t kAnswerWithinMs = 1000;
 
 // Who leads in which term, as the running nodes themselves say it.
 std::map<std::uint64_t, client::StatusResult> askNodes(const ClusterStatus& status) {
+    const client::Credentials credentials = status.spec.credentials();
+    client::Credentials anonymous = credentials;
+    anonymous.user = anonymous.password = "";
     std::map<std::uint64_t, client::StatusResult> out;
     for (const auto& node : status.nodes) {
         if (node.process != ProcessState::running) continue;
-        if (auto answer = control::statusOf(node.spec, status.spec.credentials(), kAnswerWithinMs))
-            out[node.spec.id] = std::move(*answer);
+        // A login needs a quorum, so it is used only for a node that requires it.
+        auto answer = control::statusOf(node.spec, anonymous, kAnswerWithinMs);
+        if (!answer && !credentials.user.empty() && client::wantsUser(answer.error()))
+            answer = control::statusOf(node.spec, credentials, control::StoreProbe::kLoginTimeoutMs);
+        if (answer) out[node.spec.id] = std::move(*answer);
     }
     return out;
 }
