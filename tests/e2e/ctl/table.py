@@ -186,6 +186,7 @@ LEASES = [
     Row('lease frob', differs='a wrong word is an error here'),
 ]
 
+# `until` must end with the watch's last event. Otherwise, the output depends on when the watch is killed.
 WATCHES = [
     Row("watch w --rev=1", ready="", meanwhile=("put w 1",), until="w\n1\n", kill=True),
     Row("watch w wz --rev=1 --prev-kv", meanwhile=("put w 2", "del w", "put wa 3"), until="wa\n3\n", kill=True),
@@ -197,10 +198,10 @@ WATCHES = [
     Row("watch w --rev=1 -- sh -c 'exit 3'", says="in plain words"),
     Row("watch w --rev=1 -- nosuchprogram", says="in plain words"),
     Row("watch --rev=1 -- sh -c 'echo $ETCD_WATCH_KEY'", env={"ETCDCTL_WATCH_KEY": "w"}, until='"w"\n' * 3, kill=True),
-    Row("watch --rev=1", env={"ETCDCTL_WATCH_KEY": "w", "ETCDCTL_WATCH_RANGE_END": "wz"}, until="wa\n3\n", kill=True),
+    Row("watch --rev=1", env={"ETCDCTL_WATCH_KEY": "w", "ETCDCTL_WATCH_RANGE_END": "wz"}, until="wend\nfields\n", kill=True),
     Row("watch x", env={"ETCDCTL_WATCH_KEY": "w"}),
     Row("watch", env={"ETCDCTL_WATCH_RANGE_END": "w"}),
-    Row("watch -i", stdin="watch --prefix w --rev=1\n", until="wa\n3\n", kill=True),
+    Row("watch -i", stdin="watch --prefix w --rev=1\n", until="wend\nfields\n", kill=True),
     Row("watch -i", stdin="watch quiet\nprogress\n", until="progress notify: ", kill=True),
     Row("watch --interactive", stdin="foo\nwatch\n"),
     Row("watch -i", stdin="progress\nfrobnicate\n\n"),
@@ -212,7 +213,7 @@ WATCHES = [
         watch a --
         watch a -w bogus
     """),
-    Row("watch w --progress-notify --rev=1", until="2\n", kill=True),
+    Row("watch w --progress-notify --rev=1", until="DELETE\nw\n\n", kill=True),
 ]
 
 LOCKS = [
