@@ -134,7 +134,8 @@ Rectangle {
                     required property writeRow row
 
                     width: list.width
-                    height: firstLine.height + (values.visible && values.height > 0 ? values.height + Theme.gapSmall : 0)
+                    height: firstLine.height
+                        + (values.visible && values.height > 0 ? values.height + Theme.gapSmall : 0)
                     selected: index === root.preview.current && (root.choosing || list.activeFocus)
                     focused: list.activeFocus
                     hint: name.truncated || newValue.visible && newValue.truncated
