@@ -12,8 +12,10 @@ import tempfile
 import threading
 import time
 import unittest
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import Any
 
 PATIENCE_S = 120
 LONG = bool(os.environ.get("RAFTARIUM_LONG"))
@@ -21,7 +23,7 @@ CTL = str(Path(os.environ["RAFTARIUM_BIN"]) / "raftariumctl")
 ETCD35 = str(Path(os.environ.get("RAFTARIUM_ETCD35", "/missing")) / "etcd")
 
 
-def wait_for(what, condition):
+def wait_for(what: str, condition: Callable[[], Any]) -> Any:
     deadline = time.monotonic() + PATIENCE_S
     while not (result := condition()):
         if time.monotonic() > deadline:
@@ -31,7 +33,7 @@ def wait_for(what, condition):
 
 
 class TestHealth(unittest.TestCase):
-    def start(self, *options):
+    def start(self, *options: str) -> None:
         """Starts three nodes in a new home folder, and a feed that follows them."""
         self.home = Path(tempfile.mkdtemp(prefix="health-"))
         self.addCleanup(shutil.rmtree, self.home)
@@ -45,52 +47,52 @@ class TestHealth(unittest.TestCase):
         wait_for("the feed", self.feed)
         self.put("balance", "100")
 
-    def start_etcd(self, program, *options):
+    def start_etcd(self, program: str, *options: str) -> None:
         if not shutil.which(program):
             self.assertNotEqual(os.environ.get("CI"), "true", f"{program} is missing")
             self.skipTest(f"{program} is missing")
-        self.start("--engine", "etcd", "--etcd-program", shutil.which(program), *options)
+        self.start("--engine", "etcd", "--etcd-program", str(shutil.which(program)), *options)
 
-    def run_ctl(self, *arguments):
+    def run_ctl(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([CTL, *arguments], env=self.environment, text=True, capture_output=True,
                               timeout=PATIENCE_S, check=False)
 
-    def succeeds(self, *arguments):
+    def succeeds(self, *arguments: str) -> bool:
         return self.run_ctl(*arguments).returncode == 0
 
-    def ctl(self, *arguments):
+    def ctl(self, *arguments: str) -> str:
         result = self.run_ctl(*arguments)
         self.assertEqual(result.returncode, 0, result.stderr)
         return result.stdout
 
-    def put(self, key, value):
+    def put(self, key: str, value: str) -> None:
         wait_for("a write", lambda: self.succeeds("--cluster", "health", "put", key, value))
 
-    def feed(self):
+    def feed(self) -> str:
         return (self.home / "feed").read_text()
 
-    def status(self):
+    def status(self) -> Any:
         return json.loads(self.ctl("cluster", "status", "-w", "json"))
 
-    def data(self, state):
+    def data(self, state: str) -> Any:
         """Waits until the data is in this state, with all three nodes compared."""
-        def current():
+        def current() -> Any:
             data = self.status()["data"]
             compared = [sum(len(group["nodes"]) for group in data[basis]["groups"])
                         for basis in ("revisions", "hashes") if data[basis]]
             return data if data["state"] == state and compared[:1] == [3] else None
         return wait_for(f"the state {state}", current)
 
-    def follower(self):
+    def follower(self) -> str:
         return next(node["name"] for node in self.status()["nodes"] if node["role"] == "follower")
 
-    def damage(self, node):
+    def damage(self, node: str) -> None:
         self.ctl("cluster", "stop", node)
         self.ctl("cluster", "damage", node, "balance")
         self.assertEqual(self.status()["data"]["outliers"], [])
         self.ctl("cluster", "start", "--node", node)
 
-    def test_a_damaged_value_is_named_until_it_is_repaired(self):
+    def test_a_damaged_value_is_named_until_it_is_repaired(self) -> None:
         self.start()
         self.data("match")
         node = self.follower()
@@ -103,7 +105,7 @@ class TestHealth(unittest.TestCase):
         self.data("match")
         wait_for("the match in the feed", lambda: "matches" in self.feed().split(sentence)[-1])
 
-    def test_an_etcd_member_that_skipped_an_entry_is_named(self):
+    def test_an_etcd_member_that_skipped_an_entry_is_named(self) -> None:
         self.start_etcd(ETCD35)
         self.data("match")
         node = self.follower()
@@ -121,7 +123,7 @@ class TestHealth(unittest.TestCase):
         self.assertLess(outlier["revision"], majority["revision"])
         wait_for("the feed", lambda: f"The data on {node} differs" in self.feed())
 
-    def test_revisions_are_compared_without_a_user(self):
+    def test_revisions_are_compared_without_a_user(self) -> None:
         self.start()
         self.ctl("--cluster", "health", "user", "add", "root:secret")
         self.ctl("--cluster", "health", "auth", "enable")
@@ -131,26 +133,26 @@ class TestHealth(unittest.TestCase):
         self.ctl("cluster", "stop", node)
         self.assertIn(f"The data on {node} was not compared", self.data_of_the_others()["messages"])
 
-    def test_a_slow_login_hides_nothing(self):
+    def test_a_slow_login_hides_nothing(self) -> None:
         self.start()
         self.ctl("--cluster", "health", "user", "add", "root:secret")
         self.ctl("--cluster", "health", "auth", "enable")
         self.ctl("cluster", "delay", "*", "*", "200ms")
 
-        def roles_if_hashed():
+        def roles_if_hashed() -> Any:
             status = json.loads(self.ctl("--user", "root:secret", "-w", "json", "cluster", "status"))
             return status["data"]["state"] == "match" and [node["role"] for node in status["nodes"]]
 
         self.assertNotIn(None, wait_for("equal hashes", roles_if_hashed))
 
-    def data_of_the_others(self):
+    def data_of_the_others(self) -> Any:
         return wait_for("two equal revisions", lambda: (data := self.status()["data"])["revisions"] and data)
 
-    def churn(self):
+    def churn(self) -> None:
         """Compares the stores nonstop during writes, compactions, crashes and snapshots."""
         done = threading.Event()
 
-        def write():
+        def write() -> None:
             chance = random.Random(1)
             while not done.is_set():
                 for _ in range(chance.randrange(1, 20)):
@@ -161,7 +163,7 @@ class TestHealth(unittest.TestCase):
                 self.succeeds("--cluster", "health", "compaction", str(revision - chance.randrange(2)))
                 done.wait(chance.choice([0, 0, 0.7]))
 
-        def crash():
+        def crash() -> None:
             chance = random.Random(2)
             while not done.wait(3):
                 node = f"n{chance.randrange(1, 4)}"
@@ -186,17 +188,17 @@ class TestHealth(unittest.TestCase):
         self.assertNotIn("The data", self.feed())
 
     @unittest.skipUnless(LONG, "needs RAFTARIUM_LONG")
-    def test_no_false_alarm_on_our_nodes(self):
+    def test_no_false_alarm_on_our_nodes(self) -> None:
         self.start("--snapshot-count", "10")
         self.churn()
 
     @unittest.skipUnless(LONG, "needs RAFTARIUM_LONG")
-    def test_no_false_alarm_on_etcd(self):
+    def test_no_false_alarm_on_etcd(self) -> None:
         self.start_etcd(ETCD35, "--snapshot-count", "10")
         self.churn()
 
     @unittest.skipUnless(LONG, "needs RAFTARIUM_LONG")
-    def test_no_false_alarm_in_a_mixed_cluster(self):
+    def test_no_false_alarm_in_a_mixed_cluster(self) -> None:
         self.start_etcd("etcd", "--etcd-nodes", "2", "--snapshot-count", "10")
         self.churn()
 
