@@ -64,7 +64,7 @@ void Candidate::begin(UnaryCall& call, const CallerProxy& proxy, Goal goal, cons
 
 bool Candidate::continueOrWithdraw(const CallStatus& status) {
     if (status.ok() && !m_call.abandoned()) return true;
-    withdraw(status.ok() ? CallStatus{StatusCode::cancelled, "context canceled"} : status);
+    withdraw(m_call.abandoned() ? CallStatus{StatusCode::cancelled, "context canceled"} : status);
     return false;
 }
 
