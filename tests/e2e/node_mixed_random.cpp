@@ -36,6 +36,9 @@ bool readsAtRevision(const etcdserverpb::TxnRequest& txn) {
 Request nextForAll(RandomRequests& mix) {
     while (true) {
         Request next = mix.next();
+        // etcd 3.5 would keep this compaction's hash under revision 0, and return it when asked for the latest one.
+        const auto* compaction = std::get_if<etcdserverpb::CompactionRequest>(&next);
+        if (compaction != nullptr && compaction->revision() == 0) continue;
         const auto* txn = std::get_if<etcdserverpb::TxnRequest>(&next);
         if (txn == nullptr || !readsAtRevision(*txn)) return next;
     }
