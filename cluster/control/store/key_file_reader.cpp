@@ -17,7 +17,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <ranges>
+#include <numeric>
 #include <string_view>
 
 namespace raftarium::control {
@@ -160,7 +160,11 @@ bool RowReader::end_array() {
         return true;
     }
     std::vector<StoredKey>& keys = m_shapes.file().keys;
-    if (m_levels.back() == Level::kvs) resolveOmittedValues(keys, std::views::iota(m_firstKeyOfResponse, keys.size()));
+    if (m_levels.back() == Level::kvs) {
+        std::vector<std::size_t> rows(keys.size() - m_firstKeyOfResponse);
+        std::iota(rows.begin(), rows.end(), m_firstKeyOfResponse);
+        resolveOmittedValues(keys, rows);
+    }
     m_levels.pop_back();
     return true;
 }

@@ -12,8 +12,7 @@ namespace raftarium::control {
 
 // `rows` are the positions of keys that one command printed. If any of them has a value, the command did not use
 // --keys-only, so the other values are really empty and lose their `valueOmitted` mark.
-template <typename Positions>
-void resolveOmittedValues(std::vector<StoredKey>& keys, const Positions& rows) {
+inline void resolveOmittedValues(std::vector<StoredKey>& keys, const std::vector<std::size_t>& rows) {
     const auto hasValue = [&keys](std::size_t row) {
         return !keys[row].valueOmitted && !keys[row].deleted && !keys[row].valueUnknown;
     };
