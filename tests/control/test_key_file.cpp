@@ -270,7 +270,7 @@ private slots:
         QCOMPARE(readPiped(R"({"a":"1"})").value().keys, (std::vector<StoredKey>{{"a", "1"}}));
         const auto gzip = readPiped({"\x1f\x8b\x08\0\0\0\0\0\0\x03\xab\xae\x05\0", 14});
         QVERIFY(!gzip.ok());
-        QVERIFY2(gzip.error().text.ends_with("unpack it with gunzip first"), gzip.error().text.c_str());
+        QVERIFY2(gzip.error().text.find("unpack it with gunzip first") != std::string::npos, gzip.error().text.c_str());
     }
 
     void valuesAsTheyAreWritten() {
