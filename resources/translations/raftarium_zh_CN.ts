@@ -1713,7 +1713,7 @@
     </message>
     <message>
         <source>No matches. Try a topic, such as “WAL”, or “kn3” for “Kill n3”.</source>
-        <translation>没有匹配项。可以试试主题（如“WAL”）或缩写（“杀n3”能找到“杀死 n3”）。</translation>
+        <translation>没有匹配项。可以试试主题（如“WAL”）或缩写（“杀 n3”能找到“杀死 n3”）。</translation>
     </message>
 </context>
 <context>

@@ -15,7 +15,7 @@
 
 namespace raftarium::gui {
 
-class DataHealth : public SessionModel {
+class DataHealth : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString verdict READ verdict NOTIFY changed)      // two or three words; empty if nothing is wrong

@@ -139,7 +139,7 @@ Rectangle {
                     selected: index === root.preview.current && (root.choosing || list.activeFocus)
                     focused: list.activeFocus
                     hint: name.truncated || newValue.visible && newValue.truncated
-                        ? [row.name, row.value, row.current].filter(part => part.length > 0).join("\n") : ""
+                        ? row.name + (row.value ? "\n" + row.value : "") + (row.current ? "\n" + row.current : "") : ""
                     Accessible.name: `${row.name}: ${row.action}`
                     Accessible.description: `${row.value} ${row.current}`
                     onClicked: {
