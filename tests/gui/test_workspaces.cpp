@@ -188,6 +188,7 @@ void TestWorkspaces::aDeadMemberOpensOnItsPostMortem() {
     emit m_opener->done();
     QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Failed);
     QCOMPARE(workspace(), "cluster");
+    close();
 }
 
 void TestWorkspaces::aLostDatabaseOpensThePostMortem() {
