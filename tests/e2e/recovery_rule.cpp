@@ -305,7 +305,7 @@ private slots:
         // This need not hold for each seed. A backup changes the guesses for doubtful keys, and a better informed guess
         // can still be wrong where the other one was right.
         QVERIFY(m_checks["older backup"].right() >= m_checks["WAL alone"].right());
-        // "Everything is doubtful" must not pass. All seeds together reach 21% and 76%.
+        // "Everything is doubtful" must not pass. tests/README.md has the measured shares.
         QVERIFY(6 * exact >= keys);
         QVERIFY(2 * m_checks["continued backup"].exact >= m_checks["continued backup"].keys);
     }
