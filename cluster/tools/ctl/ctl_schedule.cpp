@@ -226,8 +226,7 @@ void addScheduleCommands(Commands& commands) {
     shorten->add_option("file", shortened->name, "Schedule file")->required();
     addScheduleProgram(shorten, *shortened);
     commands.onRun(shorten, [shortened]() -> base::Status {
-        if (auto checked = archive::checkFileKind(shortened->name, archive::FileUse::schedule); !checked)
-            return checked;
+        if (auto usable = archive::checkFileKind(shortened->name, archive::FileUse::schedule); !usable) return usable;
         return runFinder(*shortened, {"--shorten", shortened->name});
     });
 }
