@@ -3284,11 +3284,11 @@
     </message>
     <message>
         <source>This file is not a Raftarium recording. It is {0}.</source>
-        <translation>此文件不是 Raftarium 录像，而是{0}。</translation>
+        <translation>此文件不是 Raftarium 录像，而是 {0}。</translation>
     </message>
     <message>
         <source>This file is not a Raftarium recording. It is {0}; {1}.</source>
-        <translation>此文件不是 Raftarium 录像，而是{0}；{1}。</translation>
+        <translation>此文件不是 Raftarium 录像，而是 {0}；{1}。</translation>
     </message>
 </context>
 <context>
@@ -5277,7 +5277,7 @@
     </message>
     <message>
         <source>an archive ({0}) that contains {1}</source>
-        <translation>包含{1}的压缩包（{0}）</translation>
+        <translation>包含 {1} 的压缩包（{0}）</translation>
     </message>
     <message>
         <source>read it with &apos;raftariumctl {0} {1}&apos;</source>
@@ -5345,7 +5345,7 @@
     </message>
     <message>
         <source>{0} is {1}, not {2}; {3}</source>
-        <translation>{0} 是{1}，不是{2}；{3}</translation>
+        <translation>{0} 是 {1}，不是 {2}；{3}</translation>
     </message>
     <message>
         <source>unpack it with {0} first, as in &apos;{0} &lt; {1} &gt; NEW_FILE&apos;</source>
@@ -5353,7 +5353,7 @@
     </message>
     <message>
         <source>{0} is {1}; {2}</source>
-        <translation>{0} 是{1}；{2}</translation>
+        <translation>{0} 是 {1}；{2}</translation>
     </message>
 </context>
 <context>
@@ -10883,15 +10883,15 @@
     </message>
     <message>
         <source>{0} is {1}</source>
-        <translation>{0} 是{1}</translation>
+        <translation>{0} 是 {1}</translation>
     </message>
     <message>
         <source>{0} is {1} that contains a data directory; use {2} instead</source>
-        <translation>{0} 是{1}，其中含有一个数据目录；请改用 {2}</translation>
+        <translation>{0} 是 {1}，其中含有一个数据目录；请改用 {2}</translation>
     </message>
     <message>
         <source>{0} is {1} that contains several data directories; use one of them: {2}</source>
-        <translation>{0} 是{1}，其中含有多个数据目录；请使用其中之一：{2}</translation>
+        <translation>{0} 是 {1}，其中含有多个数据目录；请使用其中之一：{2}</translation>
     </message>
 </context>
 <context>
