@@ -54,6 +54,8 @@ public:
     virtual base::Result<Past> past() { return Past(); }
     virtual base::Status rewind(const RewindRequest& /*request*/) { return notRewindable(); }  // leaves it paused
     virtual base::Status deleteBranch(int /*number*/) { return notRewindable(); }
+    // An empty title brings back the automatic one.
+    virtual base::Status renameBranch(int /*number*/, const std::string& /*title*/) { return notRewindable(); }
     virtual base::Status saveSituation(const std::string& path);  // works for any cluster that has a clock
 
     // A handle on a remote cluster that was joined is read-only until the user allows writes. This setting belongs to

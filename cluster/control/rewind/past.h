@@ -42,6 +42,9 @@ struct Branch {
     base::Nanoseconds originNs = 0, forkNs = 0, endNs = 0;
     std::uint64_t seed = 0;  // the same for all runs of one session
     std::string directory;
+    // These say what the branch, and what the current run, did first that the other did not.
+    base::Text difference{}, currentRunDifference{};
+    std::string customTitle{};  // if the user has renamed the branch
     friend bool operator==(const Branch&, const Branch&) = default;
 };
 
@@ -59,6 +62,7 @@ struct Past {
     int keptBranch = 0;     // the branch that the latest rewind created, if any
     std::string recording;  // of the current run
     std::vector<Branch> branches;
+    std::string customTitle{};  // of the current run, if it continues a renamed branch
     friend bool operator==(const Past&, const Past&) = default;
 };
 
@@ -68,10 +72,16 @@ struct RewindRequest {
     // If this is false and the rewind would undo a write that no client on the stage made, it fails with
     // Errc::needsConfirmation.
     bool mayUndoOthersWrites = true;
+    // If this is true, the cluster stays at the present, and its nodes restart so that it is rewindable again.
+    bool restart = false;
 };
 
 std::string recordingOf(const std::string& runDirectory);
 std::string secondsText(base::Nanoseconds sinceOriginNs);  // "12.345678"
+
+// These return the user's title for a run, or else its difference from the other run.
+base::Text titleOf(const Branch& branch);
+base::Text currentRunTitle(const Past& past, const Branch& comparedWith);
 
 base::Text cutoffText(Cutoff::Reason reason);  // completes "..., because"
 base::Text restartText(Past::Restart restart);
