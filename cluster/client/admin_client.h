@@ -62,6 +62,16 @@ struct ControlState {
     std::vector<observe::Message> delayed;   // the oldest 1,000 that wait at this node for their link's delay
     observe::NodeId leader = 0;              // as this node knows it
     observe::TimeNs leaderLeaseNs = 0;       // how much longer this node ignores candidates
+    std::vector<telemetry::Member> members;  // according to the entries that this node has applied
+    // This is the result of the last beginChange(), once it is known.
+    std::optional<base::Status> changeResult;
+};
+
+struct MemberChange {
+    enum class Kind : std::uint8_t { add, addLearner, promote, remove, update };
+    Kind kind = Kind::add;
+    std::uint64_t id = 0;
+    std::string peerUrl{};  // for add, addLearner and update
 };
 
 // These are the requests of clients that a node's Raft loop got at one instant.
@@ -95,6 +105,10 @@ public:
     // In lockstep, admits the `replayed` requests, or else those that are waiting at the node.
     virtual base::Result<AdmittedRequests> admitRequests(const std::string& /*replayed*/) {
         return base::Error{base::Errc::unimplemented, "this node does not run in lockstep"};
+    }
+    // Returns at once. The result appears in state().
+    virtual base::Result<ControlState> beginChange(const MemberChange& /*change*/) {
+        return base::Error{base::Errc::unimplemented, "this node changes the membership only through etcd's API"};
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/base/api_error.h"
 #include "cluster/client/admin_client.h"
 #include "cluster/client/channels_internal.h"
 #include "cluster/client/session_internal.h"
@@ -21,6 +22,12 @@ namespace {
 
 constexpr std::int64_t kControlTimeoutMs = 5000;
 
+base::Status statusOf(const controlpb::ChangeResult& result) {
+    if (result.error().empty()) return {};
+    return base::Error{static_cast<base::Errc>(result.code()), result.error(),
+                       static_cast<int>(base::apiErrorNamed(result.error()))};
+}
+
 ControlState stateOf(const controlpb::ControlState& in) {
     ControlState out;
     for (const auto& link : in.links()) out.links.push_back(telemetry::fromProto(link));
@@ -35,6 +42,13 @@ ControlState stateOf(const controlpb::ControlState& in) {
     for (const auto& message : in.delayed()) out.delayed.push_back(telemetry::fromProto(message));
     out.leader = in.leader();
     out.leaderLeaseNs = in.leader_lease_ns();
+    for (const auto& member : in.members())
+        out.members.push_back({member.id(),
+                               member.name(),
+                               {member.peer_urls().begin(), member.peer_urls().end()},
+                               {member.client_urls().begin(), member.client_urls().end()},
+                               member.learner()});
+    if (in.has_change_result()) out.changeResult = statusOf(in.change_result());
     return out;
 }
 
@@ -126,6 +140,15 @@ public:
             return input.kind() == controlpb::ClientInput::PROPOSE && input.app_key() == 0;
         });
         return AdmittedRequests{admitted->SerializeAsString(), admitted->inputs_size(), hasOthersWrite};
+    }
+    base::Result<ControlState> beginChange(const MemberChange& change) override {
+        controlpb::ClientInput request;
+        // The two enums list the changes in the same order.
+        request.set_kind(static_cast<controlpb::ClientInput::Kind>(controlpb::ClientInput::ADD_MEMBER +
+                                                                   static_cast<int>(change.kind)));
+        request.set_id(change.id);
+        request.set_payload(change.peerUrl);
+        return call(&controlpb::Control::Stub::BeginChange, request);
     }
 
 private:

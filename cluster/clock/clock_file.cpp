@@ -15,7 +15,7 @@
 namespace raftarium::clock {
 namespace {
 
-constexpr std::uint64_t kMagic = 0x324b434f4c434652;  // "RFCLOCK2"; the digit is the version of the layout
+constexpr std::uint64_t kMagic = 0x334b434f4c434652;  // "RFCLOCK3"; the digit is the version of the layout
 
 static_assert(std::atomic<double>::is_always_lock_free && std::atomic<Nanoseconds>::is_always_lock_free);
 
@@ -87,6 +87,23 @@ void ClockFile::wake(Slot& slot) {
 
 void ClockFile::awaitWakeUp(Slot& slot, std::uint32_t seen) {
     ::syscall(SYS_futex, &slot.wakeUps, FUTEX_WAIT, seen, nullptr, nullptr, 0);
+}
+
+ClockFile::Member* ClockFile::member(std::uint64_t id) {
+    const auto found = std::ranges::find(members, id, [](const Member& each) { return each.id.load(); });
+    return found == members.end() ? nullptr : &*found;
+}
+
+void ClockFile::announceChange() {
+    ++changes;
+    for (std::size_t index = 0; index < kSlots; ++index)
+        if (pids[index] != 0) wake(nodeSlots[index]);
+}
+
+void ClockFile::leaveLockstepFor(Unrepeatable reason) {
+    if (!lockstep) return;
+    unrepeatable = reason;
+    wakeSupervisor();
 }
 
 void ClockFile::wakeSupervisor() {

@@ -29,8 +29,8 @@ inline Nanoseconds instantAtOrAfter(Nanoseconds time) {
     return time > kNever - kInstantNs ? kNever : instantAtOrBefore(time + kInstantNs - 1);
 }
 
-// These are the things that a node cannot do in a repeatable way.
-enum class Unrepeatable : std::uint8_t { nothing, membershipChange, snapshotTransfer, defragmentation, frozenNode };
+// These are the things that other programs can do to a node, and that cannot be repeated.
+enum class Unrepeatable : std::uint8_t { nothing, membershipChange, frozenNode };
 
 // The cluster time was `clusterNs` at the real time `realNs`, and has advanced at `speed` since, unless it is paused.
 struct ClockState {
@@ -63,6 +63,7 @@ struct ClockFile {
         std::atomic<std::int32_t> waitingReads;
         std::atomic<std::uint64_t> digest;  // in lockstep, of everything that the node has done
         std::atomic<bool> hasRequests;      // in lockstep, clients' requests wait for the supervisor
+        std::atomic<std::uint32_t> seenChanges;  // ClockFile::changes when its last step began
         // Senders increment this, and the node decrements it, so it counts the messages in sockets and the lost ones.
         alignas(kCacheLine) std::atomic<std::int64_t> inbound;
     };
@@ -71,6 +72,11 @@ struct ClockFile {
     struct Member {
         std::atomic<std::uint64_t> id;  // 0 for a free entry
         std::atomic<Nanoseconds> upSinceNs;
+        std::atomic<Nanoseconds> frozenNs, resumedNs;  // the last time of each, or 0
+        std::atomic<Nanoseconds> rejectedNs;           // when a peer first rejected it as a removed member, or 0
+        std::atomic<std::uint16_t> peerPort;
+
+        bool isFrozen() const { return frozenNs > resumedNs; }
     };
 
     // Maps an existing file. With `create`, a missing or invalid file is first replaced by zeros.
@@ -80,6 +86,9 @@ struct ClockFile {
     void write(const ClockState& state);  // there must be only one writer
     static void wake(Slot& slot);
     static void awaitWakeUp(Slot& slot, std::uint32_t seen);
+    Member* member(std::uint64_t id);  // null if the node is down
+    void announceChange();             // no node counts as idle until it has taken another step
+    void leaveLockstepFor(Unrepeatable reason);  // asks the supervisor to end lockstep
     void wakeSupervisor();
     void awaitSupervisorWakeUp(std::uint32_t seen, Nanoseconds atMostNs);
 
@@ -101,6 +110,7 @@ struct ClockFile {
     std::atomic<std::uint64_t> seed;
     std::atomic<Unrepeatable> unrepeatable;
     std::array<Member, kSlots> members;
+    std::atomic<std::uint32_t> changes;  // counts the calls of announceChange()
 
     alignas(kCacheLine) std::atomic<std::uint32_t> supervisorWakeUps;  // a futex
     std::atomic<bool> supervisorWaits;                                 // for the nodes to become idle

@@ -10,6 +10,7 @@
 #include <fstream>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <utility>
 
 namespace raftarium::clock {
 namespace {
@@ -19,6 +20,10 @@ constexpr Nanoseconds kSettleTimeoutNs = 2 * base::kSecond;
 constexpr Nanoseconds kLostAfterNs = 100 * base::kMillisecond;
 // Giving up ends lockstep for good, so only a node that is really stuck may cause it.
 constexpr Nanoseconds kLockstepTimeoutNs = 15 * base::kSecond;
+// Another program may stop the processes one by one, as it does to put the computer to sleep.
+constexpr Nanoseconds kFrozenTimeoutNs = 3 * base::kSecond;
+// If more time passes between two scans, the supervisor was stopped too, so the nodes are not to blame.
+constexpr Nanoseconds kMaxScanGapNs = 50 * base::kMillisecond;
 // A process that exits does not wake the supervisor.
 constexpr Nanoseconds kRescanNs = 2 * base::kMillisecond;
 // A clock in lockstep makes up for this much real time that it has spent waiting for the nodes.
@@ -53,6 +58,7 @@ void clearSlot(ClockFile& file, std::size_t index) {
     slot.waitingReads = 0;
     slot.digest = 0;
     slot.hasRequests = false;
+    slot.seenChanges = 0;
     slot.inbound = 0;
     file.pids[index] = 0;
 }
@@ -128,6 +134,7 @@ ClockOwner::Scan ClockOwner::scan(const std::vector<int>& pids) const {
         ++slots;
         found.turns += turns;
         found.idle = found.idle && turns % 2 == 0 && dueNs > nowNs;
+        if (m_file->lockstep && slot.seenChanges != m_file->changes) found.idle = false;
         found.delivered = found.delivered && inbound <= 0;
         found.totals.nextDueNs = std::min(found.totals.nextDueNs, dueNs);
         found.totals.visibleEvents += slot.visibleEvents;
@@ -152,22 +159,26 @@ std::optional<Settled> ClockOwner::settle(const RunningPids& pids) {
 // scans with no turn between them rule that out.
 std::optional<Settled> ClockOwner::awaitIdle(const RunningPids& pids) {
     const bool lockstep = m_file->lockstep;
-    const Nanoseconds startNs = m_clock->realNow();
-    Nanoseconds activeNs = startNs;
+    Nanoseconds scannedNs = m_clock->realNow(), waitedNs = 0, activeNs = 0;
     for (Scan previous = scan(pids());;) {
         const std::uint32_t wakeUps = m_file->supervisorWakeUps;
         const Scan current = scan(pids());
         if (lockstep && m_file->unrepeatable != Unrepeatable::nothing) return std::nullopt;
-        const Nanoseconds realNs = m_clock->realNow();
         const bool idle = previous.idle && current.idle && previous.turns == current.turns;
         if (idle && previous.delivered && current.delivered) return current.totals;
-        if (realNs - startNs > (lockstep ? kLockstepTimeoutNs : kSettleTimeoutNs)) return std::nullopt;
-        if (lockstep && realNs - startNs > kLostAfterNs && std::ranges::any_of(pids(), isFrozen))
-            m_file->unrepeatable = Unrepeatable::frozenNode;
-        if (!current.idle) activeNs = realNs;
-        if (!lockstep && realNs - activeNs > kLostAfterNs) {
+        const Nanoseconds realNs = m_clock->realNow();
+        waitedNs += std::min(realNs - std::exchange(scannedNs, realNs), kMaxScanGapNs);
+        const bool isOverdue = waitedNs > (lockstep ? kLockstepTimeoutNs : kSettleTimeoutNs);
+        if (lockstep && waitedNs > kFrozenTimeoutNs) {
+            // If all nodes are frozen, ending lockstep early would not let any of them continue.
+            const auto frozen = std::ranges::count_if(pids(), isFrozen);
+            if (frozen > 0 && (isOverdue || frozen < std::ssize(pids()))) m_file->unrepeatable = Unrepeatable::frozenNode;
+        }
+        if (isOverdue) return std::nullopt;
+        if (!current.idle) activeNs = waitedNs;
+        if (!lockstep && waitedNs - activeNs > kLostAfterNs) {
             for (ClockFile::Slot& slot : m_file->nodeSlots) slot.inbound = 0;
-            activeNs = realNs;
+            activeNs = waitedNs;
         }
         previous = current;
         if (!current.idle || !current.delivered) m_file->awaitSupervisorWakeUp(wakeUps, kRescanNs);
@@ -224,24 +235,33 @@ void ClockOwner::setLimit(Nanoseconds limitNs) {
 }
 
 // A node keeps its entry while it is up, because the others may be reading the list.
-void ClockOwner::setMembers(const std::map<std::uint64_t, Nanoseconds>& upSinceById) {
-    const auto idOf = [](const ClockFile::Member& member) { return member.id.load(); };
+void ClockOwner::setMembers(const std::map<std::uint64_t, MemberState>& byId) {
     for (ClockFile::Member& member : m_file->members) {
-        const auto found = upSinceById.find(member.id);
-        if (found == upSinceById.end() || found->second != member.upSinceNs) member.id = 0;
+        const auto found = byId.find(member.id);
+        if (found == byId.end() || found->second.upSinceNs != member.upSinceNs) member.id = 0;
     }
-    for (const auto& [id, upSinceNs] : upSinceById) {
-        if (std::ranges::count(m_file->members, id, idOf) > 0) continue;
-        const auto free = std::ranges::find(m_file->members, std::uint64_t{0}, idOf);
-        free->upSinceNs = upSinceNs;
-        free->id = id;
+    for (const auto& [id, state] : byId) {
+        ClockFile::Member* member = m_file->member(id);
+        if (member == nullptr) {
+            member = m_file->member(0);
+            member->rejectedNs = 0;
+        }
+        member->upSinceNs = state.upSinceNs;
+        member->frozenNs = state.frozenNs;
+        member->resumedNs = state.resumedNs;
+        member->peerPort = state.peerPort;
+        member->id = id;
     }
+    m_file->announceChange();
 }
 
 std::vector<std::uint64_t> ClockOwner::nodesWithRequests() const {
     std::vector<std::uint64_t> ids;
-    for (std::size_t index = 0; index < ClockFile::kSlots; ++index)
-        if (m_file->nodeSlots[index].hasRequests) ids.push_back(m_file->nodeIds[index]);
+    for (std::size_t index = 0; index < ClockFile::kSlots; ++index) {
+        if (!m_file->nodeSlots[index].hasRequests) continue;
+        const ClockFile::Member* const member = m_file->member(m_file->nodeIds[index]);
+        if (member == nullptr || !member->isFrozen()) ids.push_back(m_file->nodeIds[index]);
+    }
     return ids;
 }
 

@@ -27,6 +27,14 @@ struct Settled {
     std::uint64_t digest = 0;                            // of all nodes in lockstep
 };
 
+// This is what the nodes in lockstep are told about a node that is up. See ClockFile::Member.
+struct MemberState {
+    Nanoseconds upSinceNs = 0, frozenNs = 0, resumedNs = 0;
+    std::uint16_t peerPort = 0;
+
+    bool isFrozen() const { return frozenNs > resumedNs; }
+};
+
 class ClockOwner {
 public:
     // Returns the processes that take part in a hop. It is called often.
@@ -51,8 +59,8 @@ public:
     void endLockstep();
     // Lets a running clock move up to `limitNs`, but no further. A limit in the past stops the time where it is.
     void setLimit(Nanoseconds limitNs);
-    void setMembers(const std::map<std::uint64_t, Nanoseconds>& upSinceById);
-    std::vector<std::uint64_t> nodesWithRequests() const;
+    void setMembers(const std::map<std::uint64_t, MemberState>& byId);
+    std::vector<std::uint64_t> nodesWithRequests() const;  // except frozen ones
 
 private:
     struct Scan;

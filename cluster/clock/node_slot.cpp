@@ -41,6 +41,7 @@ void NodeSlot::stop() {
 void NodeSlot::beginTurn() {
     if (m_slot == nullptr) return;
     ++m_slot->turns;
+    m_changesBeforeTurn = m_file->changes;
     m_queuedBeforeTurn = m_queued.load(std::memory_order_acquire);
 }
 
@@ -54,6 +55,7 @@ void NodeSlot::endTurn(const NodeProgress& progress) {
     m_slot->visibleEvents.store(progress.visibleEvents, std::memory_order_release);
     m_slot->messageEvents.store(progress.messageEvents, std::memory_order_release);
     m_slot->digest.store(progress.digest, std::memory_order_release);
+    m_slot->seenChanges.store(m_changesBeforeTurn, std::memory_order_release);
     const bool hadRequests = m_slot->hasRequests.exchange(progress.hasRequests);
     ++m_slot->turns;
     const bool isAwaited = m_file->supervisorWaits && progress.dueNs != 0;

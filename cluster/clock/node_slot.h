@@ -50,6 +50,7 @@ private:
     ClockFile::Slot* m_slot = nullptr;
     std::atomic<std::int64_t> m_queued = 0;
     std::int64_t m_queuedBeforeTurn = 0;
+    std::uint32_t m_changesBeforeTurn = 0;
     std::jthread m_thread;
 };
 

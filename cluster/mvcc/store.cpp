@@ -114,6 +114,7 @@ std::vector<HashKvResult> Store::compactionHashes() const {
 }
 
 std::vector<LeaseView> Store::leases(base::Nanoseconds now) const { return m_impl->lessor.views(now); }
+bool Store::hasLeases() const { return !m_impl->lessor.empty(); }
 base::Result<LeaseView> Store::lease(std::int64_t id, base::Nanoseconds now, bool keys) const {
     return m_impl->lessor.view(id, now, keys);
 }

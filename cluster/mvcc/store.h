@@ -117,6 +117,7 @@ public:
     std::vector<HashKvResult> compactionHashes() const;
     std::uint32_t hashAll() const;
     std::vector<LeaseView> leases(base::Nanoseconds now) const;  // ordered by expiry; without keys
+    bool hasLeases() const;
     base::Result<LeaseView> lease(std::int64_t id, base::Nanoseconds now, bool keys) const;
     std::vector<Alarm> alarms() const;
     bool noSpaceRaised() const;

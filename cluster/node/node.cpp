@@ -184,16 +184,10 @@ public:
 
     std::string snapshotDirectory() const override { return m_snapshotDirectory; }
     base::Status defragment() override {
-        if (m_lockstep) m_lockstep->leaveFor(clock::Unrepeatable::defragmentation);
         Figures& figures = *m_measures->figures;
         const base::Nanoseconds start = m_clock.monotonicNow();
         figures.defragmenting.add(1);
-        // The rows that a compaction is about to delete would be copied with all others, and what is still buffered,
-        // above all their deletion, would come too late.
-        waitForCompactions();
-        base::Status status = commitBackend();
-        if (status) status = m_backend->defragment();
-        if (status) m_inbox.call([this](RaftLoop&) { m_loop->backendCommits().report(); });
+        base::Status status = clock().isInLockstep() ? defragmentInTurn() : defragmentHere();
         figures.defragmenting.add(-1);
         figures.defragment.observeNs(m_clock.monotonicNow() - start);
         return status;
@@ -223,13 +217,35 @@ public:
 private:
     // Clients' requests are recorded with their IDs, but the loop must choose the same IDs for its own in every run.
     void joinLockstep(LoopParts& parts, StartState& start) {
-        m_lockstep = std::make_unique<Lockstep>(*parts.transport, *clock().file(), m_nodeId);
+        m_lockstep = std::make_unique<Lockstep>(*parts.transport, *clock().file(), m_nodeId, m_config.listenPeerUrls.front());
         parts.lockstep = m_lockstep.get();
         parts.transport = &m_lockstep->transport;
         start.incarnation = incarnationOf(m_lockstep->file, m_nodeId, m_lockstep->startedNs);
         const auto drawnNs = static_cast<base::Nanoseconds>(base::Rng(start.incarnation).next() >> 1);
         m_lockstep->lastRequestId = firstRequestId(m_nodeId, drawnNs);
         parts.nextRequestId = [this] { return ++m_lockstep->lastRequestId; };
+    }
+
+    base::Status defragmentHere() {
+        // The rows that a compaction is about to delete would be copied with all others, and what is still buffered,
+        // above all their deletion, would come too late.
+        waitForCompactions();
+        base::Status status = commitBackend();
+        if (status) status = m_backend->defragment();
+        if (status) m_inbox.call([this](RaftLoop&) { m_loop->backendCommits().report(); });
+        return status;
+    }
+
+    // The callback may never run if the node stops, so the wait ends when its last copy is destroyed.
+    base::Status defragmentInTurn() {
+        base::Status status = mvcc::makeError(mvcc::ApiError::stopped);
+        std::promise<void> over;
+        std::shared_ptr<base::Status> result(&status, [&over](base::Status*) { over.set_value(); });
+        m_inbox.call([this, result = std::move(result)](RaftLoop&) {
+            m_loop->submit({ClientInput::Kind::defragment}, [result](const base::Status& done) { *result = done; });
+        });
+        over.get_future().wait();
+        return status;
     }
 
     void waitForCompactions() {

@@ -13,6 +13,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,7 @@ struct Rest {
     std::uint64_t leader = 0;                // as this member knows it
     base::Nanoseconds leaderLeaseNs = 0;     // how much longer this member ignores candidates
     std::vector<MessageInfo> delayed{};      // the oldest messages that wait here for their link's delay
+    std::optional<base::Status> changeResult{};  // of the last beginChange(), once it is known
 };
 
 class RaftLoop {
@@ -105,6 +107,8 @@ public:
     virtual Holds holds() const = 0;
     // In lockstep, the next turn performs the `replayed` requests, or else the waiting ones. Returns those requests.
     virtual std::vector<ClientInput> admitRequests(const std::vector<ClientInput>& /*replayed*/) { return {}; }
+    // Begins a membership change that needs no admission, because the supervisor requests it. See Rest::changeResult.
+    virtual void beginChange(const ClientInput& /*change*/) {}
 };
 
 }  // namespace raftarium::node

@@ -272,6 +272,16 @@ int Raft::leaderLeaseTicks() const {
     return std::max(m_config.electionTicks - m_electionElapsedTicks - m_waitedOutTicks, 0);
 }
 
+int Raft::quietTicks() const {
+    if (m_role == Role::leader)
+        return std::max(0, std::min(m_config.heartbeatTicks - m_heartbeatElapsedTicks,
+                                    m_config.electionTicks - m_electionElapsedTicks) - 1);
+    if (m_timerHeld || m_waitsOutLeader) return m_config.electionTicks;
+    const int left = m_electionTimeoutTicks - m_electionElapsedTicks;
+    if (left > 0) return left - 1;
+    return promotable() ? 0 : m_config.electionTicks;
+}
+
 void Raft::tickElection() {
     if (m_waitsOutLeader) ++m_waitedOutTicks;
     if (m_timerHeld || m_waitsOutLeader) return;

@@ -32,6 +32,7 @@ public:
 
     StepError step(Message message);
     void tick();
+    int quietTicks() const;  // at least so many of the next ticks will only be counted, unless a message arrives
     StepError campaign(RoleCause cause);
     ConfState applyConfChange(const ConfChangeV2& change);
     std::string confChangeFault(const ConfChangeV2& change) const;

@@ -3,9 +3,9 @@
 
 #include "cluster/tools/node_program.h"
 
-#include "cluster/base/coding.h"
 #include "cluster/base/commit.h"
 #include "cluster/node/config/parse_config.h"
+#include "cluster/node/members/membership_rules.h"
 #include "cluster/node/node.h"
 #include "cluster/rpc/edge/listen_sockets.h"
 #include "cluster/rpc/node_servers.h"
@@ -159,13 +159,7 @@ int run(node::Config config, const sigset_t& signals) {
     }
     Fatal fatal;
     node.onFatal([&fatal](base::Error error) { fatal.tell(std::move(error)); });
-    transport.onRemoved([&fatal, id = node.status().nodeId] {
-        fatal.tell({base::Errc::aborted,
-                    "this member (" + base::hexId(id) +
-                        ") has been removed from the cluster, according to another member; its data directory cannot "
-                        "be used again",
-                    0});
-    });
+    transport.onRemoved([&fatal, id = node.status().nodeId] { fatal.tell(node::removedAccordingToPeer(id)); });
 
     rpc::NodeServers servers(node, transport, config);
     const base::Status started = servers.start();  // before the node reports that it is serving

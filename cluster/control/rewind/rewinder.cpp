@@ -24,10 +24,10 @@ Rewinder::Rewinder(Parts parts)
     : m_parts(std::move(parts)),
       m_clock(*m_parts.table.clock()),
       m_directory(m_parts.table.spec().directory),
-      m_driver({m_parts.table, m_parts.clock, m_parts.access, m_parts.perform, [this] {
+      m_driver({m_parts.table, m_parts.clock, m_parts.settings, m_parts.access, m_parts.perform, m_parts.reportFailure, [this] {
                     followNodes();
                     announceChange();
-                }}) {}
+                }, [this] { followNodes(); }}) {}
 
 // Observers look at the clock and the past again after this event.
 void Rewinder::announceChange() const {
@@ -66,6 +66,7 @@ base::Status Rewinder::begin() {
 void Rewinder::end() {
     const ClockDriver::Hold hold(m_parts.clock);
     m_driver.cutOff(Cutoff::Reason::externalStop);
+    m_driver.cancelChanges();
     if (!m_recorder) return;
     stopRecording();
     (void)removeTree(sessionDirectory(m_directory));  // the next session begins with the disks as they are then
@@ -73,26 +74,37 @@ void Rewinder::end() {
 
 // --- Actions -------------------------------------------------------------------------------------------------------
 
-void Rewinder::runAction(const Action& action, const std::function<void()>& apply) {
-    // Any other action reaches the nodes as clients' requests, and may wait for time to pass.
-    const bool needsHold = isRunInput(action) || std::holds_alternative<Checkpoint>(action);
-    if (!needsHold && !cutoffAfter(action)) return apply();
-    const std::shared_lock shared(m_actionsMutex);
-    if (needsHold) {
-        const ClockDriver::Hold hold(m_parts.clock);
-        m_driver.moveToNewInstant();
-        if (m_driver.isActive()) return apply();
+std::optional<RunDriver::Outcome> Rewinder::runAction(const Action& action, const std::function<void()>& apply) {
+    const Replay replay = replayOf(action);
+    // Requests may wait for time to pass, so they must hold nothing.
+    if (replay == Replay::requests || replay == Replay::nothing) {
+        apply();
+        return std::nullopt;
     }
+    std::shared_lock shared(m_actionsMutex);
+    std::optional<ClockDriver::Hold> hold(std::in_place, m_parts.clock);
+    m_driver.moveToNewInstant();
+    // Stopping a node on the ordinary clock takes time, during which the user may want to pause.
+    const bool needsHold = replay == Replay::memberChange || replay == Replay::readsDisks ||
+                           (replay == Replay::input && m_driver.isActive());
+    if (!needsHold) hold.reset();
     apply();
-    const ClockDriver::Hold hold(m_parts.clock);
+    if (!hold) hold.emplace(m_parts.clock);
     followNodes();
+    const std::shared_future<RunDriver::Outcome> change = m_driver.takeUnfinishedChange();
+    hold.reset();
+    shared.unlock();
+    return change.valid() ? std::optional(change.get()) : std::nullopt;
 }
 
 RunDriver::Outcome Rewinder::perform(const Action& action) {
-    if (const auto reason = cutoffAfter(action)) {
+    if (const Replay replay = replayOf(action); replay == Replay::replacesData || replay == Replay::stopsCluster) {
         const ClockDriver::Hold hold(m_parts.clock);
-        m_driver.cutOff(*reason);
+        m_driver.cutOff(replay == Replay::replacesData ? Cutoff::Reason::replacedData : Cutoff::Reason::externalStop);
+        m_driver.cancelChanges();
     }
+    // A frozen node could not send its last events to the recording anymore.
+    if (std::holds_alternative<PauseNode>(action) && m_driver.isActive()) flushRecording();
     return m_driver.perform(action);
 }
 

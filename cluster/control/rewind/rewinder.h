@@ -26,6 +26,7 @@ public:
         Settings& settings;
         const NodeAccess& access;
         std::function<RunDriver::Outcome(const Action&)> perform;  // without reporting the action
+        MemberTasks::ReportFailure reportFailure;
         NodeTable::Report publish;                                 // to observers, even during a rewind
     };
 
@@ -43,8 +44,9 @@ public:
     base::Status begin();
     void end();
 
-    // Calls `apply`, which must call perform(), when it is the action's turn.
-    void runAction(const Action& action, const std::function<void()>& apply);
+    // Calls `apply`, which must call perform(), when it is the action's turn. For a membership change that has only
+    // begun by then, it waits for the outcome, and returns that.
+    std::optional<RunDriver::Outcome> runAction(const Action& action, const std::function<void()>& apply);
     RunDriver::Outcome perform(const Action& action);
     void record(const observe::Event& event);  // one that the supervisor reports
 

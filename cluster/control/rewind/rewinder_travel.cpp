@@ -103,6 +103,7 @@ base::Status Rewinder::replaceRun(const Target& target, const Run& current, base
     flushRecording();
     stopRecording();
     setRewinding(true);
+    m_driver.cancelChanges();
     for (const NodeEntry& node : m_parts.table.nodes())
         if (m_driver.isActive() && node.pid != 0) (void)m_driver.perform(KillNode{node.spec.name});
     killNodes();

@@ -24,11 +24,6 @@ namespace {
 constexpr base::Nanoseconds kMaxTimeNs = 100 * 24 * 3600 * base::kSecond;
 constexpr int kMaxRestartActions = 1000;
 
-template <typename... Kinds>
-bool isOneOf(const Action& action) {
-    return (std::holds_alternative<Kinds>(action) || ...);
-}
-
 std::optional<Action> parseAction(const std::string& text) {
     auto action = actionFromJson(base::parseLimitedJson<nlohmann::json>(text));
     return action && isRunInput(*action) ? std::optional(std::move(*action)) : std::nullopt;
@@ -45,7 +40,8 @@ bool readInputs(const run::v1::Run& stored, Run& run) {
         if (!isInstantBetween(input.end_ns(), input.at_ns(), run.endNs)) return false;
         previousNs = input.end_ns();
         run.inputs.push_back({input.at_ns(), parseAction(input.action()), input.end_ns(), input.running(),
-                              input.node_id(), input.requests().SerializeAsString()});
+                              input.node_id(), input.requests().SerializeAsString(), input.cancels_changes()});
+        if (input.cancels_changes()) continue;
         if (!run.inputs.back().action && (!input.action().empty() || input.requests().inputs().empty())) return false;
     }
     return true;
@@ -93,23 +89,6 @@ Run Run::upTo(base::Nanoseconds timeNs) const {
     return part;
 }
 
-bool isRunInput(const Action& action) {
-    return run_file::isOneOf<StartAll, StartNode, StopNode, KillNode, RestartNode, PowerOff, Campaign, TimeOut, CutLink,
-                             HealLink, HealAll, Partition, DelayLink, DropOnLink, RepeatOnLink, HoldLink, ResolveHeld,
-                             SlowDisk, FailDisk, HealDisk, StallBackend, StallCatchUp, StallCompaction, Unstall,
-                             CatchUp, SetPace, SetProtocol>(action);
-}
-
-std::optional<Cutoff::Reason> cutoffAfter(const Action& action) {
-    using run_file::isOneOf;
-    if (isOneOf<AddNode, PromoteNode, RemoveNode, UpdateNode, ForceNewCluster>(action))
-        return Cutoff::Reason::membershipChange;
-    if (isOneOf<WipeNode, RestoreCluster, DamageStore, SwitchRule>(action)) return Cutoff::Reason::replacedData;
-    if (isOneOf<PauseNode, ResumeNode>(action)) return Cutoff::Reason::frozenNode;
-    if (isOneOf<StopAll>(action)) return Cutoff::Reason::externalStop;
-    return std::nullopt;
-}
-
 base::Status auditRunOrder(const Run& run) {
     if (!run.inputs.empty() && run.inputs.front().atNs < run.beginNs)
         return base::brokenInvariant("an input precedes the beginning of its run");
@@ -132,6 +111,7 @@ std::string encodeRun(const Run& run) {
         out.set_end_ns(input.endNs);
         out.set_running(input.running);
         out.set_node_id(input.node);
+        out.set_cancels_changes(input.cancelsChanges);
         if (input.action)
             out.set_action(actionToJson(*input.action).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
         else

@@ -5,7 +5,7 @@
 // request with its time. It also has the digests that a repetition must produce. The format is in run.proto.
 #pragma once
 
-#include "cluster/control/action/action.h"
+#include "cluster/control/rewind/action_replay.h"
 #include "cluster/control/rewind/past.h"
 
 namespace raftarium::control {
@@ -21,6 +21,7 @@ struct RunInput {
     bool running = false;         // a held message is delivered at once only if the clock is paused
     std::uint64_t node = 0;       // without an action, this node got these requests
     std::string requests{};
+    bool cancelsChanges = false;  // instead of an action or requests: the unfinished membership changes were canceled
 };
 
 struct RunDigest {
@@ -39,11 +40,6 @@ struct Run {
 
     Run upTo(base::Nanoseconds timeNs) const;  // the part that is repeated to reach this instant
 };
-
-// Returns true for the actions that a run records. A saved run may contain no others, so it can name no file.
-bool isRunInput(const Action& action);
-// Returns why a run cannot be repeated after this action, if it cannot.
-std::optional<Cutoff::Reason> cutoffAfter(const Action& action);
 
 // Inputs and digests are in the order of their times, which upTo() and a replay rely on.
 base::Status auditRunOrder(const Run& run);

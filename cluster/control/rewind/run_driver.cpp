@@ -17,15 +17,12 @@ constexpr int kMaxRequestsPerSecond = 500;  // more than this counts as load
 constexpr std::size_t kBytesPerInput = 100;
 constexpr std::chrono::seconds kStartTimeout{30};
 constexpr base::Nanoseconds kMaxSleepNs = 60 * base::kSecond;
+constexpr base::Nanoseconds kChangePollNs = 20 * base::kMillisecond;  // after a cutoff, the nodes never settle
 
 Cutoff::Reason reasonFor(clock::Unrepeatable what) {
     switch (what) {
         case clock::Unrepeatable::membershipChange:
             return Cutoff::Reason::membershipChange;
-        case clock::Unrepeatable::snapshotTransfer:
-            return Cutoff::Reason::snapshotTransfer;
-        case clock::Unrepeatable::defragmentation:
-            return Cutoff::Reason::defragmentation;
         case clock::Unrepeatable::frozenNode:
             return Cutoff::Reason::frozenNode;
         case clock::Unrepeatable::nothing:
@@ -39,8 +36,8 @@ std::size_t bytesOf(const RunInput& input) { return kBytesPerInput + input.reque
 }  // namespace
 }  // namespace run_driver
 
-RunDriver::RunDriver(Parts parts) : m_parts(std::move(parts)), m_clock(*m_parts.table.clock()) {
-    m_parts.clock.setListener([this](const std::optional<clock::Settled>& settled) { return onSettled(settled); });
+RunDriver::RunDriver(Parts parts) : m_parts(std::move(parts)), m_clock(*m_parts.table.clock()), m_changes(m_parts.perform, m_parts.reportFailure) {
+    m_parts.clock.setListener([this](std::optional<clock::Settled>& settled) { return onSettled(settled); });
     m_thread = std::jthread([this](const std::stop_token& stop) { followRealTime(stop); });
 }
 
@@ -50,6 +47,7 @@ RunDriver::~RunDriver() {
 }
 
 void RunDriver::begin(Run run, base::Nanoseconds lastOthersWriteNs) {
+    m_changes.cancelAll();
     m_run = std::move(run);
     m_lastOthersWriteNs = lastOthersWriteNs;
     m_settledNs = m_run.endNs;
@@ -66,6 +64,7 @@ void RunDriver::cutOff(Cutoff::Reason reason) {
     m_members.clear();
     m_parts.clock.owner().endLockstep();
     m_parts.onCutoff();
+    m_clock.file()->wakeSupervisor();  // a membership change may be waiting
 }
 
 // --- Following real time -------------------------------------------------------------------------------------------
@@ -78,7 +77,13 @@ void RunDriver::followRealTime(const std::stop_token& stop) {
 
 // Returns how long to sleep.
 base::Nanoseconds RunDriver::doWhatIsDue() {
-    if (!isActive()) return run_driver::kMaxSleepNs;
+    if (!isActive()) {
+        if (!m_hasChanges) return run_driver::kMaxSleepNs;
+        const ClockDriver::Hold hold(m_parts.clock);
+        while (!isActive() && resumeChanges()) {
+        }
+        return run_driver::kChangePollNs;
+    }
     if (m_parts.clock.isWanted()) return base::kMillisecond;  // a busy clock must not lock out the user
     const clock::ClockState state = m_clock.state();
     const base::Nanoseconds waitNs =
@@ -125,6 +130,7 @@ base::Status RunDriver::admit(std::uint64_t node, const std::string& replayed) {
 }
 
 RunDriver::Outcome RunDriver::perform(const Action& action) {
+    if (replayOf(action) == Replay::memberChange) return beginChange(action);
     if (!isActive() || !isRunInput(action)) return m_parts.perform(action);
     const std::size_t index = m_run.inputs.size();
     m_run.inputs.push_back({.atNs = m_clock.timerNow(), .action = action, .running = !m_clock.isPaused()});
@@ -147,9 +153,49 @@ void RunDriver::awaitStarts() const {
     const auto deadline = std::chrono::steady_clock::now() + run_driver::kStartTimeout;
     while (std::chrono::steady_clock::now() < deadline) {
         const std::uint64_t changes = m_parts.table.changes();
-        if (std::ranges::count(m_parts.table.nodes(), observe::ProcessState::starting, &NodeEntry::state) == 0) return;
-        m_parts.table.awaitChange(changes, std::chrono::milliseconds(100));
+        if (!m_parts.settings.isBehind()) return;
+        m_parts.table.awaitChange(changes, std::chrono::milliseconds(2));
     }
+}
+
+// --- Membership changes --------------------------------------------------------------------------------------------
+
+RunDriver::Outcome RunDriver::beginChange(const Action& action) {
+    const std::shared_future<Outcome> outcome = m_changes.add(action);
+    m_hasChanges = true;
+    if (isActive()) {
+        const base::Nanoseconds nowNs = m_clock.timerNow();
+        m_run.inputs.push_back({.atNs = nowNs, .action = action, .endNs = nowNs});
+        m_runBytes += run_driver::bytesOf(m_run.inputs.back());
+        (void)m_parts.clock.advanceTo(0);
+    } else {
+        resumeChanges();
+        m_clock.file()->wakeSupervisor();
+    }
+    if (outcome.wait_for(std::chrono::seconds(0)) == std::future_status::ready) return outcome.get();
+    m_changes.announceAll();
+    m_unfinishedChange = outcome;
+    return ActionOutcome();
+}
+
+// Returns true if a change took a step, after which the nodes have to settle again.
+bool RunDriver::resumeChanges() {
+    const bool hasResumed = m_changes.resume(m_clock.timerNow());
+    m_hasChanges = !m_changes.empty();
+    if (!hasResumed) return false;
+    m_parts.onNodesChanged();
+    awaitStarts();
+    const bool wasPerforming = std::exchange(m_isPerforming, true);
+    updateMembers();
+    m_isPerforming = wasPerforming;
+    return true;
+}
+
+void RunDriver::cancelChanges() {
+    if (m_changes.empty()) return;
+    const base::Nanoseconds nowNs = m_clock.timerNow();
+    if (isActive()) m_run.inputs.push_back({.atNs = nowNs, .endNs = nowNs, .cancelsChanges = true});
+    m_changes.cancelAll();
 }
 
 // --- Members -------------------------------------------------------------------------------------------------------
@@ -157,51 +203,65 @@ void RunDriver::awaitStarts() const {
 // Returns true if a node has come up or gone down.
 bool RunDriver::updateMembers() {
     const std::uint64_t changes = m_parts.table.changes();
-    if (std::exchange(m_tableChanges, changes) == changes) return false;
-    bool changed = false;
-    for (const NodeEntry& node : m_parts.table.nodes()) {
-        if (node.removed || !isActive()) continue;
-        const bool isUp = node.state == observe::ProcessState::running;
-        if (const auto known = m_members.find(node.spec.id); known != m_members.end()) {
-            if (isUp && known->second.starts == node.starts) continue;
-            m_members.erase(known);
-            changed = true;
-            if (!m_isPerforming) noteExit(node);
+    if (std::exchange(m_tableChanges, changes) == changes || !isActive()) return false;
+    const base::Nanoseconds nowNs = m_clock.timerNow();
+    std::map<std::uint64_t, Member> before = std::exchange(m_members, {});
+    const std::vector<NodeEntry> nodes = m_parts.table.nodes();
+    bool hasStarted = false;
+    for (const NodeEntry& node : nodes) {
+        const bool isFrozen = node.state == observe::ProcessState::paused;
+        if (node.removed || (node.state != observe::ProcessState::running && !isFrozen)) continue;
+        Member& member = m_members[node.spec.id];
+        if (const auto known = before.find(node.spec.id); known != before.end() && known->second.starts == node.starts) {
+            member = std::move(before.extract(known).mapped());
+        } else {
+            // The nodes of a copied cluster translate the ports in their data to the real ones.
+            const std::uint16_t port = node.spec.knownPeerPort != 0 ? node.spec.knownPeerPort : node.spec.peerPort;
+            member = {{.upSinceNs = nowNs, .peerPort = port},
+                      node.starts,
+                      m_parts.access.control("unix:" + node.spec.adminSocket)};
+            hasStarted = true;
         }
-        if (!isUp) continue;
-        m_members[node.spec.id] = {m_clock.timerNow(), node.starts,
-                                   m_parts.access.control("unix:" + node.spec.adminSocket)};
-        changed = true;
+        if (isFrozen != member.state.isFrozen()) (isFrozen ? member.state.frozenNs : member.state.resumedNs) = nowNs;
     }
-    std::map<std::uint64_t, base::Nanoseconds> upSince;
-    for (const auto& [id, member] : m_members) upSince[id] = member.upSinceNs;
-    if (isActive()) m_parts.clock.owner().setMembers(upSince);
-    return changed;
+    for (const NodeEntry& node : nodes)
+        if (!m_isPerforming && !node.removed && before.contains(node.spec.id)) noteExit(node);
+    std::map<std::uint64_t, clock::MemberState> states;
+    for (const auto& [id, member] : m_members) states[id] = member.state;
+    if (isActive()) m_parts.clock.owner().setMembers(states);
+    return hasStarted || !before.empty();
 }
 
-// The node has exited without an action. If it failed by itself, it will fail again in a replay.
+// The node has exited without an action. If it failed or was removed, it will exit again in a replay.
 void RunDriver::noteExit(const NodeEntry& node) {
     const base::Nanoseconds nowNs = m_clock.timerNow();
     if (m_original != nullptr) return;
     if (node.signal == SIGKILL)
         m_run.inputs.push_back({.atNs = nowNs, .action = KillNode{node.spec.name}, .endNs = nowNs});
-    else if (node.exitCode == 0)
+    else if (node.exitCode == 0 && node.message.empty())
         cutOff(Cutoff::Reason::externalStop);
 }
 
 // --- Digests -------------------------------------------------------------------------------------------------------
 
-base::Status RunDriver::onSettled(const std::optional<clock::Settled>& settled) {
+base::Status RunDriver::onSettled(std::optional<clock::Settled>& settled) {
     if (!settled) {
         if (m_original != nullptr) return mismatch();
         cutOff(run_driver::reasonFor(m_clock.file()->unrepeatable));
         return {};
     }
-    updateMembers();
+    const bool haveMembersChanged = updateMembers();
     if (!isActive()) return {};
+    if (auto recorded = recordDigest(settled->digest); !recorded) return recorded;
+    const bool mustSettleAgain = haveMembersChanged || resumeChanges();
+    settled->nextDueNs = mustSettleAgain ? 0 : std::min(settled->nextDueNs, m_changes.deadlineNs());
+    return {};
+}
+
+base::Status RunDriver::recordDigest(std::uint64_t digest) {
     m_settledNs = m_run.endNs = m_clock.timerNow();
-    if (settled->digest != (m_run.digests.empty() ? 0 : m_run.digests.back().value)) {
-        m_run.digests.push_back({m_settledNs, settled->digest});
+    if (digest != (m_run.digests.empty() ? 0 : m_run.digests.back().value)) {
+        m_run.digests.push_back({m_settledNs, digest});
         m_runBytes += sizeof(RunDigest);
     }
     if (m_original == nullptr) {
@@ -232,6 +292,10 @@ base::Error RunDriver::mismatch() const {
 
 base::Status RunDriver::replayInput(const RunInput& input) {
     if (auto advanced = m_parts.clock.advanceTo(input.atNs); !advanced) return advanced;
+    if (input.cancelsChanges) {
+        cancelChanges();
+        return {};
+    }
     if (!input.action) return admit(input.node, input.requests);
     // The action may have failed in the original run too, so the digests decide whether the result is right.
     const std::size_t index = m_run.inputs.size();
@@ -252,6 +316,7 @@ base::Status RunDriver::replay(const Run& original) {
     if (status) status = m_parts.clock.advanceTo(original.endNs);
     if (status) status = checkAgainstOriginal(true);
     m_original = nullptr;
+    m_unfinishedChange = {};
     return status;
 }
 

@@ -7,9 +7,11 @@
 // The methods need a ClockDriver::Hold, unless they say otherwise.
 #pragma once
 
+#include "cluster/control/rewind/member_tasks.h"
 #include "cluster/control/rewind/run.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/clock_driver.h"
+#include "cluster/control/supervisor/settings.h"
 
 #include <map>
 #include <thread>
@@ -22,9 +24,11 @@ public:
     struct Parts {
         NodeTable& table;
         ClockDriver& clock;
+        const Settings& settings;
         const NodeAccess& access;
         std::function<Outcome(const Action&)> perform;  // without reporting the action
-        std::function<void()> onCutoff;
+        MemberTasks::ReportFailure reportFailure;       // of a membership change that was reported as begun
+        std::function<void()> onCutoff, onNodesChanged;
     };
 
     explicit RunDriver(Parts parts);  // needs no Hold, and neither does the destructor
@@ -40,7 +44,11 @@ public:
 
     // Moves to an instant at which nothing has happened yet, so that the next input has a time of its own.
     void moveToNewInstant();
-    Outcome perform(const Action& action);  // records it, if it is one of a run's inputs
+    // Records the action, if it is one of a run's inputs. A membership change that needs time to pass only begins here,
+    // and takeUnfinishedChange() then returns its later outcome.
+    Outcome perform(const Action& action);
+    std::shared_future<Outcome> takeUnfinishedChange() { return std::exchange(m_unfinishedChange, {}); }
+    void cancelChanges();
 
     // Repeats the rest of `original`, of which the current run must be the beginning. It fails with Errc::corruption at
     // the first difference, and with Errc::aborted if tellProgress() says so.
@@ -48,7 +56,7 @@ public:
 
 private:
     struct Member {
-        base::Nanoseconds upSinceNs = 0;
+        clock::MemberState state;
         std::uint64_t starts = 0;  // see NodeEntry
         std::unique_ptr<client::ControlClient> control;
     };
@@ -57,7 +65,10 @@ private:
     base::Nanoseconds doWhatIsDue();
     base::Status admit(std::uint64_t node, const std::string& replayed);
     base::Status replayInput(const RunInput& input);
-    base::Status onSettled(const std::optional<clock::Settled>& settled);
+    Outcome beginChange(const Action& action);
+    bool resumeChanges();
+    base::Status onSettled(std::optional<clock::Settled>& settled);
+    base::Status recordDigest(std::uint64_t digest);
     base::Status checkAgainstOriginal(bool isComplete) const;
     base::Error mismatch() const;
     bool updateMembers();
@@ -76,6 +87,9 @@ private:
     const Run* m_original = nullptr;        // during a replay
     base::Nanoseconds m_windowStartNs = 0;  // in real time; requests are counted to detect load
     int m_requestsInWindow = 0;
+    MemberTasks m_changes;
+    std::atomic<bool> m_hasChanges = false;  // this can be read without a Hold
+    std::shared_future<Outcome> m_unfinishedChange;
     std::jthread m_thread;
 };
 

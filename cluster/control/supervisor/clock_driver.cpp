@@ -96,10 +96,11 @@ void ClockDriver::pause() {
 base::Result<clock::Settled> ClockDriver::settle() {
     const clock::ClusterClock& clock = *m_table.clock();
     const bool inLockstep = clock.isInLockstep();
-    const auto settled = m_owner->settle([this]() -> const std::vector<int>& { return runningPids(); });
+    auto settled = m_owner->settle([this]() -> const std::vector<int>& { return runningPids(); });
     if (inLockstep)
         if (auto accepted = m_listener(settled); !accepted) return accepted.error();
     if (inLockstep && !clock.isInLockstep() && clock.isPaused()) return settle();
+    if (settled && clock.isInLockstep() && settled->nextDueNs <= clock.timerNow()) return settle();
     if (settled && inLockstep == clock.isInLockstep()) return *settled;
     return base::sayError(
         base::Errc::timeout,

@@ -54,8 +54,8 @@ public:
     bool isHeld() const { return m_holds > 0; }
     bool isWanted() const { return m_waitingThreads > 0; }  // another thread waits for a Hold
     // This is called whenever the nodes have settled in lockstep, or with nothing if they could not. Its error ends an
-    // advance.
-    using Listener = std::function<base::Status(const std::optional<clock::Settled>&)>;
+    // advance. It may bring nextDueNs forward; if that is the present, the nodes settle again.
+    using Listener = std::function<base::Status(std::optional<clock::Settled>&)>;
     void setListener(Listener listener) { m_listener = std::move(listener); }
 
     clock::ClockOwner& owner() { return *m_owner; }

@@ -13,6 +13,7 @@
 #include "cluster/control/supervisor/foreign_nodes.h"
 #include "cluster/control/supervisor/node_command.h"
 
+#include <cerrno>
 #include <utility>
 
 namespace raftarium::control {
@@ -33,7 +34,10 @@ base::Result<std::unique_ptr<Cluster>> LocalCluster::supervise(ClusterSpec spec,
     if (LocalCluster& own = *cluster; rewindable)
         own.m_rewinder = std::make_unique<Rewinder>(
             Rewinder::Parts{own.m_table, own.m_clock, own.m_processes, own.m_settings, own.m_access,
-                            [&own](const Action& action) { return own.perform(action); },
+                            [&own](const Action& action) { return own.performInRun(action); },
+                            [&own](const Action& action, const base::Error& error) {
+                                own.reportTaken(own.takenEvent(action, program_invocation_short_name), error.text);
+                            },
                             [&own](observe::Event event) { own.publish(std::move(event)); }});
     if (auto begun = cluster->beginSupervision(std::move(lock)); !begun) return begun.error();
     cluster->m_foreign = watchForeign(cluster->m_table);

@@ -66,6 +66,7 @@ private:
     // `by`: the program that asks.
     base::Result<ActionOutcome> applyBy(const Action& action, const std::string& by);
     base::Result<ActionOutcome> perform(const Action& action);
+    base::Result<ActionOutcome> performInRun(const Action& action);
     observe::Event takenEvent(const Action& action, const std::string& by) const;
     void reportTaken(observe::Event event, const std::optional<std::string>& error);
     void report(observe::Event event);   // records and publishes it

@@ -5,6 +5,7 @@
 
 #include "cluster/base/api_error.h"
 #include "cluster/control/store/servers.h"
+#include "cluster/control/supervisor/stepped_change.h"
 
 #include <algorithm>
 #include <chrono>
@@ -17,7 +18,7 @@ using base::isApiError;
 namespace {
 
 constexpr base::Nanoseconds kHealthyWithinNs = 20 * base::kSecond;
-constexpr std::chrono::milliseconds kAskAgainAfter{200};
+constexpr base::Nanoseconds kAskAgainAfterNs = 200 * base::kMillisecond;
 constexpr std::int64_t kChangeWithinMs = 10'000;  // longer than a member's own timeout for the change
 
 // Returns whether the change may have been applied despite the error.
@@ -26,72 +27,87 @@ bool isOutcomeUnknown(const base::Error& error) {
            !isApiError(error, ApiError::unhealthy);
 }
 
-// Returns the response. If its outcome is unknown, returns the current member list if that shows the change.
-template <typename IsDone>
-MemberChanges::Members confirmIfUnknown(client::EtcdClient& client, MemberChanges::Members answer,
-                                        const IsDone& isDone) {
-    if (answer || !isOutcomeUnknown(answer.error())) return answer;
-    auto now = client.members();
-    if (!now || std::none_of(now->second.begin(), now->second.end(), isDone)) return answer;
-    return std::move(now->second);
+using MemberList = base::Result<std::vector<client::MemberInfo>>;
+
+MemberList sendThroughApi(client::EtcdClient& client, const client::MemberChange& change) {
+    using enum client::MemberChange::Kind;
+    if (change.kind == promote) return client.memberPromote(change.id);
+    if (change.kind == remove) return client.memberRemove(change.id);
+    if (change.kind == update) return client.memberUpdate(change.id, {change.peerUrl});
+    return client.memberAdd({change.peerUrl}, change.kind == addLearner);
+}
+
+base::Result<std::uint64_t> changeThroughApi(client::EtcdClient& client, const client::MemberChange& change) {
+    const auto findByUrl = [&change](const std::vector<client::MemberInfo>& members) -> std::uint64_t {
+        for (const client::MemberInfo& member : members)
+            if (std::ranges::count(member.peerUrls, change.peerUrl) > 0) return member.id;
+        return 0;
+    };
+    const MemberList response = sendThroughApi(client, change);
+    if (response) return change.id != 0 ? change.id : findByUrl(*response);
+    if (change.peerUrl.empty() || !isOutcomeUnknown(response.error())) return response.error();
+    const auto now = client.members();
+    if (const std::uint64_t id = now ? findByUrl(now->second) : 0; id != 0) return id;
+    return response.error();
 }
 
 }  // namespace
 
-std::vector<client::ClientOptions> MemberChanges::candidateEndpoints(const std::string& without, bool& allRun) const {
-    const ClusterStatus now = m_table.status();
-    allRun = std::all_of(now.nodes.begin(), now.nodes.end(), [&](const NodeStatus& node) {
+bool MemberChanges::areAllRunning(const std::string& without) const {
+    return std::ranges::all_of(m_table.status().nodes, [&](const NodeStatus& node) {
         return node.process == observe::ProcessState::running || node.spec.name == without ||
                node.spec.clientUrl().empty();
     });
-    std::vector<client::ClientOptions> out;
+}
+
+template <typename Result>
+Result MemberChanges::askThroughApi(const std::string& without,
+                                    const std::function<Result(client::EtcdClient&)>& ask) const {
+    const ClusterStatus now = m_table.status();
+    Result result = noMemberIsRunning();
     for (const NodeSpec& node : runningNodes(now, without, m_access)) {
-        client::ClientOptions& options = out.emplace_back();
+        client::ClientOptions options;
         options.endpoints = {node.clientUrl()};
         options.credentials = now.spec.credentials();
         options.dialTimeoutMs = options.requestTimeoutMs = kChangeWithinMs;
         options.clock = now.clock;
+        result = ask(*m_access.etcd(options));
+        if (result || !isApiError(result.error(), ApiError::notSupportedForLearner)) break;
     }
-    return out;
+    return result;
 }
 
-MemberChanges::Members MemberChanges::make(const std::string& without,
-                                           const std::function<Members(client::EtcdClient&)>& change) const {
-    const base::Nanoseconds deadlineNs = m_table.clock()->monotonicNow() + kHealthyWithinNs;
+base::Result<std::uint64_t> MemberChanges::make(const std::string& without, const client::MemberChange& change) const {
+    const clock::ClusterClock& clock = *m_table.clock();
+    SteppedTask* const task = SteppedTask::current();
+    const base::Nanoseconds deadlineNs = clock.timerNow() + kHealthyWithinNs;
     while (true) {
         const std::uint64_t seen = m_table.changes();
-        bool allRun = false;
-        base::Error refused{base::Errc::unavailable,
-                            "cannot change the membership because no member is running: start the cluster first"};
-        for (const client::ClientOptions& options : candidateEndpoints(without, allRun)) {
-            auto changed = change(*m_access.etcd(options));
-            if (changed) return changed;
-            refused = changed.error();
-            if (!isApiError(refused, ApiError::notSupportedForLearner)) break;
-        }
+        const bool allRun = areAllRunning(without);
+        auto changed = task != nullptr
+                           ? SteppedChange(m_table, m_access, without).make(*task, change)
+                           : askThroughApi<base::Result<std::uint64_t>>(
+                                 without, [&](client::EtcdClient& client) { return changeThroughApi(client, change); });
+        if (changed) return changed;
         // A running member counts as started only after it has published its name through the log.
-        const bool temporary =
-            isApiError(refused, ApiError::unhealthy) || isApiError(refused, ApiError::memberNotEnoughStarted);
-        if (!allRun || !temporary || m_table.clock()->hasReached(deadlineNs)) return refused;
-        m_table.awaitChange(seen, kAskAgainAfter);
-        if (m_table.ending()) return refused;
+        const bool temporary = isApiError(changed.error(), ApiError::unhealthy) ||
+                               isApiError(changed.error(), ApiError::memberNotEnoughStarted);
+        if (!allRun || !temporary || clock.timerNow() >= deadlineNs) return changed;
+        if (task == nullptr)
+            m_table.awaitChange(seen, std::chrono::milliseconds(kAskAgainAfterNs / base::kMillisecond));
+        else if (auto waited = task->await({}, clock.timerNow() + kAskAgainAfterNs); !waited)
+            return waited.error();
+        if (m_table.ending()) return changed;
     }
 }
 
-MemberChanges::Members MemberChanges::add(const std::string& peerUrl, bool learner) const {
-    return make("", [&](client::EtcdClient& client) {
-        return confirmIfUnknown(client, client.memberAdd({peerUrl}, learner), [&](const client::MemberInfo& member) {
-            return std::find(member.peerUrls.begin(), member.peerUrls.end(), peerUrl) != member.peerUrls.end();
-        });
-    });
-}
-
-MemberChanges::Members MemberChanges::update(std::uint64_t id, const std::string& peerUrl) const {
-    const std::vector<std::string> urls{peerUrl};
-    return make("", [&](client::EtcdClient& client) {
-        return confirmIfUnknown(client, client.memberUpdate(id, urls), [&](const client::MemberInfo& member) {
-            return member.id == id && member.peerUrls == urls;
-        });
+base::Result<bool> MemberChanges::isLearner(const std::string& without, std::uint64_t id) const {
+    if (SteppedTask::current() != nullptr) return SteppedChange(m_table, m_access, without).isLearner(id);
+    return askThroughApi<base::Result<bool>>(without, [id](client::EtcdClient& client) -> base::Result<bool> {
+        const auto listed = client.members();
+        if (!listed) return listed.error();
+        return std::ranges::any_of(listed->second,
+                                   [id](const client::MemberInfo& member) { return member.id == id && member.learner; });
     });
 }
 

@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // MemberChanges changes the membership as an operator would: through the API of the running members, which may reject a
-// change for a while.
+// change for a while. In a SteppedTask, it uses their control service instead, because a request to the API arrives at an
+// unrepeatable time.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -18,20 +19,19 @@ namespace raftarium::control {
 
 class MemberChanges {
 public:
-    using Members = base::Result<std::vector<client::MemberInfo>>;
-
     // `table` and `access` must outlive this object.
     MemberChanges(NodeTable& table, const NodeAccess& access) : m_table(table), m_access(access) {}
 
-    // Sends the change to the running members except `without`, leader first. etcd only allows a change once all voters
-    // have been connected for five seconds, so this waits for that if they are all running.
-    Members make(const std::string& without, const std::function<Members(client::EtcdClient&)>& change) const;
-    // If the outcome is unknown, these two check the member list to see whether the change was applied.
-    Members add(const std::string& peerUrl, bool learner) const;
-    Members update(std::uint64_t id, const std::string& peerUrl) const;
+    // Sends the change to the running members except `without`, leader first, and returns the ID of the changed member.
+    // etcd only allows a change once all voters have been connected for five seconds, so this waits for that if they
+    // are all running.
+    base::Result<std::uint64_t> make(const std::string& without, const client::MemberChange& change) const;
+    base::Result<bool> isLearner(const std::string& without, std::uint64_t id) const;  // asks the other members
 
 private:
-    std::vector<client::ClientOptions> candidateEndpoints(const std::string& without, bool& allRun) const;
+    template <typename Result>
+    Result askThroughApi(const std::string& without, const std::function<Result(client::EtcdClient&)>& ask) const;
+    bool areAllRunning(const std::string& without) const;
 
     NodeTable& m_table;
     const NodeAccess& m_access;

@@ -9,6 +9,7 @@
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/spec/tls_files.h"
+#include "cluster/control/supervisor/stepped_task.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
@@ -20,6 +21,7 @@
 namespace raftarium::control {
 
 using observe::ProcessState;
+using ChangeKind = client::MemberChange::Kind;
 
 namespace {
 
@@ -59,6 +61,11 @@ base::Status deleteData(const std::string& directory) {
     return {};
 }
 
+// A reservation keeps the user from creating clusters, which must not last for a whole pause.
+void endReservationIfPausable(PortReservation& reservation, const NodeTable& table) {
+    if (SteppedTask::current() != nullptr || table.clock()->isPaused()) reservation.lock = Fd();
+}
+
 bool hasData(const NodeSpec& node) {
     std::error_code error;
     return std::filesystem::exists(node.dataDir + "/member", error);
@@ -66,25 +73,29 @@ bool hasData(const NodeSpec& node) {
 
 }  // namespace
 
+// A stepped task may wait through a whole pause, so it holds no lock. The tasks are queued instead.
+std::unique_lock<Mutex> Members::lockForChange() {
+    return SteppedTask::current() != nullptr ? std::unique_lock<Mutex>() : std::unique_lock(m_mutex);
+}
+
 base::Result<std::string> Members::add(bool learner) {
-    const MutexLock lock(m_mutex);
+    const auto lock = lockForChange();
     const ClusterSpec before = m_table.spec();
     const std::uint32_t number = nextNumber(before);
-    auto reserved = reservePorts(2, memberId(before.token, std::to_string(number)));
+    auto reserved = reservePorts(2, memberId(before.token + before.instance, std::to_string(number)));
     if (!reserved) return reserved.error();
+    endReservationIfPausable(*reserved, m_table);
     NodeSpec node = nodeLikeOthers(before, number, reserved->ports);
-    const auto members = m_changes.add(node.peerUrl(), learner);
-    if (!members) return members.error();
-    for (const client::MemberInfo& member : *members)
-        if (std::find(member.peerUrls.begin(), member.peerUrls.end(), node.peerUrl()) != member.peerUrls.end())
-            node.id = member.id;
+    const auto id = m_changes.make("", {learner ? ChangeKind::addLearner : ChangeKind::add, 0, node.peerUrl()});
+    if (!id) return id.error();
+    node.id = *id;
     const auto written = m_table.changeSpec([&](ClusterSpec& spec) {
         spec.nodes.push_back(node);
         spec.reconfigured = true;
         spec.nextNode = number + 1;
     });
     if (!written) {
-        (void)m_changes.make("", [&](client::EtcdClient& client) { return client.memberRemove(node.id); });
+        (void)m_changes.make("", {ChangeKind::remove, node.id});
         return written.error();
     }
     reserved->lock = Fd();
@@ -98,27 +109,38 @@ base::Result<std::string> Members::add(bool learner) {
 }
 
 base::Status Members::promote(const std::string& name) {
-    const MutexLock lock(m_mutex);
+    const auto lock = lockForChange();
     const auto index = m_table.find(name);
     if (!index) return index.error();
     const std::uint64_t id = m_table.at(*index).spec.id;
-    const auto promoted = m_changes.make("", [&](client::EtcdClient& client) { return client.memberPromote(id); });
+    const auto promoted = m_changes.make("", {ChangeKind::promote, id});
     if (!promoted) return promoted.error();
     return {};
+}
+
+// Gives a removed member time to exit by itself, and then stops it.
+base::Status Members::awaitExit(const std::string& name) {
+    SteppedTask* const task = SteppedTask::current();
+    if (task == nullptr) return m_processes.awaitLeave(name, kLeavesWithin);
+    const auto index = m_table.find(name);
+    if (!index) return index.error();
+    const base::Nanoseconds deadlineNs = m_table.clock()->timerNow() + std::chrono::nanoseconds(kLeavesWithin).count();
+    if (auto waited = task->await([&] { return !m_table.at(*index).listens(); }, deadlineNs); !waited) return waited;
+    return m_processes.awaitLeave(name, {});
 }
 
 // Removes the node from the membership, stops its process and deletes its data.
 base::Status Members::leave(const NodeEntry& node) {
     const auto removed =
-        m_changes.make(node.spec.name, [&](client::EtcdClient& client) { return client.memberRemove(node.spec.id); });
+        m_changes.make(node.spec.name, {ChangeKind::remove, node.spec.id});
     // The member may already have been removed, for example with etcdctl.
     if (!removed && removed.error().code != base::Errc::notFound) return removed.error();
-    if (auto ended = m_processes.awaitLeave(node.spec.name, kLeavesWithin); !ended) return ended;
+    if (auto ended = awaitExit(node.spec.name); !ended) return ended;
     return deleteData(node.spec.dataDir);
 }
 
 base::Status Members::remove(const std::string& name) {
-    const MutexLock lock(m_mutex);
+    const auto lock = lockForChange();
     const auto index = m_table.find(name);
     if (!index) return index.error();
     if (auto left = leave(m_table.at(*index)); !left) return left;
@@ -155,15 +177,16 @@ base::Status Members::forceNew(const std::string& name) {
 // As etcd's manual prescribes, the cluster learns the new URL before the member listens on it.
 base::Status Members::update(const std::string& name, std::uint16_t peerPort) {
     {
-        const MutexLock lock(m_mutex);
+        const auto lock = lockForChange();
         const auto index = m_table.find(name);
         if (!index) return index.error();
         NodeSpec node = m_table.at(*index).spec;
         auto reserved = peerPort == 0 ? reservePorts(1, memberId(node.peerUrl(), name)) : reservePort(peerPort);
         if (!reserved) return reserved.error();
+        endReservationIfPausable(*reserved, m_table);
         node.peerPort = reserved->ports.front();
         node.knownPeerPort = 0;
-        if (const auto updated = m_changes.update(node.id, node.peerUrl()); !updated) return updated.error();
+        if (const auto updated = m_changes.make("", {ChangeKind::update, node.id, node.peerUrl()}); !updated) return updated.error();
         const auto written = m_table.changeSpec([&](ClusterSpec& spec) {
             spec.reconfigured = true;
             for (NodeSpec& one : spec.nodes)
@@ -173,11 +196,16 @@ base::Status Members::update(const std::string& name, std::uint16_t peerPort) {
     }
     const auto index = m_table.find(name);
     if (!index || m_table.at(*index).state == ProcessState::stopped) return {};
+    // The other nodes must have read the node's last messages before they dial its new port.
+    if (SteppedTask* const task = SteppedTask::current()) {
+        if (auto stopped = m_processes.stop(name); !stopped) return stopped;
+        if (auto waited = task->await({}, 0); !waited) return waited;
+    }
     return m_processes.restart(name);
 }
 
 base::Status Members::wipe(const std::string& name) {
-    const MutexLock lock(m_mutex);
+    const auto lock = lockForChange();
     if (name == "*") return wipeAll();
     const auto index = m_table.find(name);
     if (!index) return index.error();
@@ -200,26 +228,18 @@ base::Status Members::wipe(const std::string& name) {
 base::Status Members::rejoin(std::size_t index) {
     const NodeEntry node = m_table.at(index);
     const NodeSpec& spec = node.spec;
-    const auto members = m_changes.make(spec.name, [](client::EtcdClient& client) -> MemberChanges::Members {
-        auto listed = client.members();
-        if (!listed) return listed.error();
-        return std::move(listed->second);
-    });
-    if (!members) {
+    const auto isLearner = m_changes.isLearner(spec.name, spec.id);
+    if (!isLearner) {
         return base::sayError(
-            members.error().code,
+            isLearner.error().code,
             {RAFTARIUM_TEXT("Control",
                             "wiping only {0} is not safe, because a member that forgets its vote and its log could "
                             "vote twice in a term and lose acknowledged writes. The member must be removed from the "
                             "cluster and added again, which requires the other nodes to be running: {1}"),
-             {spec.name, textOf(members.error())}});
+             {spec.name, textOf(isLearner.error())}});
     }
-    const bool learner = std::any_of(members->begin(), members->end(), [&](const client::MemberInfo& member) {
-        return member.id == spec.id && member.learner;
-    });
     if (auto left = leave(node); !left) return left;
-    const auto added = m_changes.make(
-        spec.name, [&](client::EtcdClient& client) { return client.memberAdd({spec.peerUrl()}, learner); });
+    const auto added = m_changes.make(spec.name, {*isLearner ? ChangeKind::addLearner : ChangeKind::add, 0, spec.peerUrl()});
     if (!added) {
         return base::sayError(added.error().code,
                               {RAFTARIUM_TEXT("Control",
@@ -231,7 +251,7 @@ base::Status Members::rejoin(std::size_t index) {
         changed.reconfigured = true;
         for (NodeSpec& one : changed.nodes) {
             if (one.name != spec.name) continue;
-            one.id = added->front().id;
+            one.id = *added;
             one.knownPeerPort = 0;
         }
     });

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Members changes the cluster's membership, and keeps the processes, the spec and the data directories in step with it.
-// Calls block, run one at a time, and are thread-safe.
+// Calls block, run one at a time, and are thread-safe. In a rewindable cluster, the first five run as SteppedTasks.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -41,6 +41,8 @@ public:
     base::Status whileStill(const std::function<base::Status(const ClusterSpec&)>& read);
 
 private:
+    std::unique_lock<Mutex> lockForChange();
+    base::Status awaitExit(const std::string& name);
     base::Status leave(const NodeEntry& node);
     base::Status rejoin(std::size_t index);
     base::Status wipeAll();

@@ -193,15 +193,22 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
         if (clock()->rewinds() == rewinds)
             reportTaken(std::move(event), outcome ? std::nullopt : std::optional(outcome.error().text));
     };
-    if (m_rewinder)
-        m_rewinder->runAction(action, applyNow);
-    else
+    if (!m_rewinder)
         applyNow();
+    else if (auto later = m_rewinder->runAction(action, applyNow))
+        outcome = std::move(*later);
     if (std::holds_alternative<StopAll>(action)) endSupervision();
     return outcome;
 }
 
 base::Result<ActionOutcome> LocalCluster::perform(const Action& action) { return std::visit(Performer{*this}, action); }
+
+// A membership change may have waited for earlier ones, or may come from a saved run, so it is checked again.
+base::Result<ActionOutcome> LocalCluster::performInRun(const Action& action) {
+    if (replayOf(action) == Replay::memberChange)
+        if (auto refused = whyNot(action, statusWithoutDisk())) return std::move(*refused);
+    return perform(action);
+}
 
 observe::Event LocalCluster::takenEvent(const Action& action, const std::string& by) const {
     return actionEvent(action, m_table.spec(), by, *clock());

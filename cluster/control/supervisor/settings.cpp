@@ -49,6 +49,12 @@ bool Settings::needsSettings(const NodeEntry& node) const {
     return node.listens() && !node.isGone() && (sent == m_sent.end() || sent->second.wakes != node.wakes);
 }
 
+bool Settings::isBehind() const {
+    return std::ranges::any_of(m_table.nodes(), [this](const NodeEntry& node) {
+        return node.state == ProcessState::starting || needsSettings(node);
+    });
+}
+
 void Settings::run() {
     while (!m_table.ending()) {
         const std::uint64_t seen = m_table.changes();

@@ -39,6 +39,8 @@ public:
     base::Status setProtocol(std::optional<bool> preVote, std::optional<bool> checkQuorum);
     base::Status sendToAll();  // resends the link settings after a membership change
 
+    bool isBehind() const;  // a node has started or resumed, and does not have its settings yet
+
     void reset();                        // forgets all faults; no node may be running
     std::vector<Action> faultActions();  // these inject the present faults again
 

@@ -43,6 +43,7 @@ public:
     std::vector<std::int64_t> expired(base::Nanoseconds now, std::size_t limit);
     base::Result<std::int64_t> renew(std::int64_t id, base::Nanoseconds now);
     std::vector<LeaseCheckpointOp::Item> dueCheckpoints(base::Nanoseconds now, std::size_t limit);
+    bool empty() const { return m_leases.empty(); }
     bool isCheckpointDue(base::Nanoseconds now) const {
         return !m_checkpoints.empty() && m_checkpoints.begin()->first <= now;
     }

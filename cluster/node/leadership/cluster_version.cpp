@@ -77,6 +77,12 @@ bool ClusterVersion::downgradeIsOver() const {
            });
 }
 
+bool ClusterVersion::isIdle() const {
+    if (m_ledSinceNs == 0) return true;
+    const auto current = base::parseMinorVersion(m_applied.clusterVersion);
+    return current && *current >= peerLevel() && m_applied.downgradeTarget.empty();
+}
+
 void ClusterVersion::step(base::Nanoseconds now) {
     if (now < m_nextNs) return;
     m_nextNs = now + kVersionCheckInterval;

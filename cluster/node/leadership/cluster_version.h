@@ -36,6 +36,7 @@ public:
 
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return m_ledSinceNs != 0 && !m_proposing ? m_nextNs : kNever; }
+    bool isIdle() const;  // it has nothing to propose, unless a member runs a newer version than this one
 
 private:
     base::MinorVersion versionToReport() const;

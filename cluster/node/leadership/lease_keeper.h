@@ -51,6 +51,7 @@ public:
 
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return m_counting ? m_nextCheckNs : kNever; }
+    bool isIdle() const { return !m_counting || (m_tooLate.empty() && !m_store.hasLeases()); }
 
 private:
     base::Error leaderElsewhere() const;

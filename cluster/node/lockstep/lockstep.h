@@ -13,15 +13,8 @@
 namespace raftarium::node {
 
 struct Lockstep {
-    Lockstep(Transport& real, clock::ClockFile& clockFile, std::uint64_t self)
-        : file(clockFile), startedNs(clockFile.instantNs), transport(real, clockFile, self) {}
-
-    // Asks the supervisor to end lockstep. It may be called from any thread.
-    void leaveFor(clock::Unrepeatable reason) const {
-        if (!file.lockstep) return;
-        file.unrepeatable = reason;
-        file.wakeSupervisor();
-    }
+    Lockstep(Transport& real, clock::ClockFile& clockFile, std::uint64_t self, const std::string& ownUrl)
+        : file(clockFile), startedNs(clockFile.instantNs), transport(real, clockFile, self, ownUrl) {}
 
     clock::ClockFile& file;
     const base::Nanoseconds startedNs;
@@ -33,9 +26,12 @@ struct Lockstep {
 
     // These wait for the next turn.
     std::vector<LogDone> logDone;
-    std::vector<std::function<void()>> commitResults;
+    std::vector<std::function<void()>> results;  // of backend commits and snapshot transfers
     std::set<std::uint64_t> unreachable;
 
+    base::Nanoseconds lastTurnNs = startedNs;
+    base::Nanoseconds quietUntilNs = 0;  // the turns before this instant change nothing that others can notice
+    std::size_t finishedTransfers = 0;   // whose results have not been through a turn yet
     bool walIsBusy = false;             // its result has not been through a turn yet
     std::function<void()> whenSettled;  // set while the node is stopping
 };

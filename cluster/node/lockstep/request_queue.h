@@ -27,6 +27,7 @@ public:
     void add(Request request);
     // Admits the `replayed` requests, or else the waiting ones, and returns them.
     std::vector<ClientInput> admit(const std::vector<ClientInput>& replayed);
+    void addAdmitted(Request request) { m_admitted.push_back(std::move(request)); }
     std::vector<Request> takeAdmitted() { return std::exchange(m_admitted, {}); }
     std::vector<Request> takeAll();
     // Returns the ID of the replayed proposal that this request repeats, or else `requestId`.

@@ -91,7 +91,7 @@ Loop::Loop(LoopParts parts, StartState start)
       m_transfer(*this, m_start.nodeId, m_members.conf(), m_transport, m_log),
       m_reconfiguration(
           *this, m_raft,
-          {m_start.nodeId, m_parts.config, *m_parts.clock, m_members.membership(), m_members.conf(), m_transport,
+          {m_start.nodeId, m_parts.config, m_members.membership(), m_members.conf(), m_transport,
            m_transfer, m_log, learnersMaxAtStart(m_start.known, m_parts.config.maxLearners)}),
       m_proposals(*this, m_start.nodeId, m_raft, m_members.conf(), m_transport, m_telemetry),
       m_outgoing(*this, m_start.nodeId, m_start.incarnation, m_faults, m_transport, m_telemetry),
@@ -150,7 +150,7 @@ base::Nanoseconds Loop::step() {
     m_parts.inbox->take(m_batch);
     if (m_lockstep != nullptr && (m_failed || !m_lockstep->file.lockstep)) endLockstep();
     const bool inLockstep = m_lockstep != nullptr;
-    m_now = inLockstep ? m_lockstep->file.instantNs.load() : m_parts.clock->monotonicNow();
+    if (!inLockstep) m_now = m_parts.clock->monotonicNow();
     m_realNow = m_parts.clock->realNow();
     m_faults.setPaused(inLockstep || m_parts.clock->isPaused());
     const bool listened = listening();
@@ -313,7 +313,7 @@ void Loop::prepareStop(base::Nanoseconds withinNs, std::function<void()> done) {
 bool Loop::post(std::function<void()> work) {
     return m_parts.inbox->call([this, work = std::move(work)](RaftLoop&) {
         if (m_lockstep == nullptr) return work();
-        m_lockstep->commitResults.push_back(work);
+        m_lockstep->results.push_back(work);
     });
 }
 

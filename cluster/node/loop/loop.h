@@ -8,7 +8,8 @@
 // other threads go through the inbox.
 //
 // Bodies by concern: loop.cpp (the step), loop_ready.cpp (the core's output), loop_apply.cpp (entries), loop_calls.cpp
-// (what RaftLoop promises), loop_telemetry.cpp (events, full state), loop_lockstep.cpp (turns of a rewindable cluster).
+// (what RaftLoop promises), loop_members.cpp (membership changes), loop_snapshots.cpp (received snapshots),
+// loop_telemetry.cpp (events, full state), loop_lockstep.cpp (turns of a rewindable cluster).
 #pragma once
 
 #include "cluster/auth/user_store.h"
@@ -117,13 +118,9 @@ public:
         submit({ClientInput::Kind::raiseNoSpace}, [](const base::Status&) {});
     }
     void abandonProposal(std::uint64_t requestId) override;
-    void addMember(Member member, MemberAddedDone done) override {
-        reconfiguration().add(std::move(member), std::move(done));
-    }
-    void removeMember(std::uint64_t id, MembersDone done) override { reconfiguration().remove(id, std::move(done)); }
-    void updateMember(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done) override {
-        reconfiguration().update(id, std::move(peerUrls), std::move(done));
-    }
+    void addMember(Member member, MemberAddedDone done) override;
+    void removeMember(std::uint64_t id, MembersDone done) override;
+    void updateMember(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done) override;
     void promoteMember(std::uint64_t id, MembersDone done) override;
     void moveLeader(std::uint64_t target, ReadDone done) override {
         submit({ClientInput::Kind::moveLeader, target}, std::move(done));
@@ -133,7 +130,8 @@ public:
         if (m_lockstep == nullptr) m_raft.reportUnreachable(peer);
     }
     void snapshotSent(std::uint64_t peer, std::uint64_t bytesDone, std::uint64_t bytesTotal) override {
-        m_snapshots.sent(peer, bytesDone, bytesTotal);
+        // In lockstep, the real upload says nothing about the progress in cluster time.
+        m_snapshots.sent(peer, m_lockstep == nullptr ? bytesDone : 0, bytesTotal);
     }
     void knownToPeer(const std::string& text) override;
     telemetry::Event fullState() override;
@@ -149,13 +147,12 @@ public:
     void campaign() override { static_cast<void>(m_raft.campaign()); }
     void runOutTimer() override { m_ticker.runOut(); }
     void waitOutLeader(bool on) override { m_ticker.waitOutLeader(on); }
-    base::Status setVoters(const std::vector<std::uint64_t>& voters) override {
-        return reconfiguration().setVoters(voters);
-    }
+    base::Status setVoters(const std::vector<std::uint64_t>& voters) override;
     Rest rest() override;
     base::Status setHolds(const Holds& holds, std::uint32_t catchUpBatches) override;
     Holds holds() const override { return m_holds; }
     std::vector<ClientInput> admitRequests(const std::vector<ClientInput>& replayed) override;
+    void beginChange(const ClientInput& change) override;
 
 private:
     // LoopHost.
@@ -237,21 +234,32 @@ private:
     // loop_lockstep.cpp
     void setLockstep(Lockstep* lockstep);
     void endLockstep();
-    void leaveLockstepFor(clock::Unrepeatable reason);
-    Reconfiguration& reconfiguration() {  // for a change that a client requests
-        leaveLockstepFor(clock::Unrepeatable::membershipChange);
-        return m_reconfiguration;
-    }
     void submit(RequestQueue::Request request);
     void perform(RequestQueue::Request request);
+    void defragment(ReadDone done);
     void collectInputs();
     void takeTurnInputs(std::vector<RequestQueue::Request> requests);
     base::Nanoseconds nextTurnNs();
+    base::Nanoseconds quietUntilNs();
+    void takeQuietTurns(base::Nanoseconds now);
     void takeLockstepTurn();
     base::Nanoseconds stepInLockstep();
     void addToDigest(const raft::Message& message) {
         if (m_lockstep != nullptr) m_lockstep->digest.add(m_now, message);
     }
+
+    // loop_members.cpp
+    void changeMembers(const ClientInput& change, ReadDone done);
+    ReadDone answerWithMembers(MembersDone done);
+    bool rejectsSender(const GatedMessage& message);
+    base::Nanoseconds rejectionDueNs() const;
+
+    // loop_snapshots.cpp
+    void stepSnapshot(GatedMessage& message, const std::string& path);
+    void stepDelayedSnapshot(GatedMessage& message);
+    void discardDroppedSnapshots();
+    base::Nanoseconds transferEndNs(std::uint64_t peer) const;
+    void installSnapshot(const SnapshotPtr& snapshot);
 
     // loop_ready.cpp
     void askForReads();
@@ -268,7 +276,6 @@ private:
     void watchHeartbeat(std::uint64_t peer);
     void heartbeatAnswered(std::uint64_t peer);
     void stepLocal(raft::Message message);
-    void installSnapshot(const SnapshotPtr& snapshot);
 
     // loop_apply.cpp
     void applyCommitted(raft::Message& message);
@@ -316,6 +323,14 @@ private:
     base::Nanoseconds m_nextDueNs = 0;
     StepEvents m_stepEvents;
     Lockstep* m_lockstep = nullptr;  // null once lockstep has ended
+    std::uint64_t m_changesBegun = 0;
+    std::optional<base::Status> m_changeResult;  // of the last one
+    // In lockstep, a received snapshot waits in the fault gate like any other message.
+    struct DelayedSnapshot {
+        MessageId id;
+        std::string path;
+    };
+    std::vector<DelayedSnapshot> m_delayedSnapshots;
     base::Nanoseconds m_nextRefusalLogNs = 0;
     base::Nanoseconds m_appliedAtNs = 0;  // the real time at which the last entry had been applied
     struct Heartbeat {

@@ -152,19 +152,6 @@ void Loop::answer(std::uint64_t requestId, const raft::Entry& entry, base::Resul
         m_answers.add(requestId, std::move(done), response.error(), when);
 }
 
-void Loop::promoteMember(std::uint64_t id, MembersDone done) {
-    // Others only forward such a request.
-    if (!isLeader()) return m_reconfiguration.promote(id, std::move(done));
-    reconfiguration().promote(id, [this, done = std::move(done)](base::Result<std::vector<Member>> outcome) {
-        if (outcome) {
-            m_figures->learnersPromoted.add();
-        } else {
-            m_figures->promotionsFailed[static_cast<std::size_t>(mvcc::apiErrorOf(outcome.error()))].add();
-        }
-        done(std::move(outcome));
-    });
-}
-
 void Loop::applyConfChange(const raft::Entry& entry) {
     m_outgoing.sendAllDeferred();  // a removed member must learn of its removal while it can be reached
     AppliedMembers::Outcome outcome = m_members.applyConfChange(entry);

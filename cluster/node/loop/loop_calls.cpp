@@ -163,7 +163,8 @@ Rest Loop::rest() {
             std::move(connected),
             m_raft.core().lead(),
             m_raft.core().leaderLeaseTicks() * pace().tickNs,
-            m_faults.delayed(kMaxDelayedListed)};
+            m_faults.delayed(kMaxDelayedListed),
+            m_changeResult};
 }
 
 }  // namespace raftarium::node

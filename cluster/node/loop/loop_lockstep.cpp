@@ -3,6 +3,7 @@
 
 // This file decides when a node in lockstep takes a turn. A turn must get the same inputs in every run, so it begins
 // only when the real disk work of the previous one has finished, and it takes nothing that merely happened to arrive.
+#include "cluster/base/check.h"
 #include "cluster/node/lockstep/lockstep.h"
 #include "cluster/node/loop/loop.h"
 
@@ -28,6 +29,7 @@ ReadDone asReadDone(ProposalDone done) {
 
 void Loop::setLockstep(Lockstep* lockstep) {
     m_lockstep = lockstep;
+    if (lockstep != nullptr) lockstep->transport.setTransferEnd([this](std::uint64_t to) { return transferEndNs(to); });
     m_faults.setRepeatable(lockstep != nullptr);
     m_upkeep.setRepeatable(lockstep != nullptr);
     m_parts.walWriter->setManualBatches(lockstep != nullptr);
@@ -35,15 +37,12 @@ void Loop::setLockstep(Lockstep* lockstep) {
 
 void Loop::endLockstep() {
     Lockstep& ended = *m_lockstep;
+    if (!m_failed) takeQuietTurns(ended.file.instantNs);
     takeTurnInputs(ended.requests.takeAll());
     setLockstep(nullptr);
     ended.transport.endLockstep();
     m_upkeep.soon();
     if (ended.whenSettled) std::exchange(ended.whenSettled, nullptr)();
-}
-
-void Loop::leaveLockstepFor(clock::Unrepeatable reason) {
-    if (m_lockstep != nullptr) m_lockstep->leaveFor(reason);
 }
 
 // --- Clients' requests ---------------------------------------------------------------------------------------------
@@ -80,7 +79,28 @@ void Loop::perform(RequestQueue::Request request) {
             return m_answers.raiseNoSpace();
         case ClientInput::Kind::abandon:
             return m_proposals.abandon(id);
+        case ClientInput::Kind::addMember:
+        case ClientInput::Kind::addLearner:
+        case ClientInput::Kind::promoteMember:
+        case ClientInput::Kind::removeMember:
+        case ClientInput::Kind::updateMember:
+            return changeMembers(request.input, asReadDone(std::move(request.done)));
+        case ClientInput::Kind::defragment:
+            return defragment(asReadDone(std::move(request.done)));
     }
+}
+
+// Real work takes no cluster time in lockstep, so the loop can do this itself. See also Node::defragment().
+void Loop::defragment(ReadDone done) {
+    const auto commitAndDefragment = [this, done = std::move(done)] {
+        m_commits.commit([this, done](const base::Status& committed) {
+            const base::Status status = committed ? m_parts.backend->defragment() : committed;
+            m_commits.report();
+            done(status);
+        });
+    };
+    if (m_store.compactionPending()) return m_upkeep.whenCompacted(commitAndDefragment);
+    commitAndDefragment();
 }
 
 // A client leaves in real time, so this is an input like its request. The client may have attached to a replayed
@@ -115,7 +135,8 @@ void Loop::takeTurnInputs(std::vector<RequestQueue::Request> requests) {
     m_batch.logDone.insert(m_batch.logDone.begin(), lockstep.logDone.begin(), lockstep.logDone.end());
     lockstep.logDone.clear();
     for (const std::uint64_t peer : std::exchange(lockstep.unreachable, {})) m_raft.reportUnreachable(peer);
-    for (std::function<void()>& result : std::exchange(lockstep.commitResults, {}))
+    lockstep.finishedTransfers = 0;
+    for (std::function<void()>& result : std::exchange(lockstep.results, {}))
         m_batch.calls.emplace_back([result = std::move(result)](RaftLoop&) { result(); });
     for (RequestQueue::Request& request : requests) {
         if (request.input.kind == ClientInput::Kind::propose)
@@ -128,23 +149,65 @@ void Loop::takeTurnInputs(std::vector<RequestQueue::Request> requests) {
 // Returns 0 while real work is in progress, and otherwise the instant of the next turn.
 base::Nanoseconds Loop::nextTurnNs() {
     const Lockstep& lockstep = *m_lockstep;
-    if (m_failed || lockstep.transport.upSince(m_start.nodeId) != lockstep.startedNs) return 0;
-    if (m_commits.commitsInProgress() > lockstep.commitResults.size()) return 0;
-    base::Nanoseconds dueNs = nextTimerNs();
+    const clock::ClockFile::Member* const self = lockstep.file.member(m_start.nodeId);
+    if (m_failed || self == nullptr || self->upSinceNs != lockstep.startedNs) return 0;
+    if (m_commits.commitsInProgress() + lockstep.finishedTransfers > lockstep.results.size()) return 0;
+    base::Nanoseconds dueNs = std::min({nextTimerNs(), lockstep.transport.nextTransferEndNs(), rejectionDueNs()});
     if (lockstep.walIsBusy && lockstep.logDone.empty()) {
         const base::Nanoseconds delayedUntilNs = m_parts.disk->waitsUntilNs();
         if (delayedUntilNs <= m_now) return 0;
         dueNs = std::min(dueNs, delayedUntilNs);
     }
-    const bool hasInput = !lockstep.logDone.empty() || !lockstep.commitResults.empty() ||
+    const bool hasInput = !lockstep.logDone.empty() || !lockstep.results.empty() ||
                           !lockstep.unreachable.empty() || lockstep.requests.hasAdmitted() ||
-                          lockstep.transport.needsTurn() || m_raft.hasReady();
+                          lockstep.transport.needsTurn() || m_raft.hasReady() || lockstep.lastTurnNs < self->resumedNs;
     return hasInput ? m_now : std::max(m_now, clock::instantAtOrAfter(dueNs));
+}
+
+// Most turns of an idle node only count a tick, or find that there is nothing to do. Waking the node for each would
+// make up nearly all the cost of a rewind, so it sleeps through them, and takes them late. This returns the first
+// instant at which a turn may do more than that. It may be too early, but never too late.
+base::Nanoseconds Loop::quietUntilNs() {
+    const Lockstep& lockstep = *m_lockstep;
+    if (m_nextDueNs <= m_now) return m_nextDueNs;
+    const bool hasOtherTimers =
+        std::min({m_transfer.nextDueNs(), m_reconfiguration.nextDueNs(), m_publication.nextDueNs(),
+                  m_commits.nextDueNs(), m_outgoing.nextDueNs(), lockstep.transport.nextTransferEndNs(),
+                  rejectionDueNs()}) != kNever;
+    const bool hasUnreportedWork = m_raft.traceSize() != 0 ||
+                                   lockstep.electionTimeoutTicks != m_raft.status().randomizedElectionTimeoutTicks;
+    // These parts look for work in each turn, or at fixed intervals.
+    const bool areIdle = m_firstElection.isOver() && m_proposals.isIdle() && m_reads.idle() && m_leases.isIdle() &&
+                         m_version.isIdle() && m_upkeep.isIdle() && !m_snapshots.isDue() && !m_compactor.isEnabled() &&
+                         !m_members.removed();
+    if (lockstep.walIsBusy || hasOtherTimers || hasUnreportedWork || !areIdle) return m_nextDueNs;
+    return clock::instantAtOrAfter(std::min(m_ticker.quietUntilNs(), m_faults.nextDueNs()));
+}
+
+// Each turn gets its own time, so the result is the same as if the node had been woken for it.
+void Loop::takeQuietTurns(base::Nanoseconds now) {
+    Lockstep& lockstep = *m_lockstep;
+    base::Nanoseconds lastNs = std::min(now, lockstep.quietUntilNs - clock::kInstantNs);
+    // No time passes for a frozen process.
+    const clock::ClockFile::Member* const self = lockstep.file.member(m_start.nodeId);
+    if (self != nullptr && self->frozenNs >= lockstep.lastTurnNs) lastNs = std::min(lastNs, self->frozenNs.load());
+    InboxBatch arrived;
+    std::swap(arrived, m_batch);
+    const std::uint64_t digest = lockstep.digest.value();
+    for (base::Nanoseconds dueNs = 0; lastNs > m_now && (dueNs = clock::instantAtOrAfter(nextTimerNs())) <= lastNs;) {
+        lockstep.lastTurnNs = m_now = std::max(m_now, dueNs);
+        takeTurn();
+    }
+    RAFTARIUM_CHECK_MSG(lockstep.digest.value() == digest, "a turn that was taken late was not quiet");
+    std::swap(arrived, m_batch);
 }
 
 void Loop::takeLockstepTurn() {
     Lockstep& lockstep = *m_lockstep;
+    lockstep.lastTurnNs = m_now;
     takeTurnInputs(lockstep.requests.takeAdmitted());
+    lockstep.finishedTransfers = lockstep.transport.finishTransfers(m_now);
+    if (rejectionDueNs() <= m_now) fail(removedAccordingToPeer(m_start.nodeId));
     takeTurn();
     lockstep.unreachable = lockstep.transport.endTurn();
     if (!lockstep.walIsBusy) lockstep.walIsBusy = m_parts.walWriter->beginBatch();
@@ -156,6 +219,10 @@ void Loop::takeLockstepTurn() {
 // Returns the real time at which to look again, even if nothing arrives.
 base::Nanoseconds Loop::stepInLockstep() {
     Lockstep& lockstep = *m_lockstep;
+    const base::Nanoseconds now = lockstep.file.instantNs;
+    takeQuietTurns(now);
+    m_now = now;
+    lockstep.transport.followSupervisor();
     collectInputs();
     // The supervisor waits for a stopping node to exit, so such a node needs no permission.
     const bool mayTakeTurns = lockstep.file.turnsAllowed || lockstep.whenSettled;
@@ -163,6 +230,7 @@ base::Nanoseconds Loop::stepInLockstep() {
     for (; mayTakeTurns && m_nextDueNs == m_now; m_nextDueNs = nextTurnNs()) takeLockstepTurn();
     const bool isFlushed = lockstep.transport.flush();
     if (!isFlushed) m_nextDueNs = 0;
+    lockstep.quietUntilNs = m_nextDueNs = quietUntilNs();
     if (lockstep.whenSettled && (m_nextDueNs > m_now || m_failed)) std::exchange(lockstep.whenSettled, nullptr)();
     const bool hasMore = m_upkeep.serveWatchers();
     return isFlushed && !hasMore ? kNever : m_realNow + base::kMillisecond;

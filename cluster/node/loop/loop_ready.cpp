@@ -184,11 +184,14 @@ void Loop::takeReleased(base::Nanoseconds now) {
 void Loop::release(std::vector<GatedMessage>& messages) {
     m_outgoing.emitGateEvents(m_gateEvents);
     for (GatedMessage& message : messages) {
-        if (message.message.to == m_start.nodeId)
-            stepReceived(message);
-        else
+        if (message.message.to != m_start.nodeId)
             m_outgoing.addReleased(std::move(message));
+        else if (message.message.type == raft::MessageType::snap)
+            stepDelayedSnapshot(message);
+        else if (!rejectsSender(message))
+            stepReceived(message);
     }
+    discardDroppedSnapshots();
 }
 
 void Loop::stepReceived(GatedMessage& message) {
@@ -237,7 +240,6 @@ void Loop::send(std::vector<raft::Message>& messages) {
         addToDigest(message);
         if (message.type == raft::MessageType::heartbeat) watchHeartbeat(message.to);
         if (message.type == raft::MessageType::snap) {
-            leaveLockstepFor(clock::Unrepeatable::snapshotTransfer);
             if (!m_snapshots.sendingTo(message.to)) m_snapshots.send(std::move(message), m_outgoing.nextId());
             continue;
         }
@@ -259,28 +261,6 @@ void Loop::heartbeatAnswered(std::uint64_t peer) {
     const auto found = m_heartbeats.find(peer);
     if (found == m_heartbeats.end() || std::exchange(found->second.answered, true)) return;
     m_figures->peers.of(peer).roundTrip.observeNs(m_parts.clock->monotonicNow() - found->second.sentNs);
-}
-
-void Loop::receiveSnapshot(raft::Message message, const MessageId& id, const std::string& path) {
-    if (!m_snapshots.accept(message, path)) return;
-    const raft::Index index = message.snapshot->metadata.index;
-    GatedMessage gated{std::move(message), id};
-    stepReceived(gated);
-    m_snapshots.received(index);
-}
-
-void Loop::installSnapshot(const SnapshotPtr& snapshot) {
-    m_figures->installingSnapshot.set(1);
-    const bool installed = m_snapshots.install(snapshot);
-    m_figures->installingSnapshot.set(0);
-    if (!installed) return;
-    const raft::SnapshotMetadata& metadata = snapshot->metadata;
-    m_applied = {metadata.index, metadata.term};
-    m_logWrites.installed(metadata.index);
-    m_publication.logIsDurable();
-    emit(telemetry::SnapshotProgress{telemetry::SnapshotPhase::installed, metadata.index, metadata.term, 0, 0, 0});
-    m_commits.backendReplaced();
-    m_members.announce();
 }
 
 void Loop::knownToPeer(const std::string& text) {

@@ -17,6 +17,8 @@ void Ticker::step(base::Nanoseconds now) {
     if (m_nextTickNs <= now) m_nextTickNs = now + m_pace.tickNs;
 }
 
+base::Nanoseconds Ticker::quietUntilNs() const { return m_nextTickNs + m_raft.core().quietTicks() * m_pace.tickNs; }
+
 void Ticker::setPace(const Pace& pace, base::Nanoseconds now) {
     const base::Nanoseconds untilTick = std::max<base::Nanoseconds>(m_nextTickNs - now, 0);
     m_nextTickNs = now + std::min(untilTick, pace.tickNs);

@@ -42,6 +42,7 @@ public:
 
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return m_nextTickNs; }
+    base::Nanoseconds quietUntilNs() const;  // the ticks before this time are only counted
 
 private:
     raft::RawNode& m_raft;
@@ -62,6 +63,7 @@ public:
     // voter, which need not wait for a leader that cannot be there.
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return kNever; }  // the next tick is soon enough
+    bool isOver() const { return m_untilNs == 0; }
 
 private:
     static constexpr base::Nanoseconds kWindowNs = 5 * base::kSecond;

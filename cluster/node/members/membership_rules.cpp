@@ -3,6 +3,7 @@
 
 #include "cluster/node/members/membership_rules.h"
 
+#include "cluster/base/coding.h"
 #include "cluster/mvcc/txn/api_error.h"
 
 #include <algorithm>
@@ -81,6 +82,12 @@ base::Status checkCaughtUp(std::uint64_t leaderMatch, std::uint64_t learnerMatch
     if (static_cast<double>(learnerMatch) < static_cast<double>(leaderMatch) * kCaughtUpShare)
         return makeError(ApiError::learnerNotReady);
     return {};
+}
+
+base::Error removedAccordingToPeer(std::uint64_t self) {
+    return {base::Errc::aborted, "this member (" + base::hexId(self) +
+                                     ") has been removed from the cluster, according to another member; its data "
+                                     "directory cannot be used again"};
 }
 
 }  // namespace raftarium::node

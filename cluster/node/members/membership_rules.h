@@ -55,4 +55,6 @@ base::Status checkStrictPromote(const Membership& membership);
 // learnerNotReady: the learner's log is shorter than nine tenths of the leader's.
 base::Status checkCaughtUp(std::uint64_t leaderMatch, std::uint64_t learnerMatch);
 
+base::Error removedAccordingToPeer(std::uint64_t self);  // the error with which such a member exits
+
 }  // namespace raftarium::node

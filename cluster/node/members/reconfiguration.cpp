@@ -18,21 +18,6 @@ Surroundings Reconfiguration::surroundings() const {
             [this](std::uint64_t id) { return m_view.transport.connectedSince(id); }};
 }
 
-std::vector<Member> Reconfiguration::members() const {
-    std::vector<Member> out;
-    for (const auto& [id, member] : m_view.membership.members) out.push_back(member);
-    return out;
-}
-
-Reconfiguration::Done Reconfiguration::answerWithMembers(MembersDone done) const {
-    return [this, done = std::move(done)](const base::Status& status) {
-        if (status)
-            done(members());
-        else
-            done(status.error());
-    };
-}
-
 void Reconfiguration::propose(raft::ConfChange change, const ConfChangeContext& context, Done done) {
     change.id = m_host.nextRequestId();
     if (change.type != raft::ConfChangeType::removeNode)
@@ -44,7 +29,7 @@ void Reconfiguration::propose(raft::ConfChange change, const ConfChangeContext& 
     failed(mvcc::makeError(m_host.leader() == 0 ? mvcc::ApiError::noLeader : mvcc::ApiError::proposalDropped));
 }
 
-void Reconfiguration::add(Member member, MemberAddedDone done) {
+void Reconfiguration::add(const Member& member, Done done) {
     if (!m_view.config.takesMembers)
         return done(
             base::Error{base::Errc::invalidArgument,
@@ -52,21 +37,15 @@ void Reconfiguration::add(Member member, MemberAddedDone done) {
     if (m_view.config.strictReconfigCheck) {
         if (auto safe = checkStrictAdd(surroundings(), member.learner); !safe) return done(safe.error());
     }
-    if (member.id == 0) member.id = memberId(member.peerUrls, std::to_string(m_view.clock.wallNow() / base::kSecond));
     raft::ConfChange change;
     change.type = member.learner ? raft::ConfChangeType::addLearnerNode : raft::ConfChangeType::addNode;
     change.nodeId = member.id;
     if (auto valid = checkChange(m_view.membership, change, {member, false}, m_view.learnersMax); !valid)
         return done(valid.error());
-    propose(change, {member, false}, [this, member, done = std::move(done)](const base::Status& status) {
-        if (status)
-            done(std::pair{member, members()});
-        else
-            done(status.error());
-    });
+    propose(change, {member, false}, std::move(done));
 }
 
-void Reconfiguration::remove(std::uint64_t id, MembersDone done) {
+void Reconfiguration::remove(std::uint64_t id, Done done) {
     raft::ConfChange change;
     change.type = raft::ConfChangeType::removeNode;
     change.nodeId = id;
@@ -75,9 +54,9 @@ void Reconfiguration::remove(std::uint64_t id, MembersDone done) {
         if (auto safe = checkStrictRemove(surroundings(), id); !safe) return done(safe.error());
     }
     if (id == m_host.leader())
-        removeLeader(std::move(change), answerWithMembers(std::move(done)));
+        removeLeader(std::move(change), std::move(done));
     else
-        propose(std::move(change), {}, answerWithMembers(std::move(done)));
+        propose(std::move(change), {}, std::move(done));
 }
 
 // The leader hands over first. Otherwise, as in etcd, nobody leads from its removal until an election timeout after its
@@ -93,7 +72,7 @@ void Reconfiguration::removeLeader(raft::ConfChange change, Done done) {
     m_removals.push_back({std::move(change), m_host.now() + m_host.electionTimeoutNs(), std::move(done)});
 }
 
-void Reconfiguration::update(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done) {
+void Reconfiguration::update(std::uint64_t id, std::vector<std::string> peerUrls, Done done) {
     raft::ConfChange change;
     change.type = raft::ConfChangeType::updateNode;
     change.nodeId = id;
@@ -103,10 +82,10 @@ void Reconfiguration::update(std::uint64_t id, std::vector<std::string> peerUrls
     if (auto valid = checkChange(m_view.membership, change, context, m_view.learnersMax); !valid)
         return done(valid.error());
     context.member.learner = m_view.membership.members.at(id).learner;
-    propose(std::move(change), context, answerWithMembers(std::move(done)));
+    propose(std::move(change), context, std::move(done));
 }
 
-void Reconfiguration::promote(std::uint64_t id, MembersDone done) {
+void Reconfiguration::promote(std::uint64_t id, Done done) {
     if (!m_host.isLeader()) return done(base::Error{base::Errc::unavailable, base::hexId(m_host.leader())});
     raft::ConfChange change;
     change.type = raft::ConfChangeType::addNode;
@@ -127,7 +106,7 @@ void Reconfiguration::promote(std::uint64_t id, MembersDone done) {
     if (m_view.config.strictReconfigCheck) {
         if (auto safe = checkStrictPromote(m_view.membership); !safe) return done(safe.error());
     }
-    propose(std::move(change), context, answerWithMembers(std::move(done)));
+    propose(std::move(change), context, std::move(done));
 }
 
 base::Status Reconfiguration::setVoters(const std::vector<std::uint64_t>& voters) {

@@ -24,7 +24,6 @@ namespace raftarium::node {
 struct ReconfigurationView {
     std::uint64_t self = 0;
     const Config& config;
-    const base::Clock& clock;
     const Membership& membership;
     const raft::ConfState& conf;
     const Transport& transport;
@@ -38,14 +37,14 @@ public:
     Reconfiguration(LoopHost& host, raft::RawNode& raft, const ReconfigurationView& view)
         : m_host(host), m_raft(raft), m_view(view) {}
 
-    // As RaftLoop has them.
-    void add(Member member, MemberAddedDone done);
-    void remove(std::uint64_t id, MembersDone done);
-    void update(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done);
-    void promote(std::uint64_t id, MembersDone done);
+    using Done = std::function<void(base::Status)>;
+    // As RaftLoop has them, but a new member must have its ID.
+    void add(const Member& member, Done done);
+    void remove(std::uint64_t id, Done done);
+    void update(std::uint64_t id, std::vector<std::string> peerUrls, Done done);
+    void promote(std::uint64_t id, Done done);
     base::Status setVoters(const std::vector<std::uint64_t>& voters);
 
-    using Done = std::function<void(base::Status)>;
     // The entry with the change's id is applied: who waits for it; null if nobody here does.
     Done takeWaiting(std::uint64_t changeId);
 
@@ -65,8 +64,6 @@ private:
         Done done;
     };
     Surroundings surroundings() const;
-    std::vector<Member> members() const;
-    Done answerWithMembers(MembersDone done) const;
     void propose(raft::ConfChange change, const ConfChangeContext& context, Done done);
     void removeLeader(raft::ConfChange change, Done done);
 

@@ -45,6 +45,7 @@ public:
     void holdTimeouts(bool on);
 
     std::size_t pending() const { return m_pending.size(); }
+    bool isIdle() const { return pending() == 0 && m_forwards.empty(); }
     void step(base::Nanoseconds now);  // timeouts
     base::Nanoseconds nextDueNs() const {
         const base::Nanoseconds next = m_pending.nextDeadlineNs();

@@ -28,7 +28,7 @@ SnapshotPtr LogSnapshots::snapshotNow() const {
 }
 
 void LogSnapshots::step(base::Nanoseconds) {
-    if (m_saving || m_host.failed() || m_host.applied().index - m_index <= m_parts.config.snapshotCount) return;
+    if (m_host.failed() || !isDue()) return;
     m_saving = true;
     // The log may forget only what the backend has for sure.
     m_parts.commits.commit([this, snapshot = snapshotNow()](const base::Status& status) {
@@ -73,34 +73,37 @@ void LogSnapshots::send(raft::Message message, const MessageId& id) {
     const telemetry::SnapshotProgress begun{telemetry::SnapshotPhase::sending, index, term, peer, 0, 0};
     m_sendingTo[peer] = begun;
     m_host.emit(begun);
-    const auto finished = [this, peer, path](bool sent) {
-        m_host.post([this, peer, path, sent] {
-            // Deleting a large file is slow, so the backend's thread does it.
-            m_parts.commits.commitUnscheduled(
-                [&files = m_parts.fileSystem, path](const base::Status&) { static_cast<void>(files.remove(path)); });
-            telemetry::SnapshotProgress last = m_sendingTo[peer];
-            m_sendingTo.erase(peer);
-            m_parts.raft.reportSnapshot(peer, sent);
-            if (!sent) m_parts.log.warn("failed to send a snapshot to {}", base::hexId(peer));
-            last.phase = sent ? telemetry::SnapshotPhase::sent : telemetry::SnapshotPhase::failed;
-            m_host.emit(last);
-        });
-    };
     const auto outgoing = std::make_shared<Outgoing>(Outgoing{std::move(message), id.counter});
     const auto copy = [this, path](base::Status committed) {
         // On the backend's thread: the copy must not keep the loop from its work.
         return committed ? m_parts.backend.copyTo(path) : committed;
     };
     m_parts.commits.commit(
-        [this, finished, path, outgoing](const base::Status& copied) {
+        [this, peer, path, outgoing](const base::Status& copied) {
             if (!copied) {
                 m_parts.log.error("cannot create a snapshot for a lagging member: {}", copied.error().text);
-                finished(false);
-                return;
+                return finishSending(peer, path, false);
             }
-            m_parts.transport.sendSnapshot(std::move(*outgoing), path, finished);
+            m_parts.transport.sendSnapshot(std::move(*outgoing), path, [this, peer, path](bool isSent) {
+                m_host.post([this, peer, path, isSent] { finishSending(peer, path, isSent); });
+            });
         },
         copy);
+}
+
+void LogSnapshots::finishSending(std::uint64_t peer, const std::string& path, bool isSent) {
+    // Deleting a large file is slow, so the backend's thread does it.
+    m_parts.commits.commit([](const base::Status&) {},
+                           [&files = m_parts.fileSystem, path](base::Status committed) {
+                               static_cast<void>(files.remove(path));
+                               return committed;
+                           });
+    telemetry::SnapshotProgress last = m_sendingTo[peer];
+    m_sendingTo.erase(peer);
+    m_parts.raft.reportSnapshot(peer, isSent);
+    if (!isSent) m_parts.log.warn("failed to send a snapshot to {}", base::hexId(peer));
+    last.phase = isSent ? telemetry::SnapshotPhase::sent : telemetry::SnapshotPhase::failed;
+    m_host.emit(last);
 }
 
 void LogSnapshots::sent(std::uint64_t peer, std::uint64_t bytesDone, std::uint64_t bytesTotal) {

@@ -55,6 +55,7 @@ public:
     // Begins a snapshot when enough has been applied since the last one.
     void step(base::Nanoseconds);
     base::Nanoseconds nextDueNs() const { return kNever; }  // applying is what makes one due
+    bool isDue() const { return !m_saving && m_host.applied().index - m_index > m_parts.config.snapshotCount; }
     // The WAL writer has saved it: the log in memory lets older entries go.
     void saved(const SnapshotPtr& snapshot);
 
@@ -73,6 +74,7 @@ public:
     bool install(const SnapshotPtr& snapshot);
 
 private:
+    void finishSending(std::uint64_t peer, const std::string& path, bool isSent);
     SnapshotPtr snapshotNow() const;
     std::string receivedPath(raft::Index index) const;
 

@@ -47,6 +47,7 @@ public:
     void catchUp(std::uint32_t batches);
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return m_nextNs; }
+    bool isIdle() const { return m_waiting.empty() && !m_answers.waitingForCompaction() && !m_store.compactionPending(); }
 
 private:
     void compacted();
@@ -71,6 +72,7 @@ public:
         : m_host(host), m_when(std::move(when)), m_store(store), m_log(log) {}
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return kNever; }  // a tick later is soon enough
+    bool isEnabled() const { return m_when.on(); }
 
 private:
     LoopHost& m_host;

@@ -4,6 +4,7 @@
 #include "cluster/rpc/admin/control_service.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/rpc/peers/member_messages.h"
 #include "cluster/telemetry/codec.h"
 #include "proto/raftarium/control.pb.h"
 
@@ -18,6 +19,19 @@ namespace controlpb = control::v1;
 base::Error invalid(std::string text) { return {base::Errc::invalidArgument, std::move(text)}; }
 
 base::Status nothing(node::RaftLoop&) { return {}; }
+
+base::Result<node::ClientInput> clientInputOf(const controlpb::ClientInput& input) {
+    if (!controlpb::ClientInput::Kind_IsValid(input.kind()))
+        return invalid("unknown kind of request: " + std::to_string(input.kind()));
+    return node::ClientInput{static_cast<node::ClientInput::Kind>(input.kind()), input.id(),
+                             base::Bytes::copyOf(input.payload()), input.app_key()};
+}
+
+void encodeResult(const base::Status& status, controlpb::ChangeResult& out) {
+    if (status) return;
+    out.set_error(status.error().text);
+    out.set_code(static_cast<std::uint32_t>(status.error().code));
+}
 
 }  // namespace
 
@@ -37,6 +51,7 @@ void ControlService::registerMethods(MethodTable& table) {
     add("TransferLeadership", &ControlService::transferLeadership);
     add("SetVoters", &ControlService::setVoters);
     add("AdmitRequests", &ControlService::admitRequests);
+    add("BeginChange", &ControlService::beginChange);
     add("GetState", &ControlService::getState);
 }
 
@@ -150,10 +165,9 @@ void ControlService::admitRequests(UnaryCall& call) {
     if (!call.parse(request)) return;
     std::vector<node::ClientInput> replayed;
     for (const controlpb::ClientInput& input : request.inputs()) {
-        if (!controlpb::ClientInput::Kind_IsValid(input.kind()))
-            return call.fail(invalid("unknown kind of request: " + std::to_string(input.kind())));
-        replayed.push_back({static_cast<node::ClientInput::Kind>(input.kind()), input.id(),
-                            base::Bytes::copyOf(input.payload()), input.app_key()});
+        auto decoded = clientInputOf(input);
+        if (!decoded) return call.fail(decoded.error());
+        replayed.push_back(std::move(*decoded));
     }
     const bool posted = m_context.node().post([&call, replayed = std::move(replayed)](node::RaftLoop& raft) {
         controlpb::ClientInputs response;
@@ -169,8 +183,20 @@ void ControlService::admitRequests(UnaryCall& call) {
     if (!posted) call.fail(mvcc::makeError(mvcc::ApiError::stopped));
 }
 
+void ControlService::beginChange(UnaryCall& call) {
+    controlpb::ClientInput request;
+    if (!call.parse(request)) return;
+    auto input = clientInputOf(request);
+    if (!input) return call.fail(input.error());
+    if (!input->changesMembers()) return call.fail(invalid("the request is not a membership change"));
+    change(call, [input = std::move(*input)](node::RaftLoop& raft) {
+        raft.beginChange(input);
+        return base::Status();
+    });
+}
+
 void ControlService::change(UnaryCall& call, std::function<base::Status(node::RaftLoop&)> work) const {
-    const bool posted = m_context.node().post([&call, work = std::move(work)](node::RaftLoop& raft) {
+    const bool posted = m_context.node().post([this, &call, work = std::move(work)](node::RaftLoop& raft) {
         if (const base::Status done = work(raft); !done) return call.fail(done.error());
         controlpb::ControlState state;
         for (const node::LinkFaults& link : raft.linkFaults()) telemetry::toProto(link, *state.add_links());
@@ -186,6 +212,8 @@ void ControlService::change(UnaryCall& call, std::function<base::Status(node::Ra
         for (const node::MessageInfo& delayed : rest.delayed) telemetry::toProto(delayed, *state.add_delayed());
         state.set_leader(rest.leader);
         state.set_leader_lease_ns(rest.leaderLeaseNs);
+        for (const auto& [id, member] : m_context.node().membership().members) toProto(member, *state.add_members());
+        if (rest.changeResult) encodeResult(*rest.changeResult, *state.mutable_change_result());
         call.reply(state);
     });
     if (!posted) call.fail(mvcc::makeError(mvcc::ApiError::stopped));

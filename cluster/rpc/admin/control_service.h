@@ -27,6 +27,7 @@ private:
     void setVoters(UnaryCall& call);
     void transferLeadership(UnaryCall& call);
     void admitRequests(UnaryCall& call);
+    void beginChange(UnaryCall& call);
     void getState(UnaryCall& call);
     // Runs `work` on the raft loop, and answers with the state that is there after it, or with its error.
     void change(UnaryCall& call, std::function<base::Status(node::RaftLoop&)> work) const;

@@ -87,6 +87,8 @@ private:
     bool received(raft::Message&& message, std::uint64_t counter) override;
     void receivedBytes(std::size_t bytes) override { m_figures.bytesReceived.add(bytes); }
     void messageUnreadable() override { m_figures.receiveFailures.add(); }
+    // Closing a stream could lose a message, which a cluster in lockstep would wait for.
+    bool allowsSilence() const override { return m_network.node.clock().isInLockstep(); }
     void readerEnded(StreamReader& reader, int status, const std::string& why) override;
 
     PeerNetwork& m_network;

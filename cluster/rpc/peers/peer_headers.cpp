@@ -81,9 +81,12 @@ std::optional<HttpResponse> streamRefusal(const HttpRequest& request, std::uint6
     const node::NodeStatus self = node.status();
     if (auto refusal = refusalOf(request, self, access)) return refusal;
     if (from == 0 || from == self.nodeId || raft::isLocalTarget(from)) return refused(404, "invalid from");
-    if (node.wasRemoved(from)) return refused(410, "member " + base::hexId(from) + " was removed from the cluster");
+    // In lockstep, a stream opens at an unrepeatable time, so the Raft loop decides whom it listens to.
+    const bool checksMembership = !node.clock().isInLockstep();
+    if (checksMembership && node.wasRemoved(from))
+        return refused(410, "member " + base::hexId(from) + " was removed from the cluster");
     if (request.header("x-raft-to") != base::hexId(self.nodeId)) return refused(412, "to field mismatch");
-    if (request.header("x-first-start").empty()) return std::nullopt;
+    if (!checksMembership || request.header("x-first-start").empty()) return std::nullopt;
     // Just started, it does not know yet who was here before: the entries that say so are still to be applied.
     if (self.applied < self.commit) return refused(404, "this member is still starting; try again");
     const node::Membership known = node.membership();

@@ -90,6 +90,7 @@ void StreamReader::responseEnded() {
 }
 
 void StreamReader::look() {
+    if (m_owner != nullptr && m_owner->allowsSilence()) m_heardNs = m_host.edge().now();
     const base::Nanoseconds left = m_heardNs + kSilenceMax - m_host.edge().now();
     if (left <= 0) return close("no data received for 5 s");
     m_timer.start(left, [this] { look(); });

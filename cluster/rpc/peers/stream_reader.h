@@ -28,6 +28,7 @@ public:
         virtual bool received(raft::Message&& message, std::uint64_t counter) = 0;
         virtual void receivedBytes(std::size_t bytes) = 0;
         virtual void messageUnreadable() = 0;
+        virtual bool allowsSilence() const { return false; }  // if so, a silent stream stays open
         // It exists no longer. `status` is that of the response if the stream was refused, else 0.
         virtual void readerEnded(StreamReader& reader, int status, const std::string& why) = 0;
     };

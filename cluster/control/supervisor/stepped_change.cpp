@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/supervisor/stepped_change.h"
+
+#include "cluster/base/api_error.h"
+#include "cluster/base/rng.h"
+
+#include <algorithm>
+
+namespace raftarium::control {
+
+namespace stepped_change {
+namespace {
+
+using Kind = client::MemberChange::Kind;
+
+// This leaves time to elect another leader, which may still commit the change.
+constexpr base::Nanoseconds kResultTimeoutNs = 20 * base::kSecond;
+
+const telemetry::Member* findMember(const client::ControlState& state, std::uint64_t id) {
+    const auto found = std::ranges::find(state.members, id, &telemetry::Member::id);
+    return found == state.members.end() ? nullptr : &*found;
+}
+
+bool isApplied(const client::MemberChange& change, const client::ControlState& state) {
+    const telemetry::Member* const member = findMember(state, change.id);
+    if (change.kind == Kind::remove) return member == nullptr;
+    if (member == nullptr) return false;
+    return change.kind == Kind::promote ? !member->learner : member->peerUrls == std::vector{change.peerUrl};
+}
+
+}  // namespace
+}  // namespace stepped_change
+
+base::Error noMemberIsRunning() {
+    return {base::Errc::unavailable,
+            "cannot change the membership because no member is running: start the cluster first"};
+}
+
+client::ControlClient& SteppedChange::controlOf(const NodeEntry& node) {
+    std::unique_ptr<client::ControlClient>& control = m_controls[{node.spec.name, node.starts}];
+    if (!control) control = m_access.control("unix:" + node.spec.adminSocket);
+    return *control;
+}
+
+std::vector<SteppedChange::Voter> SteppedChange::runningVoters() {
+    std::vector<Voter> voters;
+    for (const NodeEntry& node : m_table.nodes()) {
+        if (node.removed || !node.servesControl() || node.spec.name == m_without) continue;
+        auto state = controlOf(node).state();
+        const telemetry::Member* const self = state ? stepped_change::findMember(*state, node.spec.id) : nullptr;
+        if (self != nullptr && !self->learner) voters.push_back({node, std::move(*state)});
+    }
+    // An isolated node may still believe that it leads, so the one that most nodes follow comes first.
+    std::map<std::uint64_t, int> followers;
+    for (const Voter& voter : voters) ++followers[voter.state.leader];
+    std::ranges::stable_sort(voters, std::greater(), [&](const Voter& voter) { return followers[voter.node.spec.id]; });
+    return voters;
+}
+
+base::Result<bool> SteppedChange::isLearner(std::uint64_t id) {
+    const std::vector<Voter> voters = runningVoters();
+    if (voters.empty()) return noMemberIsRunning();
+    const telemetry::Member* const member = stepped_change::findMember(voters.front().state, id);
+    return member != nullptr && member->learner;
+}
+
+base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::MemberChange change) {
+    using namespace stepped_change;
+    const clock::ClusterClock& clock = *m_table.clock();
+    const std::vector<Voter> before = runningVoters();
+    if (before.empty()) return noMemberIsRunning();
+    const NodeEntry& receiver = before.front().node;
+    if (change.kind == Kind::promote && before.front().state.leader != receiver.spec.id)
+        return base::makeError(base::ApiError::noLeader);
+    if (change.id == 0) change.id = base::Rng(clock.file()->seed + static_cast<std::uint64_t>(clock.timerNow())).next();
+    if (const auto begun = controlOf(receiver).beginChange(change); !begun) return begun.error();
+
+    // The receiver may die or lose its leadership, and another node may apply the change all the same. A lagging node
+    // that has never known the member says nothing about its removal.
+    std::optional<base::Status> result;
+    const auto hasApplied = [&](const Voter& voter) {
+        return isApplied(change, voter.state) && std::ranges::any_of(before, [&](const Voter& earlier) {
+                   return earlier.node.spec.id == voter.node.spec.id && !isApplied(change, earlier.state);
+               });
+    };
+    const auto hasResult = [&] {
+        for (const Voter& voter : runningVoters()) {
+            const bool isReceiver = voter.node.spec.id == receiver.spec.id && voter.node.starts == receiver.starts;
+            if (isReceiver && voter.state.changeResult) result = voter.state.changeResult;
+            if (hasApplied(voter)) result = base::Status();
+            if (result && *result) break;
+        }
+        return result.has_value();
+    };
+    if (auto waited = task.await(hasResult, clock.timerNow() + kResultTimeoutNs); !waited) return waited.error();
+    if (!result) return base::makeError(base::ApiError::timeout);
+    if (!*result) return result->error();
+    return change.id;
+}
+
+}  // namespace raftarium::control
