@@ -61,8 +61,8 @@ struct ClockFile {
         std::atomic<Nanoseconds> dueNs;      // of its next timer, or 0 if it has work that does not wait for the clock
         std::atomic<std::uint64_t> visibleEvents, messageEvents;
         std::atomic<std::int32_t> waitingReads;
-        std::atomic<std::uint64_t> digest;  // in lockstep, of everything that the node has done
-        std::atomic<bool> hasRequests;      // in lockstep, clients' requests wait for the supervisor
+        std::atomic<std::uint64_t> digest;       // in lockstep, of everything that the node has done
+        std::atomic<bool> hasRequests;           // in lockstep, clients' requests wait for the supervisor
         std::atomic<std::uint32_t> seenChanges;  // ClockFile::changes when its last step began
         // Senders increment this, and the node decrements it, so it counts the messages in sockets and the lost ones.
         alignas(kCacheLine) std::atomic<std::int64_t> inbound;
@@ -86,8 +86,8 @@ struct ClockFile {
     void write(const ClockState& state);  // there must be only one writer
     static void wake(Slot& slot);
     static void awaitWakeUp(Slot& slot, std::uint32_t seen);
-    Member* member(std::uint64_t id);  // null if the node is down
-    void announceChange();             // no node counts as idle until it has taken another step
+    Member* member(std::uint64_t id);            // null if the node is down
+    void announceChange();                       // no node counts as idle until it has taken another step
     void leaveLockstepFor(Unrepeatable reason);  // asks the supervisor to end lockstep
     void wakeSupervisor();
     void awaitSupervisorWakeUp(std::uint32_t seen, Nanoseconds atMostNs);

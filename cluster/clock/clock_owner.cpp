@@ -172,7 +172,8 @@ std::optional<Settled> ClockOwner::awaitIdle(const RunningPids& pids) {
         if (lockstep && waitedNs > kFrozenTimeoutNs) {
             // If all nodes are frozen, ending lockstep early would not let any of them continue.
             const auto frozen = std::ranges::count_if(pids(), isFrozen);
-            if (frozen > 0 && (isOverdue || frozen < std::ssize(pids()))) m_file->unrepeatable = Unrepeatable::frozenNode;
+            if (frozen > 0 && (isOverdue || frozen < std::ssize(pids())))
+                m_file->unrepeatable = Unrepeatable::frozenNode;
         }
         if (isOverdue) return std::nullopt;
         if (!current.idle) activeNs = waitedNs;

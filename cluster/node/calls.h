@@ -26,10 +26,24 @@ struct Applied {
 // these.
 struct ClientInput {
     // The values match control.proto.
-    enum class Kind : std::uint8_t { propose, read, renewLease, confirmLeadership, moveLeader, raiseNoSpace, abandon, addMember, addLearner, promoteMember, removeMember, updateMember, defragment };
+    enum class Kind : std::uint8_t {
+        propose,
+        read,
+        renewLease,
+        confirmLeadership,
+        moveLeader,
+        raiseNoSpace,
+        abandon,
+        addMember,
+        addLearner,
+        promoteMember,
+        removeMember,
+        updateMember,
+        defragment
+    };
     Kind kind = Kind::read;
-    std::uint64_t id = 0;  // of the request, the lease, the new leader or the changed member
-    base::Bytes payload{};  // of a proposal; or the member's peer URLs, one on each line
+    std::uint64_t id = 0;      // of the request, the lease, the new leader or the changed member
+    base::Bytes payload{};     // of a proposal; or the member's peer URLs, one on each line
     std::uint64_t appKey = 0;  // see telemetry::kRequestKeyMetadata
 
     bool changesMembers() const { return kind >= Kind::addMember && kind <= Kind::updateMember; }

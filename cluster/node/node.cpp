@@ -217,7 +217,8 @@ public:
 private:
     // Clients' requests are recorded with their IDs, but the loop must choose the same IDs for its own in every run.
     void joinLockstep(LoopParts& parts, StartState& start) {
-        m_lockstep = std::make_unique<Lockstep>(*parts.transport, *clock().file(), m_nodeId, m_config.listenPeerUrls.front());
+        m_lockstep =
+            std::make_unique<Lockstep>(*parts.transport, *clock().file(), m_nodeId, m_config.listenPeerUrls.front());
         parts.lockstep = m_lockstep.get();
         parts.transport = &m_lockstep->transport;
         start.incarnation = incarnationOf(m_lockstep->file, m_nodeId, m_lockstep->startedNs);

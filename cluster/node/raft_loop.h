@@ -24,10 +24,10 @@ struct Rest {
     bool still = true;               // nothing is to be sent, applied or stored (a disk that hangs counts as done)
     std::uint64_t callsWaiting = 0;  // clients' writes and reads without an answer
     std::uint64_t lastEvent = 0;     // the number of the last telemetry event: all that happened is told up to it
-    std::vector<std::uint64_t> connected{};  // members that messages reach now
-    std::uint64_t leader = 0;                // as this member knows it
-    base::Nanoseconds leaderLeaseNs = 0;     // how much longer this member ignores candidates
-    std::vector<MessageInfo> delayed{};      // the oldest messages that wait here for their link's delay
+    std::vector<std::uint64_t> connected{};      // members that messages reach now
+    std::uint64_t leader = 0;                    // as this member knows it
+    base::Nanoseconds leaderLeaseNs = 0;         // how much longer this member ignores candidates
+    std::vector<MessageInfo> delayed{};          // the oldest messages that wait here for their link's delay
     std::optional<base::Status> changeResult{};  // of the last beginChange(), once it is known
 };
 

@@ -275,7 +275,8 @@ int Raft::leaderLeaseTicks() const {
 int Raft::quietTicks() const {
     if (m_role == Role::leader)
         return std::max(0, std::min(m_config.heartbeatTicks - m_heartbeatElapsedTicks,
-                                    m_config.electionTicks - m_electionElapsedTicks) - 1);
+                                    m_config.electionTicks - m_electionElapsedTicks) -
+                               1);
     if (m_timerHeld || m_waitsOutLeader) return m_config.electionTicks;
     const int left = m_electionTimeoutTicks - m_electionElapsedTicks;
     if (left > 0) return left - 1;

@@ -91,10 +91,10 @@ base::Status measureRewinds(const std::string& nodeProgram, double ordinaryPerce
         const double percent = percentOfACore(*cluster);
         std::printf("  rewindable and idle: %.2f%% of a core, which is %.2f more\n", percent,
                     percent - ordinaryPercent);
-        while (clock.monotonicNow() - clock.originNs() < 20 * kMinute)
+        while (clock.monotonicNow() - clock.originNs() < 90 * kMinute)
             if (auto played = timeRounds(cluster, unused); !played) return played;
     }
-    for (const int minutes : {20, 10, 5}) {
+    for (const int minutes : {90, 20, 5}) {
         const auto start = std::chrono::steady_clock::now();
         if (auto rewound = cluster->rewind({clock.originNs() + minutes * kMinute}); !rewound) return rewound;
         std::printf("  rewinding to minute %d: %.2f s\n", minutes,

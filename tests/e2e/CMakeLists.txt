@@ -21,6 +21,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_mixed_faults.cpp
   cluster_recovery.cpp
   cluster_rewind.cpp
+  cluster_rewind_members.cpp
   cluster_rewind_random.cpp
   cluster_situations.cpp
   cluster_storage_events.cpp

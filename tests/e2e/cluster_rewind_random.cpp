@@ -15,6 +15,7 @@
 #include <QProcess>
 #include <QStandardPaths>
 
+#include <future>
 #include <list>
 
 namespace cluster_rewind_random_test {
@@ -26,7 +27,12 @@ public:
     explicit GeneratedSession(int seed) : m_seed(seed), m_rng(seed) { rewindable = true; }
     ~GeneratedSession() {
         stopClients();
-        if (cluster) control::killNodes(*cluster);  // a renewal cannot be canceled
+        if (!cluster) return;
+        {
+            const control::ClockDriver::Hold hold(supervisor().clockDriver());
+            supervisor().runDriver().cancelChanges();
+        }
+        control::killNodes(*cluster);  // a renewal cannot be canceled
     }
 
     std::string play() {
@@ -36,7 +42,8 @@ public:
             start({.name = "demo",
                    .nodes = kNodes[m_seed % kNodes.size()],
                    .pace = isClassroom ? control::PacePreset::classroom : control::PacePreset::etcd,
-                   .preVote = m_seed % 4 != 0});
+                   .preVote = m_seed % 4 != 0,
+                   .snapshotCount = m_seed % 6 == 0 ? 0 : 3});
         if (!problem.empty()) return problem;
         m_nodes = cluster->status().spec.nodes;
         m_clients.emplace(std::shared_ptr<control::Cluster>(cluster.get(), [](auto*) {}));
@@ -65,7 +72,8 @@ private:
     std::int64_t upTo(std::uint64_t bound) { return static_cast<std::int64_t>(m_rng.below(bound)); }
 
     void playMove() {
-        const std::uint64_t kind = m_rng.below(20);
+        m_nodes = cluster->status().spec.nodes;
+        const std::uint64_t kind = m_rng.below(22);
         if (kind < 4) {
             // The next move then falls on an arbitrary real time, while the clock is running.
             apply(control::RunClock{});
@@ -78,6 +86,8 @@ private:
             sendRequest();
         } else if (kind < 16) {
             changeProcess();
+        } else if (kind < 18) {
+            beginChange(randomChange(anyNode().name));
         } else {
             apply(randomFault(anyNode().name, anyNode().name));
         }
@@ -100,21 +110,56 @@ private:
         request.number = 1;
         if (request.verb == Verb::renew || kind == 3) request.leaseId = std::to_string(request.lease);
         if (request.verb == Verb::watch || request.verb == Verb::compact) request.revision = 1 + upTo(3);
-        m_requests.emplace_back([this, request, kind](const std::stop_token& stop) {
-            if (kind == 1) return m_clients->lock(request.client, request.node, 15'000, stop, [] {});
-            if (kind != 2) return static_cast<void>(m_clients->send(request, 15'000, stop));
-            const auto target = std::ranges::find(m_nodes, request.node, &control::NodeSpec::name);
-            const client::ClientOptions options{.endpoints = {m_nodes.front().clientUrl()}, .stop = stop};
-            (void)client::EtcdClient::create(options)->moveLeader(target->id);
-        });
+        const client::ClientOptions first{.endpoints = {m_nodes.front().clientUrl()}};
+        m_requests.emplace_back(
+            [this, request, kind, options = first, id = node.id](const std::stop_token& stop) mutable {
+                options.stop = stop;
+                if (kind == 1) return m_clients->lock(request.client, request.node, 15'000, stop, [] {});
+                if (kind == 2) return static_cast<void>(client::EtcdClient::create(options)->moveLeader(id));
+                if (kind == 4) return static_cast<void>(client::EtcdClient::create(options)->defragment());
+                (void)m_clients->send(request, 15'000, stop);
+            });
+    }
+
+    control::Action randomChange(const std::string& node) {
+        switch (m_rng.below(8)) {
+            case 0:
+                return control::AddNode{false};
+            case 1:
+            case 2:
+                return control::AddNode{true};
+            case 3:
+                return control::PromoteNode{m_nodes.back().name};
+            case 4:
+                return control::RemoveNode{node};
+            case 5:
+                return control::UpdateNode{node};
+            default:
+                return control::WipeNode{node};
+        }
+    }
+
+    // Returns once the change is an input of the run, or has been rejected.
+    void beginChange(const control::Action& change) {
+        const auto countBegun = [&] {
+            const control::ClockDriver::Hold hold(supervisor().clockDriver());
+            return std::ranges::count(supervisor().runDriver().run().inputs, change, &control::RunInput::action);
+        };
+        const auto before = countBegun();
+        const std::future<void>& applied =
+            m_changes.emplace_back(std::async(std::launch::async, [this, change] { apply(change); }));
+        while (applied.wait_for(std::chrono::milliseconds(1)) != std::future_status::ready && countBegun() == before) {
+        }
     }
 
     void runEtcdctl(const control::NodeSpec& node) {
-        static const std::array<QStringList, 5> kCommands{{{"put", "k0", "etcdctl"},
-                                                           {"get", "k", "--prefix"},
-                                                           {"lock", "mutex", "--ttl=2"},
-                                                           {"lease", "keep-alive", "1"},
-                                                           {"watch", "k", "--prefix"}}};
+        static const std::array<QStringList, 6> kCommands{
+            {{"put", "k0", "etcdctl"},
+             {"member", "add", "absent", "--learner", "--peer-urls=unix://absent:1"},
+             {"get", "k", "--prefix"},
+             {"lock", "mutex", "--ttl=2"},
+             {"lease", "keep-alive", "1"},
+             {"watch", "k", "--prefix"}}};
         const QString etcdctl = QStandardPaths::findExecutable("etcdctl");
         m_programs.emplace_back().start(etcdctl.isEmpty() ? QString::fromStdString(binary("raftariumctl")) : etcdctl,
                                         QStringList{"--endpoints=" + QString::fromStdString(node.clientUrl())} +
@@ -123,7 +168,14 @@ private:
 
     void changeProcess() {
         const std::string node = anyNode().name;
-        switch (m_rng.below(12)) {
+        switch (m_rng.below(16)) {
+            case 7:
+            case 8:
+                return apply(control::PauseNode{node});
+            case 9:
+            case 10:
+                for (const control::NodeSpec& each : m_nodes) apply(control::ResumeNode{each.name});
+                return;
             case 0:
                 return apply(control::RestartNode{node});
             case 1:
@@ -195,6 +247,7 @@ private:
     std::optional<control::NamedClients> m_clients;
     std::list<QProcess> m_programs;
     std::vector<std::jthread> m_requests;
+    std::vector<std::future<void>> m_changes;
 };
 
 // Returns the bytes of each WAL segment below `directory`, by its path.
@@ -226,7 +279,8 @@ private slots:
         GeneratedSession session(seed);
         VERIFY_EMPTY(session.play());
         control::LocalCluster& cluster = session.supervisor();
-        QVERIFY(!cluster.past()->cutoff);
+        const std::optional<control::Cutoff> cutoff = cluster.past()->cutoff;
+        QVERIFY2(!cutoff, cutoff ? control::cutoffText(cutoff->reason).english().c_str() : "");
         VERIFY_OK(cluster.rewind({session.randomMoment()}));
 
         const control::Branch branch = cluster.past()->branches.at(0);
@@ -245,7 +299,7 @@ private slots:
         const control::ClusterSpec spec = cluster.status().spec;
         const QMap<QString, QByteArray> expected = walsIn(control::lastDisksOf(branch.directory), spec);
         const QMap<QString, QByteArray> actual = walsIn(spec.directory, spec);
-        QVERIFY(expected.size() >= std::ssize(spec.nodes));
+        QVERIFY(!expected.empty());
         QCOMPARE(actual.keys(), expected.keys());
         for (const QString& segment : expected.keys())
             QVERIFY2(actual[segment] == expected[segment], qPrintable(segment));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// MemberTasks holds the unfinished membership changes of a rewindable cluster, and runs them one after another. A change
-// takes several steps over cluster time. A replay takes the same steps, so a rewind into the middle of a change leaves
-// that change ready to continue. It is not thread-safe.
+// MemberTasks holds the unfinished membership changes of a rewindable cluster, and runs them one after another. A
+// change takes several steps over cluster time. A replay takes the same steps, so a rewind into the middle of a change
+// leaves that change ready to continue. It is not thread-safe.
 #pragma once
 
 #include "cluster/clock/clock_file.h"
@@ -29,7 +29,7 @@ public:
     MemberTasks& operator=(const MemberTasks&) = delete;
 
     std::shared_future<Outcome> add(const Action& action);
-    void announceAll();                     // observers have been told that the changes so far have begun
+    void announceAll();                    // observers have been told that the changes so far have begun
     bool resume(base::Nanoseconds nowNs);  // returns true if a change took a step
     void cancelAll();
 

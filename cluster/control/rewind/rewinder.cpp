@@ -24,10 +24,12 @@ Rewinder::Rewinder(Parts parts)
     : m_parts(std::move(parts)),
       m_clock(*m_parts.table.clock()),
       m_directory(m_parts.table.spec().directory),
-      m_driver({m_parts.table, m_parts.clock, m_parts.settings, m_parts.access, m_parts.perform, m_parts.reportFailure, [this] {
+      m_driver({m_parts.table, m_parts.clock, m_parts.settings, m_parts.access, m_parts.perform, m_parts.reportFailure,
+                [this] {
                     followNodes();
                     announceChange();
-                }, [this] { followNodes(); }}) {}
+                },
+                [this] { followNodes(); }}) {}
 
 // Observers look at the clock and the past again after this event.
 void Rewinder::announceChange() const {

@@ -27,7 +27,7 @@ public:
         const NodeAccess& access;
         std::function<RunDriver::Outcome(const Action&)> perform;  // without reporting the action
         MemberTasks::ReportFailure reportFailure;
-        NodeTable::Report publish;                                 // to observers, even during a rewind
+        NodeTable::Report publish;  // to observers, even during a rewind
     };
 
     explicit Rewinder(Parts parts);

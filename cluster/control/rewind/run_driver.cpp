@@ -36,7 +36,8 @@ std::size_t bytesOf(const RunInput& input) { return kBytesPerInput + input.reque
 }  // namespace
 }  // namespace run_driver
 
-RunDriver::RunDriver(Parts parts) : m_parts(std::move(parts)), m_clock(*m_parts.table.clock()), m_changes(m_parts.perform, m_parts.reportFailure) {
+RunDriver::RunDriver(Parts parts)
+    : m_parts(std::move(parts)), m_clock(*m_parts.table.clock()), m_changes(m_parts.perform, m_parts.reportFailure) {
     m_parts.clock.setListener([this](std::optional<clock::Settled>& settled) { return onSettled(settled); });
     m_thread = std::jthread([this](const std::stop_token& stop) { followRealTime(stop); });
 }
@@ -212,7 +213,8 @@ bool RunDriver::updateMembers() {
         const bool isFrozen = node.state == observe::ProcessState::paused;
         if (node.removed || (node.state != observe::ProcessState::running && !isFrozen)) continue;
         Member& member = m_members[node.spec.id];
-        if (const auto known = before.find(node.spec.id); known != before.end() && known->second.starts == node.starts) {
+        if (const auto known = before.find(node.spec.id);
+            known != before.end() && known->second.starts == node.starts) {
             member = std::move(before.extract(known).mapped());
         } else {
             // The nodes of a copied cluster translate the ports in their data to the real ones.

@@ -106,8 +106,8 @@ base::Result<bool> MemberChanges::isLearner(const std::string& without, std::uin
     return askThroughApi<base::Result<bool>>(without, [id](client::EtcdClient& client) -> base::Result<bool> {
         const auto listed = client.members();
         if (!listed) return listed.error();
-        return std::ranges::any_of(listed->second,
-                                   [id](const client::MemberInfo& member) { return member.id == id && member.learner; });
+        return std::ranges::any_of(
+            listed->second, [id](const client::MemberInfo& member) { return member.id == id && member.learner; });
     });
 }
 

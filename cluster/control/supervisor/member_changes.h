@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // MemberChanges changes the membership as an operator would: through the API of the running members, which may reject a
-// change for a while. In a SteppedTask, it uses their control service instead, because a request to the API arrives at an
-// unrepeatable time.
+// change for a while. In a SteppedTask, it uses their control service instead, because a request to the API arrives at
+// an unrepeatable time.
 #pragma once
 
 #include "cluster/base/result.h"

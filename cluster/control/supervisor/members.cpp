@@ -131,8 +131,7 @@ base::Status Members::awaitExit(const std::string& name) {
 
 // Removes the node from the membership, stops its process and deletes its data.
 base::Status Members::leave(const NodeEntry& node) {
-    const auto removed =
-        m_changes.make(node.spec.name, {ChangeKind::remove, node.spec.id});
+    const auto removed = m_changes.make(node.spec.name, {ChangeKind::remove, node.spec.id});
     // The member may already have been removed, for example with etcdctl.
     if (!removed && removed.error().code != base::Errc::notFound) return removed.error();
     if (auto ended = awaitExit(node.spec.name); !ended) return ended;
@@ -186,7 +185,8 @@ base::Status Members::update(const std::string& name, std::uint16_t peerPort) {
         endReservationIfPausable(*reserved, m_table);
         node.peerPort = reserved->ports.front();
         node.knownPeerPort = 0;
-        if (const auto updated = m_changes.make("", {ChangeKind::update, node.id, node.peerUrl()}); !updated) return updated.error();
+        if (const auto updated = m_changes.make("", {ChangeKind::update, node.id, node.peerUrl()}); !updated)
+            return updated.error();
         const auto written = m_table.changeSpec([&](ClusterSpec& spec) {
             spec.reconfigured = true;
             for (NodeSpec& one : spec.nodes)
@@ -239,7 +239,8 @@ base::Status Members::rejoin(std::size_t index) {
              {spec.name, textOf(isLearner.error())}});
     }
     if (auto left = leave(node); !left) return left;
-    const auto added = m_changes.make(spec.name, {*isLearner ? ChangeKind::addLearner : ChangeKind::add, 0, spec.peerUrl()});
+    const auto added =
+        m_changes.make(spec.name, {*isLearner ? ChangeKind::addLearner : ChangeKind::add, 0, spec.peerUrl()});
     if (!added) {
         return base::sayError(added.error().code,
                               {RAFTARIUM_TEXT("Control",

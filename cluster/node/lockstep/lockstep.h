@@ -32,8 +32,8 @@ struct Lockstep {
     base::Nanoseconds lastTurnNs = startedNs;
     base::Nanoseconds quietUntilNs = 0;  // the turns before this instant change nothing that others can notice
     std::size_t finishedTransfers = 0;   // whose results have not been through a turn yet
-    bool walIsBusy = false;             // its result has not been through a turn yet
-    std::function<void()> whenSettled;  // set while the node is stopping
+    bool walIsBusy = false;              // its result has not been through a turn yet
+    std::function<void()> whenSettled;   // set while the node is stopping
 };
 
 }  // namespace raftarium::node

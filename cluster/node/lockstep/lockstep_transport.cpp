@@ -94,7 +94,8 @@ bool LockstepTransport::queue(Outgoing&& outgoing) {
     if (peer == nullptr) {
         // Another program has added a member, and has started its process.
         const std::int64_t connectedNs = m_ports.contains(id) ? 0 : m_real.connectedSince(id);
-        if (connectedNs != 0 && connectedNs < m_file.instantNs) m_file.leaveLockstepFor(clock::Unrepeatable::membershipChange);
+        if (connectedNs != 0 && connectedNs < m_file.instantNs)
+            m_file.leaveLockstepFor(clock::Unrepeatable::membershipChange);
         return false;
     }
     if (!peer->isFrozen()) {

@@ -89,10 +89,9 @@ Loop::Loop(LoopParts parts, StartState start)
                  m_transport, *m_parts.views, m_log, learnersMaxAtStart(m_start.known, m_parts.config.maxLearners)},
                 m_start.membership),
       m_transfer(*this, m_start.nodeId, m_members.conf(), m_transport, m_log),
-      m_reconfiguration(
-          *this, m_raft,
-          {m_start.nodeId, m_parts.config, m_members.membership(), m_members.conf(), m_transport,
-           m_transfer, m_log, learnersMaxAtStart(m_start.known, m_parts.config.maxLearners)}),
+      m_reconfiguration(*this, m_raft,
+                        {m_start.nodeId, m_parts.config, m_members.membership(), m_members.conf(), m_transport,
+                         m_transfer, m_log, learnersMaxAtStart(m_start.known, m_parts.config.maxLearners)}),
       m_proposals(*this, m_start.nodeId, m_raft, m_members.conf(), m_transport, m_telemetry),
       m_outgoing(*this, m_start.nodeId, m_start.incarnation, m_faults, m_transport, m_telemetry),
       m_commits(*this, *m_parts.backend, m_store, m_telemetry,

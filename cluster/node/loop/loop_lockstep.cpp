@@ -158,9 +158,9 @@ base::Nanoseconds Loop::nextTurnNs() {
         if (delayedUntilNs <= m_now) return 0;
         dueNs = std::min(dueNs, delayedUntilNs);
     }
-    const bool hasInput = !lockstep.logDone.empty() || !lockstep.results.empty() ||
-                          !lockstep.unreachable.empty() || lockstep.requests.hasAdmitted() ||
-                          lockstep.transport.needsTurn() || m_raft.hasReady() || lockstep.lastTurnNs < self->resumedNs;
+    const bool hasInput = !lockstep.logDone.empty() || !lockstep.results.empty() || !lockstep.unreachable.empty() ||
+                          lockstep.requests.hasAdmitted() || lockstep.transport.needsTurn() || m_raft.hasReady() ||
+                          lockstep.lastTurnNs < self->resumedNs;
     return hasInput ? m_now : std::max(m_now, clock::instantAtOrAfter(dueNs));
 }
 
@@ -170,12 +170,11 @@ base::Nanoseconds Loop::nextTurnNs() {
 base::Nanoseconds Loop::quietUntilNs() {
     const Lockstep& lockstep = *m_lockstep;
     if (m_nextDueNs <= m_now) return m_nextDueNs;
-    const bool hasOtherTimers =
-        std::min({m_transfer.nextDueNs(), m_reconfiguration.nextDueNs(), m_publication.nextDueNs(),
-                  m_commits.nextDueNs(), m_outgoing.nextDueNs(), lockstep.transport.nextTransferEndNs(),
-                  rejectionDueNs()}) != kNever;
-    const bool hasUnreportedWork = m_raft.traceSize() != 0 ||
-                                   lockstep.electionTimeoutTicks != m_raft.status().randomizedElectionTimeoutTicks;
+    const bool hasOtherTimers = std::min({m_transfer.nextDueNs(), m_reconfiguration.nextDueNs(),
+                                          m_publication.nextDueNs(), m_commits.nextDueNs(), m_outgoing.nextDueNs(),
+                                          lockstep.transport.nextTransferEndNs(), rejectionDueNs()}) != kNever;
+    const bool hasUnreportedWork =
+        m_raft.traceSize() != 0 || lockstep.electionTimeoutTicks != m_raft.status().randomizedElectionTimeoutTicks;
     // These parts look for work in each turn, or at fixed intervals.
     const bool areIdle = m_firstElection.isOver() && m_proposals.isIdle() && m_reads.idle() && m_leases.isIdle() &&
                          m_version.isIdle() && m_upkeep.isIdle() && !m_snapshots.isDue() && !m_compactor.isEnabled() &&

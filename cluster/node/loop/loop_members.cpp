@@ -27,8 +27,7 @@ ReadDone Loop::answerWithMembers(MembersDone done) {
 }
 
 void Loop::addMember(Member member, MemberAddedDone done) {
-    if (member.id == 0)
-        member.id = memberId(member.peerUrls, std::to_string(m_parts.clock->wallNow() / base::kSecond));
+    if (member.id == 0) member.id = memberId(member.peerUrls, std::to_string(m_parts.clock->wallNow() / base::kSecond));
     using Kind = ClientInput::Kind;
     submit({member.learner ? Kind::addLearner : Kind::addMember, member.id, payloadOfUrls(member.peerUrls)},
            answerWithMembers([member, done = std::move(done)](base::Result<std::vector<Member>> members) {

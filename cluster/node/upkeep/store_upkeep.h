@@ -47,7 +47,9 @@ public:
     void catchUp(std::uint32_t batches);
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return m_nextNs; }
-    bool isIdle() const { return m_waiting.empty() && !m_answers.waitingForCompaction() && !m_store.compactionPending(); }
+    bool isIdle() const {
+        return m_waiting.empty() && !m_answers.waitingForCompaction() && !m_store.compactionPending();
+    }
 
 private:
     void compacted();

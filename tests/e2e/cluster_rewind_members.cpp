@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests rewind across membership changes, snapshot transfers, freezes, defragmentation and sleep.
+#include "tests/e2e/rewindable_cluster.h"
+#include "tests/runner/test_class.h"
+
+#include <csignal>
+
+namespace cluster_rewind_members_test {
+
+using namespace raftarium;
+using Outcome = base::Result<control::ActionOutcome>;
+
+class ChangingCluster : public e2e::RewindableCluster {
+public:
+    // A change that is still waiting would keep its future from being destroyed.
+    ~ChangingCluster() {
+        if (cluster) (void)cluster->apply(control::StopAll{});
+    }
+
+    // Applies the action on another thread, and returns once the supervisor has begun it.
+    bool beginAction(const control::Action& action) {
+        const base::Nanoseconds beforeNs = now();
+        m_outcome = std::async(std::launch::async, [this, action] { return cluster->apply(action); });
+        return e2e::waitUntil([&] { return now() > beforeNs; });
+    }
+    bool hasFinished() const { return m_outcome.wait_for(std::chrono::seconds(0)) == std::future_status::ready; }
+    Outcome finishAction() {
+        if (!stepUntil([&] { return hasFinished(); })) return base::Error{base::Errc::timeout, "it did not finish"};
+        return m_outcome.get();
+    }
+    Outcome perform(const control::Action& action) {
+        (void)beginAction(action);
+        return finishAction();
+    }
+
+    bool isInFlight(observe::MessageKind kind) {
+        const auto messages = cluster->held();
+        return messages && std::ranges::count(*messages, kind, &observe::Message::kind) > 0;
+    }
+    // etcd's rules allow a change only after the voters have been connected for five seconds.
+    bool awaitQuiet() {
+        const base::Nanoseconds untilNs = now() + 5 * base::kSecond;
+        return stepUntil([&] { return now() > untilNs; });
+    }
+    std::size_t membersAt(const std::string& node) {
+        const auto state = client::ControlClient::create("unix:" + nodeOf(node).adminSocket)->state();
+        return state ? state->members.size() : 0;
+    }
+
+private:
+    std::future<Outcome> m_outcome;
+};
+
+class TestClusterRewindMembers : public QObject {
+    Q_OBJECT
+
+private slots:
+    void aRewindIntoAChangeLetsItFinishUnderAnotherLeader() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        QVERIFY(fixture.awaitQuiet());
+        QVERIFY(fixture.beginAction(control::AddNode{true}));
+        // The followers have the entry, and their acknowledgments are in flight.
+        QVERIFY(fixture.stepUntil([&] { return fixture.isInFlight(observe::MessageKind::appendAck); }));
+        QVERIFY(!fixture.hasFinished());
+        const base::Nanoseconds middleNs = fixture.now();
+        VERIFY_OK(fixture.finishAction());
+        const std::uint64_t id = fixture.nodeOf("n4").id;
+
+        VERIFY_OK(fixture.cluster->rewind({middleNs}));
+        QCOMPARE(fixture.names().size(), std::size_t{3});
+        QVERIFY(fixture.apply(control::KillNode{leader}));
+        QVERIFY(fixture.stepUntil([&] { return fixture.names().size() == 4; }));
+        QCOMPARE(fixture.nodeOf("n4").id, id);
+        QVERIFY(fixture.awaitEverywhere("1"));
+        QVERIFY(!fixture.past().cutoff);
+    }
+
+    void aRewindCancelsAChangeThatWaitsForTheClock() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const base::Nanoseconds beforeNs = fixture.now();
+        QVERIFY(fixture.beginAction(control::WipeNode{"n2"}));
+        VERIFY_OK(fixture.cluster->rewind({beforeNs}));
+        const Outcome outcome = fixture.finishAction();
+        QVERIFY(!outcome);
+        QCOMPARE(outcome.error().code, base::Errc::aborted);
+        QCOMPARE(fixture.up().size(), std::size_t{3});
+        QCOMPARE(fixture.valueAt("n2"), std::string("1"));
+    }
+
+    void everyChangeComesBackWithItsBranch() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const base::Nanoseconds beforeNs = fixture.now();
+        const std::string before = fixture.describe();
+        const control::NodeSpec wiped = fixture.nodeOf("n2");
+        VERIFY_OK(fixture.perform(control::AddNode{true}));
+        QVERIFY(fixture.awaitEverywhere("1"));
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        VERIFY_OK(fixture.perform(control::PromoteNode{"n4"}));
+        VERIFY_OK(fixture.perform(control::WipeNode{"n2"}));
+        VERIFY_OK(fixture.perform(control::UpdateNode{"n3"}));
+        VERIFY_OK(fixture.perform(control::RemoveNode{"n1"}));
+        VERIFY_OK(fixture.perform(control::Defragment{"n4"}));
+        QVERIFY(fixture.write("3") && fixture.awaitEverywhere("3"));
+        const std::string after = fixture.describe();
+        const std::uint64_t newId = fixture.nodeOf("n2").id;
+        QVERIFY(newId != wiped.id);
+
+        VERIFY_OK(fixture.cluster->rewind({beforeNs}));
+        QCOMPARE(fixture.nodeOf("n2").id, wiped.id);
+        QCOMPARE(fixture.describe(), before);
+        VERIFY_OK(fixture.cluster->rewind({.branch = 1}));
+        QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+        QCOMPARE(fixture.nodeOf("n2").id, newId);
+        QCOMPARE(fixture.describe(), after);
+    }
+
+    void aSnapshotTransferCanBeEnteredAndNeedsItsSender() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin({.name = "demo", .nodes = 3, .snapshotCount = 2}));
+        QVERIFY(fixture.write("2") && fixture.write("3"));
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        VERIFY_OK(fixture.perform(control::AddNode{true}));
+        QVERIFY(fixture.stepUntil([&] { return fixture.isInFlight(observe::MessageKind::snapshot); }));
+        const base::Nanoseconds duringNs = fixture.now();
+        QVERIFY(fixture.awaitEverywhere("3"));
+        const base::Nanoseconds installedNs = fixture.now();
+
+        VERIFY_OK(fixture.cluster->rewind({duringNs}));
+        QVERIFY(fixture.isInFlight(observe::MessageKind::snapshot));
+        QVERIFY(fixture.apply(control::KillNode{leader}));
+        QVERIFY(fixture.stepUntil([&] { return fixture.now() > installedNs; }));
+        QCOMPARE(fixture.valueAt("n4"), std::string());
+        QVERIFY(fixture.awaitEverywhere("3"));  // from the next leader
+        QVERIFY(!fixture.past().cutoff);
+    }
+
+    void aFrozenLeaderWakesUpToWhatItMissed() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        QVERIFY(fixture.apply(control::PauseNode{leader}));
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        const base::Nanoseconds frozenNs = fixture.now();
+        const std::string frozen = fixture.describe();
+        QVERIFY(fixture.apply(control::ResumeNode{leader}));
+        QCOMPARE(fixture.leaderAmong({leader}), leader);  // no time has passed for it
+        QVERIFY(fixture.awaitEverywhere("2"));
+        const std::string resumed = fixture.describe();
+
+        VERIFY_OK(fixture.cluster->rewind({frozenNs}));
+        QCOMPARE(fixture.describe(), frozen);
+        VERIFY_OK(fixture.cluster->rewind({.branch = 1}));
+        QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+        QCOMPARE(fixture.describe(), resumed);
+    }
+
+    void aMemberThatMissedItsRemovalExitsWhenItIsRejected() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        const control::NodeSpec removed = fixture.nodeOf(fixture.others({leader}).front());
+        QVERIFY(fixture.apply(control::KillNode{removed.name}));
+        // This is what etcdctl sends.
+        auto client = fixture.clientOf(leader, e2e::kWithinMs);
+        auto done = std::async(std::launch::async, [&] { return client->memberRemove(removed.id).ok(); });
+        QVERIFY(fixture.stepUntil([&] { return done.wait_for(std::chrono::seconds(0)) == std::future_status::ready; }));
+        QVERIFY(done.get());
+        QVERIFY(fixture.apply(control::StartNode{removed.name}));
+        QCOMPARE(fixture.up().size(), std::size_t{3});
+        QVERIFY(fixture.stepUntil([&] { return fixture.up().size() == 2; }));
+        QVERIFY(fixture.cluster->logTail(removed.name, 500).find("according to another member") != std::string::npos);
+        const base::Nanoseconds goneNs = fixture.now();
+        QVERIFY(fixture.write("2"));
+
+        VERIFY_OK(fixture.cluster->rewind({goneNs}));
+        QCOMPARE(fixture.up().size(), std::size_t{2});
+        QCOMPARE(fixture.membersAt(leader), std::size_t{2});
+    }
+
+    void aChangeGoesOnAfterACutoff() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const control::NodeSpec node = fixture.nodeOf("n3");
+        QVERIFY(fixture.beginAction(control::AddNode{true}));
+        // Another program's update cannot be repeated, even if it fails.
+        QVERIFY(!fixture.clientOf("n1")->memberUpdate(1, {node.peerUrl()}));
+        QVERIFY(fixture.past().cutoff);
+        VERIFY_OK(fixture.finishAction());
+        QVERIFY(fixture.awaitEverywhere("1"));
+        VERIFY_OK(fixture.perform(control::RemoveNode{"n4"}));
+        QCOMPARE(fixture.names().size(), std::size_t{3});
+    }
+
+    // The nodes' streams count real time, and would close after 5 s of silence.
+    void stoppedProcessesDoNotEndTheRun() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::vector<control::NodeStatus> nodes = fixture.cluster->status().nodes;
+        for (const control::NodeStatus& node : nodes) ::kill(node.pid, SIGSTOP);
+        auto stepped = std::async(std::launch::async, [&] { return fixture.apply(control::StepClock{true}); });
+        const auto length = std::chrono::milliseconds(e2e::isLongRun() ? 6000 : 500);
+        const bool hasWaited = stepped.wait_for(length) == std::future_status::timeout;
+        for (const control::NodeStatus& node : nodes) ::kill(node.pid, SIGCONT);
+        QVERIFY(hasWaited);
+        QVERIFY(stepped.get());
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        QVERIFY(!fixture.past().cutoff);
+    }
+};
+
+}  // namespace cluster_rewind_members_test
+
+using cluster_rewind_members_test::TestClusterRewindMembers;
+RAFTARIUM_TEST_CLASS(TestClusterRewindMembers)
+
+#include "cluster_rewind_members.moc"
