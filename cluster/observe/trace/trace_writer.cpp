@@ -3,6 +3,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/observe/trace/caption.h"
+#include "cluster/observe/trace/encoded_record.h"
 #include "cluster/observe/trace/record_packer.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "cluster/observe/trace/trace_format.h"
@@ -86,6 +87,11 @@ public:
         out.set_no_picture(caption.hasNoPicture);
         if (caption.view != ViewChoice()) encodeViewChoice(caption.view, *out.mutable_view());
         return add(record);
+    }
+    base::Status addEncoded(std::string_view record) {
+        if (record.size() > kTraceRecordMax)
+            return base::Error{base::Errc::outOfRange, "a record exceeds the maximum record size"};
+        return put(m_record.assign(record));
     }
 
 protected:
@@ -204,6 +210,11 @@ base::Result<std::unique_ptr<TraceWriter>> TraceWriter::create(const std::string
 base::Status addCaption(TraceWriter& to, const Caption& caption) {
     auto* writer = dynamic_cast<CaptionWriter*>(&to);
     return writer ? writer->addCaption(caption) : base::Status{};
+}
+
+base::Status addEncodedRecord(TraceWriter& to, std::string_view record) {
+    if (auto* const writer = dynamic_cast<RecordWriter*>(&to)) return writer->addEncoded(record);
+    return base::Error{base::Errc::unimplemented, "this recording does not accept encoded records"};
 }
 
 std::unique_ptr<TraceWriter> createMemoryWriter(std::string& out, const TraceHead& head,
