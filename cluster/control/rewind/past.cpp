@@ -15,21 +15,38 @@ std::string secondsText(base::Nanoseconds sinceOriginNs) {
     return absl::StrFormat("%.6f", static_cast<double>(sinceOriginNs) / static_cast<double>(base::kSecond));
 }
 
+namespace {
+
+// An older supervisor sends no differences.
+base::Text runTitle(const std::string& customTitle, const base::Text& difference) {
+    if (!customTitle.empty()) return {RAFTARIUM_TEXT("Control", "{0}"), {customTitle}};
+    return *difference.pattern.source == 0 ? base::Text{RAFTARIUM_TEXT("Branch", "untitled"), {}} : difference;
+}
+
+}  // namespace
+
+base::Text titleOf(const Branch& branch) { return runTitle(branch.customTitle, branch.difference); }
+
+base::Text currentRunTitle(const Past& past, const Branch& comparedWith) {
+    return runTitle(past.customTitle, comparedWith.currentRunDifference);
+}
+
 base::Text cutoffText(Cutoff::Reason reason) {
     using enum Cutoff::Reason;
     switch (reason) {
         case membershipChange:
-            return {RAFTARIUM_TEXT("Control", "the membership was changed"), {}};
-        case snapshotTransfer:
+            return {RAFTARIUM_TEXT("Control", "another program changed a member's address or started its own node"),
+                    {}};
+        case snapshotTransfer:  // only older versions had this reason and the next
             return {RAFTARIUM_TEXT("Control", "the leader sent a snapshot"), {}};
         case defragmentation:
             return {RAFTARIUM_TEXT("Control", "a node was defragmented"), {}};
         case frozenNode:
-            return {RAFTARIUM_TEXT("Control", "a node was frozen"), {}};
+            return {RAFTARIUM_TEXT("Control", "another program froze a node for too long"), {}};
         case load:
             return {RAFTARIUM_TEXT("Control", "the cluster was put under load"), {}};
         case replacedData:
-            return {RAFTARIUM_TEXT("Control", "a node's data was erased or replaced"), {}};
+            return {RAFTARIUM_TEXT("Control", "the nodes' data was restored, damaged or erased"), {}};
         case stuckNode:
             return {RAFTARIUM_TEXT("Control", "a node stopped responding"), {}};
         case externalStop:
@@ -73,9 +90,12 @@ std::optional<base::Error> whyNotContinueFrom(const Past& past, base::Nanosecond
                             "cannot go back before {0} s, because the nodes restarted from their disks then"),
              {seconds(past.beginNs)}});
     if (past.cutoff && instantNs > past.cutoff->atNs)
-        return base::sayError(base::Errc::outOfRange,
-                              {RAFTARIUM_TEXT("Control", "only moments up to {0} s can be continued, because {1}"),
-                               {seconds(past.cutoff->atNs), cutoffText(past.cutoff->reason)}});
+        return base::sayError(
+            base::Errc::outOfRange,
+            {RAFTARIUM_TEXT("Control",
+                            "only moments up to {0} s can be continued, because {1}; to make the cluster rewindable "
+                            "again, restart its nodes with 'raftariumctl cluster rewind --restart'"),
+             {seconds(past.cutoff->atNs), cutoffText(past.cutoff->reason)}});
     return std::nullopt;
 }
 

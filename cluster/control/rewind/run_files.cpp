@@ -6,6 +6,8 @@
 #include "cluster/base/audit.h"
 #include "cluster/base/json_limits.h"
 #include "cluster/base/numbers.h"
+#include "cluster/control/rewind/custom_title.h"
+#include "cluster/control/rewind/stored_disks.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
@@ -18,6 +20,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
+#include <unistd.h>
 
 namespace raftarium::control {
 
@@ -31,7 +34,6 @@ constexpr std::size_t kMaxBranchFileBytes = 64 << 10;
 
 // While the disks are being moved, the run has this name.
 std::string parkingDirectory(const std::string& cluster) { return cluster + "/parking"; }
-std::string branchesDirectory(const std::string& cluster) { return cluster + "/branches"; }
 std::string trashDirectory(const std::string& cluster) { return cluster + "/discarded"; }
 
 bool isThere(const std::string& path) {
@@ -97,9 +99,16 @@ base::Status copySpec(const std::string& from, const std::string& to) {
     return writeSpec(*spec);
 }
 
+// This must also work on a full disk, where a second link to the file needs no space.
+base::Status restoreSpec(const std::string& from, const std::string& cluster) {
+    base::Status copied = copySpec(from, cluster);
+    if (copied || copied.error().code != base::Errc::noSpace) return copied;
+    const std::string linked = specFile(cluster) + ".part";
+    return ::link(specFile(from).c_str(), linked.c_str()) == 0 ? moveDurably(linked, specFile(cluster)) : copied;
+}
+
 std::optional<Branch> readBranch(const std::string& directory, int number) {
-    const auto object =
-        base::parseLimitedJson<nlohmann::json>(readTail(directory + "/branch.json", kMaxBranchFileBytes));
+    const auto object = base::parseLimitedJson<nlohmann::json>(readTail(branchFileOf(directory), kMaxBranchFileBytes));
     try {
         return Branch{number,
                       object.at("name").get<std::string>(),
@@ -122,6 +131,19 @@ base::Status removeTree(const std::string& path) {
     return error ? base::Status(ioError("cannot delete " + path, error.value())) : base::Status();
 }
 
+base::Status checkFirstDisksSize(const ClusterSpec& spec) {
+    constexpr std::uint64_t kMiB = 1 << 20, kMaxMiB = 256;
+    std::uint64_t bytes = 0;
+    for (const NodeSpec& node : spec.nodes) bytes += diskUse(node.dataDir);
+    if (bytes <= kMaxMiB * kMiB) return {};
+    return base::sayError(
+        base::Errc::outOfRange,
+        {RAFTARIUM_TEXT("Control",
+                        "the cluster cannot be rewindable, because its nodes have {0} MiB of data and the limit is {1} "
+                        "MiB: delete keys, compact and defragment, or create a new cluster"),
+         {(bytes + kMiB - 1) / kMiB, kMaxMiB}});
+}
+
 base::Status createSession(const ClusterSpec& spec) {
     const std::string session = sessionDirectory(spec.directory);
     base::Status status = removeTree(session);
@@ -138,6 +160,7 @@ base::Status parkRun(const std::string& cluster) {
     if (status) status = forEachDisk(cluster, lastDisksOf(parking), moveDurably);
     if (status) status = moveDurably(parking, parkedDirectory(cluster));
     if (status) RAFTARIUM_AUDIT(auditParkedRun(cluster, disks));
+    if (status) releaseUnusedSpace(lastDisksOf(parkedDirectory(cluster)));  // the replay can use that space
     return status;
 }
 
@@ -163,8 +186,10 @@ base::Result<int> keepParkedRun(const std::string& cluster, const Branch& branch
     while (isThere(branchesDirectory(cluster) + "/" + std::to_string(number))) ++number;
     base::Status status = updateBranch(parked);
     if (status) status = makeDirectoryDurably(branchesDirectory(cluster));
-    if (status) status = moveDurably(parked.directory, branchesDirectory(cluster) + "/" + std::to_string(number));
+    const std::string kept = branchesDirectory(cluster) + "/" + std::to_string(number);
+    if (status) status = moveDurably(parked.directory, kept);
     if (!status) return status.error();
+    packFirstDisks(kept);
     return number;
 }
 
@@ -180,7 +205,7 @@ base::Status returnToParkedRun(const std::string& cluster) {
     if (status && isThere(parked)) {
         status = removeDisks(cluster);
         if (status) status = removeTree(sessionDirectory(cluster));
-        if (status) status = copySpec(lastDisksOf(parked), cluster);
+        if (status) status = restoreSpec(lastDisksOf(parked), cluster);
         if (status) status = moveDurably(parked, parking);
     }
     if (!status || !isThere(parking)) return status;
@@ -212,8 +237,9 @@ std::vector<Branch> listBranches(const std::string& cluster) {
         const auto number = base::parseNumber<int>(name);
         if (!number) continue;
         // A branch whose description is damaged still has its disks, so it is listed.
-        const Branch unknown{.number = *number, .name = "?", .directory = directory / name};
+        const Branch unknown{.number = *number, .name = kUnknownBranchName, .directory = directory / name};
         branches.push_back(run_files::readBranch(unknown.directory, *number).value_or(unknown));
+        branches.back().customTitle = readCustomTitle(unknown.directory);
     }
     std::ranges::sort(branches, {}, &Branch::number);
     return branches;
@@ -227,7 +253,7 @@ base::Status updateBranch(const Branch& branch) {
                                 {"endNs", branch.endNs},
                                 {"seed", branch.seed}};
     const std::string text = object.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
-    return os::writeTextAtomically(branch.directory + "/branch.json", text, {.durable = true});
+    return os::writeTextAtomically(branchFileOf(branch.directory), text, {.durable = true});
 }
 
 base::Result<Branch> findBranch(const std::string& cluster, int number) {
@@ -237,6 +263,11 @@ base::Result<Branch> findBranch(const std::string& cluster, int number) {
         base::Errc::notFound,
         {RAFTARIUM_TEXT("Control", "there is no branch {0}: list the branches with 'raftariumctl cluster branches'"),
          {number}});
+}
+
+base::Status setBranchTitle(const std::string& cluster, int number, const std::string& title) {
+    const auto branch = findBranch(cluster, number);
+    return branch ? writeCustomTitle(branch->directory, title) : base::Status(branch.error());
 }
 
 base::Status removeBranch(const std::string& cluster, int number) {

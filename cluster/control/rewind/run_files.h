@@ -6,6 +6,8 @@
 //   session/      the current run: start/ has its first disks and cluster.json, and there is its recording
 //   branches/N/   a run that was set aside: the same, and also disks/, run and branch.json
 //
+// A run may also have a title (custom_title.h), and a branch's start/ may be packed (stored_disks.h).
+//
 // A rewind first moves the current run and its disks into parked/, and ends by renaming that to branches/N. Until then,
 // returnToParkedRun() undoes everything, and it is called whenever a cluster is opened. Each step is durable before the
 // next one begins. So after a crash or a power failure at any point, the cluster has the whole disks of either the old
@@ -27,6 +29,7 @@ inline std::string resumeMarkerOf(const std::string& cluster) { return sessionDi
 
 base::Status removeTree(const std::string& path);
 
+base::Status checkFirstDisksSize(const ClusterSpec& spec);  // every rewind copies them, so they must be small
 // Replaces session/ with one that starts from the cluster's present disks. No node may be running.
 base::Status createSession(const ClusterSpec& spec);
 
@@ -44,9 +47,14 @@ base::Status auditOneCurrentRun(const std::string& cluster);  // between rewinds
 base::Status auditParkedRun(const std::string& cluster, const std::vector<std::string>& disks = {});
 
 // --- Branches
-std::vector<Branch> listBranches(const std::string& cluster);  // by number
+inline constexpr const char* kUnknownBranchName = "?";  // of a branch whose branch.json is damaged
+inline std::string branchesDirectory(const std::string& cluster) { return cluster + "/branches"; }
+inline std::string branchFileOf(const std::string& runDirectory) { return runDirectory + "/branch.json"; }
+
+std::vector<Branch> listBranches(const std::string& cluster);  // by number, and without their differences
 base::Status updateBranch(const Branch& branch);
 base::Result<Branch> findBranch(const std::string& cluster, int number);
+base::Status setBranchTitle(const std::string& cluster, int number, const std::string& title);
 base::Status removeBranch(const std::string& cluster, int number);
 base::Status removeAllBranches(const std::string& cluster);
 

@@ -3,18 +3,15 @@
 
 #include "cluster/control/rewind/run_recorder.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/control/action/action.h"
+#include "cluster/base/protobuf_fields.h"
+#include "cluster/observe/trace/encoded_record.h"
 #include "cluster/observe/trace/trace_records.h"
 #include "cluster/os/atomic_write.h"
 #include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 
-#include <absl/strings/str_join.h>
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
+#include <limits>
 
 namespace raftarium::control {
 
@@ -23,7 +20,6 @@ namespace {
 
 constexpr std::size_t kMaxRecordedBytes = 256 << 20;  // before compression; hours at the classroom pace
 constexpr std::chrono::seconds kFlushTimeout{2};
-constexpr std::size_t kMaxNameBytes = 60;
 
 using SharedStatus = telemetry::Shared<telemetry::ClientStatus>;
 
@@ -40,44 +36,78 @@ bool isShared(const observe::Event& event, const SharedPast& past) {
     return event.atNs <= past.lastStampNs && (client == nullptr || (*client)->sentNs <= past.lastRequestNs);
 }
 
-base::Status copyPast(observe::TraceRecords& records, const SharedPast& past, observe::TraceWriter& writer) {
+int numberOf(const base::FieldReader& field) { return static_cast<int>(field.number()); }
+
+// Returns an encoded event's stamp. If that is not after `lastStampNs`, it also offers the event to `milestones`.
+observe::TimeNs scanEvent(observe::NodeId node, std::string_view bytes, observe::TimeNs lastStampNs,
+                          MilestoneLog& milestones) {
+    observe::TimeNs stampNs = 0;
+    bool isNeeded = false;
+    for (base::FieldReader field(bytes); field.next();) {
+        if (numberOf(field) == telemetry::v1::Event::kAtNsFieldNumber)
+            stampNs = static_cast<observe::TimeNs>(field.integer());
+        isNeeded = isNeeded || MilestoneLog::needsKind(numberOf(field));
+    }
+    if (!isNeeded || stampNs > lastStampNs) return stampNs;
+    telemetry::v1::Event event;
+    if (event.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) milestones.add(node, event);
+    return stampNs;
+}
+
+enum class SharedPart : std::uint8_t { none, some, all };
+
+// Almost all of a recording is batches that lie on one side of `lastStampNs`. This tells which, without decoding them.
+SharedPart scanBatch(std::string_view nodeBatch, observe::TimeNs lastStampNs, MilestoneLog& milestones) {
+    observe::NodeId node = 0;
+    std::string_view batch;
+    for (base::FieldReader field(nodeBatch); field.next();) {
+        if (numberOf(field) == trace::v1::NodeBatch::kNodeIdFieldNumber) node = field.integer();
+        if (numberOf(field) == trace::v1::NodeBatch::kBatchFieldNumber) batch = field.bytes();
+    }
+    bool hasFullState = false, hasEarlier = false, hasLater = false;
+    for (base::FieldReader field(batch); field.next();) {
+        if (numberOf(field) == telemetry::v1::EventBatch::kFullStateFieldNumber) hasFullState = true;
+        if (numberOf(field) != telemetry::v1::EventBatch::kEventsFieldNumber) continue;
+        if (scanEvent(node, field.bytes(), lastStampNs, milestones) <= lastStampNs)
+            hasEarlier = true;
+        else
+            hasLater = true;
+    }
+    if (hasFullState || (hasEarlier && hasLater)) return SharedPart::some;
+    return hasEarlier ? SharedPart::all : SharedPart::none;
+}
+
+base::Status copyRecord(std::string_view bytes, const SharedPast& past, MilestoneLog& milestones,
+                        observe::TraceWriter* writer) {
+    if (base::FieldReader field(bytes); field.next() && numberOf(field) == trace::v1::TraceRecord::kBatchFieldNumber) {
+        const SharedPart part = scanBatch(field.bytes(), past.lastStampNs, milestones);
+        if (writer == nullptr || part == SharedPart::none) return {};
+        if (part == SharedPart::all) return observe::addEncodedRecord(*writer, bytes);
+    }
+    trace::v1::TraceRecord record;
+    if (!record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) return {};
+    if (record.has_batch() && writer != nullptr) {
+        telemetry::v1::EventBatch& batch = *record.mutable_batch()->mutable_batch();
+        return cutBatch(batch, past.lastStampNs) ? writer->add(record.batch().node_id(), batch) : base::Status();
+    }
+    observe::Event event;
+    if (!telemetry::decodeSupervisorEvent(record, event) || !isShared(event, past)) return {};
+    milestones.add(event);
+    return writer == nullptr ? base::Status() : writer->add(event);
+}
+
+// Passes the shared past to `milestones`, and also to `writer` unless that is null.
+base::Status copyPast(const SharedPast& past, MilestoneLog& milestones, observe::TraceWriter* writer) {
+    const auto records = observe::TraceRecords::open(past.recording);
+    if (!records) return {};
     base::Status status;
-    std::size_t copiedBytes = 0;
-    for (std::string_view bytes; status && copiedBytes <= kMaxRecordedBytes; copiedBytes += bytes.size()) {
-        trace::v1::TraceRecord record;
-        const auto more = records.next(bytes);
-        if (!more || !*more || !record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) break;
-        observe::Event event;
-        if (record.has_batch()) {
-            telemetry::v1::EventBatch& batch = *record.mutable_batch()->mutable_batch();
-            if (cutBatch(batch, past.lastStampNs)) status = writer.add(record.batch().node_id(), batch);
-        } else if (telemetry::decodeSupervisorEvent(record, event) && isShared(event, past)) {
-            status = writer.add(event);
-        }
+    std::size_t readBytes = 0;
+    for (std::string_view bytes; status && readBytes <= kMaxRecordedBytes; readBytes += bytes.size()) {
+        const auto more = (*records)->next(bytes);
+        if (!more || !*more) break;
+        status = copyRecord(bytes, past, milestones, writer);
     }
     return status;
-}
-
-std::string commandOf(const telemetry::BasicOperation& operation) {
-    if (operation.kind == telemetry::OperationKind::put) return "put " + operation.key + " " + operation.value;
-    return operation.kind == telemetry::OperationKind::deleteRange ? "del " + operation.key : std::string();
-}
-
-std::string commandOf(const observe::Event& event, const SharedPast& past) {
-    if (const auto* const client = std::get_if<SharedStatus>(&event.kind)) {
-        const telemetry::ClientStatus& status = **client;
-        if (status.sentNs <= past.lastRequestNs) return {};
-        if (status.verb == telemetry::ClientVerb::read) return "get " + status.operation.key;
-        if (status.verb == telemetry::ClientVerb::watch) return "watch " + status.operation.key;
-        return status.verb == telemetry::ClientVerb::lock ? "lock" : commandOf(status.operation);
-    }
-    if (event.atNs <= past.lastStampNs) return {};
-    if (const auto* const request = std::get_if<telemetry::ClientRequest>(&event.kind))
-        return commandOf(*request->operation);
-    const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
-    if (taken == nullptr || taken->outcome != telemetry::ActionOutcome::done) return {};
-    const auto action = actionFromJson(base::parseLimitedJson<nlohmann::json>(taken->json));
-    return action ? absl::StrJoin(actionWords(*action), " ") : std::string();
 }
 
 }  // namespace
@@ -86,21 +116,22 @@ std::string commandOf(const observe::Event& event, const SharedPast& past) {
 base::Result<std::unique_ptr<RunRecorder>> RunRecorder::create(const std::string& path, const std::string& cluster,
                                                                const clock::ClockPtr& clock, const SharedPast& past) {
     std::unique_ptr<observe::TraceWriter> writer;  // it keeps the file open across the rename
+    const auto pastMilestones = std::make_shared<MilestoneLog>();
     const base::Status written = os::writeAtomically(path, [&](const std::string& partial) -> base::Status {
         auto created = observe::TraceWriter::create(partial, cluster, clock->wallNow(), clock->monotonicNow());
         if (!created) return created.error();
         writer = std::move(*created);
-        if (const auto records = observe::TraceRecords::open(past.recording))
-            if (auto copied = run_recorder::copyPast(**records, past, *writer); !copied) return copied;
+        if (auto copied = run_recorder::copyPast(past, *pastMilestones, writer.get()); !copied) return copied;
         return writer->flush();
     });
     if (!written) return written.error();
-    return std::unique_ptr<RunRecorder>(new RunRecorder(std::move(writer), clock));
+    return std::unique_ptr<RunRecorder>(new RunRecorder(std::move(writer), pastMilestones, clock));
 }
 
 // A recording that cannot be written only ends early. The run and its disks do not depend on it.
-RunRecorder::RunRecorder(std::unique_ptr<observe::TraceWriter> writer, const clock::ClockPtr& clock)
-    : m_recording(std::move(writer), [](const base::Error&) {}) {
+RunRecorder::RunRecorder(std::unique_ptr<observe::TraceWriter> writer, std::shared_ptr<MilestoneLog> pastMilestones,
+                         const clock::ClockPtr& clock)
+    : m_recording(std::move(writer), [](const base::Error&) {}), m_milestones(std::move(pastMilestones)) {
     EventCallbacks callbacks;
     callbacks.clock = clock;
     callbacks.onBatch = [this](std::uint64_t node, const telemetry::v1::EventBatch& batch) { addBatch(node, batch); };
@@ -113,12 +144,16 @@ RunRecorder::RunRecorder(std::unique_ptr<observe::TraceWriter> writer, const clo
 
 void RunRecorder::follow(const std::vector<NodeSpec>& nodes) { m_source->follow(nodes); }
 
-void RunRecorder::add(const observe::Event& event) { m_recording.add(event); }
+void RunRecorder::add(const observe::Event& event) {
+    m_recording.add(event);
+    m_milestones->add(event);
+}
 
 void RunRecorder::addBatch(observe::NodeId node, const telemetry::v1::EventBatch& batch) {
     const std::lock_guard lock(m_mutex);
     m_bytes += batch.ByteSizeLong();
     if (m_bytes <= run_recorder::kMaxRecordedBytes) m_recording.add(node, batch);
+    for (const telemetry::v1::Event& event : batch.events()) m_milestones->add(node, event);
     if (batch.has_full_state()) m_lastEvents[node] = batch.full_state().sequence();
     if (!batch.events().empty()) m_lastEvents[node] = batch.events().rbegin()->sequence();
     m_received.notify_all();
@@ -133,15 +168,17 @@ void RunRecorder::flush(const std::map<observe::NodeId, std::uint64_t>& lastEven
     m_recording.flush();
 }
 
-std::string firstActionAfter(const SharedPast& past) {
-    constexpr std::size_t kEventsAtOnce = 10'000;
-    const auto reader = observe::TraceReader::open(past.recording);
-    while (reader) {
-        const auto events = (*reader)->next(kEventsAtOnce);
-        if (!events || events->empty()) break;
-        for (const observe::Event& event : *events)
-            if (const std::string command = run_recorder::commandOf(event, past); !command.empty())
-                return base::byteTextBegin(command, run_recorder::kMaxNameBytes);
+std::shared_ptr<const MilestoneLog> readMilestones(const std::string& recording) {
+    constexpr observe::TimeNs kEndNs = std::numeric_limits<observe::TimeNs>::max();
+    auto milestones = std::make_shared<MilestoneLog>();
+    (void)run_recorder::copyPast({recording, kEndNs, kEndNs}, *milestones, nullptr);  // only a writer can fail
+    return milestones;
+}
+
+std::string firstCommandAfter(const SharedPast& past, const MilestoneLog& milestones) {
+    for (const Milestone& milestone : milestones.from(past.lastRequestNs + 1)) {
+        const bool isShared = milestone.kind != Milestone::Kind::namedRequest && milestone.stampNs <= past.lastStampNs;
+        if (!isShared && !milestone.command.empty()) return milestone.command;
     }
     return {};
 }

@@ -7,6 +7,7 @@
 
 #include "cluster/control/feed/event_source.h"
 #include "cluster/control/feed/recording.h"
+#include "cluster/control/rewind/milestone_log.h"
 
 #include <condition_variable>
 #include <map>
@@ -31,11 +32,15 @@ public:
     // Waits briefly for each node's event with this sequence number, and then writes everything to the file.
     void flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents);
 
+    std::shared_ptr<const MilestoneLog> milestones() const { return m_milestones; }  // including the shared past
+
 private:
-    RunRecorder(std::unique_ptr<observe::TraceWriter> writer, const clock::ClockPtr& clock);
+    RunRecorder(std::unique_ptr<observe::TraceWriter> writer, std::shared_ptr<MilestoneLog> pastMilestones,
+                const clock::ClockPtr& clock);
     void addBatch(observe::NodeId node, const telemetry::v1::EventBatch& batch);
 
     Recording m_recording;
+    const std::shared_ptr<MilestoneLog> m_milestones;
     std::mutex m_mutex;
     std::condition_variable m_received;
     std::map<observe::NodeId, std::uint64_t> m_lastEvents;
@@ -43,7 +48,10 @@ private:
     std::unique_ptr<EventSource> m_source;  // last, because its threads use the others
 };
 
-// Returns the command of the first action or request after this stamp, such as "put x 3". It is empty if there is none.
-std::string firstActionAfter(const SharedPast& past);
+// A damaged recording is read as far as possible, and a missing one has no milestones.
+std::shared_ptr<const MilestoneLog> readMilestones(const std::string& recording);
+
+// Returns the command of the first action or request that is not shared, such as "put x 3", or an empty string.
+std::string firstCommandAfter(const SharedPast& past, const MilestoneLog& milestones);
 
 }  // namespace raftarium::control

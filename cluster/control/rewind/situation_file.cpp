@@ -10,18 +10,19 @@
 #include "cluster/base/json_limits.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
+#include "cluster/control/rewind/custom_title.h"
+#include "cluster/control/rewind/full_disk.h"
 #include "cluster/control/rewind/run_files.h"
-#include "cluster/control/spec/copy_cluster.h"
+#include "cluster/control/rewind/situation_cluster.h"
+#include "cluster/control/rewind/stored_disks.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
-#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <functional>
 #include <regex>
 #include <unistd.h>
@@ -34,39 +35,70 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kFormat = "raftarium-situation";
-constexpr int kFormatVersion = 1;
+constexpr int kFormatVersion = 2;
 constexpr std::uint64_t kMaxBytes = 1 << 30;  // unpacked
-constexpr std::size_t kMaxFiles = 2000, kMaxManifestBytes = 4096, kMaxPathBytes = 200;
-
-base::Error damaged() {
-    return base::sayError(base::Errc::corruption,
-                          {RAFTARIUM_TEXT("Control", "the file is damaged or incomplete: save or copy it again"), {}});
-}
+constexpr std::size_t kMaxFiles = 10'000, kMaxManifestBytes = 4096, kMaxPathBytes = 200;
 
 base::Error tooLarge() {
     return base::sayError(base::Errc::outOfRange,
-                          {RAFTARIUM_TEXT("Control", "a situation can hold at most 1 GiB in {0} files"), {kMaxFiles}});
+                          {RAFTARIUM_TEXT("Control",
+                                          "a situation can hold at most 1 GiB in {0} files, and {1} branches: delete "
+                                          "some branches or keys before you save it"),
+                           {kMaxFiles, kMaxSituationBranches}});
 }
 
 // Nothing else is unpacked, so a file can neither leave its directory nor replace one of the cluster's own.
 bool isExpectedPath(const std::string& path) {
     static const std::regex kExpected(
-        R"(run|recording\.raftrace|(start|disks)/(cluster\.json|n[0-9]{1,7}/member(/[0-9A-Za-z][-._0-9A-Za-z]*){1,3}))");
+        R"(branches/[1-9][0-9]{0,5}/branch\.json|(branches/[1-9][0-9]{0,5}/)?(run|title|recording\.raftrace|)"
+        R"((start|disks)/(cluster\.json|n[0-9]{1,7}/member(/[0-9A-Za-z][-._0-9A-Za-z]*){1,3})))");
     return path.size() <= kMaxPathBytes && std::regex_match(path, kExpected);
 }
 
-void addDisks(const std::string& directory, const ClusterSpec& spec, const std::string& prefix,
-              std::vector<archive::ZipSource>& sources) {
-    sources.push_back({prefix + "/cluster.json", specFile(directory)});
-    for (const NodeSpec& node : spec.nodes) {
-        std::error_code error;
-        for (fs::recursive_directory_iterator it(fs::path(directory) / node.name, error), end; !error && it != end;
-             it.increment(error)) {
-            const std::string path = prefix / it->path().lexically_relative(directory);
-            const bool isScratch = path.ends_with("-lock") || path.ends_with(".tmp");
-            if (it->is_regular_file() && !isScratch && isExpectedPath(path)) sources.push_back({path, it->path()});
-        }
+void addIfPresent(const std::string& file, const std::string& path, std::vector<archive::ZipSource>& sources) {
+    std::error_code error;
+    if (fs::exists(file, error)) sources.push_back({path, file});
+}
+
+// Adds the files that the current run and the branches have in common. A run with a cutoff is never repeated.
+void addRun(const Run& run, const std::string& directory, const std::string& prefix,
+            std::vector<archive::ZipSource>& sources) {
+    sources.push_back({prefix + "run", {}, encodeRun(run)});
+    if (directory.empty()) return;
+    if (!run.cutoff) addFirstDiskFiles(directory, prefix + "start/", sources);
+    addIfPresent(recordingOf(directory), prefix + "recording.raftrace", sources);
+    addIfPresent(customTitleFileOf(directory), prefix + "title", sources);
+}
+
+base::Result<std::vector<archive::ZipSource>> listSources(const ClusterSpec& spec, const Run& run,
+                                                          const std::string& session) {
+    const std::vector<Branch> branches = listBranches(spec.directory);
+    if (branches.size() > kMaxSituationBranches) return tooLarge();
+    std::vector<archive::ZipSource> sources;
+    addRun(run, session, {}, sources);
+    sources.push_back({"disks/cluster.json", specFile(spec.directory)});
+    for (const NodeSpec& node : spec.nodes)
+        addDiskFiles(spec.directory + "/" + node.name, "disks/" + node.name + "/", sources);
+    for (const Branch& branch : branches) {
+        const auto branchRun = readRun(runFileOf(branch.directory));
+        if (!branchRun || !readSpec(lastDisksOf(branch.directory)))
+            return base::sayError(
+                base::Errc::corruption,
+                {RAFTARIUM_TEXT("Control", "branch {0} is damaged: delete it, and save again"), {branch.number}});
+        const std::string prefix = "branches/" + std::to_string(branch.number) + "/";
+        addRun(*branchRun, branch.directory, prefix, sources);
+        addIfPresent(branchFileOf(branch.directory), prefix + "branch.json", sources);
+        addDiskFiles(lastDisksOf(branch.directory), prefix + "disks/", sources);
     }
+    std::erase_if(sources, [](const archive::ZipSource& source) { return !isExpectedPath(source.path); });
+    const nlohmann::json manifest{{"format", kFormat}, {"formatVersion", kFormatVersion}};
+    sources.insert(sources.begin(), archive::ZipSource{std::string(archive::kSituationManifest), {}, manifest.dump()});
+    std::uint64_t bytes = 0;
+    std::error_code error;
+    for (const archive::ZipSource& source : sources)
+        bytes += source.file.empty() ? source.content.size() : fs::file_size(source.file, error);
+    if (bytes > kMaxBytes || sources.size() > kMaxFiles) return tooLarge();
+    return sources;
 }
 
 // A program that zips the files again adds entries for folders, and often files of its own.
@@ -82,7 +114,7 @@ base::Status checkManifest(const std::string& text) {
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Control", "it is not a situation that Raftarium saved"), {}});
     const nlohmann::json version = object.value("formatVersion", nlohmann::json());
-    if (!version.is_number_unsigned() || version == 0) return damaged();
+    if (!version.is_number_unsigned() || version == 0) return damagedSituation();
     if (version <= kFormatVersion) return {};
     return base::sayError(
         base::Errc::unimplemented,
@@ -110,10 +142,10 @@ base::Result<std::string> findRoot(const std::string& path) {
         if (auto checked = checkManifest(*text); !checked) return checked.error();
         return entry->path.substr(0, entry->path.size() - archive::kSituationManifest.size());
     }
-    return damaged();
+    return damagedSituation();
 }
 
-using EntryVisitor = std::function<base::Status(archive::ZipReader&, const std::string& path, std::uint64_t size)>;
+using EntryVisitor = std::function<base::Status(archive::ZipReader&, const std::string& path)>;
 
 // Visits the files other than the manifest, with their paths below `root`. Fails at a file that must not be unpacked.
 base::Status visitEntries(const std::string& path, const std::string& root, const EntryVisitor& visit) {
@@ -131,71 +163,19 @@ base::Status visitEntries(const std::string& path, const std::string& root, cons
                                                   "files; use the original, or remove that file from the archive"),
                                    {base::byteText(entry->path)}});
         if (entry->encrypted || !entry->supported) return unreadableEntry();
-        if (auto visited = visit(zip, inner, entry->size); !visited) return visited;
+        if (auto visited = visit(zip, inner); !visited) return visited;
     }
-    return zip.damaged() ? base::Status(damaged()) : base::Status();
-}
-
-// A WAL segment is mostly zeros, which stay holes in the file.
-base::Status unpackEntry(archive::ZipReader& zip, const fs::path& target, std::uint64_t size) {
-    if (auto made = makeDirectory(target.parent_path()); !made) return made;
-    std::ofstream file(target, std::ios::binary | std::ios::trunc);
-    const base::Status read = zip.readAll([&file](std::string_view chunk) {
-        if (chunk.find_first_not_of('\0') == std::string_view::npos)
-            file.seekp(std::ssize(chunk), std::ios::cur);
-        else
-            file.write(chunk.data(), std::ssize(chunk));
-        return base::Status();
-    });
-    if (!read) return damaged();
-    if (!file.flush() || ::truncate(target.c_str(), static_cast<off_t>(size)) != 0)
-        return ioError("cannot write " + target.string(), errno);
-    return {};
-}
-
-base::Result<ClusterSpec> readSavedSpec(const std::string& directory) {
-    static const std::regex kNodeName("n[0-9]{1,7}");
-    auto spec = readSpec(directory);
-    if (!spec) return damaged();
-    if (auto reason = whyNotSaveSituation(*spec)) return std::move(*reason);
-    const bool isPlain = std::ranges::all_of(spec->nodes, [](const NodeSpec& node) {
-        return node.program.empty() && node.peerUrls.empty() && node.listenPeerUrl.empty() &&
-               std::regex_match(node.name, kNodeName);
-    });
-    if (!isPlain || !isPlainName(spec->token, kMaxPathBytes)) return damaged();
-    return spec;
-}
-
-// Turns the unpacked files into the session of `cluster`, which has the saved nodes on ports of this computer.
-base::Status moveIntoCluster(const std::string& unpacked, const ClusterSpec& cluster) {
-    if (const auto saved = readSpec(firstDisksOf(unpacked))) {
-        ClusterSpec first = cluster;
-        first.directory = firstDisksOf(unpacked);
-        first.pace = saved->pace;
-        first.timing = saved->timing;
-        first.preVote = saved->preVote;
-        first.checkQuorum = saved->checkQuorum;
-        if (auto written = writeSpec(first); !written) return written;
-    }
-    if (auto removed = removeTree(lastDisksOf(unpacked)); !removed) return removed;
-    if (::rename(unpacked.c_str(), sessionDirectory(cluster.directory).c_str()) != 0)
-        return ioError("cannot rename " + unpacked, errno);
-    return os::writeTextAtomically(resumeMarkerOf(cluster.directory), "", {.durable = true});
+    return zip.damaged() ? base::Status(damagedSituation()) : base::Status();
 }
 
 base::Status createFrom(const std::string& path, const std::string& root, const std::string& name,
                         const std::string& scratch) {
-    const auto unpack = [&scratch](archive::ZipReader& zip, const std::string& inner, std::uint64_t size) {
-        return unpackEntry(zip, fs::path(scratch) / inner, size);
+    const auto unpack = [&scratch](archive::ZipReader& zip, const std::string& inner) {
+        const base::Status written = unpackEntry(zip, scratch + "/" + inner);
+        return written || written.error().code != base::Errc::corruption ? written : base::Status(damagedSituation());
     };
     if (auto unpacked = visitEntries(path, root, unpack); !unpacked) return unpacked;
-    if (!readRun(runFileOf(scratch))) return damaged();
-    auto saved = readSavedSpec(lastDisksOf(scratch));
-    if (!saved) return saved.error();
-    saved->instance = kSituationInstance;
-    const auto created =
-        copyCluster(*saved, name, [&scratch](const ClusterSpec& cluster) { return moveIntoCluster(scratch, cluster); });
-    return created ? base::Status() : base::Status(created.error());
+    return createSituationCluster(scratch, name);
 }
 
 base::Status importFile(const std::string& path, const std::string& name) {
@@ -204,7 +184,7 @@ base::Status importFile(const std::string& path, const std::string& name) {
     const auto root = findRoot(path);
     if (!root) return root.error();
     // The limits are checked before anything is written.
-    const auto skip = [](archive::ZipReader&, const std::string&, std::uint64_t) { return base::Status(); };
+    const auto skip = [](archive::ZipReader&, const std::string&) { return base::Status(); };
     if (auto checked = visitEntries(path, *root, skip); !checked) return checked;
     if (auto made = makeClustersDirectory(); !made) return made;
     std::string scratch = clustersDirectory() + "/.new-XXXXXX";
@@ -227,19 +207,11 @@ std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec) {
 base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run,
                             const std::string& session) {
     using namespace situation;
-    const nlohmann::json manifest{{"format", kFormat}, {"formatVersion", kFormatVersion}};
-    std::vector<archive::ZipSource> sources{{std::string(archive::kSituationManifest), {}, manifest.dump()},
-                                            {"run", {}, encodeRun(run)}};
-    addDisks(spec.directory, spec, "disks", sources);
-    if (!run.cutoff) addDisks(firstDisksOf(session), spec, "start", sources);
-    if (!session.empty()) sources.push_back({"recording.raftrace", recordingOf(session)});
-    std::uint64_t bytes = 0;
+    const auto sources = listSources(spec, run, session);
     std::error_code error;
-    for (const archive::ZipSource& source : sources)
-        bytes += source.file.empty() ? source.content.size() : fs::file_size(source.file, error);
     base::Status status;
-    if (bytes > kMaxBytes || sources.size() > kMaxFiles)
-        status = tooLarge();
+    if (!sources)
+        status = sources.error();
     else if (fs::exists(path, error) && archive::detectFile(path).kind != archive::FileKind::situation)
         status =
             base::sayError(base::Errc::invalidArgument,
@@ -247,7 +219,7 @@ base::Status writeSituation(const std::string& path, const ClusterSpec& spec, co
     else if (!fs::is_directory(fs::absolute(path, error).parent_path(), error))
         status = base::sayError(base::Errc::notFound, {RAFTARIUM_TEXT("Control", "its folder does not exist"), {}});
     else
-        status = archive::writeZip(path, sources);
+        status = archive::writeZip(path, *sources);
     if (status) return status;
     return base::sayError(status.error().code,
                           {RAFTARIUM_TEXT("Control", "cannot save {0}: {1}"), {path, textOf(status.error())}});
@@ -258,8 +230,9 @@ base::Status importSituation(const std::string& path, const std::string& name) {
     if (auto checked = archive::checkFileKind(path, archive::FileUse::situation); !checked) return checked;
     const base::Status imported = situation::importFile(path, name);
     if (imported || imported.error().code == base::Errc::exists) return imported;
-    return base::sayError(imported.error().code,
-                          {RAFTARIUM_TEXT("Control", "cannot open {0}: {1}"), {path, textOf(imported.error())}});
+    const base::Error error =
+        imported.error().code == base::Errc::noSpace ? fullDiskError(clustersDirectory()) : imported.error();
+    return base::sayError(error.code, {RAFTARIUM_TEXT("Control", "cannot open {0}: {1}"), {path, textOf(error)}});
 }
 
 }  // namespace raftarium::control

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A situation is one file with a cluster at one moment: its disks, the run that led there, and the recording. README.md
-// describes the format and its limits.
+// A situation is one file with a cluster at one moment: its disks, the run that led there, the recording and the
+// branches. README.md describes the format and its limits.
 #pragma once
 
 #include "cluster/control/rewind/run.h"
@@ -11,6 +11,7 @@
 namespace raftarium::control {
 
 inline constexpr const char* kSituationSuffix = ".situation";
+inline constexpr std::size_t kMaxSituationBranches = 200;
 
 std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec);
 // The nodes' files must not change meanwhile. `session` is the directory of the run, or empty if there is none.

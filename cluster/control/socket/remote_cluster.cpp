@@ -231,6 +231,7 @@ base::Status RemoteCluster::callAndWait(const json& request) {
 }
 
 base::Status RemoteCluster::rewind(const RewindRequest& request) {
+    if (request.restart) return callAndWait({{"op", "restart"}});  // an older supervisor would ignore a new field
     return rewindStatusFromProtocol(callAndWait({{"op", "rewind"},
                                                  {"toNs", request.toNs},
                                                  {"branch", request.branch},
@@ -239,6 +240,10 @@ base::Status RemoteCluster::rewind(const RewindRequest& request) {
 
 base::Status RemoteCluster::deleteBranch(int number) {
     return callAndWait({{"op", "deleteBranch"}, {"number", number}});
+}
+
+base::Status RemoteCluster::renameBranch(int number, const std::string& title) {
+    return callAndWait({{"op", "renameBranch"}, {"number", number}, {"title", base::byteText(title)}});
 }
 
 base::Status RemoteCluster::saveSituation(const std::string& path) {

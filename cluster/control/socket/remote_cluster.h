@@ -34,6 +34,7 @@ public:
     base::Result<Past> past() override;
     base::Status rewind(const RewindRequest& request) override;
     base::Status deleteBranch(int number) override;
+    base::Status renameBranch(int number, const std::string& title) override;
     base::Status saveSituation(const std::string& path) override;
 
 private:

@@ -4,16 +4,26 @@
 #include "cluster/control/socket/rewind_protocol.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/control/socket/supervisor_protocol.h"
 
 #include <nlohmann/json.hpp>
 
 namespace raftarium::control {
+
+namespace {
+
+base::Text optionalTextIn(const nlohmann::json& object, const char* name) {
+    return object.contains(name) ? textFromJson(object.at(name)).value_or(base::Text()) : base::Text();
+}
+
+}  // namespace
 
 nlohmann::json pastToJson(const Past& past) {
     nlohmann::json object{
         {"rewindable", past.rewindable}, {"seed", past.seed},           {"originNs", past.originNs},
         {"beginNs", past.beginNs},       {"restart", past.restart},     {"resumed", past.resumed},
         {"keptBranch", past.keptBranch}, {"recording", past.recording}, {"branches", nlohmann::json::array()}};
+    object["customTitle"] = past.customTitle;
     if (past.cutoff) object["cutoff"] = {{"atNs", past.cutoff->atNs}, {"reason", past.cutoff->reason}};
     for (const Branch& branch : past.branches)
         object["branches"].push_back({{"number", branch.number},
@@ -22,7 +32,10 @@ nlohmann::json pastToJson(const Past& past) {
                                       {"forkNs", branch.forkNs},
                                       {"endNs", branch.endNs},
                                       {"seed", branch.seed},
-                                      {"directory", branch.directory}});
+                                      {"directory", branch.directory},
+                                      {"difference", textToJson(branch.difference)},
+                                      {"currentRunDifference", textToJson(branch.currentRunDifference)},
+                                      {"customTitle", branch.customTitle}});
     return object;
 }
 
@@ -37,6 +50,7 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
         object.at("resumed").get_to(past.resumed);
         object.at("keptBranch").get_to(past.keptBranch);
         object.at("recording").get_to(past.recording);
+        past.customTitle = object.value("customTitle", std::string());  // an older supervisor sends no titles
         if (const auto cutoff = object.find("cutoff"); cutoff != object.end())
             past.cutoff = {cutoff->at("atNs").get<base::Nanoseconds>(), cutoff->at("reason").get<Cutoff::Reason>()};
         for (const nlohmann::json& stored : object.at("branches")) {
@@ -48,6 +62,9 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
             stored.at("endNs").get_to(branch.endNs);
             stored.at("seed").get_to(branch.seed);
             stored.at("directory").get_to(branch.directory);
+            branch.difference = optionalTextIn(stored, "difference");
+            branch.currentRunDifference = optionalTextIn(stored, "currentRunDifference");
+            branch.customTitle = stored.value("customTitle", std::string());
         }
         return past;
     } catch (const nlohmann::json::exception& error) {
@@ -88,6 +105,11 @@ std::optional<base::Result<nlohmann::json>> answerRewindRequest(Cluster& cluster
                             request.at("mayUndoOthersWrites").get<bool>()}));
     else if (op == "deleteBranch")
         status = cluster.deleteBranch(request.at("number").get<int>());
+    else if (op == "renameBranch")
+        status = cluster.renameBranch(request.at("number").get<int>(),
+                                      base::bytesOfText(request.at("title").get<std::string>()).value_or(""));
+    else if (op == "restart")
+        status = cluster.rewind({.restart = true});
     else if (op == "save")
         status = cluster.saveSituation(base::bytesOfText(request.at("file").get<std::string>()).value_or(""));
     else

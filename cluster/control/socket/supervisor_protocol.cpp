@@ -53,13 +53,6 @@ constexpr std::array<std::pair<ProcessState, const char*>, 5> kStates{{{ProcessS
                                                                        {ProcessState::paused, "paused"},
                                                                        {ProcessState::unreachable, "unreachable"}}};
 
-json textToJson(const base::Text& text) {
-    json values = json::array();
-    for (const base::TextValue& value : text.values)
-        values.push_back(value.text ? textToJson(*value.text) : json(value.plain));
-    return {{"context", text.pattern.context}, {"source", text.pattern.source}, {"values", values}};
-}
-
 // A template's strings live as long as the program. Those of the other side are kept once each; a supervisor that sent
 // more of them than there are sentences would be none of ours, and is answered in English.
 const char* keptForever(const std::string& text) {
@@ -68,23 +61,6 @@ const char* keptForever(const std::string& text) {
     const std::lock_guard lock(mutex);
     if (kept.size() >= kTemplatesMax && !kept.contains(text)) return nullptr;
     return kept.insert(text).first->c_str();
-}
-
-std::optional<base::Text> textFromJson(const json& object) {
-    const char* const context = keptForever(object.at("context").get<std::string>());
-    const char* const source = keptForever(object.at("source").get<std::string>());
-    if (context == nullptr || source == nullptr) return std::nullopt;
-    base::Text text{{context, source}, {}};
-    for (const json& value : object.at("values")) {
-        if (value.is_string()) {
-            text.values.emplace_back(value.get<std::string>());
-            continue;
-        }
-        auto inner = textFromJson(value);
-        if (!inner) return std::nullopt;
-        text.values.emplace_back(std::move(*inner));
-    }
-    return text;
 }
 
 std::string errorLine(const base::Error& error) {
@@ -166,6 +142,30 @@ observe::Message messageFromJson(const json& object) {
 }
 
 }  // namespace
+
+json textToJson(const base::Text& text) {
+    json values = json::array();
+    for (const base::TextValue& value : text.values)
+        values.push_back(value.text ? textToJson(*value.text) : json(value.plain));
+    return {{"context", text.pattern.context}, {"source", text.pattern.source}, {"values", values}};
+}
+
+std::optional<base::Text> textFromJson(const json& object) {
+    const char* const context = keptForever(object.at("context").get<std::string>());
+    const char* const source = keptForever(object.at("source").get<std::string>());
+    if (context == nullptr || source == nullptr) return std::nullopt;
+    base::Text text{{context, source}, {}};
+    for (const json& value : object.at("values")) {
+        if (value.is_string()) {
+            text.values.emplace_back(value.get<std::string>());
+            continue;
+        }
+        auto inner = textFromJson(value);
+        if (!inner) return std::nullopt;
+        text.values.emplace_back(std::move(*inner));
+    }
+    return text;
+}
 
 const char* processStateName(ProcessState state) {
     for (const auto& [known, text] : kStates) {

@@ -15,8 +15,8 @@
 //   client              {"op":"client","event":{...}}         a named client's status, which is sent to all subscribers
 //   client              {"op":"status"} {"op":"held"}         answered with "status":{...}, "messages":[...]
 //                       {"error":{"code":"notFound","text":"there is no node ..."}}
-//   client              {"op":"past"} {"op":"rewind",...} {"op":"deleteBranch",...} {"op":"save",...}   see
-//   rewind_protocol.h client              {"op":"subscribe"}                    then, until the cluster is stopped:
+//   client              "past", "rewind", "restart", "deleteBranch", "renameBranch", "save": see rewind_protocol.h
+//   client              {"op":"subscribe"}                    then, until the cluster is stopped:
 //   supervisor          {"event":{...}}: a TraceRecord of trace.proto in protobuf's JSON form
 #pragma once
 
@@ -35,6 +35,9 @@ namespace raftarium::control {
 inline constexpr int kSupervisorProtocol = 2;
 
 const char* processStateName(observe::ProcessState state);
+
+nlohmann::json textToJson(const base::Text& text);
+std::optional<base::Text> textFromJson(const nlohmann::json& object);  // throws if a field is wrong
 
 nlohmann::json clockToJson(const clock::ClusterClock& clock);  // null for real time
 nlohmann::json statusToJson(const ClusterStatus& status);

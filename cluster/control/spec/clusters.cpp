@@ -50,16 +50,6 @@ std::vector<std::string> clusterNames() {
     return names;
 }
 
-std::set<std::uint16_t> portsOfAll() {
-    std::set<std::uint16_t> ports;
-    for (const std::string& name : clusterNames()) {
-        const auto spec = readSpec(clusterDirectory(name));
-        if (!spec) continue;
-        for (const NodeSpec& node : spec->nodes) ports.insert({node.clientPort, node.peerPort, node.knownPeerPort});
-    }
-    return ports;
-}
-
 std::uint64_t randomNumber() {
     std::uint64_t value = 0;
     RAFTARIUM_CHECK(::getrandom(&value, sizeof value, 0) == sizeof value);
@@ -127,10 +117,20 @@ void assignEtcdNodes(ClusterSpec& spec, const CreateOptions& options, const std:
 
 }  // namespace
 
+std::set<std::uint16_t> portsOfAllClusters() {
+    std::set<std::uint16_t> ports;
+    for (const std::string& name : clusterNames()) {
+        const auto spec = readSpec(clusterDirectory(name));
+        if (!spec) continue;
+        for (const NodeSpec& node : spec->nodes) ports.insert({node.clientPort, node.peerPort, node.knownPeerPort});
+    }
+    return ports;
+}
+
 base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed) {
     auto lock = lockCreation();
     if (!lock) return lock.error();
-    auto ports = choosePorts(count, portsOfAll(), seed);
+    auto ports = choosePorts(count, portsOfAllClusters(), seed);
     if (!ports) return ports.error();
     return PortReservation{std::move(*lock), std::move(*ports)};
 }
@@ -138,7 +138,7 @@ base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed
 base::Result<PortReservation> reservePort(std::uint16_t port) {
     auto lock = lockCreation();
     if (!lock) return lock.error();
-    if (portsOfAll().contains(port) || !portIsFree(port)) {
+    if (portsOfAllClusters().contains(port) || !portIsFree(port)) {
         return base::sayError(base::Errc::exists,
                               {RAFTARIUM_TEXT("Control", "port {0} is in use: choose another one"), {port}});
     }

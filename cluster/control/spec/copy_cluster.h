@@ -15,6 +15,8 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
+#include <sys/types.h>
 
 namespace raftarium::control {
 
@@ -32,5 +34,7 @@ inline constexpr const char* kSituationInstance = "situation-";
 
 // Files and directories below; holes stay holes, locks of databases are left out. The copy is durable.
 base::Status copyTree(const std::string& from, const std::string& to);
+// Writes into a new file, and leaves out the zeros at the end of `bytes`. The caller sets the file's size afterward.
+base::Status writeSparsely(int file, std::string_view bytes, off_t offset, const std::string& name);
 
 }  // namespace raftarium::control

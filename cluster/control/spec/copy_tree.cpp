@@ -29,13 +29,8 @@ base::Status copyPart(int from, int to, off_t begin, off_t end, std::vector<char
         if (count < 0 && errno == EINTR) continue;
         if (count < 0) return ioError("cannot read " + path, errno);
         if (count == 0) return {};
-        for (ssize_t done = 0; done < count;) {
-            const ssize_t written =
-                ::pwrite(to, piece.data() + done, static_cast<std::size_t>(count - done), begin + done);
-            if (written < 0 && errno == EINTR) continue;
-            if (written < 0) return ioError("cannot write the copy of " + path, errno);
-            done += written;
-        }
+        const std::string_view bytes(piece.data(), static_cast<std::size_t>(count));
+        if (auto written = writeSparsely(to, bytes, begin, "the copy of " + path); !written) return written;
         begin += count;
     }
     return {};
@@ -65,6 +60,18 @@ base::Status copyFile(const std::string& from, const std::string& to, std::vecto
 }
 
 }  // namespace
+
+base::Status writeSparsely(int file, std::string_view bytes, off_t offset, const std::string& name) {
+    bytes = bytes.substr(0, bytes.find_last_not_of('\0') + 1);
+    while (!bytes.empty()) {
+        const ssize_t written = ::pwrite(file, bytes.data(), bytes.size(), offset);
+        if (written < 0 && errno == EINTR) continue;
+        if (written < 0) return ioError("cannot write " + name, errno);
+        bytes.remove_prefix(static_cast<std::size_t>(written));
+        offset += written;
+    }
+    return {};
+}
 
 base::Status copyTree(const std::string& from, const std::string& to) {
     if (auto made = makeDirectory(to); !made) return made;

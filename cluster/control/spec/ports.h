@@ -22,6 +22,8 @@ bool portIsFree(std::uint16_t port);
 base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const std::set<std::uint16_t>& taken,
                                                      std::uint64_t seed);
 
+std::set<std::uint16_t> portsOfAllClusters();  // of this user, running or not
+
 // Ports that no cluster of this user has, running or not. Nobody else reserves any while this exists: write them into
 // a spec meanwhile.
 struct PortReservation {

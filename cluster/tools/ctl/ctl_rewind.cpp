@@ -25,8 +25,9 @@ namespace ctl_rewind {
 namespace {
 
 struct Arguments {
-    std::string seconds, file;
-    int branch = 0;
+    std::string seconds, file, title;
+    int branch = 0, renamedBranch = 0;
+    bool restart = false;
 };
 
 double secondsOf(base::Nanoseconds ns) { return static_cast<double>(ns) / static_cast<double>(base::kSecond); }
@@ -45,8 +46,6 @@ base::Result<base::Nanoseconds> parseClusterTime(const std::string& text) {
     return std::llround(seconds * kInstantsPerSecond) * clock::kInstantNs;
 }
 
-std::string titleOf(const control::Branch& branch) { return branch.name.empty() ? "no action" : branch.name; }
-
 base::Status printRewound(control::Cluster& cluster, bool asJson) {
     const auto past = cluster.past();
     if (!past) return past.error();
@@ -58,16 +57,33 @@ base::Status printRewound(control::Cluster& cluster, bool asJson) {
     std::string text = clockText(*cluster.clock()) + "\n";
     for (const control::Branch& branch : past->branches)
         if (branch.number == past->keptBranch)
-            text +=
-                "the previous run is kept as branch " + std::to_string(branch.number) + " (" + titleOf(branch) + ")\n";
+            text += "the previous run is kept as branch " + std::to_string(branch.number) + " (" +
+                    control::titleOf(branch).english() + ")\n";
     return print(text);
+}
+
+base::Status restartNodes(const Commands& commands, bool asJson) {
+    const auto cluster = commands.joined();
+    if (!cluster) return cluster.error();
+    const std::uint32_t rewindsBefore = (*cluster)->clock()->rewinds();
+    if (auto done = (*cluster)->rewind({.restart = true}); !done) return done;
+    const bool hasRestarted = (*cluster)->clock()->rewinds() != rewindsBefore;
+    if (asJson) {
+        nlohmann::json object = control::clockToJson(*(*cluster)->clock());
+        object["restarted"] = hasRestarted;
+        return print(control::toLine(object));
+    }
+    return print(clockText(*(*cluster)->clock()) +
+                 (hasRestarted ? "\nthe nodes have restarted, and the cluster is rewindable from here on\n"
+                               : "\nthe cluster is still rewindable, so no node was restarted\n"));
 }
 
 base::Status rewind(const Commands& commands, const Arguments& arguments) {
     const auto json = commands.wantsJson("cluster rewind");
     if (!json) return json.error();
+    if (arguments.restart) return restartNodes(commands, *json);
     if (arguments.seconds.empty() == (arguments.branch == 0))
-        return usage("give either a cluster time in seconds, or --branch NUMBER");
+        return usage("give a cluster time in seconds, --branch NUMBER or --restart");
     const auto sinceOriginNs = arguments.branch == 0 ? parseClusterTime(arguments.seconds) : base::Nanoseconds{0};
     if (!sinceOriginNs) return sinceOriginNs.error();
     const auto cluster = commands.joined();
@@ -90,6 +106,7 @@ nlohmann::json branchesToJson(const std::vector<control::Branch>& branches) {
     for (const control::Branch& branch : branches)
         array.push_back({{"number", branch.number},
                          {"name", branch.name},
+                         {"title", control::titleOf(branch).english()},
                          {"fromSeconds", secondsOf(branch.forkNs - branch.originNs)},
                          {"toSeconds", secondsOf(branch.endNs - branch.originNs)},
                          {"disks", control::lastDisksOf(branch.directory)},
@@ -98,12 +115,13 @@ nlohmann::json branchesToJson(const std::vector<control::Branch>& branches) {
 }
 
 std::string branchesText(const control::Past& past) {
-    std::vector<std::vector<std::string>> rows{{"BRANCH", "FROM", "TO", "NAME", "FILES"}};
+    std::vector<std::vector<std::string>> rows{{"BRANCH", "FROM", "TO", "TITLE", "FILES"}};
     for (const control::Branch& branch : past.branches) {
         const bool isEarlier = past.rewindable && branch.seed != past.seed;
         rows.push_back({std::to_string(branch.number), control::secondsText(branch.forkNs - branch.originNs) + " s",
                         control::secondsText(branch.endNs - branch.originNs) + " s",
-                        titleOf(branch) + (isEarlier ? " (an earlier session)" : ""), branch.directory});
+                        control::titleOf(branch).english() + (isEarlier ? " (an earlier session)" : ""),
+                        branch.directory});
     }
     std::string text = past.branches.empty() ? "there are no branches\n" : columns(rows);
     if (past.cutoff) text += control::whyNotContinueFrom(past, clock::kNever)->text + "\n";
@@ -122,6 +140,8 @@ base::Status listBranches(const Commands& commands, const Arguments& arguments) 
         if (auto deleted = (*cluster)->deleteBranch(arguments.branch); !deleted) return deleted;
         return print("deleted branch " + std::to_string(arguments.branch) + " and its disks\n");
     }
+    if (arguments.renamedBranch != 0)
+        if (auto renamed = (*cluster)->renameBranch(arguments.renamedBranch, arguments.title); !renamed) return renamed;
     const auto past = (*cluster)->past();
     if (!past) return past.error();
     return print(*json ? control::toLine(branchesToJson(past->branches)) : branchesText(*past));
@@ -152,12 +172,25 @@ void addRewindCommands(Commands& commands, CLI::App* cluster) {
     auto* rewind = cluster->add_subcommand(
         "rewind",
         "Takes a rewindable cluster back to an earlier time and pauses it; what followed is kept as a branch");
-    rewind->add_option("seconds", arguments->seconds, "Cluster time, as 'cluster clock' prints it");
-    rewind->add_option("--branch", arguments->branch, "Go to the end of this branch instead")->check(branchNumber);
+    auto* time = rewind->add_option("seconds", arguments->seconds, "Cluster time, as 'cluster clock' prints it");
+    auto* branch =
+        rewind->add_option("--branch", arguments->branch, "Go to the end of this branch instead")->check(branchNumber);
+    rewind
+        ->add_flag("--restart", arguments->restart,
+                   "Restart the nodes from their disks, to make the cluster rewindable again")
+        ->excludes(time)
+        ->excludes(branch);
     commands.onRun(rewind, [&commands, arguments] { return ctl_rewind::rewind(commands, *arguments); });
 
     auto* branches = cluster->add_subcommand("branches", "Lists the runs that rewinds have set aside");
-    branches->add_option("--delete", arguments->branch, "Delete this branch and its disks")->check(branchNumber);
+    auto* deleted =
+        branches->add_option("--delete", arguments->branch, "Delete this branch and its disks")->check(branchNumber);
+    auto* renamed = branches->add_option("--rename", arguments->renamedBranch, "Rename this branch")
+                        ->check(branchNumber)
+                        ->excludes(deleted);
+    renamed->needs(
+        branches->add_option("--title", arguments->title, "New title for --rename; \"\" restores the automatic title")
+            ->needs(renamed));
     commands.onRun(branches, [&commands, arguments] { return ctl_rewind::listBranches(commands, *arguments); });
 
     auto* save =
