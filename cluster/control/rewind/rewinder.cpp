@@ -5,6 +5,7 @@
 #include "cluster/control/rewind/rewinder.h"
 
 #include "cluster/base/audit.h"
+#include "cluster/control/rewind/custom_title.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
 
@@ -37,7 +38,6 @@ void Rewinder::announceChange() const {
 }
 
 base::Status Rewinder::begin() {
-    constexpr std::uint64_t kMaxFirstDisksBytes = 256 << 20;
     m_restart = Past::Restart::none;
     m_keptBranch = 0;
     for (const Branch& branch : listBranches(m_directory)) m_nextBranch = std::max(m_nextBranch, branch.number + 1);
@@ -48,10 +48,8 @@ base::Status Rewinder::begin() {
     const ClusterSpec spec = m_parts.table.spec();
     const base::Nanoseconds nowNs = clock::instantAtOrAfter(m_clock.latest());
     Run run{static_cast<std::uint64_t>(m_clock.wallNow()), nowNs, nowNs, nowNs};
-    std::uint64_t bytes = 0;
-    for (const NodeSpec& node : spec.nodes) bytes += diskUse(node.dataDir);
     // The cluster is still worth running if its disks cannot be copied.
-    if (bytes > kMaxFirstDisksBytes || !createSession(spec)) {
+    if (!checkFirstDisksSize(spec) || !createSession(spec)) {
         run.cutoff = {nowNs - clock::kInstantNs, Cutoff::Reason::tooLarge};
         base::Status emptied = removeTree(sessionDirectory(m_directory));
         if (emptied) emptied = makeDirectory(sessionDirectory(m_directory));
@@ -123,13 +121,23 @@ Past Rewinder::pastNow() const {
             m_resumed,
             m_keptBranch,
             recordingOf(sessionDirectory(m_directory)),
-            listBranches(m_directory)};
+            listBranches(m_directory),
+            readCustomTitle(sessionDirectory(m_directory))};
 }
 
 Past Rewinder::past() {
-    const ClockDriver::Hold hold(m_parts.clock);
-    if (m_recorder) m_recorder->flush({});
-    return pastNow();
+    Past now;
+    std::shared_ptr<const MilestoneLog> milestones;
+    {
+        const ClockDriver::Hold hold(m_parts.clock);
+        if (m_recorder) {
+            m_recorder->flush({});
+            milestones = m_recorder->milestones();
+        }
+        now = pastNow();
+    }
+    m_titles.describe(now, milestones.get());  // this may read recordings, for which the clock must not wait
+    return now;
 }
 
 Run Rewinder::runUpToNow() {
@@ -153,6 +161,13 @@ base::Status Rewinder::deleteBranch(int number) {
     base::Status removed = removeBranch(m_directory, number);
     announceChange();
     return removed;
+}
+
+base::Status Rewinder::renameBranch(int number, const std::string& title) {
+    const ClockDriver::Hold hold(m_parts.clock);  // a rewind moves the branches
+    base::Status renamed = setBranchTitle(m_directory, number, title);
+    announceChange();
+    return renamed;
 }
 
 // --- The recording -------------------------------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 // and replaces them with an earlier moment, a branch or a saved situation. It is thread-safe.
 #pragma once
 
+#include "cluster/control/rewind/branch_titles.h"
 #include "cluster/control/rewind/run_driver.h"
 #include "cluster/control/rewind/run_recorder.h"
 #include "cluster/control/supervisor/processes.h"
@@ -53,6 +54,7 @@ public:
     Past past();
     base::Status rewind(const RewindRequest& request);
     base::Status deleteBranch(int number);
+    base::Status renameBranch(int number, const std::string& title);
     // Calls `save` with the run so far, while it cannot change.
     base::Status withRun(const std::function<base::Status(const Run&)>& save);
 
@@ -64,8 +66,14 @@ private:
         std::string directory;
         Run run;  // ends at that moment
         SharedPast past;
-        bool mayRestart = false;  // from its last disks, if it cannot be repeated
+        bool mayRestart = false;                  // from its last disks, if it cannot be repeated
+        base::Nanoseconds lastOthersWriteNs = 0;  // after such a restart
     };
+
+    static base::Nanoseconds lastStampOf(base::Nanoseconds instantNs) { return instantNs + clock::kInstantNs - 1; }
+    static SharedPast wholeRecordingOf(const std::string& directory, const Run& run) {
+        return {recordingOf(directory), lastStampOf(run.endNs), lastStampOf(run.endNs)};
+    }
 
     void announceChange() const;
     Past pastNow() const;
@@ -73,12 +81,18 @@ private:
     base::Status rewindTo(base::Nanoseconds stampNs, bool mayUndoOthersWrites);
     base::Status switchToBranch(int number, bool mayUndoOthersWrites);
     base::Status resumeSituation();
-    base::Status replaceRun(const Target& target, const Run& current, base::Nanoseconds forkStampNs);
-    base::Status keepAsBranch(const Run& old, const SharedPast& shared);
+    base::Status restartFromPresentDisks();
+    // Without a fork, the current run is not kept as a branch.
+    base::Status replaceRun(const Target& target, const Run& current, std::optional<base::Nanoseconds> forkStampNs);
+    base::Status keepAsBranch(const Run& old, const RunRecorder& recorder, base::Nanoseconds forkStampNs);
     base::Status enter(const Target& target);
+    base::Status replayFromFirstDisks(const Target& target);
+    base::Status restartFromLastDisks(const Target& target);
     base::Status useDisks(const std::string& from);
     void useSpec(const ClusterSpec& spec);
-    void restartNodes(const std::vector<Action>& actions);
+    base::Status restartNodes(const std::vector<Action>& actions);  // fails only if the disk is full
+    std::unique_ptr<RunRecorder> suspendRecording();
+    void resumeRecording(std::unique_ptr<RunRecorder> recorder);
     void killNodes();
     void setRewinding(bool on);
     base::Status startRecording(const SharedPast& past);
@@ -94,6 +108,7 @@ private:
     Past::Restart m_restart = Past::Restart::none;
     bool m_resumed = false;
     int m_keptBranch = 0, m_nextBranch = 1;
+    BranchTitles m_titles;       // needs no Hold
     std::mutex m_recorderMutex;  // replacing the recorder needs this and a Hold, and using it needs either
     std::unique_ptr<RunRecorder> m_recorder;
     RunDriver m_driver;  // last, because its thread uses the others

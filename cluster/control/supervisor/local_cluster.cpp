@@ -170,6 +170,7 @@ base::Result<Past> LocalCluster::past() {
     if (m_rewinder) return m_rewinder->past();
     Past past;
     past.branches = listBranches(m_table.spec().directory);
+    m_branchTitles.describe(past, nullptr);
     return past;
 }
 
@@ -179,6 +180,11 @@ base::Status LocalCluster::rewind(const RewindRequest& request) {
 
 base::Status LocalCluster::deleteBranch(int number) {
     return m_rewinder ? m_rewinder->deleteBranch(number) : removeBranch(m_table.spec().directory, number);
+}
+
+base::Status LocalCluster::renameBranch(int number, const std::string& title) {
+    return m_rewinder ? m_rewinder->renameBranch(number, title)
+                      : setBranchTitle(m_table.spec().directory, number, title);
 }
 
 base::Status LocalCluster::saveSituation(const std::string& path) {

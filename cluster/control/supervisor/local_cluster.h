@@ -47,6 +47,7 @@ public:
     base::Result<Past> past() override;
     base::Status rewind(const RewindRequest& request) override;
     base::Status deleteBranch(int number) override;
+    base::Status renameBranch(int number, const std::string& title) override;
     base::Status saveSituation(const std::string& path) override;
 
     // Calls `read` while the clock is paused and the nodes are idle, with the actions that bring back the faults and
@@ -92,6 +93,7 @@ private:
     Settings m_settings;
     const NodeCalls m_calls;
     Members m_members;
+    BranchTitles m_branchTitles;                             // a Rewinder has its own
     std::unique_ptr<Rewinder> m_rewinder;                    // null unless the cluster is rewindable
     std::unique_ptr<MemberMonitor::Subscription> m_foreign;  // null in a cluster of our own
 };
