@@ -5,6 +5,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/requests/named_clients.h"
+#include "cluster/control/spec/paths.h"
 #include "tests/e2e/rewindable_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -14,6 +15,8 @@
 #include <QTemporaryDir>
 
 #include <csignal>
+#include <filesystem>
+#include <fstream>
 #include <list>
 
 namespace cluster_rewind_test {
@@ -62,6 +65,9 @@ private slots:
         QCOMPARE(fixture.describe(), then);
         QVERIFY(fixture.cluster->clock()->isPaused());
         QCOMPARE(fixture.past().branches.at(0).name, "kill " + leader);
+        QCOMPARE(control::titleOf(fixture.past().branches.at(0)).english(), leader + " was killed");
+        QVERIFY(control::diskUse(fixture.past().branches.at(0).directory) < 1'000'000);
+        VERIFY_OK(fixture.cluster->renameBranch(1, "Crash"));
         QVERIFY(fixture.apply(control::HealAll{}) && fixture.write("3") && fixture.awaitEverywhere("3"));
         QCOMPARE(fixture.leaderAmong(fixture.up()), leader);
 
@@ -71,10 +77,88 @@ private slots:
         QCOMPARE(fixture.past().branches.size(), 1U);
         QCOMPARE(fixture.past().branches.front().number, 2);
         QCOMPARE(fixture.past().branches.front().name, "heal");
+        QCOMPARE(fixture.past().customTitle, "Crash");
+        QCOMPARE(control::titleOf(fixture.past().branches.front()).english(), "x = 3 was written");
         VERIFY_OK(fixture.cluster->deleteBranch(2));
         QVERIFY(fixture.past().branches.empty());
         QCOMPARE(fixture.cluster->deleteBranch(2).error().code, base::Errc::notFound);
         QCOMPARE(fixture.cluster->rewind({fixture.now() + base::kSecond}).error().code, base::Errc::outOfRange);
+
+        // The title goes with the run, and a message that was sent before the fork is still known.
+        VERIFY_OK(fixture.cluster->rewind({thenNs}));
+        QCOMPARE(fixture.past().branches.at(0).customTitle, "Crash");
+        QCOMPARE(fixture.past().customTitle, "");
+        const observe::Message message = fixture.cluster->held()->front();
+        const std::string sender = fixture.nameOf(message.from);
+        QVERIFY(fixture.apply(control::ResolveHeld{{sender, message.key.counter, 0}, control::HeldAction::drop}));
+        const control::Past past = fixture.past();
+        const std::string title = control::currentRunTitle(past, past.branches.at(0)).english();
+        QVERIFY2(title.starts_with(sender + "'s ") && title.ends_with(fixture.nameOf(message.to) + " was dropped"),
+                 title.c_str());
+    }
+
+    void aNodeThatRunsOutOfSpaceIsNoMismatch() {
+        // One start of a node fails for each time that the file "full" is created.
+        const QTemporaryDir folder;
+        const std::string full = folder.filePath("full").toStdString();
+        RewindableCluster fixture;
+        fixture.program = folder.filePath("node").toStdString();
+        std::ofstream(fixture.program) << "#!/bin/sh\nif rm '" << full
+                                       << "' 2>/dev/null; then echo 'No space left on device'; exit 1; fi\nexec '"
+                                       << RewindableCluster::binary("raftarium-node") << "' \"$@\"\n";
+        std::filesystem::permissions(fixture.program, std::filesystem::perms::owner_all);
+        QVERIFY(fixture.begin());
+        const base::Nanoseconds thenNs = fixture.now();
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        const auto errorOnFullDisk = [&](const control::RewindRequest& request) {
+            std::ofstream(full) << "full";
+            const base::Status status = fixture.cluster->rewind(request);
+            return QString::fromStdString(status ? "it worked" : status.error().text);
+        };
+        const QString error = errorOnFullDisk({thenNs});
+        QVERIFY2(error.startsWith("the disk is full") && error.contains("deleting branches"), qPrintable(error));
+        QVERIFY(fixture.running() == 3 && fixture.awaitEverywhere("2"));
+
+        VERIFY_OK(fixture.cluster->rewind({thenNs}));
+        QVERIFY(errorOnFullDisk({0, 1}).startsWith("the disk is full"));
+        QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+        QCOMPARE(fixture.past().branches.at(0).number, 1);
+        QVERIFY(fixture.awaitEverywhere("1"));
+    }
+
+    void aRestartEndsACutoff() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        const base::Nanoseconds thenNs = fixture.now();
+        QVERIFY(fixture.apply(control::KillNode{"n3"}));
+        VERIFY_OK(fixture.cluster->rewind({thenNs}));
+        const std::uint32_t rewinds = fixture.cluster->clock()->rewinds();
+        VERIFY_OK(fixture.cluster->rewind({.restart = true}));
+        QCOMPARE(fixture.cluster->clock()->rewinds(), rewinds);
+
+        QVERIFY(fixture.apply(control::StopNode{"n3"}) && fixture.apply(control::DamageStore{"n3", "x"}));
+        QVERIFY(fixture.apply(control::DelayLink{"n1", "n2", 7}) && fixture.write("2"));
+        QVERIFY(fixture.past().cutoff.has_value());
+        const base::Nanoseconds beforeNs = fixture.now();
+        VERIFY_OK(fixture.cluster->rewind({.restart = true}));
+        const control::Past past = fixture.past();
+        QVERIFY(!past.cutoff && past.beginNs > beforeNs && past.restart == control::Past::Restart::notRepeatable);
+        QCOMPARE(past.branches.size(), 1U);
+        QCOMPARE(fixture.cluster->clock()->rewinds(), rewinds + 2);
+        QVERIFY(fixture.cluster->clock()->isPaused());
+        QCOMPARE(fixture.up(), (std::vector<std::string>{"n1", "n2"}));
+        QCOMPARE(fixture.cluster->status().faults.size(), 1U);
+        QVERIFY(fixture.awaitEverywhere("2") && fixture.write("3"));
+
+        const base::Nanoseconds laterNs = fixture.now();
+        const std::string later = fixture.describe();
+        QVERIFY(fixture.apply(control::KillNode{"n1"}));
+        VERIFY_OK(fixture.cluster->rewind({laterNs}));
+        QCOMPARE(fixture.describe(), later);
+        // The first disks of this branch are those of the restart.
+        VERIFY_OK(fixture.cluster->rewind({0, 2}));
+        QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+        QCOMPARE(fixture.up(), (std::vector<std::string>{"n2"}));
     }
 
     void waitingClientsGetTheirResponsesWithoutASecondWrite() {
@@ -223,10 +307,7 @@ private slots:
 
     void onlyMomentsBeforeACutoffCanBeContinued_data() {
         QTest::addColumn<int>("reason");
-        QTest::newRow("frozen") << static_cast<int>(Cutoff::Reason::frozenNode);
-        QTest::newRow("member") << static_cast<int>(Cutoff::Reason::membershipChange);
-        QTest::newRow("defragment") << static_cast<int>(Cutoff::Reason::defragmentation);
-        QTest::newRow("snapshot") << static_cast<int>(Cutoff::Reason::snapshotTransfer);
+        QTest::newRow("damage") << static_cast<int>(Cutoff::Reason::replacedData);
         QTest::newRow("load") << static_cast<int>(Cutoff::Reason::load);
     }
 
@@ -234,19 +315,14 @@ private slots:
         QFETCH(int, reason);
         const auto expected = static_cast<Cutoff::Reason>(reason);
         RewindableCluster fixture;
-        QVERIFY(fixture.begin({.name = "demo", .nodes = 3, .snapshotCount = 5}));
+        QVERIFY(fixture.begin());
         const base::Nanoseconds thenNs = fixture.now();
         const std::string then = fixture.describe();
         for (const control::Action& action : std::vector<control::Action>{
                  control::SetPace{control::paceOf(control::PacePreset::etcd)}, control::RunClock{}})
             QVERIFY(fixture.apply(action));
-        if (expected == Cutoff::Reason::frozenNode)
-            QCOMPARE(::kill(fixture.cluster->status().nodes.back().pid, SIGSTOP), 0);
-        if (expected == Cutoff::Reason::membershipChange) VERIFY_OK(fixture.cluster->apply(control::AddNode{true}));
-        if (expected == Cutoff::Reason::defragmentation) QVERIFY(fixture.apply(control::Defragment{"n1"}));
-        if (expected == Cutoff::Reason::snapshotTransfer)
-            QVERIFY(fixture.apply(control::KillNode{"n3"}) && fixture.putSome("n1", 25) &&
-                    fixture.apply(control::StartAll{}));
+        if (expected == Cutoff::Reason::replacedData)
+            QVERIFY(fixture.apply(control::StopNode{"n3"}) && fixture.apply(control::DamageStore{"n3", "x"}));
         if (expected == Cutoff::Reason::load) {
             const auto client = fixture.clientOf("n1");
             std::vector<std::jthread> readers(8);
@@ -260,7 +336,9 @@ private slots:
         QCOMPARE(fixture.past().cutoff->reason, expected);
         QVERIFY(e2e::waitUntil([&] { return fixture.clientOf("n1")->put("x", "2").ok(); }));  // it runs on
         const base::Status refused = fixture.cluster->rewind({fixture.now()});
-        QVERIFY2(refused.error().text.ends_with(control::cutoffText(expected).english()), refused.error().text.c_str());
+        QVERIFY2(refused.error().text.find(control::cutoffText(expected).english()) != std::string::npos,
+                 refused.error().text.c_str());
+        QVERIFY(refused.error().text.ends_with("cluster rewind --restart'"));
 
         const std::size_t members = fixture.names().size();
         VERIFY_OK(fixture.cluster->rewind({thenNs}));
@@ -292,7 +370,12 @@ private slots:
         for (const char* typed : {"soon", "nan", "1:", "1:2:3:4", "1e30"})
             QVERIFY2(outputOf({"rewind", typed}).contains("give the cluster time in seconds"), typed);
         QVERIFY(outputOf({"branches", "--delete", "2"}).startsWith("deleted branch 2"));
-        QCOMPARE(outputOf({"branches"}).count("kill n2"), 2);
+        QCOMPARE(outputOf({"branches"}).count("n2 was killed"), 2);
+        QVERIFY(outputOf({"branches", "--rename", "3", "--title", "My crash"}).contains("My crash"));
+        const QString json = outputOf({"branches", "-w", "json"});
+        QVERIFY2(json.count("\"name\":\"kill n2\"") == 2 && json.contains("\"title\":\"My crash\""), qPrintable(json));
+        QCOMPARE(outputOf({"branches", "--rename", "3", "--title", ""}).count("n2 was killed"), 2);
+        QVERIFY(outputOf({"rewind", "--restart"}).contains("no node was restarted"));
         const QTemporaryDir folder;
         QVERIFY(outputOf({"save", folder.filePath("a.situation")}).startsWith("saved"));
     }
@@ -319,9 +402,10 @@ private slots:
             QVERIFY(fixture.write(next) && fixture.awaitEverywhere(next));
             const std::size_t branches = fixture.past().branches.size();
 
+            const std::uint32_t rewinds = fixture.cluster->clock()->rewinds();
             // The delay is the random input here: it chooses the step of the rewind that is interrupted.
             rewind.start(ctl, {"cluster", "rewind", then, "--cluster", "demo"});
-            QVERIFY(e2e::waitUntil([&] { return fixture.cluster->clock()->rewinds() > 2U * round; }));
+            QVERIFY(e2e::waitUntil([&] { return fixture.cluster->clock()->rewinds() > rewinds; }));
             std::this_thread::sleep_for(std::chrono::microseconds(rng.below(rng.below(2) == 0 ? 30'000 : 300'000)));
             supervisor.kill();
             QVERIFY(supervisor.waitForFinished() &&
@@ -334,6 +418,14 @@ private slots:
             if (fixture.past().branches.size() == branches) previous = next;
             QVERIFY(fixture.stepUntil([&] { return !fixture.leaderAmong(fixture.names()).empty(); }));
             QVERIFY2(fixture.awaitEverywhere(previous), fixture.describe().c_str());
+            // The branch must be whole too, however far its files had been packed.
+            if (const control::Past past = fixture.past(); past.branches.size() > branches) {
+                VERIFY_OK(fixture.cluster->rewind({0, past.branches.back().number}));
+                QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+                QVERIFY(fixture.awaitEverywhere(next));
+                VERIFY_OK(fixture.cluster->deleteBranch(fixture.past().keptBranch));
+                previous = next;
+            }
             control::killNodes(*fixture.cluster);
             fixture.cluster.reset();
         }

@@ -91,6 +91,41 @@ private slots:
         QCOMPARE(fixture.valueAt("n3"), "");
     }
 
+    void branchesAreSavedWithTheirTitlesAndTheirOwnNodes() {
+        RewindableCluster fixture;
+        QVERIFY(fixture.begin());
+        const base::Nanoseconds forkNs = fixture.now();
+        QVERIFY(fixture.apply(control::KillNode{"n3"}) && fixture.write("2"));
+        const std::string killed = fixture.describe();
+        VERIFY_OK(fixture.cluster->rewind({forkNs}));
+        QVERIFY(fixture.apply(control::SetClockSpeed{4}) && fixture.apply(control::RunClock{}));
+        QVERIFY(fixture.apply(control::AddNode{true}));
+        QVERIFY(e2e::waitUntil([&] { return fixture.running() == 4 && fixture.valueAt("n4") == "1"; }));
+        VERIFY_OK(fixture.cluster->rewind({forkNs}));
+        VERIFY_OK(fixture.cluster->renameBranch(2, "With a learner"));
+        QVERIFY(fixture.apply(control::KillNode{"n2"}));
+        const std::string current = fixture.describe();
+        VERIFY_OK(fixture.cluster->saveSituation(m_changed));
+
+        VERIFY_OK(openSituation(fixture, m_changed, "endings"));
+        const std::string url = fixture.nodeOf("n1").clientUrl();
+        QCOMPARE(control::titleOf(fixture.past().branches.at(0)).english(), "n3 was killed");
+        VERIFY_OK(fixture.cluster->rewind({0, 1}));
+        QCOMPARE(fixture.describe(), killed);
+        VERIFY_OK(fixture.cluster->rewind({0, 2}));
+        QCOMPARE(fixture.past().customTitle, "With a learner");
+        QCOMPARE(fixture.nodeOf("n1").clientUrl(), url);
+        QVERIFY(fixture.running() == 4 && fixture.write("4") && fixture.awaitEverywhere("4"));
+        VERIFY_OK(fixture.cluster->rewind({0, 3}));
+        QCOMPARE(fixture.describe(), current);
+
+        Files files = unzip(m_changed);
+        absl::StrReplaceAll({{"\"name\": \"n1\"", "\"name\": \"n1\", \"program\": \"/bin/sh\""}},
+                            &contentOf(files, "branches/1/start/cluster.json"));
+        VERIFY_OK(archive::writeZip(m_changed, files));
+        QCOMPARE(control::importSituation(m_changed, "bad").error().code, base::Errc::corruption);
+    }
+
     void aRunThatCannotBeRepeatedStartsFromItsDisks() {
         RewindableCluster fixture;
         changeRun([](control::Run& run) { ++run.seed; });
@@ -150,15 +185,15 @@ private slots:
         QVERIFY(errorOf(m_changed + ".missing").endsWith("No such file or directory"));
         QVERIFY(errorOf(m_folder.path().toStdString()).contains("not a situation"));
         QVERIFY(errorAfter([](Files& files) {
-                    files[0].content = R"({"format":"raftarium-situation","formatVersion":2})";
+                    files[0].content = R"({"format":"raftarium-situation","formatVersion":3})";
                 }).contains("newer version"));
         QVERIFY(errorAfter([](Files& files) {
                     files.push_back({"disks/n1/member/../../../../escaped", {}, "x"});
                 }).contains("damaged"));
         QVERIFY(errorAfter([](Files& files) { contentOf(files, "run") = "nonsense"; }).contains("damaged"));
         QVERIFY(errorAfter([](Files& files) {
-                    for (int i = 0; i < 2000; ++i) files.push_back({"disks/n1/member/" + std::to_string(i), {}});
-                }).contains("at most 1 GiB in 2000 files"));
+                    for (int i = 0; i < 10'000; ++i) files.push_back({"disks/n1/member/" + std::to_string(i), {}});
+                }).contains("at most 1 GiB in 10000 files"));
         QVERIFY(errorWithSpec(R"("name": "n1")", R"("name": "n1", "program": "/bin/sh")").contains("damaged"));
         QVERIFY(errorWithSpec(R"("name": "n1")", R"("name": "n1", "engine": "etcd")").contains("only a local cluster"));
         QVERIFY(errorWithSpec(R"("name": "n1")", R"("name": "logs")").contains("damaged"));
