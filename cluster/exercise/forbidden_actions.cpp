@@ -102,6 +102,10 @@ void ForbiddenActions::add(const observe::Event& event, const observe::ClusterSt
         if (const ActionRule* const rule = taken->by == kByOtherProgram ? ruleFor(verb) : nullptr)
             return onDetected({rule->verb, event.atNs, event.node});
         onCommand(event, verb);
+        // Cutting all links of a node, as Isolate does, partitions the cluster too.
+        const auto* const cut = std::get_if<control::CutLink>(&*action);
+        if (cut != nullptr && cut->cut && cut->bothWays && (cut->from == "*" || cut->to == "*"))
+            onCommand(event, "partition");
     }
     if (const auto* change = std::get_if<observe::ClockChanged>(&event.kind); change != nullptr && change->requested)
         onCommand(event, "clock");

@@ -43,6 +43,7 @@ private slots:
         row("del, revoke", "revision > 3", "etcdctl put x 1 --lease $(etcdctl lease grant 2 | cut -d' ' -f2)",
             "All goals");
         row("campaign", "term > 1000", "$CTL timeout $FOLLOWER", "timeout");
+        row("partition", "term > 1000", "$CTL cut $FOLLOWER '*'", "partition");
         row("discard", "term > 1000",
             "$CTL clock stop && $CTL clock step --messages && $CTL discard $($CTL held | grep -o 'n[0-9]:[0-9]*' | "
             "head -1)",

@@ -136,6 +136,23 @@ private slots:
         AWAIT_CARD("Bob", "read x | x = 1");
     }
 
+    void isolatingOrReconnectingOneNodeLeavesAnotherIsolated() {
+        MouseUser user;
+        QVERIFY(startFast(user));
+        QVERIFY(pause(user));
+        const auto countCuts = [&user] {
+            return std::ranges::count_if(user.session().actions()->cluster()->status().faults,
+                                         [](const observe::LinkFaults& link) { return link.cut; });
+        };
+        QVERIFY(user.choose("n1", "Isolate"));
+        AWAIT(countCuts() == 8);
+        QVERIFY(user.choose("n2", "Isolate"));
+        AWAIT(countCuts() == 14 && user.stage().linksOf("n2").toMap().value("cutOff").toBool());
+        QVERIFY(user.choose("n1", "Reconnect"));
+        AWAIT(!user.session().actions()->busy());
+        QCOMPARE(countCuts(), 8);
+    }
+
     void twoWritesAtTheSameInstantAreOrdered() {
         MouseUser user;
         QVERIFY(exploreAndPause(user));

@@ -58,10 +58,7 @@ void ClusterActs::ofNode(const NodeState& node, const std::vector<const NodeStat
     } else {
         add(tr("Heal %1’s disk").arg(shown), control::HealDisk{name}, name);
     }
-    control::Partition apart{{{name}, {}}};
-    for (const NodeState* other : nodes)
-        if (other != &node) apart.groups[1].push_back(other->name);
-    if (!apart.groups[1].empty()) add(tr("Isolate %1").arg(shown), std::move(apart), name);
+    if (nodes.size() > 1) add(tr("Isolate %1").arg(shown), Actions::isolation(shown), name);
     add(tr("Wipe %1’s data…").arg(shown), control::WipeNode{name}, name, QStringLiteral("wipe"));
     add(tr("Remove %1 from the cluster…").arg(shown), control::RemoveNode{name}, name, QStringLiteral("remove"));
 }

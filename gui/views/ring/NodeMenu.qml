@@ -84,8 +84,8 @@ PopupMenu {
     MenuEntry {
         offered: root.acts && root.hasLinkFaults && root.faulty
         text: qsTr("Reconnect")
-        hint: qsTr("Remove the faults from all of this node’s links")
-        onChosen: root.session.actions.heal(root.node, "*", true)
+        hint: qsTr("Remove the faults from this node’s links")
+        onChosen: root.session.actions.reconnect(root.node)
     }
     PopupMenu {
         title: qsTr("Send request")

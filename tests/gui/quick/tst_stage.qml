@@ -79,7 +79,7 @@ Item {
             clickNode("n3")
             choose("Isolate")
             tryVerify(() => bench.done().length === 1)
-            compare(bench.done()[0], "partition n3 n1,n2,n4,n5")
+            compare(bench.done()[0], "cut n3 *")
         }
 
         function test_stoppedNodeCanBeStarted() {

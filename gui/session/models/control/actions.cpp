@@ -51,6 +51,13 @@ QString freeNameLike(const QString& cluster) {
     }
 }
 
+bool isIsolated(const control::ClusterStatus& status, observe::NodeId id) {
+    const auto isOwnCut = [id](const observe::LinkFaults& link) {
+        return link.cut && (link.from == id || link.to == id);
+    };
+    return std::ranges::count_if(status.faults, isOwnCut) == 2 * (std::ssize(status.nodes) - 1);
+}
+
 Actions::Outcome applyTo(control::Cluster& cluster, const QString& copy, const control::Action& action) {
     if (!control::isForBoth(action)) return cluster.apply(action);
     const auto other = control::joinCluster(copy.toStdString());
@@ -293,10 +300,23 @@ void Actions::partition(const QVariantList& groups) {
     act(std::move(action));
 }
 
-void Actions::isolate(const QString& name) {
-    QStringList others = m_roster.names();
-    others.removeAll(name);
-    partition({QVariant(QStringList{name}), QVariant(others)});
+control::Action Actions::isolation(const QString& name) { return control::CutLink{name.toStdString(), "*", true}; }
+
+void Actions::reconnect(const QString& name) {
+    const control::HealLink allLinks{name.toStdString(), "*", true};
+    whenAllowed(lineOf(allLinks), true, [this, allLinks] {
+        const control::ClusterStatus status = m_cluster->status();
+        std::vector<control::Action> heals;
+        bool wasIsolated = false;
+        for (const control::NodeStatus& member : status.nodes) {
+            if (member.spec.name == allLinks.from)
+                wasIsolated = isIsolated(status, member.spec.id);
+            else if (!isIsolated(status, member.spec.id))
+                heals.emplace_back(control::HealLink{allLinks.from, member.spec.name, true});
+        }
+        if (!wasIsolated || heals.empty() || heals.size() + 1 == status.nodes.size()) return start(allLinks, {});
+        startInOrder(std::move(heals));
+    });
 }
 
 void Actions::staggerTimers(bool stagger) { act(control::staggerTimers(stagger)); }

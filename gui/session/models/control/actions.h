@@ -98,7 +98,10 @@ public:
     Q_INVOKABLE void powerOff() { act(control::PowerOff{}); }
     Q_INVOKABLE void powerOn() { act(control::StartAll{}); }
     Q_INVOKABLE void partition(const QVariantList& groups);  // of lists of names
-    Q_INVOKABLE void isolate(const QString& name);           // it on one side, all others on the other
+    static control::Action isolation(const QString& name);   // cuts the node's links, and leaves the other cuts
+    Q_INVOKABLE void isolate(const QString& name) { act(isolation(name)); }
+    // Heals the node's links. If it was isolated, other isolated nodes stay so, unless that leaves it without a peer.
+    Q_INVOKABLE void reconnect(const QString& name);
     Q_INVOKABLE void delay(const QString& from, const QString& to, int ms);
     Q_INVOKABLE void drop(const QString& from, const QString& to, qreal share);
     Q_INVOKABLE void staggerTimers(bool stagger);
