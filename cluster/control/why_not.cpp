@@ -260,7 +260,6 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
         if (auto reason = whyNotInJoined(action, node, status.spec.writesAllowed)) return reason;
     if (auto reason = std::visit(LinkChecker{status}, action)) return reason;
     if (auto reason = whyNotOnEtcd(action, status, node)) return reason;
-    if (needsOf(action).runningClock && status.clock->isPaused()) return clockIsPaused();
     return std::visit(ActionChecker{status, node}, action);
 }
 
@@ -279,13 +278,6 @@ base::Error noClock(const ClusterSpec& cluster) {
 
 base::Error rejectClockAction(const Action& action, const ClusterStatus& status) {
     return whyNot(action, status).value_or(noClock(status.spec));
-}
-
-base::Error clockIsPaused() {
-    return base::sayError(
-        Errc::unavailable,
-        {RAFTARIUM_TEXT("Control", "the membership cannot change while the cluster is paused: run the cluster first"),
-         {}});
 }
 
 base::Error notRunning(const std::string& node) {

@@ -22,7 +22,6 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
 base::Error noClock(const ClusterSpec& cluster);
 // Returns the error for a clock action on a cluster that has no shared clock.
 base::Error rejectClockAction(const Action& action, const ClusterStatus& status);
-base::Error clockIsPaused();
 
 // These errors say that the state of a process does not allow the action.
 base::Error notRunning(const std::string& node);

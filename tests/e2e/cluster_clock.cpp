@@ -3,8 +3,11 @@
 
 // These tests pause and step real nodes, and act on them during the pause.
 #include "cluster/control/etcd_program.h"
+#include "cluster/control/why_not.h"
 #include "tests/e2e/clocked_cluster.h"
 #include "tests/runner/test_class.h"
+
+#include <future>
 
 namespace cluster_clock_test {
 
@@ -138,12 +141,16 @@ private slots:
         QVERIFY(cluster.stepUntil([&] { return client->leaseTimeToLive(lease->id, false)->ttl == -1; }));
     }
 
-    void aMembershipChangeIsRejectedDuringAPause() {
+    void aMembershipChangeDuringAPauseWaitsForTheClock() {
         ClockedCluster cluster;
         VERIFY_EMPTY(cluster.startObserved({.name = "demo", .nodes = 1, .pace = PacePreset::etcd}));
         VERIFY_EMPTY(cluster.apply(control::StopClock{}));
-        QVERIFY(QString::fromStdString(cluster.apply(control::AddNode{})).contains("paused"));
-        QCOMPARE(cluster.names().size(), 1U);
+        QVERIFY(!control::whyNot(control::AddNode{true}, cluster.cluster->status()));
+        auto added = std::async(std::launch::async, [&cluster] { return cluster.apply(control::AddNode{true}); });
+        VERIFY_EMPTY(cluster.apply(control::RunClock{}));
+        const std::string error = added.get();
+        VERIFY_EMPTY(error);
+        QCOMPARE(cluster.names().size(), 2U);
     }
 
     void aClusterWithEtcdHasNoClock_data() {

@@ -27,7 +27,7 @@ struct NeedsVisitor {
                     GrantLease, RenewLease, PutWithLease, RevokeLease, TransferLeadership>
                   T>
     ActionNeeds operator()(const T&) const {
-        return {};
+        return {nullptr, {}, true};
     }
 
     template <OneOf<StartAll, StopAll, StartNode, StopNode, KillNode, PauseNode, ResumeNode, RestartNode, Checkpoint,
@@ -92,7 +92,8 @@ struct NeedsVisitor {
         return {&Capabilities::storeInternals,
                 RAFTARIUM_TEXT("Control",
                                "{0} runs etcd, which cannot limit the versions of a single key: compact the "
-                               "history instead")};
+                               "history instead"),
+                true};
     }
     ActionNeeds operator()(const DamageStore&) const {
         return {&Capabilities::storeInternals,

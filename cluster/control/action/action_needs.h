@@ -16,8 +16,8 @@ struct ActionNeeds {
     bool Capabilities::*capability = nullptr;
     // Says why a local node without the capability rejects the action. {0} is the node's name.
     base::TextTemplate refusal{};
-    // The action has several steps that each wait for a quorum, so it cannot be left half done during a pause.
-    bool runningClock = false;
+    // The action finishes only as the cluster clock advances, so Cluster::apply() blocks during a pause.
+    bool waitsForClock = false;
 
     bool isMetBy(const Capabilities& can) const { return capability == nullptr || can.*capability; }
 };

@@ -116,8 +116,6 @@ std::string lineThatHelps(control::Cluster& cluster, const Action& action) {
     const control::ClusterStatus status = cluster.status();
     const control::ActionTarget target{status.spec.name, {}};
     const std::string name = control::actionNode(action);
-    if (control::needsOf(action).runningClock && status.clock->isPaused())
-        return printAction(control::RunClock{}, target);
     if (std::holds_alternative<control::WipeNode>(action) && name.empty())
         return printAction(control::StopAll{}, target);
     if (std::holds_alternative<control::RestoreCluster>(action) ||
@@ -185,7 +183,7 @@ base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, A
 base::Status run(Commands& commands, Action action) {
     auto cluster = clusterFor(commands, action);
     if (!cluster) return cluster.error();
-    if (control::needsOf(action).capability == nullptr) warnIfPaused(*(*cluster)->clock());
+    if (control::needsOf(action).waitsForClock) warnIfPaused(*(*cluster)->clock());
     const auto outcome = (*cluster)->apply(action);
     if (!outcome) return refused(**cluster, action, outcome.error());
     if (const auto* checkpoint = std::get_if<control::Checkpoint>(&action))

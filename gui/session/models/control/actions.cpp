@@ -242,7 +242,6 @@ QString Actions::whyNot(const control::Action& action, const QString& name, Node
     using observe::ProcessState;
     control::ClusterStatus status = m_roster.status(nullptr);
     status.spec.name = m_clusterName.toStdString();
-    if (m_cluster) status.clock = m_cluster->clock();
     status.spec.writesAllowed = m_cluster && m_cluster->writesAllowed();
     for (control::NodeStatus& node : status.nodes)
         if (node.spec.name == name.toStdString() && process != NodeProcess::Running)
