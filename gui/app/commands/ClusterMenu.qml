@@ -61,7 +61,7 @@ PopupMenu {
         onChosen: root.session.actions.addNode(true)
     }
     MenuEntry {
-        offered: root.isLocal && root.can.whyNoFork.length === 0
+        offered: root.isLocal && !root.session.rewind.available && root.can.whyNoFork.length === 0
         text: qsTr("Fork this cluster")
         hint: qsTr("Copy the current data into a second cluster and show both clusters side by side")
         onChosen: root.session.actions.fork()

@@ -109,7 +109,7 @@ QtObject {
                 offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("Stop the load") : qsTr("Write keys continuously"), command: load.line, run: () => load.running ? load.stop() : load.start()})
             if (!can.remote)
                 offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("Stop chaos and heal all faults") : qsTr("Chaos: inject random faults"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
-            if (can.whyNoFork.length === 0)
+            if (!session.rewind.available && can.whyNoFork.length === 0)
                 offers.push(offer(qsTr("Cluster"), qsTr("Fork this cluster"), () => session.actions.fork(), ""))
             const partition = offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P")
             if (can.linkFaults)

@@ -153,6 +153,20 @@ Card {
                 onClicked: root.session.player.follow()
             }
         }
+        PushButton {
+            objectName: "restartNodes"
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.session.rewind.available && root.session.rewind.hasCutoff
+            small: true
+            text: qsTr("Restart nodes to rewind again")
+            hint: qsTr("You can’t go back to the latest moments, because %1. Click to restart all nodes from their "
+                       + "disks, so that you can go back to any moment from then on. The keys are kept, but the nodes "
+                       + "hold a new election.").arg(root.session.rewind.cutoffReason)
+            onClicked: {
+                root.session.load.stop()  // it would end rewinding again at once
+                root.session.rewind.restartNodes()
+            }
+        }
         Column {
             anchors.verticalCenter: parent.verticalCenter
             visible: !root.tight && root.offersPanes
@@ -192,5 +206,13 @@ Card {
         height: root.flat ? root.tapeHeight : root.height - root.head - Theme.gap
         session: root.session
         thin: root.flat
+    }
+    RewindProgress {
+        readonly property real rowHeight: root.twoRows ? root.head : root.height
+
+        y: rowHeight - height  // a long error grows upward
+        width: root.width
+        height: Math.max(rowHeight, implicitHeight)
+        session: root.session
     }
 }

@@ -149,7 +149,7 @@ void TimelineItem::drawPast(ShapeList& shapes, const TimelineFrame& frame) const
             shapes.rect({left + 2 * index * dash, bottom + frame.unit, dash, thickness}, frame.palette.warning);
     };
     if (past.cutoff) drawDashes(past.cutoff->atNs, frame.edgeNs);
-    if (past.restart != control::Past::Restart::none) drawDashes(frame.beginNs, past.beginNs);
+    if (past.rewindable) drawDashes(frame.beginNs, past.beginNs);
     for (const TapeLabel& note : m_notes.rows()) {
         if (note.branch == 0) continue;
         const qreal fork = std::max(0.0, frame.x(note.atNs)), y = notesTop() + textHeight() / 2;

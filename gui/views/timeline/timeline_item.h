@@ -94,6 +94,7 @@ private:
     void refreshTerms();
     void refreshTimes();
     void refreshNotes();
+    std::vector<qreal> iconPlaces() const;  // of the elections and crashes in the row of notes, from left to right
     const observe::ActionMark* actionAt(qreal x) const;  // null: none is near
     QString memberText(const Roster::Lane& member, qreal x) const;
     QString clientsText(observe::TimeNs time) const;

@@ -98,6 +98,16 @@ void TimelineItem::refreshTimes() {
     m_timeLabels.show(std::move(labels));
 }
 
+std::vector<qreal> TimelineItem::iconPlaces() const {
+    std::vector<qreal> places;
+    if (!m_thin) return places;
+    const TimeNs first = timeAt(0), last = timeAt(width());
+    for (const observe::Tick& tick : session()->timeline().signs())
+        if (tick.atNs >= first && tick.atNs <= last) places.push_back(xOf(tick.atNs));
+    std::ranges::sort(places);
+    return places;
+}
+
 // In one row, the more important first; what finds no room is left out.
 void TimelineItem::refreshNotes() {
     QFont font(Theme::instance()->sans());
@@ -139,8 +149,23 @@ void TimelineItem::refreshNotes() {
             put(std::min(xOf(atNs), width() - std::ceil(metrics.horizontalAdvance(text)) - gap), text,
                 QStringLiteral("reset"));
     const RewindControl& rewind = *session()->rewind();
-    if (const auto& cutoff = rewind.past().cutoff; cutoff && xOf(cutoff->atNs) < width())
-        putNear(cutoff->atNs, {rewind.cutoffText(), tr("Can’t go back to here")}, QStringLiteral("cutoff"), 0);
+    // This note stays below the moments that it is about, and clear of the icons that share its row.
+    const auto putCutoff = [&](qreal from, qreal to, const QString& reason) {
+        const qreal first = std::max(0.0, from), last = std::min(width(), to);
+        if (last <= first) return;
+        const std::vector<qreal> icons = iconPlaces();
+        for (const QString& text : {tr("Can’t go back to here: %1").arg(reason), tr("Can’t go back to here")}) {
+            const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
+            for (int shift = 0; first + shift + room <= last; shift += static_cast<int>(gap)) {
+                const auto icon = std::ranges::lower_bound(icons, first + shift - gap / 2);
+                const bool isClear = icon == icons.end() || *icon > first + shift + room + gap / 2;
+                if (isClear && put(first + shift, text, QStringLiteral("cutoff"))) return;
+            }
+        }
+    };
+    if (const auto& cutoff = rewind.past().cutoff) putCutoff(xOf(cutoff->atNs), width(), rewind.cutoffReason());
+    if (rewind.past().rewindable && rewind.past().beginNs > player.beginNs())
+        putCutoff(xOf(player.beginNs()), xOf(rewind.past().beginNs), tr("the nodes restarted afterward"));
     const std::vector<control::Branch>& branches = rewind.past().branches;
     for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch)  // the newest first
         if (branch->seed == rewind.past().seed && xOf(branch->forkNs) < width())

@@ -11,6 +11,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
+#include "gui/session/models/control/rewind_control.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -92,7 +93,9 @@ void Actions::act(control::Action action, Done done) {
                 [this, action = std::move(action), done = std::move(done)] { start(action, done); });
 }
 
-bool Actions::rewindsFirst() const { return m_rewinder.isNeeded && m_rewinder.isNeeded(); }
+bool Actions::rewindsFirst() const {
+    return m_rewinder != nullptr && (m_rewinder->busy() || m_rewinder->continuesFromHere());
+}
 
 void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform) {
     if (!m_cluster) {
@@ -106,7 +109,7 @@ void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<
         return;
     }
     emit requested();
-    if (mayRewind && rewindsFirst()) return m_rewinder.rewindThen(std::move(perform));
+    if (mayRewind && rewindsFirst()) return m_rewinder->continueFromHere(std::move(perform));
     if (!m_player.past()) return perform();
     m_pending = std::move(perform);
     emit pastActionAsked(command);

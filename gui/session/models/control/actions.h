@@ -35,6 +35,8 @@ class NamedClients;
 
 namespace raftarium::gui {
 
+class RewindControl;
+
 class Actions : public QObject {
     Q_OBJECT
     QML_ELEMENT
@@ -58,11 +60,7 @@ public:
     void setObjection(const QObject* owner, std::function<QString()> objection) {
         m_objections[owner] = std::move(objection);
     }
-    struct Rewinder {
-        std::function<bool()> isNeeded;
-        std::function<void(std::function<void()> perform)> rewindThen;
-    };
-    void setRewinder(Rewinder rewinder) { m_rewinder = std::move(rewinder); }
+    void setRewinder(RewindControl* rewinder) { m_rewinder = rewinder; }  // may be null
     bool rewindsFirst() const;  // an action on the stage would not apply to the present
     // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
@@ -151,7 +149,7 @@ private:
     QString m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::NamedClients> m_clients;
-    Rewinder m_rewinder;
+    RewindControl* m_rewinder = nullptr;
     QString m_copy;
     bool m_both = false;
     std::function<void()> m_pending;                                  // until confirmPast()

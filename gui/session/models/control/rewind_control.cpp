@@ -12,38 +12,42 @@
 
 #include <QFileInfo>
 
-#include <algorithm>
+#include <utility>
 
 namespace raftarium::gui {
 
 namespace {
 
-constexpr int kSilenceTimeoutMs = 3000;
+constexpr int kSubscribingTimeoutMs = 3000;
 // The clock runs again when the action has finished. An action that waits for time to pass gets only this long.
-constexpr int kRunAfterMs = 400;
+constexpr int kActingTimeoutMs = 400;
 
 }  // namespace
 
 RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time)
     : m_player(player), m_actions(actions), m_time(time) {
     m_worker.setMaxThreadCount(1);
-    m_silenceTimeout.setSingleShot(true);
-    m_runTimer.setSingleShot(true);
-    connect(&m_silenceTimeout, &QTimer::timeout, this, [this] {
-        m_silentNodes.clear();
-        finishIfReady();
+    m_timeout.setSingleShot(true);
+    connect(&m_timeout, &QTimer::timeout, this, [this] {
+        if (m_state == State::subscribing)
+            finish();
+        else
+            runCluster();
     });
-    connect(&m_runTimer, &QTimer::timeout, &time, &TimeControl::resume);
-    connect(&actions, &Actions::busyChanged, this, &RewindControl::runAfterAction);
+    connect(&actions, &Actions::busyChanged, this, [this] {
+        if (m_state == State::acting && !m_actions.busy()) runCluster();
+    });
     connect(&player, &Player::moved, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::availableChanged);
     connect(this, &RewindControl::changed, this, &RewindControl::availableChanged);
-    actions.setRewinder({[this] { return busy() || continuesFromHere(); },
-                         [this](std::function<void()> perform) { continueFromHere(std::move(perform)); }});
+    actions.setRewinder(this);
 }
 
-RewindControl::~RewindControl() { m_work.cancel(); }
+RewindControl::~RewindControl() {
+    m_actions.setRewinder(nullptr);
+    m_work.cancel();
+}
 
 void RewindControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     if (cluster == m_cluster) return;
@@ -55,10 +59,9 @@ void RewindControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     m_clusterName = QString::fromStdString(spec.name);
     m_canSave = m_cluster && m_cluster->clock()->isShared() && !control::whyNotSaveSituation(spec);
     m_shownRewinds = m_cluster ? m_cluster->clock()->rewinds() : 0;
-    m_request.reset();
-    m_pending.clear();
     m_silentNodes.clear();
-    m_runTimer.stop();
+    enter(State::idle);
+    setFailure({});
     setPast({});
 }
 
@@ -86,9 +89,6 @@ void RewindControl::setPast(const control::Past& past) {
 }
 
 void RewindControl::retranslate() {
-    std::vector<BranchRow> rows;
-    for (const control::Branch& branch : m_past.branches) rows.push_back({branch.number, titleOf(branch)});
-    m_branches.show(std::move(rows));
     refreshHint();
     emit changed();
 }
@@ -99,11 +99,14 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
     for (const observe::Event& event : events) {
         const auto* const change = std::get_if<observe::ClockChanged>(&event.kind);
         hasChanged = hasChanged || (change != nullptr && !change->requested);
-        if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind)) m_silentNodes.erase(event.node);
+        const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
+        if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind) ||
+            (process != nullptr && process->state != observe::ProcessState::running))
+            m_silentNodes.erase(event.node);
     }
     if (hasChanged) refreshPast();
     // The events are not in the history yet.
-    if (busy()) QMetaObject::invokeMethod(this, &RewindControl::finishIfReady, Qt::QueuedConnection);
+    if (m_state == State::subscribing) QMetaObject::invokeMethod(this, &RewindControl::advance, Qt::QueuedConnection);
 }
 
 bool RewindControl::available() const { return m_past.rewindable && m_time.hasClock(); }
@@ -112,131 +115,136 @@ bool RewindControl::continuesFromHere() const {
     return available() && m_player.past() && !control::whyNotContinueFrom(m_past, m_player.atNs());
 }
 
-QString RewindControl::cutoffText() const {
-    return m_past.cutoff ? tr("Can’t go back to here: %1").arg(say(control::cutoffText(m_past.cutoff->reason)))
-                         : QString();
+QString RewindControl::cutoffReason() const {
+    return m_past.cutoff ? say(control::cutoffText(m_past.cutoff->reason)) : QString();
 }
 
-QString RewindControl::goToText() const { return tr("Go back to this branch"); }
+QString RewindControl::hintInThePast() const {
+    if (continuesFromHere()) return tr("Act now, and the cluster continues from here. What followed becomes a branch.");
+    if (m_player.atNs() < m_past.beginNs)
+        return tr("This moment cannot be continued, because the nodes restarted from their disks afterward.");
+    return tr("This moment cannot be continued, because %1.").arg(cutoffReason());
+}
 
-QString RewindControl::goToHint() const {
-    return tr("Continue the cluster from the end of this branch. The current run is kept as a branch.");
+QString RewindControl::progressText() const {
+    if (!busy() || m_state == State::confirming) return {};
+    return m_request.restart ? tr("Restarting the nodes…") : tr("Going back…");
 }
 
 void RewindControl::refreshHint() {
-    QString hint;
-    const bool awaitsConfirmation = busy() && !m_work.active() && !m_result;
-    if (busy() && !awaitsConfirmation)
-        hint = tr("Going back…");
-    else if (continuesFromHere())
-        hint = tr("Act now, and the cluster continues from here. What followed becomes a branch.");
-    else if (available() && m_player.past() && m_past.cutoff && m_player.atNs() > m_past.cutoff->atNs)
-        hint = tr("This moment cannot be continued, because %1.").arg(say(control::cutoffText(m_past.cutoff->reason)));
-    else if (available() && m_player.past())
-        hint = tr("This moment cannot be continued, because the nodes restarted from their disks afterward.");
-    if (std::exchange(m_hint, hint) != hint) emit hintChanged();
+    QString text = progressText();
+    if (text.isEmpty() && available() && m_player.past()) text = hintInThePast();
+    if (std::exchange(m_hint, text) != text) emit hintChanged();
 }
 
-// --- Rewinding -----------------------------------------------------------------------------------------------------
+void RewindControl::setFailure(const QString& text) {
+    if (std::exchange(m_failure, text) != text) emit failureChanged();
+}
+
+// --- Requests ------------------------------------------------------------------------------------------------------
 
 void RewindControl::continueFromHere(std::function<void()> perform) {
+    if (busy()) {
+        // An action may join the rewind in progress only if the window shows the moment that it leads to.
+        const bool showsTarget =
+            m_state == State::subscribing ? m_player.following() : m_player.atNs() == m_request.toNs;
+        if (showsTarget) return m_pending.push_back(std::move(perform));
+        return m_actions.say(tr("Nothing was done, because the cluster is not ready yet. Try again in a moment."), {},
+                             true);
+    }
     m_pending.push_back(std::move(perform));
-    if (busy()) return;
-    m_runsAfterward = !m_time.clusterPaused() || m_player.mode() == Player::Playing;
+    m_runsAfterward = runsSoon() || !m_time.clusterPaused() || m_player.mode() == Player::Playing;
     m_player.pause();
-    start({m_player.atNs(), 0, false});
+    replay({.toNs = m_player.atNs(), .mayUndoOthersWrites = false});
 }
 
 void RewindControl::goTo(int number) {
     if (!m_cluster || busy()) return;
     m_runsAfterward = false;
-    start({0, number, false});
+    replay({.branch = number, .mayUndoOthersWrites = false});
+}
+
+void RewindControl::restartNodes() {
+    if (!m_cluster || busy()) return;
+    m_runsAfterward = !m_time.clusterPaused();
+    replay({.restart = true});
 }
 
 void RewindControl::confirmUndo(bool undo) {
-    if (!busy()) return;
-    if (undo) return start({m_request->toNs, m_request->branch});
-    m_request.reset();
-    m_pending.clear();
-    refreshHint();
+    if (m_state != State::confirming) return;
+    if (!undo) return enter(State::idle);
+    m_request.mayUndoOthersWrites = true;
+    replay(m_request);
 }
 
-void RewindControl::start(const control::RewindRequest& request) {
+// --- The states ----------------------------------------------------------------------------------------------------
+
+void RewindControl::enter(State state) {
+    m_state = state;
+    m_timeout.stop();
+    if (state == State::idle) m_pending.clear();
+    if (state == State::subscribing) m_timeout.start(kSubscribingTimeoutMs);
+    if (state == State::acting) m_timeout.start(kActingTimeoutMs);
+    refreshHint();
+    emit stateChanged();
+}
+
+void RewindControl::replay(const control::RewindRequest& request) {
     m_request = request;
-    m_result.reset();
+    setFailure({});
     runInBackground(
         [request, progress = m_work.begin()](control::Cluster& cluster) {
             const control::ProgressTold told(progress);
             return cluster.rewind(request);
         },
-        [this](const base::Status& status) {
-            m_work.end();
-            if (!status && status.error().code == base::Errc::needsConfirmation) {
-                refreshHint();
-                return emit undoConfirmationRequested();
-            }
-            m_result = status;
-            finishIfReady();
-        });
-    refreshHint();
+        [this](const base::Status& status) { noteReplayed(status); });
+    enter(State::replaying);
+}
+
+// A rewind that has failed may have restarted the nodes, so it goes through the same states.
+void RewindControl::noteReplayed(const base::Status& status) {
+    m_wasCanceled = m_work.stopping() && !status && status.error().code == base::Errc::aborted;
+    m_work.end();
+    if (!status && status.error().code == base::Errc::needsConfirmation) {
+        enter(State::confirming);
+        return emit undoConfirmationRequested();
+    }
+    m_result = status;
+    enter(State::loading);
+    advance();
 }
 
 void RewindControl::noteRestart(const observe::ClusterState& live) {
     m_shownRewinds = m_cluster->clock()->rewinds();
     m_silentNodes.clear();
+    // Frozen and removed nodes send no telemetry.
     for (const auto& [id, node] : live.nodes)
-        if (node.process == observe::ProcessState::running) m_silentNodes.insert(id);
-    m_silenceTimeout.start(kSilenceTimeoutMs);
+        if (node.process == observe::ProcessState::running && !node.left) m_silentNodes.insert(id);
     if (!busy()) m_actions.say(tr("Another program has rewound the cluster."), {}, false);
-    finishIfReady();
+    advance();
 }
 
-void RewindControl::finishIfReady() {
-    if (!busy() || !m_result || m_shownRewinds != m_cluster->clock()->rewinds() || !m_silentNodes.empty()) return;
-    const bool wentToBranch = std::exchange(m_request, std::nullopt)->branch != 0;
+void RewindControl::advance() {
+    if (m_state == State::loading && m_shownRewinds == m_cluster->clock()->rewinds()) enter(State::subscribing);
+    if (m_state == State::subscribing && m_silentNodes.empty()) finish();
+}
+
+void RewindControl::finish() {
     const std::vector<std::function<void()>> pending = std::exchange(m_pending, {});
     m_player.follow();
-    refreshHint();
-    if (!*m_result) return m_actions.say(say(m_result->error()), {}, true);
-    if (wentToBranch && m_past.restart != control::Past::Restart::none)
+    enter(m_result && m_runsAfterward ? State::acting : State::idle);
+    if (m_wasCanceled) return m_actions.say(say(m_result.error()), {}, false);
+    if (!m_result) return setFailure(say(m_result.error()));
+    if (m_request.restart)
+        m_actions.say(tr("The nodes have restarted. You can go back to any moment from now on."), {}, false);
+    if (m_request.branch != 0 && m_past.restart != control::Past::Restart::none)
         m_actions.say(say(control::restartText(m_past.restart)), {}, true);
-    if (m_runsAfterward) m_runTimer.start(kRunAfterMs);
     for (const auto& perform : pending) perform();
 }
 
-void RewindControl::runAfterAction() {
-    if (m_runTimer.isActive() && !m_actions.busy()) m_runTimer.start(0);
-}
-
-// --- Branches ------------------------------------------------------------------------------------------------------
-
-const control::Branch* RewindControl::branch(int number) const {
-    const auto found = std::ranges::find(m_past.branches, number, &control::Branch::number);
-    return found == m_past.branches.end() ? nullptr : &*found;
-}
-
-QString RewindControl::titleOf(const control::Branch& branch) {
-    const QString name = branch.name.empty() ? tr("no action") : QString::fromStdString(branch.name);
-    return tr("Branch %1: %2").arg(QString::number(branch.number), name);
-}
-
-QString RewindControl::titleOf(int number) const {
-    const control::Branch* const found = branch(number);
-    return found != nullptr ? titleOf(*found) : QString();
-}
-
-bool RewindControl::sharesPastWith(int number) const {
-    const control::Branch* const found = branch(number);
-    return found != nullptr && found->seed == m_past.seed;
-}
-
-void RewindControl::deleteBranch(int number) {
-    if (!m_cluster) return;
-    runInBackground([number](control::Cluster& cluster) { return cluster.deleteBranch(number); },
-                    [this](const base::Status& status) {
-                        if (!status) m_actions.say(say(status.error()), {}, true);
-                        refreshPast();
-                    });
+void RewindControl::runCluster() {
+    enter(State::idle);
+    m_time.resume();
 }
 
 // --- Situations ----------------------------------------------------------------------------------------------------
@@ -253,7 +261,7 @@ QString RewindControl::suggestedFile() const {
 void RewindControl::save(const QString& file) {
     const QString path = pathOfTyped(file);
     m_actions.whenAllowed({}, true, [this, path] {
-        m_runTimer.stop();
+        if (m_state == State::acting) enter(State::idle);  // the cluster stays at the saved moment
         makeOfferedFolder(path);
         runInBackground([path](control::Cluster& cluster) { return cluster.saveSituation(path.toStdString()); },
                         [this, path](const base::Status& status) {

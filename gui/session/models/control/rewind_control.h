@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RewindControl continues a rewindable cluster from the playhead, and manages the branches that this leaves behind. It
-// is used on the GUI thread. The session gets its new history from ClusterLink, whoever requested the rewind.
+// RewindControl continues a rewindable cluster from the playhead or from a branch, and saves situations. It is used on
+// the GUI thread. The session gets its new history from ClusterLink, whoever requested the rewind.
 #pragma once
 
 #include "cluster/control/controller.h"
 #include "cluster/observe/cluster_state.h"
 #include "gui/session/models/control/long_work.h"
-#include "gui/session/models/row_model.h"
 
 #include <QObject>
 #include <QThreadPool>
 #include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <set>
+#include <vector>
 
 namespace raftarium::gui {
 
@@ -25,32 +26,18 @@ class Actions;
 class Player;
 class TimeControl;
 
-struct BranchRow {
-    Q_GADGET
-    QML_VALUE_TYPE(branchRow)
-    Q_PROPERTY(int number MEMBER number CONSTANT)
-    Q_PROPERTY(QString title MEMBER title CONSTANT)
-
-public:
-    int number = 0;
-    QString title;
-    int key() const { return number; }
-    friend bool operator==(const BranchRow&, const BranchRow&) = default;
-};
-
 class RewindControl : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the session")
     Q_PROPERTY(bool available READ available NOTIFY availableChanged)
     Q_PROPERTY(bool hasCutoff READ hasCutoff NOTIFY changed)
+    Q_PROPERTY(QString cutoffReason READ cutoffReason NOTIFY changed)  // completes "..., because"
     Q_PROPERTY(bool canSave READ canSave NOTIFY changed)
     Q_PROPERTY(bool continuesFromHere READ continuesFromHere NOTIFY hintChanged)
     Q_PROPERTY(QString hint READ hint NOTIFY hintChanged)  // what an action does at the playhead; empty at the present
-    // These two are the label and the hint of a control that calls goTo().
-    Q_PROPERTY(QString goToText READ goToText NOTIFY changed)
-    Q_PROPERTY(QString goToHint READ goToHint NOTIFY changed)
-    Q_PROPERTY(raftarium::gui::Rows* branches READ branches CONSTANT)
+    Q_PROPERTY(QString progressText READ progressText NOTIFY stateChanged)  // empty unless a rewind is in progress
+    Q_PROPERTY(QString failure READ failure NOTIFY failureChanged)  // of the latest rewind, until it is dismissed
     Q_PROPERTY(raftarium::gui::LongWork* work READ work CONSTANT)
 
 public:
@@ -65,30 +52,24 @@ public:
     void retranslate();
 
     const control::Past& past() const { return m_past; }
-    const control::Branch* branch(int number) const;
-    static QString titleOf(const control::Branch& branch);
     bool available() const;
     bool hasCutoff() const { return m_past.cutoff.has_value(); }
+    QString cutoffReason() const;
     bool canSave() const { return m_canSave; }
-    bool busy() const { return m_request.has_value(); }
+    bool busy() const { return m_state != State::idle && m_state != State::acting; }
+    bool runsSoon() const { return m_state == State::acting; }  // the cluster is paused only for the user's action
     bool continuesFromHere() const;
     QString hint() const { return m_hint; }
-    QString cutoffText() const;
-    QString goToText() const;
-    QString goToHint() const;
-    Rows* branches() { return &m_branches; }
+    QString progressText() const;
+    QString failure() const { return m_failure; }
     LongWork* work() { return &m_work; }
 
     // Rewinds to the playhead, and calls `perform` once the session shows that moment as the present.
     void continueFromHere(std::function<void()> perform);
+    Q_INVOKABLE void goTo(int number);        // continues from the end of this branch
+    Q_INVOKABLE void restartNodes();          // makes the cluster rewindable again after a cutoff
     Q_INVOKABLE void confirmUndo(bool undo);  // the answer to undoConfirmationRequested()
-
-    Q_INVOKABLE QString titleOf(int number) const;
-    Q_INVOKABLE bool sharesPastWith(int number) const;  // false for a branch of an earlier session
-    Q_INVOKABLE void show(int number, bool beside) { emit showRequested(number, beside); }
-    Q_INVOKABLE void goTo(int number);
-    Q_INVOKABLE void askDelete(int number) { emit deleteConfirmationRequested(number); }
-    Q_INVOKABLE void deleteBranch(int number);
+    Q_INVOKABLE void dismissFailure() { setFailure({}); }
 
     Q_INVOKABLE QString suggestedFile() const;
     Q_INVOKABLE void save(const QString& file);
@@ -97,18 +78,34 @@ signals:
     void changed();
     void availableChanged();
     void hintChanged();
+    void stateChanged();
+    void failureChanged();
     void undoConfirmationRequested();
-    void deleteConfirmationRequested(int number);
-    void showRequested(int number, bool beside);
 
 private:
+    // A rewind goes through these states in order, and back to idle. It skips those that it does not need.
+    enum class State : std::uint8_t {
+        idle,
+        confirming,   // the user decides whether to undo other programs' writes
+        replaying,    // the supervisor repeats the run, or finds that the user must confirm that first
+        loading,      // ClusterLink reads the new history
+        subscribing,  // the nodes' telemetry is not back yet, so the effects of an action would be missed
+        acting,       // the user's action reaches the paused cluster, which runs again afterward
+    };
+
     template <typename Work, typename Done>
     void runInBackground(Work work, Done done);
     void refreshPast();
+    QString hintInThePast() const;
     void refreshHint();
-    void start(const control::RewindRequest& request);
-    void finishIfReady();
-    void runAfterAction();
+    void setFailure(const QString& text);
+
+    void enter(State state);
+    void replay(const control::RewindRequest& request);
+    void noteReplayed(const base::Status& status);
+    void advance();  // leaves loading and subscribing once they have nothing to wait for
+    void finish();
+    void runCluster();
 
     Player& m_player;
     Actions& m_actions;
@@ -117,18 +114,18 @@ private:
     QString m_clusterName;
     bool m_canSave = false;
     control::Past m_past;
-    RowModel<BranchRow> m_branches;
-    QString m_hint;
+    QString m_hint, m_failure;
     LongWork m_work;
 
-    // These describe the rewind in progress.
-    std::optional<control::RewindRequest> m_request;
-    std::optional<base::Status> m_result;
+    State m_state = State::idle;
+    QTimer m_timeout;  // of subscribing and acting
+    control::RewindRequest m_request;
+    base::Status m_result;
     std::vector<std::function<void()>> m_pending;
-    bool m_runsAfterward = false;
+    bool m_runsAfterward = false, m_wasCanceled = false;
+    // The new history can arrive before the supervisor's response, so these are kept current in every state.
     std::uint32_t m_shownRewinds = 0;         // of the clock, when the session got its history
-    std::set<observe::NodeId> m_silentNodes;  // an action must wait for their telemetry, or its effects would be missed
-    QTimer m_silenceTimeout, m_runTimer;
+    std::set<observe::NodeId> m_silentNodes;  // have not sent their state since then
 
     QThreadPool m_worker;  // last, because its jobs use the others
 };
