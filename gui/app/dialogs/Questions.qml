@@ -55,7 +55,6 @@ Item {
         yes: qsTr("Present")
         onAccepted: root.presentationConfirmed()
     }
-    RewindProgress { objectName: "rewindWork"; work: root.session.rewind.work }
     Dialog {
         id: undoDialog
         objectName: "undoDialog"
@@ -84,7 +83,7 @@ Item {
         id: pastDialog
         title: qsTr("Return to the present first?")
         body: root.session.rewind.continuesFromHere
-              ? qsTr("You are viewing the past, but edits to keys and the store always apply to the live cluster.")
+              ? qsTr("You are viewing the past, but edits in Keys always apply to the live cluster.")
               : root.session.rewind.hint.length > 0
                 ? qsTr("%1 This action will apply to the live cluster.").arg(root.session.rewind.hint)
                 : qsTr("You are viewing the past, which cannot be changed. This action will apply to the live cluster.")
