@@ -137,6 +137,8 @@ public:
     bool controllable() const { return m_phase == Live && m_cluster != nullptr; }
     const observe::ClusterState& view() const { return *m_view; }            // at the playhead
     const observe::FrameCaption& frameCaption() const { return m_caption; }  // of view()
+    // Returns the state that an action would apply to.
+    const observe::ClusterState& targetState() const { return m_actions.rewindsFirst() ? *m_view : m_history->live(); }
     // Returns the time of the next (1) or previous (-1) caption from the playhead.
     std::optional<observe::TimeNs> neighborCaption(int direction) {
         return m_captions.neighbor(*m_history, m_player.atNs(), direction);
