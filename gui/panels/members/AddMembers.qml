@@ -14,6 +14,9 @@ Column {
     required property Session session
     required property MembersView view
     readonly property string why: view.whyNoVoter.length > 0 ? view.whyNoVoter : view.whyNoLearner
+    // An action that waits for the paused cluster must not block another one.
+    readonly property bool changing: session.actions.busy && !session.time.showsPausedCluster
+                                     && !session.rewind.continuesFromHere
 
     spacing: Theme.gap
 
@@ -21,13 +24,13 @@ Column {
         width: parent.width
         spacing: Theme.gap
         PushButton {
-            enabled: root.view.whyNoLearner.length === 0 && !root.session.actions.busy
+            enabled: root.view.whyNoLearner.length === 0 && !root.changing
             text: qsTr("Add a learner")
             hint: qsTr("A learner replicates the log but cannot vote until it is promoted to voter")
             onClicked: root.view.add(true)
         }
         PushButton {
-            enabled: root.view.whyNoVoter.length === 0 && !root.session.actions.busy
+            enabled: root.view.whyNoVoter.length === 0 && !root.changing
             text: qsTr("Add a voter")
             hint: qsTr("A new voter counts toward the quorum immediately, even before it has caught up")
             onClicked: root.view.add(false)
@@ -36,10 +39,10 @@ Column {
     TextLabel {
         width: parent.width
         visible: text.length > 0
-        text: root.session.actions.busy ? qsTr("A membership change is in progress.") : root.why
+        text: root.changing ? qsTr("A membership change is in progress.") : root.why
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize
     }
-    NowNote { width: parent.width; session: root.session }
+    NowNote { width: parent.width; session: root.session; rewinds: true }
 }

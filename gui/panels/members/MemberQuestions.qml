@@ -10,6 +10,8 @@ Item {
     id: root
 
     required property Session session
+    readonly property string undoText: session.rewind.available && !session.rewind.hasCutoff
+                                       ? qsTr("To undo this, go back on the timeline.") : qsTr("This cannot be undone.")
 
     function askWipe(name: string) {
         wipeDialog.node = name
@@ -25,8 +27,9 @@ Item {
         property string node
         title: qsTr("Wipe %1?").arg(node)
         body: root.session.roster.names.length > 1
-              ? qsTr("This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. This cannot be undone.")
-              : qsTr("This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.")
+              ? qsTr("This deletes the node’s data directory, including its log, vote and keys. The node then rejoins "
+                     + "as a new, empty member and catches up with the cluster. %1").arg(root.undoText)
+              : qsTr("This deletes the node’s data directory, including its log, vote and keys. %1").arg(root.undoText)
         command: node.length > 0 ? root.session.actions.nodeCommand(Actions.Wipe, node) : ""
         yes: qsTr("Wipe")
         danger: true
@@ -36,7 +39,8 @@ Item {
         id: removeDialog
         property string node
         title: qsTr("Remove %1 from the cluster?").arg(node)
-        body: qsTr("The node will be stopped and its data deleted. The other members will keep running. This cannot be undone, but you can add a new node later.")
+        body: qsTr("The node will be stopped and its data deleted. The other members will keep running, and you "
+                   + "can add a new node later. %1").arg(root.undoText)
         command: node.length > 0 ? root.session.actions.nodeCommand(Actions.Remove, node) : ""
         yes: qsTr("Remove")
         danger: true

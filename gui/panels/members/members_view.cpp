@@ -65,6 +65,7 @@ void MembersView::opened(Session* session) {
     disconnect(m_answers);
     m_refusal = {};
     m_statusPoller.clear();
+    m_promotion.cancel();  // it was meant for another cluster, or for the run before a rewind
     if (session) m_answers = connect(session->actions(), &Actions::finished, this, &MembersView::heardAnswer);
 }
 
@@ -149,7 +150,7 @@ void MembersView::refresh() {
                          learner.ready()};
     }
     m_now.whyNoVoter = session()->actions()->whyNot(control::AddNode{false});
-    const auto& learners = session()->history().live().configuration.learners;
+    const auto& learners = session()->targetState().configuration.learners;
     m_now.whyNoLearner = !m_now.whyNoVoter.isEmpty() || learners.empty()
                              ? m_now.whyNoVoter
                              : tr("Only one learner is allowed at a time. Promote %1 first, or add a voter.")
@@ -169,7 +170,11 @@ void MembersView::promote(const QString& name) {
 
 void MembersView::promoteWhenReady(const QString& name) {
     forgetRefusal();
-    m_promotion.begin(session(), name);
+    const auto begin = [self = QPointer<MembersView>(this), name] {
+        if (self) self->m_promotion.begin(self->session(), name);
+    };
+    if (session()->actions()->rewindsFirst()) return session()->actions()->whenAllowed({}, true, begin);
+    begin();
 }
 
 void MembersView::movePeerPort(const QString& name, int port) {

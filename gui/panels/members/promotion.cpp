@@ -46,8 +46,9 @@ void Promotion::look() {
     const observe::NodeId id = m_session->roster()->idOf(m_learner);
     if (!hasMember(now.configuration.learners, id)) return cancel();  // it votes, or is gone
     emit changed();
-    if (m_session->player()->past() || !learnerProgress(now).ready()) return;
-    if (m_askedAt.isValid() && m_askedAt.elapsed() < kAskLeaderEachMs) return;
+    if (m_session->player()->past() || m_session->rewind()->busy() || !learnerProgress(now).ready()) return;
+    // During a pause, the earlier request is still waiting for the clock.
+    if (m_askedAt.isValid() && (m_askedAt.elapsed() < kAskLeaderEachMs || m_session->actions()->busy())) return;
     m_askedAt.start();
     m_session->actions()->node(Actions::Promote, m_learner);
 }

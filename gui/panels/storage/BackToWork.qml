@@ -63,6 +63,7 @@ Column {
         number: 2
         title: qsTr("Defragment one node at a time")
         effect: root.view.remote ? qsTr("Use etcdctl to defragment a remote member.")
+            : !root.view.known ? qsTr("Returns the store’s free pages to the file system.")
             : qsTr("Size: %1 → %2.").arg(root.view.size(root.view.bar.size)).arg("≈" + root.view.size(root.view.afterDefragmentation.size))
         bar: root.view.afterDefragmentation
         bytes: root.view.scale
@@ -77,11 +78,15 @@ Column {
                     required property storeSizeRow row
                     implicitHeight: Theme.controlHeight * 0.85
                     implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
-                    text: row.up ? qsTr("Defragment %1 (%2)").arg(row.name).arg(root.view.size(row.size)) : row.name
+                    text: !row.up ? row.name
+                        : row.size > 0 ? qsTr("Defragment %1 (%2)").arg(row.name).arg(root.view.size(row.size))
+                                       : qsTr("Defragment %1").arg(row.name)
                     isData: !row.up
                     enabled: row.up && !root.view.remote
                     primary: root.view.next === 2 && (row.full || row.name === root.view.member && !root.view.anyFull)
-                    hint: row.up ? qsTr("Defragment %1 (frees %2)").arg(row.name).arg(root.view.size(row.free)) : qsTr("%1 is not responding").arg(row.name)
+                    hint: !row.up ? qsTr("%1 is not responding").arg(row.name)
+                        : row.size > 0 ? qsTr("Defragment %1 (frees %2)").arg(row.name).arg(root.view.size(row.free))
+                                       : ""
                     onClicked: { defragmentQuestion.member = row.name; defragmentQuestion.open() }
                 }
             }

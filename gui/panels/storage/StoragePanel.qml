@@ -85,7 +85,7 @@ Item {
             BackToWork {
                 id: steps
                 width: parent.width
-                visible: view.live && (view.whole || view.foreign)
+                visible: view.live && (view.whole || view.foreign || root.session.rewind.continuesFromHere)
                 enabled: !root.session.api.readOnly
                 view: view
             }

@@ -107,6 +107,7 @@ void StorageView::refresh() {
     }
     m_alarms.show(std::move(alarms));
     m_headline = headlineOf(chosen);
+    listStores();
     if (!m_poller.asking() && m_poll.member != m_member) ask();
     emit changed();
 }
@@ -195,6 +196,16 @@ void StorageView::listStores() {
     for (const StoreSize& size : m_poll.sizes)
         members.push_back({size.member, static_cast<double>(size.bytes), static_cast<double>(size.bytes - size.inUse),
                            size.bytes > 0, isFullOfFreePages(size, m_poll.figures.quota)});
+    // The sizes are those of the present, but the nodes that can be defragmented are those of the shown moment.
+    if (session() && session()->actions()->rewindsFirst()) {
+        const std::vector<StoreSizeRow> present = std::exchange(members, {});
+        for (const Roster::Node& shown : session()->roster()->nodes()) {
+            const auto polled = std::ranges::find(present, shown.name, &StoreSizeRow::name);
+            StoreSizeRow& row = members.emplace_back(polled == present.end() ? StoreSizeRow{shown.name} : *polled);
+            const observe::NodeState* const node = session()->view().node(shown.id);
+            row.up = node != nullptr && node->process == observe::ProcessState::running;
+        }
+    }
     m_members.show(std::move(members));
 }
 
@@ -216,7 +227,12 @@ bool StorageView::crowded() const {
     return quota() > 0 && static_cast<double>(m_bar.newest + m_bar.other) >= kNearlyFull * quota();
 }
 
-double StorageView::newest() const { return session() ? static_cast<double>(session()->history().live().revision) : 0; }
+double StorageView::newest() const { return session() ? static_cast<double>(session()->targetState().revision) : 0; }
+
+bool StorageView::compactable() const {
+    const bool rewinds = session() && session()->actions()->rewindsFirst();
+    return newest() > static_cast<double>(rewinds ? m_compactRevision : m_poll.figures.compactRevision);
+}
 
 void StorageView::compact(double revision) {
     m_usedBefore = m_bar.used();

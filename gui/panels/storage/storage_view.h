@@ -43,7 +43,7 @@ class StorageView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(int next READ next NOTIFY changed)               // the step to do next, 1 to 3; 0: none is needed
     Q_PROPERTY(bool crowded READ crowded NOTIFY changed)        // by newest versions: only deletions make room
     Q_PROPERTY(double revision READ revision NOTIFY changed)
-    Q_PROPERTY(double newest READ newest NOTIFY changed)          // revision now, to which a compaction goes
+    Q_PROPERTY(double newest READ newest NOTIFY changed)          // the revision to which a compaction goes
     Q_PROPERTY(bool compactable READ compactable NOTIFY changed)  // something was written since the last one
     Q_PROPERTY(double compactRevision READ compactRevision NOTIFY changed)
     Q_PROPERTY(raftarium::gui::Rows* members READ members CONSTANT)  // of storeSizeRow
@@ -79,7 +79,7 @@ public:
     bool crowded() const;
     double revision() const { return static_cast<double>(m_revision); }
     double newest() const;
-    bool compactable() const { return newest() > static_cast<double>(m_poll.figures.compactRevision); }
+    bool compactable() const;
     double compactRevision() const { return static_cast<double>(m_compactRevision); }
     RowModel<StoreSizeRow>* members() { return &m_members; }
     bool anyFull() const;

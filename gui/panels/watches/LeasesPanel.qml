@@ -48,7 +48,7 @@ Item {
                     onClicked: view.grant(seconds.text.length > 0 ? Number(seconds.text) : 60)
                 }
             }
-            NowNote { width: parent.width; session: root.session }
+            NowNote { width: parent.width; session: root.session; rewinds: true }
             TextLabel {
                 width: parent.width
                 visible: view.leases.count > 0

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Beside what writes: while the playhead stands in the past, it says that the act happens now all the same.
+// Beside what writes: while the playhead stands in the past, it says which moment an action applies to.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
 
 TextLabel {
     required property Session session
+    property bool rewinds: false  // the actions beside it continue the cluster from the playhead if they can
+    readonly property bool continues: rewinds && session.rewind.continuesFromHere
 
     visible: session.player.past
-    text: qsTr("You are viewing an earlier point in time. Any action you take here applies to the live cluster.")
-    color: Theme.color.warning
+    text: continues ? session.rewind.hint
+        : qsTr("You are viewing an earlier point in time. Any action you take here applies to the live cluster.")
+    color: continues ? Theme.color.accent : Theme.color.warning
     wrapMode: Text.Wrap
     font.pixelSize: Theme.smallSize
 }

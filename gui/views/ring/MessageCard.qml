@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Tells of one message or log entry (stage_card.h). A message that is held, or in flight on a paused
-// cluster, can be delivered or dropped with one click. A held one can also be duplicated.
+// Tells of one message or log entry (stage_card.h). A message that is held, or in flight in a pause or in the past,
+// can be delivered, dropped or duplicated with one click.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -65,7 +65,7 @@ Rectangle {
             readonly property real half: (column.width - (columns - 1) * spacing) / columns
             PushButton { width: parent.half; text: qsTr("Deliver"); primary: true; onClicked: root.resolved("deliver") }
             PushButton { width: parent.half; text: qsTr("Drop"); onClicked: root.resolved("drop") }
-            PushButton { visible: root.held; width: parent.half; text: qsTr("Duplicate"); onClicked: root.resolved("duplicate") }
+            PushButton { width: parent.half; text: qsTr("Duplicate"); onClicked: root.resolved("duplicate") }
             PushButton { visible: !root.flat; width: parent.half; text: qsTr("Inspect"); checkable: true; checked: root.inside; onClicked: root.inside = !root.inside }
         }
         TextLabel {

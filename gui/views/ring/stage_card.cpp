@@ -90,7 +90,12 @@ QVariantMap StageCard::ofMessage(const StageFrame& frame, const Flight& flight, 
     if (flight.end != observe::FlightEnd::flying && flight.endNs > frame.now) now.end = observe::FlightEnd::flying;
     now.held = held;
     if (!held) lines.append(endText(now, to));
-    const bool isStopped = frame.clusterPaused && flight.end == observe::FlightEnd::flying && flight.endNs != 0;
+    // A message is within reach while its link delays it. A snapshot whose transfer has begun is past that point.
+    const bool isDelayed = flight.end == observe::FlightEnd::flying
+                               ? flight.endNs != 0
+                               : flight.endNs > frame.now && frame.transferOf(message) == nullptr;
+    const bool isStopped = isDelayed && flight.sentNs <= frame.now &&
+                           (session.time()->showsPausedCluster() || session.rewind()->continuesFromHere());
     return {{QStringLiteral("heading"), held ? text(QT_TRANSLATE_NOOP("StageCard", "Held · %1")).arg(what) : what},
             {QStringLiteral("lines"), lines},
             {QStringLiteral("entries"), entries},
@@ -207,7 +212,7 @@ void StageCard::resolve(const QString& how, Session& session) const {
     control::ResolveHeld action{{sender.toStdString(), key.counter, key.incarnation}, control::HeldAction::deliver};
     if (how == QLatin1String("drop")) action.action = control::HeldAction::drop;
     if (how == QLatin1String("duplicate")) action.action = control::HeldAction::duplicate;
-    const bool wasHeld = m_flight->held;
+    const bool wasHeld = m_shown.value(QStringLiteral("held")).toBool();
     session.actions()->act(std::move(action));
     if (!wasHeld) session.selection()->clear();  // the card would cover the messages that are still in flight
 }

@@ -25,7 +25,7 @@ public:
     // flat: the heading, and what can be done.
     const QVariantMap& shown() const { return m_shown; }
     QRectF place() const { return m_place.value_or(QRectF()); }
-    // Of the held message: deliver, drop, duplicate.
+    // Of the message: deliver, drop, duplicate.
     void resolve(const QString& how, Session& session) const;
     void forget() { m_place.reset(); }  // the layout is another
 

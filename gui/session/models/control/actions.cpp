@@ -3,13 +3,13 @@
 
 #include "gui/session/models/control/actions.h"
 
+#include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/pair.h"
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
 #include "gui/session/models/control/rewind_control.h"
 #include "gui/session/models/node_knowledge.h"
@@ -40,6 +40,16 @@ std::size_t valueSize(const control::Action& action) {
                 return std::size_t{0};
         },
         action);
+}
+
+// Keys compares such an edit with the live store, and is also used to bring old values into the present.
+bool isEditInKeys(const control::Action& action) {
+    return std::holds_alternative<control::EditKey>(action) || std::holds_alternative<control::DeleteKey>(action) ||
+           std::holds_alternative<control::DeleteKeys>(action) ||
+           std::holds_alternative<control::PutBackKeys>(action) ||
+           std::holds_alternative<control::ImportKeys>(action) ||
+           std::holds_alternative<control::KeepVersions>(action) ||
+           std::holds_alternative<control::PutWithLease>(action);
 }
 
 // "demo-2", where there is none of that name yet; a copy of a copy is numbered on.
@@ -88,8 +98,8 @@ void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> 
 
 void Actions::act(control::Action action, Done done) {
     const QString command = m_player.past() ? lineOf(action) : QString();
-    const bool editsStore = std::visit([]<typename T>(const T&) { return control::StoreAction<T>; }, action);
-    whenAllowed(command, !editsStore,
+    const bool mayRewind = !isEditInKeys(action);
+    whenAllowed(command, mayRewind,
                 [this, action = std::move(action), done = std::move(done)] { start(action, done); });
 }
 
@@ -126,24 +136,30 @@ void Actions::start(const control::Action& action, const Done& done) {
     emit started(control::requestOf(action).has_value());
     ++m_running;
     if (m_running == 1) emit busyChanged();
-    m_workers.start([this, action, done, cluster = m_cluster, clients = m_clients, copy = m_both ? m_copy : QString(),
-                     command = lineOf(action)] {
+    const QString command = lineOf(action);
+    const bool runsSoon = m_rewinder != nullptr && m_rewinder->runsSoon();
+    if (control::needsOf(action).waitsForClock && m_cluster->clock()->isPaused() && !runsSoon)
+        emit toast(tr("This action is waiting for the paused cluster. Click Run or Step to let it finish."), command,
+                   false);
+    m_workers.start([this, action, done, command, cluster = m_cluster, clients = m_clients,
+                     copy = m_both ? m_copy : QString(), rewinds = m_cluster->clock()->rewinds()] {
         auto outcome = copy.isEmpty() ? clients->apply(action) : applyTo(*cluster, copy, action);
         QMetaObject::invokeMethod(
             this,
-            [this, action, done, command, outcome = std::move(outcome)] {
+            [this, action, done, command, rewinds, clusterClock = cluster->clock(), outcome = std::move(outcome)] {
                 if (done) done(outcome);
-                finish(action, command, outcome);
+                if (--m_running == 0) emit busyChanged();
+                if (!outcome && endedByRewind(outcome.error(), clusterClock->rewinds() != rewinds)) return;
+                emit finished(action, outcome);
+                tell(action, command, outcome);
             },
             Qt::QueuedConnection);
     });
 }
 
-void Actions::finish(const control::Action& action, const QString& command, const Outcome& outcome) {
-    --m_running;
-    if (m_running == 0) emit busyChanged();
-    emit finished(action, outcome);
-    tell(action, command, outcome);
+// The error code alone does not tell, because the members also reject changes with Errc::aborted.
+bool Actions::endedByRewind(const base::Error& error, bool wasRewound) const {
+    return wasRewound || (error.code == base::Errc::aborted && m_rewinder != nullptr && m_rewinder->busy());
 }
 
 void Actions::tell(const control::Action& action, const QString& command, const Outcome& outcome) {

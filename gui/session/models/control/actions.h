@@ -65,7 +65,8 @@ public:
     // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
     void whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform);
-    // Applies the action on a worker thread. A toast shows its command line, or the error.
+    // Applies the action on a worker thread. A toast shows its command line, or the error. If a rewind takes away an
+    // action that was waiting for the clock, there is no toast, and finished() is not emitted.
     void act(control::Action action) { act(std::move(action), {}); }
     using Outcome = base::Result<control::ActionOutcome>;
     // `done` gets what came of it, on the GUI thread, before the toast. It may be null, and is not called for what was
@@ -138,7 +139,7 @@ signals:
 private:
     void start(const control::Action& action, const Done& done);
     void startInOrder(std::vector<control::Action> actions);
-    void finish(const control::Action& action, const QString& command, const Outcome& outcome);
+    bool endedByRewind(const base::Error& error, bool wasRewound) const;
     void tell(const control::Action& action, const QString& command, const Outcome& outcome);
     QString keysText(const control::Action& action, const control::ActionOutcome& outcome) const;
     QString lineOf(const control::Action& action) const;
