@@ -86,24 +86,31 @@ const observe::ClusterState& StageClients::targetState() const {
     return m_view != nullptr && m_actions.rewindsFirst() ? *m_view : m_history->live();
 }
 
+std::vector<Roster::Node> StageClients::targetMembers() const {
+    if (m_actions.rewindsFirst()) return m_roster.nodes();
+    std::vector<Roster::Node> members;
+    for (const Roster::Endpoint& member : m_roster.endpoints()) members.push_back({member.id, member.name});
+    return members;
+}
+
 QString StageClients::leader() const {
     const observe::ClusterState& state = targetState();
-    const auto rank = [&state](const Roster::Endpoint& member) {
+    const auto rank = [&state](const Roster::Node& member) {
         return std::tuple(observe::canAcknowledge(state, member.id), observe::canCommit(state, member.id),
                           member.id == state.leader, observe::votersInReach(state, member.id).size());
     };
-    const auto& members = m_roster.endpoints();
+    const std::vector<Roster::Node> members = targetMembers();
     return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
 }
 
 QString StageClients::follower() const {
     const observe::ClusterState& state = targetState();
-    const auto rank = [&state, except = leader()](const Roster::Endpoint& member) {
+    const auto rank = [&state, except = leader()](const Roster::Node& member) {
         return std::tuple(observe::canAcknowledge(state, member.id),
                           std::ranges::count(state.configuration.voters, member.id), member.name != except,
                           observe::votersInReach(state, member.id).size());
     };
-    const auto& members = m_roster.endpoints();
+    const std::vector<Roster::Node> members = targetMembers();
     return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
 }
 

@@ -73,6 +73,7 @@ private:
         qint64 fromRevision = 0;
     };
     const observe::ClusterState& targetState() const;  // the one that an action would apply to
+    std::vector<Roster::Node> targetMembers() const;
     std::optional<Request> nextRequestOf(const QString& client) const;
     QString chooseClient(const Request& request, bool mayMove) const;
     QString unusedName(Kind kind) const;
