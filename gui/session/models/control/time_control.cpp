@@ -43,7 +43,7 @@ TimeControl::~TimeControl() { release(); }
 void TimeControl::release() {
     m_worker.waitForDone();
     if (!m_clock->isShared()) return;
-    if (m_auto && m_requestedSpeed != 1) (void)m_cluster->apply(control::SetClockSpeed{1});
+    if ((m_auto || m_actions.busy()) && m_requestedSpeed != 1) (void)m_cluster->apply(control::SetClockSpeed{1});
     if (m_clock->isPaused() && (m_actions.busy() || m_cluster->status().ownedHere))
         (void)m_cluster->apply(control::RunClock{});
 }
