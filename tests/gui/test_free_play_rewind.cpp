@@ -5,6 +5,7 @@
 
 #include "gui/app/content/cluster_opener.h"
 #include "gui/app/content/second_cluster.h"
+#include "gui/views/timeline/timeline_item.h"
 #include "tests/gui/free_play.h"
 #include "tests/runner/test_class.h"
 
@@ -101,16 +102,91 @@ private slots:
         QVERIFY(user.click("branchFlag") && user.click("Delete…") && user.click("Delete the branch"));
         AWAIT(user.control("branchFlag") == nullptr);
 
-        // After a node is frozen, the cluster runs on, but the later moments cannot be continued.
-        QVERIFY(user.choose(rival, "Pause (SIGSTOP)"));
-        AWAIT(user.control("Can’t go back to here: a node was frozen") != nullptr ||
-              user.control("Can’t go back to here") != nullptr);
+        // A failure stays on the timeline until it is closed.
+        session.rewind()->goTo(99);
+        AWAIT(!session.rewind()->failure().isEmpty() && user.control(session.rewind()->failure()) != nullptr);
+        QVERIFY(user.click("rewindButton"));
+        AWAIT(user.control("rewindStatus") == nullptr);
+
+        // Damage to a store cannot be repeated, so the nodes must restart before later moments can be continued.
+        QVERIFY(user.control("restartNodes") == nullptr);
+        QVERIFY(apply(control::StopNode{rival.toStdString()}) && apply(control::DamageStore{rival.toStdString(), "y"}));
+        AWAIT(user.control("restartNodes") != nullptr && showsEverything(session));
+        VERIFY_LAYOUT("cutoff");
+        session.player()->seek(session.rewind()->past().cutoff.value_or(control::Cutoff()).atNs);
+        auto* const tape = gui::findItem<gui::TimelineItem>(user.window()->contentItem());
+        for (const gui::TapeLabel& note : tape->notes()->rows())
+            QVERIFY(note.kind != "cutoff" || note.place >= tape->playheadX() - 1);
+        QVERIFY(user.click("restartNodes"));
+        AWAIT(!session.rewind()->busy() && !session.rewind()->hasCutoff());
+        session.player()->seek(momentNs);
+        QVERIFY(session.rewind()->hint().contains("the nodes restarted"));
 
         user.window()->property("opener").value<gui::ClusterOpener*>()->openPath(file);
         AWAIT(session.clusterName() == "saved-write" && session.controllable());
         AWAIT(fateOfWrite(session) == observe::EntryFate::committed && workingLeader(user) == holder);
         QVERIFY(session.time()->showsPausedCluster());
         QCOMPARE(session.summary()->stoppedNodes(), 1);
+    }
+
+    void aPauseAndThePastOfferTheSameActions() {
+        MouseUser user;
+        QVERIFY(explore(user));
+        gui::Session& session = user.session();
+        control::Cluster& cluster = *session.actions()->cluster();
+        const auto apply = [&cluster](const control::Action& action) { return cluster.apply(action).ok(); };
+        const QString leader = workingLeader(user);
+        QStringList notices, errors;
+        const QObject listener;
+        connect(session.actions(), &gui::Actions::toast, &listener,
+                [&](const QString& text, const QString&, bool bad) { (bad ? errors : notices).append(text); });
+
+        QVERIFY(user.click("pauseButton"));
+        AWAIT(session.time()->showsPausedCluster() && cluster.clock()->isPaused());
+        const observe::TimeNs pausedNs = session.clusterNow();
+        const auto appendOfWrite = [&] {
+            for (const observe::Flight& flight : session.history().flights(pausedNs, session.clusterNow()))
+                if (flight.sentNs > pausedNs && flight.message.entryCount > 0) return flight;
+            return observe::Flight();
+        };
+        QVERIFY(user.click("barWrite"));
+        AWAIT(appendOfWrite().endNs != 0 && showsEverything(session));
+        const observe::TimeNs momentNs = session.player()->atNs();
+        const telemetry::MessageKey append = appendOfWrite().message.key;
+
+        // The new member waits for the clock, and blocks neither Step nor a rewind.
+        QVERIFY(user.click("clusterMenuButton"));
+        AWAIT(user.control("Add learner") != nullptr);
+        QVERIFY(user.control("Fork this cluster") == nullptr);
+        QVERIFY(user.click("Add learner"));
+        AWAIT(notices.join(' ').contains("waiting for the paused cluster"));
+        while (appendOfWrite().end == observe::FlightEnd::flying) {
+            QVERIFY(apply(control::StepClock{}));
+            AWAIT(showsEverything(session));
+        }
+        session.player()->seek(momentNs);
+        session.selection()->select(append);
+        AWAIT(user.control("Deliver") != nullptr && user.control("Drop") != nullptr);
+        QVERIFY(user.click("Duplicate"));
+        AWAIT(!session.rewind()->busy() && !session.actions()->busy() && showsEverything(session));
+        AWAIT(std::ranges::any_of(
+            session.history().flights(pausedNs, session.clusterNow()),
+            [&](const observe::Flight& one) { return one.message.key == append && one.duplicated; }));
+        QCOMPARE(errors, QStringList());
+        QCOMPARE(session.roster()->names().size(), 5);
+
+        // The leader of the shown moment can be killed, although it has been removed since and another node is frozen.
+        const QString frozen = session.clients()->follower();
+        QVERIFY(apply(control::SetClockSpeed{4}) && apply(control::RunClock{}));
+        QVERIFY(apply(control::RemoveNode{leader.toStdString()}) && apply(control::PauseNode{frozen.toStdString()}));
+        QVERIFY(apply(control::StopClock{}));
+        AWAIT(session.roster()->endpoints().size() == 4 && session.time()->showsPausedCluster());
+        session.player()->seek(momentNs);
+        QVERIFY(user.click("barKillLeader"));
+        AWAIT(session.player()->following() && session.summary()->stoppedNodes() == 1);
+        QCOMPARE(session.view().node(session.roster()->idOf(leader))->process, observe::ProcessState::stopped);
+        QCOMPARE(session.view().node(session.roster()->idOf(frozen))->process, observe::ProcessState::running);
+        QCOMPARE(errors, QStringList());
     }
 };
 
