@@ -198,7 +198,13 @@ base::Status Rewinder::startRecording(const SharedPast& past) {
 void Rewinder::followNodes() {
     const std::optional<Cutoff>& cutoff = m_driver.run().cutoff;
     const bool isLoaded = cutoff && cutoff->reason == Cutoff::Reason::load;
-    if (m_recorder) m_recorder->follow(isLoaded ? std::vector<NodeSpec>() : m_parts.table.spec().nodes);
+    if (!m_recorder) return;
+    const ClusterSpec spec = m_parts.table.spec();
+    m_recorder->follow(isLoaded ? std::vector<NodeSpec>() : spec.nodes);
+    if (!isLoaded) return;
+    // Otherwise the nodes' last recorded state would pass for their state at the end of the run.
+    for (const NodeSpec& node : spec.nodes)
+        m_recorder->add({m_clock.stamp(), node.id, 0, observe::StreamEnded{"not recorded under load"}});
 }
 
 void Rewinder::flushRecording() {
