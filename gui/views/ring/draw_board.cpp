@@ -69,23 +69,31 @@ Note noteOf(const StageFrame& frame, const MatrixRow& row, const observe::LogEnt
     return {QCoreApplication::translate("Ring", "%1 behind").arg(count), QStringLiteral("−") + count};
 }
 
-void drawRowLabels(ShapeList& shapes, const StageFrame& frame) {
+void drawNames(ShapeList& shapes, const MatrixFrame& matrix, const QRectF& area) {
+    const MatrixLayout& layout = matrix.layout;
+    Lettering look{
+        .color = {}, .pixels = static_cast<int>(layout.metrics.small), .weight = QFont::Bold, .across = Qt::AlignLeft};
+    const qreal width = layout.columns.left() - area.left() - layout.gap;
+    std::vector<QString> names;
+    names.reserve(matrix.view.rows.size());
+    for (const MatrixRow& row : matrix.view.rows) names.push_back(row.name);
+    names = shortNames(names, look, width);
+    for (std::size_t place = 0; place < names.size(); ++place) {
+        look.color = isDown(matrix.view.rows[place].node) ? matrix.palette->dim : matrix.palette->text;
+        shapes.text({area.left(), matrix.rowTops[place], width, layout.rowHeight}, names[place], look);
+    }
+}
+
+void drawNotes(ShapeList& shapes, const StageFrame& frame) {
     const MatrixFrame& matrix = *frame.matrix;
     const MatrixLayout& layout = matrix.layout;
     const Palette& palette = *frame.palette;
     const QRectF& area = frame.board->logs;
-    Lettering name{
-        .color = {}, .pixels = static_cast<int>(layout.metrics.small), .weight = QFont::Bold, .across = Qt::AlignLeft};
-    const qreal namesWidth = layout.columns.left() - area.left() - layout.gap;
-    const std::vector<QString> names =
-        shortNames(std::vector<QString>(frame.names.begin(), frame.names.end()), name, namesWidth);
     const qreal notesLeft =
         (matrix.columns.empty() ? layout.columns.right() : matrix.columns.back().right()) + 1.5 * layout.gap;
     const observe::LogEntry* const waiting = waitingEntry(matrix);
-    for (std::size_t place = 0; place < names.size(); ++place) {
+    for (std::size_t place = 0; place < matrix.view.rows.size(); ++place) {
         const MatrixRow& row = matrix.view.rows[place];
-        name.color = isDown(row.node) ? palette.dim : palette.text;
-        shapes.text({area.left(), matrix.rowTops[place], namesWidth, layout.rowHeight}, names[place], name);
         const Note note = hasFacet(row.node, observe::Facet::log) ? noteOf(frame, row, waiting) : Note();
         const Lettering look{.color = note.isLoss ? palette.danger : palette.dim,
                              .pixels = static_cast<int>(layout.metrics.body),
@@ -97,17 +105,15 @@ void drawRowLabels(ShapeList& shapes, const StageFrame& frame) {
     }
 }
 
-void drawIndexes(ShapeList& shapes, const StageFrame& frame) {
-    const MatrixFrame& matrix = *frame.matrix;
+void drawIndexes(ShapeList& shapes, const MatrixFrame& matrix, const QRectF& area) {
     const MatrixLayout& layout = matrix.layout;
-    const Lettering look{.color = frame.palette->dim, .pixels = static_cast<int>(layout.metrics.body)};
+    const Lettering look{.color = matrix.palette->dim, .pixels = static_cast<int>(layout.metrics.body)};
     for (const MatrixColumn& column : matrix.columns)
         shapes.text({column.left, layout.header, column.width, layout.headerHeight},
                     (column.index == matrix.view.foldedIndex ? QStringLiteral("1–") : QString()) +
                         QString::number(column.index),
                     look);
-    const QRectF corner(frame.board->logs.left(), layout.header, layout.columns.left() - frame.board->logs.left(),
-                        layout.headerHeight);
+    const QRectF corner(area.left(), layout.header, layout.columns.left() - area.left(), layout.headerHeight);
     drawFirstFittingText(shapes, corner, {QCoreApplication::translate("Views", "Logs")},
                          {.color = look.color, .pixels = look.pixels, .across = Qt::AlignLeft, .isData = false},
                          look.pixels);
@@ -157,13 +163,18 @@ void drawMeterRow(ShapeList& shapes, const StageFrame& frame) {
 }  // namespace
 }  // namespace draw_board
 
+void drawBoardLogs(ShapeList& shapes, const MatrixFrame& matrix, const BoardLayout& board) {
+    drawMatrixEntries(shapes, matrix);
+    draw_board::drawIndexes(shapes, matrix, board.logs);
+    draw_board::drawNames(shapes, matrix, board.logs);
+}
+
 void drawBoard(ShapeList& shapes, const StageFrame& frame) {
     const BoardLayout& board = *frame.board;
     shapes.line({board.ringWidth, board.logs.top() + board.smallText / 2.0}, {board.ringWidth, board.clients.bottom()},
                 1, frame.palette->line);
-    drawMatrixEntries(shapes, *frame.matrix);
-    draw_board::drawIndexes(shapes, frame);
-    draw_board::drawRowLabels(shapes, frame);
+    drawBoardLogs(shapes, *frame.matrix, board);
+    draw_board::drawNotes(shapes, frame);
     draw_board::drawMeterRow(shapes, frame);
     shapes.beginPart();
     drawClientRows(shapes, frame.clients, clientRowsOf(board, frame.clients.size()), *frame.palette);

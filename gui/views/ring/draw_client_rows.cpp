@@ -18,11 +18,12 @@ namespace {
 
 constexpr qreal kLineHeight = 1.2;  // times the text size
 
-void fillRows(ClientRows& rows, const QRectF& area, std::size_t count, qreal maxPitch, qreal minPitch) {
+void fillRows(ClientRows& rows, const QRectF& area, std::size_t count, std::size_t reserved, qreal maxPitch,
+              qreal minPitch) {
     rows.heading = {area.left(), area.top(), area.width(), 1.5 * rows.smallText};
     const qreal room = area.height() - rows.heading.height();
     const qreal pitch =
-        std::floor(std::clamp(room / static_cast<qreal>(std::max<std::size_t>(count, 4)), minPitch, maxPitch));
+        std::floor(std::clamp(room / static_cast<qreal>(std::max(count, reserved)), minPitch, maxPitch));
     const qreal gap = std::round(0.2 * rows.text);
     for (qreal top = 0; rows.rows.size() < count && top + pitch <= room + 1; top += pitch)
         rows.rows.emplace_back(area.left(), std::round(rows.heading.bottom() + top), area.width(), pitch - gap);
@@ -98,7 +99,8 @@ void drawRow(ShapeList& shapes, const ShownClient& client, const QRectF& row, co
 
 ClientRows clientRowsOf(const BoardLayout& board, std::size_t clients) {
     ClientRows rows{.heading = {}, .rows = {}, .text = board.text, .smallText = board.smallText};
-    client_rows::fillRows(rows, board.clients, clients, 2.6 * board.text, 1.5 * board.smallText);
+    client_rows::fillRows(rows, board.clients, clients, board.reservedClientRows, 2.6 * board.text,
+                          1.5 * board.smallText);
     return rows;
 }
 
@@ -126,7 +128,8 @@ void drawClientColumn(ShapeList& shapes, const ViewInput& input, const QRectF& c
     const std::vector<ShownClient> clients = shownClients(input, nullptr);
     const int text = minTextPixels(input);
     ClientRows rows{.heading = {}, .rows = {}, .text = text, .smallText = std::max(15, text * 4 / 5), .stacked = true};
-    client_rows::fillRows(rows, column.adjusted(0, text / 2.0, -text, -text), clients.size(), 4.4 * text, 3.2 * text);
+    client_rows::fillRows(rows, column.adjusted(0, text / 2.0, -text, -text), clients.size(), 4, 4.4 * text,
+                          3.2 * text);
     drawClientRows(shapes, clients, rows, *input.palette);
     for (std::size_t i = 0; i < rows.rows.size(); ++i)
         output.hitAreas.push_back({.rect = rows.rows[i], .tooltip = clients[i].description(*input.state)});

@@ -16,7 +16,6 @@ namespace {
 
 constexpr qreal kReferenceWidth = 1300, kReferenceHeight = 490;  // of the stage at scale 1
 constexpr qreal kRingShare = 0.52;
-constexpr qreal kClientRows = 4;    // always have room
 constexpr qreal kCellShare = 0.86;  // of a row's height
 
 MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>& nodes, bool showsWrites, int minText) {
@@ -66,11 +65,14 @@ qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
     return std::ceil(std::max(std::min(width, 7.5 * metrics.small) + 0.85 * metrics.small, indexWidth));
 }
 
-std::vector<MatrixColumn> columnsFrom(const MatrixFrame& frame, std::uint64_t first) {
+}  // namespace
+}  // namespace ring_board
+
+std::vector<MatrixColumn> boardColumns(const MatrixFrame& frame, std::uint64_t first) {
     std::vector<MatrixColumn> columns;
     qreal left = frame.layout.columns.left();
     for (std::uint64_t index = first; index <= frame.view.lastIndex; ++index) {
-        const qreal width = columnWidth(frame, index);
+        const qreal width = ring_board::columnWidth(frame, index);
         if (!columns.empty() && left + width > frame.layout.columns.right() + 0.5) break;
         columns.push_back({index, left, width});
         left += width + frame.layout.gap;
@@ -78,19 +80,15 @@ std::vector<MatrixColumn> columnsFrom(const MatrixFrame& frame, std::uint64_t fi
     return columns;
 }
 
-// Returns the first index of the most columns that fit if `last` is the last one.
-std::uint64_t firstIndexBefore(const MatrixFrame& frame, std::uint64_t last) {
-    qreal room = frame.layout.columns.width() - columnWidth(frame, last);
+std::uint64_t firstBoardIndex(const MatrixFrame& frame, std::uint64_t last) {
+    qreal room = frame.layout.columns.width() - ring_board::columnWidth(frame, last);
     std::uint64_t first = last;
     for (; first > frame.view.firstIndex; --first) {
-        room -= columnWidth(frame, first - 1) + frame.layout.gap;
+        room -= ring_board::columnWidth(frame, first - 1) + frame.layout.gap;
         if (room < 0) break;
     }
     return first;
 }
-
-}  // namespace
-}  // namespace ring_board
 
 BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve) {
     using namespace ring_board;
@@ -103,7 +101,8 @@ BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve) {
     const qreal width = input.size.width() - margin - left, bottom = input.size.height() - std::max(bottomReserve, top);
     const auto rows = static_cast<qreal>(std::max<std::size_t>(input.nodes.size(), 1));
     const qreal clients =
-        board.headingHeight() + kClientRows * (rows <= 5 ? 2.2 * board.text : (rows <= 7 ? 2 : 1.5) * board.smallText);
+        board.headingHeight() + static_cast<qreal>(board.reservedClientRows) *
+                                    (rows <= 5 ? 2.2 * board.text : (rows <= 7 ? 2 : 1.5) * board.smallText);
     const qreal aroundRows = board.headingHeight() + board.meterHeight();
     board.logRowHeight = std::floor(std::min((bottom - top - clients - aroundRows) / rows, 2.3 * board.text));
     board.logs = {left, top, width, aroundRows + rows * board.logRowHeight};
@@ -126,9 +125,9 @@ MatrixFrame boardMatrix(const ViewInput& input, const std::vector<ViewNode>& nod
     for (const observe::Subject& subject : input.selection)
         if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) frame.selected = *entry;
     if (view.lastIndex == 0) return frame;
-    std::uint64_t first = ring_board::firstIndexBefore(frame, view.lastIndex);
+    std::uint64_t first = firstBoardIndex(frame, view.lastIndex);
     if (input.captionEntry >= view.firstIndex) first = std::min(first, input.captionEntry);
-    frame.columns = ring_board::columnsFrom(frame, first);
+    frame.columns = boardColumns(frame, first);
     return frame;
 }
 

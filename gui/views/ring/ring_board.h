@@ -20,10 +20,12 @@ struct BoardLayout {
     qreal scale = 1;                // 1 in a window of 1366×768
     int text = 20, smallText = 16;  // pixels
     qreal logRowHeight = 0;
+    std::size_t reservedClientRows = 4;  // these always have room
+    qreal notesWidthInEm = 6.8;          // to the right of the columns
 
     qreal headingHeight() const { return 1.5 * smallText; }
     qreal meterHeight() const { return 1.6 * smallText; }
-    qreal notesWidth() const { return 6.8 * smallText; }
+    qreal notesWidth() const { return notesWidthInEm * smallText; }
 };
 
 BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve);
@@ -31,5 +33,12 @@ BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve);
 // Returns the logs of `nodes`, in that order. It has as many of the newest entries as fit, and always the caption's.
 MatrixFrame boardMatrix(const ViewInput& input, const std::vector<ViewNode>& nodes, const BoardLayout& board,
                         bool showsWrites);
+// Returns as many columns as fit, from the index `first` on.
+std::vector<MatrixColumn> boardColumns(const MatrixFrame& frame, std::uint64_t first);
+// Returns the first index of the most columns that fit if `last` is the last one.
+std::uint64_t firstBoardIndex(const MatrixFrame& frame, std::uint64_t last);
+
+// Draws the cells, their indexes and the nodes' names.
+void drawBoardLogs(ShapeList& shapes, const MatrixFrame& matrix, const BoardLayout& board);
 
 }  // namespace raftarium::gui
