@@ -85,6 +85,7 @@ void Session::post(std::vector<observe::Event> events) { m_queue.push(std::move(
 
 void Session::reset() {
     m_rewind.setCluster(nullptr);
+    m_branches.setCluster(nullptr);
     m_time.setCluster(nullptr);
     clearHistory();
 }
@@ -148,6 +149,7 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     m_cluster = std::move(cluster);
     m_time.setCluster(m_cluster);
     m_rewind.setCluster(m_cluster);
+    m_branches.setCluster(m_cluster);
     m_rewinds = m_time.clock()->rewinds();
     m_api.setClock(m_time.clock());
     m_actions.setCluster(clusterName, m_cluster);
@@ -201,7 +203,7 @@ void Session::release(const QObject* follower) {
     for (const QObject* part : std::initializer_list<const QObject*>{
              this,       &m_player, &m_marks,      &m_roster, &m_selection, &m_links,   &m_why,
              &m_summary, &m_feed,   &m_invariants, &m_api,    &m_offline,   &m_actions, &m_clients,
-             &m_faults,  &m_load,   &m_chaos,      &m_views,  &m_time,      &m_rewind})
+             &m_faults,  &m_load,   &m_chaos,      &m_views,  &m_time,      &m_rewind,  &m_branches})
         part->disconnect(follower);
 }
 

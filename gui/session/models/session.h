@@ -13,6 +13,7 @@
 #include "cluster/observe/timeline_view.h"
 #include "gui/session/models/cluster_api.h"
 #include "gui/session/models/control/actions.h"
+#include "gui/session/models/control/branch_control.h"
 #include "gui/session/models/control/chaos_control.h"
 #include "gui/session/models/control/fault_settings.h"
 #include "gui/session/models/control/load_control.h"
@@ -58,6 +59,7 @@ class Session : public QObject {
     Q_PROPERTY(raftarium::gui::Player* player READ player CONSTANT)
     Q_PROPERTY(raftarium::gui::TimeControl* time READ time CONSTANT)
     Q_PROPERTY(raftarium::gui::RewindControl* rewind READ rewind CONSTANT)
+    Q_PROPERTY(raftarium::gui::BranchControl* branches READ branches CONSTANT)
     Q_PROPERTY(raftarium::gui::Marks* marks READ marks CONSTANT)
     Q_PROPERTY(raftarium::gui::Roster* roster READ roster CONSTANT)
     Q_PROPERTY(raftarium::gui::Selection* selection READ selection CONSTANT)
@@ -112,8 +114,6 @@ public:
     // Takes in what came, moves the playhead, refreshes the parts. FramePulse calls it, when frameWaitMs() says.
     Q_INVOKABLE void advance(qreal seconds);
     void retranslate();  // the language has changed
-    // Replaces a name that depends on the language, such as a branch's title. Call retranslate() afterward.
-    void setClusterName(const QString& name) { m_clusterName = name; }
     // Something on screen moves by itself for so long (a node that glides to its place, a flash): frames come until
     // then. 0: one frame, because something else than time has changed what is shown.
     Q_INVOKABLE void keepMoving(qreal seconds);
@@ -156,6 +156,8 @@ public:
     const TimeControl* time() const { return &m_time; }
     RewindControl* rewind() { return &m_rewind; }
     const RewindControl* rewind() const { return &m_rewind; }
+    BranchControl* branches() { return &m_branches; }
+    const BranchControl* branches() const { return &m_branches; }
     Marks* marks() { return &m_marks; }
     const Marks* marks() const { return &m_marks; }
     Roster* roster() { return &m_roster; }
@@ -244,7 +246,8 @@ private:
     LoadControl m_load;
     ChaosControl m_chaos;
     TimeControl m_time{m_player, m_actions};  // late, because the others may wait for a paused cluster when they end
-    RewindControl m_rewind{m_player, m_actions, m_time};  // last, because the clock waits for a rewind
+    RewindControl m_rewind{m_player, m_actions, m_time};  // later, because the clock waits for a rewind
+    BranchControl m_branches{m_rewind, m_actions};
 };
 
 }  // namespace raftarium::gui
