@@ -20,7 +20,7 @@ PopupMenu {
     property bool freePlay: true  // an exercise's cluster cannot be reset or deleted
     property bool temporary: false  // nor can the copy of a lesson's cluster
     readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
-    readonly property BranchMenu branchMenu: BranchMenu { parent: root.parent; rewind: root.session.rewind }
+    readonly property BranchMenu branchMenu: BranchMenu { parent: root.parent; session: root.session }
     readonly property bool isLocal: session.controllable && !can.remote
     readonly property int nodes: session.roster.names.length
     readonly property bool isOff: nodes > 0 && session.summary.stoppedNodes >= nodes
@@ -78,7 +78,7 @@ PopupMenu {
         offered: count > 0
 
         Instantiator {
-            model: root.session.rewind.branches
+            model: root.session.branches.rows
             delegate: MenuEntry {
                 required property branchRow row
 

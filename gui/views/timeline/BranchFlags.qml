@@ -57,5 +57,5 @@ Item {
             }
         }
     }
-    BranchMenu { id: menu; rewind: root.session.rewind }
+    BranchMenu { id: menu; session: root.session }
 }

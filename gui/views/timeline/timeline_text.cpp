@@ -169,7 +169,9 @@ void TimelineItem::refreshNotes() {
     const std::vector<control::Branch>& branches = rewind.past().branches;
     for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch)  // the newest first
         if (branch->seed == rewind.past().seed && xOf(branch->forkNs) < width())
-            putNear(branch->forkNs, {RewindControl::titleOf(*branch), tr("Branch %1").arg(branch->number)},
+            putNear(branch->forkNs,
+                    {session()->branches()->elidedTitleOf(branch->number, 26),
+                     session()->branches()->elidedTitleOf(branch->number, 13), tr("Branch %1").arg(branch->number)},
                     QStringLiteral("branch"), branch->number);
     if (player.past()) {
         const qreal left = std::max(0.0, xOf(player.atNs())), right = std::min(width(), xOf(player.edgeNs()));
