@@ -247,11 +247,15 @@ T.ApplicationWindow {
         sourceComponent: BranchPlayer {
             second: window.second
             session: window.second.watched
-            rewind: window.session.rewind
+            branches: window.session.branches
             picture: page.picture
             looks: panes.looks
         }
         // qmllint enable unqualified
+    }
+    Connections {
+        target: window.session.branches
+        function onCompareRequested() { workspaces.show("cluster") }
     }
     KeySheet { id: sheet }
     AboutDialog { id: about }
@@ -292,7 +296,8 @@ T.ApplicationWindow {
             session: window.session
             mode: window.mode
             mirrored: page.pictures
-            secondSession: window.second?.session ?? null
+            second: window.second
+            comparedIndex: page.scene.comparedIndex
             lessons: window.lessons
             laboratory: window.laboratory
             onLeft: window.presenting = false
@@ -341,6 +346,7 @@ T.ApplicationWindow {
         id: keys
         stageShown: workspaces.stageShown
         session: window.session
+        second: window.second
         focused: window.activeFocusItem
         panes: panes
         pictures: page.pictures

@@ -4,6 +4,7 @@
 // This test goes back in the real window, changes one thing, and compares the two outcomes.
 
 #include "gui/app/content/cluster_opener.h"
+#include "gui/app/content/comparison_item.h"
 #include "gui/app/content/second_cluster.h"
 #include "gui/views/timeline/timeline_item.h"
 #include "tests/gui/free_play.h"
@@ -24,6 +25,17 @@ observe::EntryFate fateOfWrite(const gui::Session& session) {
 
 bool showsEverything(const gui::Session& session) {
     return session.player()->following() && session.player()->atNs() >= session.clusterNow();
+}
+
+bool comparisonShows(const MouseUser& user, const QString& text) {
+    const auto* const item = qobject_cast<const gui::ComparisonItem*>(user.control("comparison"));
+    return item != nullptr && std::ranges::count(item->shapes().texts(), text, &gui::LetteredText::text) > 0;
+}
+
+bool renameBranch(MouseUser& user, const QString& title) {
+    if (!user.click("branchFlag") || !user.click("Rename…") || !user.click("branchTitle")) return false;
+    user.control("branchTitle")->setProperty("text", title);
+    return user.click("Rename");
 }
 
 class TestFreePlayRewind : public QObject {
@@ -80,15 +92,36 @@ private slots:
         };
         QCOMPARE(std::ranges::count_if(session.timeline().terms(), leadsTerm), 1);
 
-        QVERIFY(user.click("Branch 1: timeout " + rival) && user.click("Show side by side"));
-        const auto* const second = user.window()->property("second").value<gui::SecondCluster*>();
-        AWAIT(second->session() != nullptr && fateOfWrite(*second->session()) == observe::EntryFate::superseded);
+        const gui::BranchControl& branches = *session.branches();
+        AWAIT(branches.titleOf(1).contains(rival));
+        const QString title = branches.titleOf(1);
+        QVERIFY(branches.currentRunTitle(1).contains(holder));
+
+        // Both endings are shown, wherever the playhead was.
         QVERIFY(user.click("pauseButton"));
-        VERIFY_LAYOUT("branch-beside");
+        AWAIT(session.time()->showsPausedCluster());
+        session.player()->seek(momentNs);
+        QVERIFY(user.click("branchFlag") && user.click("Compare"));
+        AWAIT_CAPTION("The outcome differs for Alice.");
+        QVERIFY(user.caption().startsWith("The logs differ at index"));
+        QVERIFY(comparisonShows(user, title) && comparisonShows(user, branches.currentRunTitle(1)));
+        const auto* const second = user.window()->property("second").value<gui::SecondCluster*>();
+        QVERIFY(fateOfWrite(*second->compared()) == observe::EntryFate::superseded && second->sharedIndex() > 0);
+        VERIFY_LAYOUT("compare");
         user.useLanguage("zh_CN");
-        AWAIT(second->session()->clusterName().startsWith(QStringLiteral("分支 1")));
+        AWAIT(second->branchTitle().startsWith(QStringLiteral("分支 1")));
+        QVERIFY(!second->branchTitle().contains("time"));
         user.useLanguage("en");
-        AWAIT(second->session()->clusterName() == "Branch 1: timeout " + rival);
+        session.player()->seek(momentNs - 1);
+        AWAIT_CAPTION("The logs are the same.");
+
+        QVERIFY(renameBranch(user, " <b>Lost</b>  %1 "));
+        AWAIT(comparisonShows(user, "Branch 1: <b>Lost</b> %1"));
+        QVERIFY(renameBranch(user, {}));
+        AWAIT(comparisonShows(user, title));
+        QVERIFY(user.click("closeComparison"));
+        AWAIT(user.control("comparison") == nullptr && user.control("barWrite") != nullptr);
+        session.player()->follow();
 
         QTemporaryDir folder;
         const QString file = folder.filePath("Saved write.situation");

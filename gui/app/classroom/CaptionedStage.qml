@@ -30,6 +30,7 @@ Rectangle {
     readonly property Pictures pictures: stage
     readonly property CaptionBand caption: band
     readonly property bool comparesEngines: beside.active && mode.inLesson
+    readonly property real comparedIndex: (comparison.item as Comparison)?.firstIndex ?? 0
     readonly property bool sidePanelOpen: sidePanel.open
     readonly property bool moving: sidePanel.moving || ((lessonCaption.item as LessonCaption)?.moving ?? false)
 
@@ -48,7 +49,7 @@ Rectangle {
         width: beside.active ? (root.width - root.spacing) / 2
                              : root.width - sidePanel.takenWidth - breakRaft.before - breakRaft.after
         session: root.session
-        visible: !root.empty && !root.preparing && !sidePanel.alone
+        visible: !root.empty && !root.preparing && !sidePanel.alone && !comparison.active
         bare: root.bare
         second: breakRaft.before > 0
         titleWidth: title.visible && name !== "ring" ? title.nameWidth + Theme.gapLarge : 0
@@ -103,6 +104,15 @@ Rectangle {
             inLesson: root.mode.inLesson
             looks: stage.looks
             visible: !root.preparing && !sidePanel.open
+        }
+    }
+    Loader {
+        id: comparison
+        active: root.second !== null && root.second.compared !== null
+        anchors.fill: stage
+        sourceComponent: Comparison {
+            session: root.session
+            second: root.second
         }
     }
     LessonSidePanel {
@@ -178,7 +188,8 @@ Rectangle {
         visible: !root.mode.guided
         session: root.session
         showsCommands: root.panes.commandsShown
-        instruction: stage.partitionTool ? qsTr("Drag a line between nodes to partition them.") : ""
+        instruction: (comparison.item as Comparison)?.summary
+                     ?? (stage.partitionTool ? qsTr("Drag a line between nodes to partition them.") : "")
     }
 
     // Captions and exports switch the view through the session.

@@ -20,7 +20,10 @@ ZoomedWindow {
     required property Pictures mirrored
     required property LessonPlayer lessons  // may be null
     property Laboratory laboratory: null
-    property Session secondSession: null  // of a cluster that runs beside the first
+    property SecondCluster second: null
+    readonly property Session secondSession: second?.session ?? null  // of a cluster that runs beside the first
+    readonly property bool comparing: (second?.compared ?? null) !== null
+    property real comparedIndex: 0  // see ComparisonItem.firstIndex
     required property WindowMode mode
     property real magnification: 1
     readonly property bool preparing: lessons?.preparing ?? false
@@ -87,7 +90,7 @@ ZoomedWindow {
         Pictures {
             id: picture
             anchors { left: parent.left; top: caption.bottom; bottom: time.top; leftMargin: Theme.gapLarge + broken.before; topMargin: Theme.gapSmall; bottomMargin: Theme.gap }
-            visible: !window.preparing && !question.alone
+            visible: !window.preparing && !question.alone && !window.comparing
             width: beside.active ? (sheet.stageWidth - Theme.gap) / 2 : sheet.stageWidth
             session: window.session
             current: window.mirrored.current
@@ -95,6 +98,19 @@ ZoomedWindow {
             looks: window.mirrored.looks
             teaching: window.mirrored.teaching
             bare: true
+        }
+        Card {
+            anchors.fill: picture
+            visible: window.comparing
+            color: Theme.color.stage
+
+            ComparisonItem {
+                id: comparison
+                anchors { fill: parent; margins: Theme.gap; leftMargin: Theme.gapLarge; rightMargin: Theme.gapLarge }
+                session: window.session
+                second: window.second
+                firstIndex: window.comparedIndex
+            }
         }
         StageLabel {
             stage: picture
@@ -192,7 +208,7 @@ ZoomedWindow {
             objectName: "presentedCaption"
             anchors { left: parent.left; right: joinCard.visible ? joinCard.left : parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: (joinCard.visible ? 3 : 2) * Math.ceil(1.28 * Theme.captionSize)
-            text: window.mode.breakRaft ? window.laboratory.sentence : news.text
+            text: window.mode.breakRaft ? window.laboratory.sentence : window.comparing ? comparison.summary : news.text
             visible: !window.mode.inLesson
             textFormat: Text.PlainText
             color: Theme.color.text

@@ -22,6 +22,7 @@ Item {
     required property Timeline timeline
     required property Inspector inspector
     required property StepButtons stepButtons
+    property SecondCluster second: null
     property bool guided: false    // the arrows go through the lesson
     property bool asking: false    // A to D answer its question
     property bool stageShown: true // other workspaces leave only the keys for appearance and help
@@ -39,6 +40,8 @@ Item {
             focused.focus = false
         else if (pictures.partitionTool)
             pictures.partitionTool = false
+        else if (second?.compared)
+            second.close()
         else if (panes.stageAlone)
             panes.stageAlone = false
         else {

@@ -27,8 +27,6 @@ Item {
         session: root.session
         current: root.picture
         second: true
-        titleWidth: root.second.branch > 0 ? Math.max(0, title.x + title.width + Theme.gap - cornerWidth) : 0
-        footerHeight: root.second.branch > 0 ? 2.8 * Theme.bodySize : 0
         offersActions: !root.inLesson
         teaching: root.inLesson
         visible: !blank.visible
@@ -56,26 +54,9 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: !root.inLesson
             text: "✕"
-            hint: root.second.branch > 0 ? qsTr("Stop showing the branch")
-                                         : qsTr("Stop the second cluster and keep its data")
+            hint: qsTr("Stop the second cluster and keep its data")
             onClicked: root.second.close()
         }
-    }
-    // A branch has no action bar, so its caption takes that place.
-    TextLabel {
-        objectName: "branchCaption"
-        anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
-        anchors.bottomMargin: Theme.gap
-        height: pictures.footerHeight
-        visible: root.second.branch > 0
-        text: root.second.hasEnded ? qsTr("At the end of the branch: %1").arg(caption.text) : caption.text
-        font.pixelSize: Theme.titleSize
-        wrapMode: Text.Wrap
-        maximumLineCount: 2
-        fontSizeMode: Text.Fit
-        minimumPixelSize: Theme.bodySize
-
-        Caption { id: caption; session: root.second.branch > 0 ? root.session : null }
     }
     Questions { id: questions; session: root.session }
 }

@@ -15,7 +15,7 @@ T.Popup {
 
     required property SecondCluster second
     required property Session session  // of the branch
-    required property RewindControl rewind
+    required property BranchControl branches
     property alias picture: pictures.current
     property alias looks: pictures.looks
 
@@ -41,7 +41,7 @@ T.Popup {
         TextLabel {
             width: buttons.x - Theme.gapLarge
             height: buttons.height
-            text: root.session.clusterName
+            text: root.second.branchTitle
             isData: true
             font.pixelSize: Theme.headingSize
             font.weight: Font.DemiBold
@@ -52,12 +52,9 @@ T.Popup {
             spacing: Theme.gap
 
             PushButton {
-                text: root.rewind.goToText
-                hint: root.rewind.goToHint
-                onClicked: {
-                    root.rewind.goTo(root.second.branch)
-                    root.second.close()
-                }
+                text: root.branches.goToText
+                hint: root.branches.goToHint
+                onClicked: root.second.goToBranch()
             }
             PushButton { text: qsTr("Close"); primary: true; onClicked: root.second.close() }
         }

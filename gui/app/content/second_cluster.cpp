@@ -3,8 +3,12 @@
 
 #include "gui/app/content/second_cluster.h"
 
+#include "gui/session/models/run_later.h"
 #include "gui/session/models/text/say.h"
 
+#include <QPointer>
+
+#include <algorithm>
 #include <utility>
 
 namespace raftarium::gui {
@@ -14,11 +18,12 @@ SecondCluster::SecondCluster(Session& first, Session::Clock clock, std::string h
     connect(&m_first, &Session::phaseChanged, this, [this] {
         if (m_session && m_first.clusterName() != m_of) close();
     });
-    connect(m_first.rewind(), &RewindControl::showRequested, this, &SecondCluster::openBranch);
-    connect(m_first.rewind(), &RewindControl::changed, this, [this] {
-        if (m_branch != 0 && m_first.rewind()->branch(m_branch) == nullptr) close();
-    });
-    connect(m_first.player(), &Player::moved, this, &SecondCluster::followFirstPlayhead);
+    connect(m_first.branches(), &BranchControl::replayRequested, this,
+            [this](int number) { openBranch(number, Use::replay); });
+    connect(m_first.branches(), &BranchControl::compareRequested, this,
+            [this](int number) { openBranch(number, Use::comparison); });
+    connect(m_first.branches(), &BranchControl::changed, this, &SecondCluster::refreshBranch);
+    connect(&m_first, &Session::frameAdvanced, this, &SecondCluster::followFirstPlayhead);
     connect(m_first.roster(), &Roster::selectionChanged, this, [this] {
         if (m_session) m_session->roster()->select(m_first.roster()->marked());
     });
@@ -44,37 +49,67 @@ std::unique_ptr<Session> SecondCluster::createSession() {
 }
 
 void SecondCluster::retranslate() {
-    if (!m_session) return;
-    if (m_branch != 0) m_session->setClusterName(m_first.rewind()->titleOf(m_branch));
-    m_session->retranslate();
+    if (m_session) m_session->retranslate();
 }
 
-void SecondCluster::openBranch(int number, bool beside) {
-    const control::Branch* const branch = m_first.rewind()->branch(number);
-    if (branch == nullptr) return;
-    auto recording = observe::TraceReader::open(control::recordingOf(branch->directory));
+void SecondCluster::openBranch(int number, Use use) {
+    const control::Branch* const found = m_first.branches()->branch(number);
+    if (found == nullptr) return;
+    auto recording = observe::TraceReader::open(control::recordingOf(found->directory));
     if (!recording) return m_first.actions()->say(say(recording.error()), {}, true);
+    const observe::TimeNs forkNs = found->forkNs;
     m_session = createSession();
     m_branch = number;
-    m_alone = !beside;
-    connect(m_session.get(), &Session::recordingRead, this, [this, forkNs = branch->forkNs] {
-        if (m_alone) m_session->player()->seek(forkNs);
-        followFirstPlayhead();
+    m_use = use;
+    connect(m_session.get(), &Session::recordingRead, this, [this, forkNs](const QString& error) {
+        if (m_use == Use::replay) return m_session->player()->seek(forkNs);
+        // The player learns where the recording ends only after this signal.
+        runLater(*m_session, [self = QPointer<SecondCluster>(this), read = m_session.get(), error] {
+            if (self && self->compared() == read) self->finishReading(error);
+        });
     });
-    m_session->startReplay(RewindControl::titleOf(*branch), std::move(*recording));
+    connect(m_session.get(), &Session::frameAdvanced, this, &SecondCluster::branchChanged);
+    m_session->startReplay(branchTitle(), std::move(*recording));
+    if (use == Use::comparison) m_first.player()->follow();
     emit changed();
+    emit branchChanged();
 }
 
-// Both runs have the same cluster times, so the branch shows what had happened by the same moment.
+// The part of a recording before an error must not be shown as the branch's ending.
+void SecondCluster::finishReading(const QString& error) {
+    if (!error.isEmpty()) {
+        close();
+        return m_first.actions()->say(error, {}, true);
+    }
+    m_isBranchRead = true;
+    refreshBranch();
+}
+
+// A later rewind can move the fork.
+void SecondCluster::refreshBranch() {
+    if (m_branch == 0) return;
+    const control::Branch* const found = m_first.branches()->branch(m_branch);
+    if (found == nullptr) return close();
+    const bool hasFork = m_isBranchRead && m_first.branches()->sharesPastWith(m_branch);
+    m_sharedIndex = hasFork ? m_session->history().seek(found->forkNs).commitIndex : 0;
+    followFirstPlayhead();
+    emit branchChanged();
+}
+
+// At the present, both runs show their endings. In the past, they show the same cluster time if they share one.
 void SecondCluster::followFirstPlayhead() {
-    if (m_branch == 0 || m_alone || m_session->readShare() < 1) return;
+    if (!m_isBranchRead) return;
     Player& player = *m_session->player();
     if (player.mode() != Player::Paused) player.pause();
-    const observe::TimeNs atNs = std::min(m_first.player()->atNs(), player.edgeNs());
-    const control::Branch* const branch = m_first.rewind()->branch(m_branch);
-    const bool hasEnded = branch != nullptr && m_first.player()->atNs() > branch->endNs;
-    if (std::exchange(m_hasEnded, hasEnded) != hasEnded) emit hasEndedChanged();
+    const bool follows = m_first.player()->past() && m_first.branches()->sharesPastWith(m_branch);
+    const observe::TimeNs atNs = follows ? std::min(m_first.player()->atNs(), player.edgeNs()) : player.edgeNs();
     if (player.atNs() != atNs) player.seek(atNs);
+}
+
+void SecondCluster::goToBranch() {
+    const int number = m_branch;
+    close();
+    if (number != 0) m_first.rewind()->goTo(number);
 }
 
 void SecondCluster::openRequest(const OpenRequest& request) {
@@ -105,7 +140,9 @@ void SecondCluster::close() {
     Session* const session = m_session.release();
     ClusterLink* const link = m_link.release();
     m_branch = 0;
-    m_alone = false;
+    m_use = Use::cluster;
+    m_isBranchRead = false;
+    m_sharedIndex = 0;
     emit changed();
     session->disconnect(this);
     if (link != nullptr) link->close();

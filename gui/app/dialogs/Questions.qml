@@ -23,7 +23,7 @@ Item {
     // A revision that is unknown, or one in the past, does not prove that the store is empty.
     function askReset() {
         if (session.summary.hasRevision && session.summary.revision === 1 && !session.player.past
-                && session.rewind.branches.count === 0)
+                && session.branches.rows.count === 0)
             opener.resetCluster()
         else
             resetDialog.open()
@@ -40,6 +40,16 @@ Item {
         target: root.session.rewind
 
         function onUndoConfirmationRequested() { undoDialog.open() }
+    }
+    Connections {
+        target: root.session.branches
+
+        function onRenameRequested(number: int) {
+            renameDialog.number = number
+            titleField.text = root.session.branches.customTitleOf(number)
+            titleField.placeholderText = root.session.branches.automaticTitleOf(number)
+            renameDialog.open()
+        }
         function onDeleteConfirmationRequested(number: int) {
             branchDialog.number = number
             branchDialog.open()
@@ -77,7 +87,31 @@ Item {
         body: qsTr("Its disks and its recording will be deleted. This cannot be undone.")
         yes: qsTr("Delete the branch")
         danger: true
-        onAccepted: root.session.rewind.deleteBranch(number)
+        onAccepted: root.session.branches.deleteBranch(number)
+    }
+    Dialog {
+        id: renameDialog
+
+        property int number: 0
+
+        title: qsTr("Rename branch %1").arg(number)
+        body: qsTr("Leave the title empty to use the automatic one.")
+        yes: qsTr("Rename")
+        onFocusRequested: {
+            titleField.forceActiveFocus()
+            titleField.selectAll()
+        }
+        onAccepted: root.session.branches.rename(number, titleField.text)
+
+        Field {
+            id: titleField
+            objectName: "branchTitle"
+            width: parent.width
+            font.family: Theme.sans
+            font.preferShaping: true
+            Accessible.name: renameDialog.title
+            onAccepted: renameDialog.accept()
+        }
     }
     Dialog {
         id: pastDialog

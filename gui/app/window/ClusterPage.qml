@@ -189,7 +189,7 @@ Item {
         property: "viewOnly"
         restoreMode: Binding.RestoreNone
         value: root.mode.breakRaft
-               || ((root.second?.session ?? null) !== null && root.second.branch === 0)
+               || (root.second?.session ?? null) !== null
                || (root.mode.inLesson && root.lessons.playsSchedule
                    && (root.preparing || root.lessons.state === LessonPlayer.Running))
     }

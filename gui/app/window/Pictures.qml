@@ -32,8 +32,7 @@ Item {
     property alias teaching: ring.teaching
     property bool offersActions: false
     readonly property bool hasBar: offersActions && session.controllable
-    property real footerHeight: 0  // kept free at the bottom if there is no action bar
-    readonly property real barRoom: hasBar ? bar.height + Theme.gap : footerHeight
+    readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
     property bool freePlay: false  // neither a lesson nor an exercise is open
     property bool hasActed: false  // on this cluster
     readonly property var hits: (spaceTime.item as SpaceTime)?.hits ?? []  // of its search
@@ -62,9 +61,8 @@ Item {
         corner: root.corner
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
-        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height)
-                             : Qt.size(0, root.footerHeight)
-        showsLegend: !pastHint.visible && root.footerHeight === 0
+        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height) : Qt.size(0, 0)
+        showsLegend: !pastHint.visible
         showsHint: root.freePlay && bar.visible && !root.hasActed && !pastHint.visible
                    && root.session.summary.revision <= 1
     }

@@ -9,35 +9,37 @@ import Raftarium.Theme
 PopupMenu {
     id: root
 
-    required property RewindControl rewind
+    required property Session session
     property int number: 0
 
     function show(branch: int) {
         number = branch
+        heading = session.branches.titleOf(branch)
         popup()
     }
 
-    heading: number > 0 ? rewind.titleOf(number) : ""
-
+    MenuEntry {
+        text: qsTr("Compare")
+        hint: qsTr("Show the logs and the client outcomes of this branch beside those of the current run")
+        onChosen: root.session.branches.compare(root.number)
+    }
     MenuEntry {
         text: qsTr("Replay it")
-        onChosen: root.rewind.show(root.number, false)
+        onChosen: root.session.branches.replay(root.number)
     }
     MenuEntry {
-        offered: root.rewind.available && root.rewind.sharesPastWith(root.number)
-        text: qsTr("Show side by side")
-        hint: qsTr("Show the branch and the current run at the same cluster time")
-        onChosen: root.rewind.show(root.number, true)
+        offered: root.session.rewind.available
+        text: root.session.branches.goToText
+        hint: root.session.branches.goToHint
+        onChosen: root.session.rewind.goTo(root.number)
     }
     MenuEntry {
-        offered: root.rewind.available
-        text: root.rewind.goToText
-        hint: root.rewind.goToHint
-        onChosen: root.rewind.goTo(root.number)
+        text: qsTr("Rename…")
+        onChosen: root.session.branches.askRename(root.number)
     }
     MenuEntry {
         text: qsTr("Delete…")
         danger: true
-        onChosen: root.rewind.askDelete(root.number)
+        onChosen: root.session.branches.askDelete(root.number)
     }
 }
