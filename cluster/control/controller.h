@@ -37,6 +37,9 @@ public:
     virtual base::Result<ActionOutcome> apply(const Action& action) = 0;
     // Passes the status of a named client to all observers of the cluster.
     virtual void reportClient(const observe::Event& /*status*/) {}
+    // Returns the stamp for a named client's new request or for its response. In lockstep, each gets an instant of its
+    // own, so that the cluster can go back to the moment before it.
+    virtual base::Nanoseconds stampClientEvent(bool /*isRequest*/) { return clock()->stamp(); }
     // The messages that running nodes hold (HoldLink), of each sender in the order sent. During a pause, the
     // messages in flight are listed too.
     virtual base::Result<std::vector<observe::Message>> held() = 0;

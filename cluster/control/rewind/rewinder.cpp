@@ -108,6 +108,13 @@ RunDriver::Outcome Rewinder::perform(const Action& action) {
     return m_driver.perform(action);
 }
 
+base::Nanoseconds Rewinder::stampClientEvent(bool isRequest) {
+    const ClockDriver::Hold hold(m_parts.clock);
+    m_driver.moveToNewInstant();
+    if (isRequest) m_driver.expectRequest();
+    return m_clock.stamp();
+}
+
 // --- The past ------------------------------------------------------------------------------------------------------
 
 Past Rewinder::pastNow() const {

@@ -49,7 +49,8 @@ public:
     // begun by then, it waits for the outcome, and returns that.
     std::optional<RunDriver::Outcome> runAction(const Action& action, const std::function<void()>& apply);
     RunDriver::Outcome perform(const Action& action);
-    void record(const observe::Event& event);  // one that the supervisor reports
+    void record(const observe::Event& event);            // one that the supervisor reports
+    base::Nanoseconds stampClientEvent(bool isRequest);  // see Cluster
 
     Past past();
     base::Status rewind(const RewindRequest& request);

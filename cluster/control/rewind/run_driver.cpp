@@ -51,6 +51,7 @@ void RunDriver::begin(Run run, base::Nanoseconds lastOthersWriteNs) {
     m_changes.cancelAll();
     m_run = std::move(run);
     m_lastOthersWriteNs = lastOthersWriteNs;
+    m_requestInstantNs = 0;
     m_settledNs = m_run.endNs;
     m_members.clear();
     m_runBytes = m_run.digests.size() * sizeof(RunDigest);
@@ -62,6 +63,9 @@ void RunDriver::begin(Run run, base::Nanoseconds lastOthersWriteNs) {
 void RunDriver::cutOff(Cutoff::Reason reason) {
     if (!isActive()) return;
     m_run.cutoff = {m_settledNs, reason};
+    // During a pause, later events would otherwise be shown as part of the last instant that can be continued.
+    while (m_clock.stamp() < m_settledNs + clock::kInstantNs - 1) {
+    }
     m_members.clear();
     m_parts.clock.owner().endLockstep();
     m_parts.onCutoff();
@@ -96,7 +100,7 @@ base::Nanoseconds RunDriver::doWhatIsDue() {
 
     const ClockDriver::Hold hold(m_parts.clock);  // this moves the nodes to the present
     for (const std::uint64_t node : m_parts.clock.owner().nodesWithRequests()) {
-        moveToNewInstant();
+        if (std::exchange(m_requestInstantNs, 0) != m_clock.timerNow()) moveToNewInstant();
         if (!isActive() || admit(node, {})) continue;
         // The node may have been killed just now.
         if (m_parts.clock.advanceTo(0) && m_members.contains(node)) cutOff(Cutoff::Reason::stuckNode);

@@ -44,6 +44,8 @@ public:
 
     // Moves to an instant at which nothing has happened yet, so that the next input has a time of its own.
     void moveToNewInstant();
+    // A client is sending a request. If no time passes until it arrives, it is admitted at this same instant.
+    void expectRequest() { m_requestInstantNs = m_clock.timerNow(); }
     // Records the action, if it is one of a run's inputs. A membership change that needs time to pass only begins here,
     // and takeUnfinishedChange() then returns its later outcome.
     Outcome perform(const Action& action);
@@ -81,6 +83,7 @@ private:
     std::size_t m_runBytes = 0;
     base::Nanoseconds m_settledNs = 0;  // the run is known to be repeatable up to here
     base::Nanoseconds m_lastOthersWriteNs = 0;
+    base::Nanoseconds m_requestInstantNs = 0;   // see expectRequest()
     std::map<std::uint64_t, Member> m_members;  // the nodes that are up
     std::uint64_t m_tableChanges = 0;           // when m_members was updated
     bool m_isPerforming = false;

@@ -218,6 +218,13 @@ void RemoteCluster::reportClient(const observe::Event& status) {
     if (!call(request)) m_events.post(status);
 }
 
+// An older supervisor does not know this operation.
+base::Nanoseconds RemoteCluster::stampClientEvent(bool isRequest) {
+    const auto answer = call({{"op", "stamp"}, {"request", isRequest}});
+    const json stamp = answer ? answer->value("stampNs", json()) : json();
+    return stamp.is_number_integer() ? stamp.get<base::Nanoseconds>() : m_clock->stamp();
+}
+
 base::Result<Past> RemoteCluster::past() {
     const auto answer = call({{"op", "past"}}, kManyKeysWithin);
     if (!answer && answer.error().code == base::Errc::unimplemented) return Past();  // an older supervisor

@@ -28,6 +28,7 @@ public:
     base::Result<ActionOutcome> apply(const Action& action) override;
     base::Result<std::vector<observe::Message>> held() override;
     void reportClient(const observe::Event& status) override;
+    base::Nanoseconds stampClientEvent(bool isRequest) override;
     void onEvent(std::function<void(observe::Event)> callback) override;
     void onEnded(std::function<void()> callback) override;
     std::string logTail(const std::string& node, std::size_t bytes) override;

@@ -399,6 +399,8 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
             cluster.reportClient(*event);
             return toLine({{"ok", true}});
         }
+        if (op == "stamp")
+            return toLine({{"ok", true}, {"stampNs", cluster.stampClientEvent(object.value("request", false))}});
         if (op == "clock") return toLine({{"ok", true}, {"file", cluster.clock()->path()}});
         if (op == "held") {
             const auto messages = cluster.held();

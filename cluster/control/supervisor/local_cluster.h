@@ -41,6 +41,9 @@ public:
     base::Result<ActionOutcome> apply(const Action& action) override;
     base::Result<std::vector<observe::Message>> held() override { return m_calls.held(); }
     void reportClient(const observe::Event& status) override { report(status); }
+    base::Nanoseconds stampClientEvent(bool isRequest) override {
+        return m_rewinder ? m_rewinder->stampClientEvent(isRequest) : clock()->stamp();
+    }
     void onEvent(std::function<void(observe::Event)> callback) override { m_events.onEvent(std::move(callback)); }
     void onEnded(std::function<void()> callback) override { m_events.onEnded(std::move(callback)); }
     std::string logTail(const std::string& node, std::size_t bytes) override;
