@@ -36,10 +36,15 @@ std::string ClientReporter::freeName(const ClientStatus& request) const {
     return kClientNames.back();
 }
 
+bool ClientReporter::isOutdated() const { return m_cluster->clock()->rewinds() != m_rewinds; }
+
+bool ClientReporter::needsOwnInstants() const { return m_cluster->clock()->isInLockstep() && !isOutdated(); }
+
 ClientReporter::Ticket ClientReporter::begin(ClientStatus status) {
+    status.sentNs = needsOwnInstants() ? m_cluster->stampClientEvent(true) : m_cluster->clock()->stamp();
+    status.changedNs = status.sentNs;
     const std::lock_guard lock(m_mutex);
     if (status.name.empty()) status.name = freeName(status);
-    status.sentNs = status.changedNs = m_cluster->clock()->stamp();
     m_clients[status.name] = status;
     enqueue(status);
     return {status.name, status.sentNs};
@@ -62,7 +67,7 @@ void ClientReporter::update(const Ticket& ticket, const std::function<void(Clien
     if (status == before) return;
     status.changedNs = m_cluster->clock()->stamp();
     // A watch on a busy key reports only its latest events.
-    if (status.phase == before.phase) std::erase(m_queue, before);
+    if (status.phase == before.phase && before.changedNs != before.sentNs) std::erase(m_queue, before);
     enqueue(status);
     if (status.phase == ClientPhase::gone) m_clients.erase(found);
 }
@@ -86,11 +91,16 @@ void ClientReporter::run(const std::stop_token& stop) {
     constexpr std::chrono::milliseconds kWatchReportInterval{25};
     std::unique_lock lock(m_mutex);
     while (m_queued.wait(lock, stop, [this] { return !m_queue.empty(); })) {
-        const std::vector<ClientStatus> batch = std::exchange(m_queue, {});
+        std::vector<ClientStatus> batch = std::exchange(m_queue, {});
         lock.unlock();
-        for (const ClientStatus& status : batch)
-            if (m_cluster->clock()->rewinds() == m_rewinds)
+        for (ClientStatus& status : batch) {
+            // A response comes after everything that caused it. A waiting client keeps its stamp, because it may have
+            // sent its next request already.
+            if (status.phase != ClientPhase::waiting && needsOwnInstants())
+                status.changedNs = m_cluster->stampClientEvent(false);
+            if (!isOutdated())
                 m_cluster->reportClient({status.changedNs, 0, 0, telemetry::Shared<ClientStatus>(status)});
+        }
         if (batch.back().verb == ClientVerb::watch) std::this_thread::sleep_for(kWatchReportInterval);
         lock.lock();
     }

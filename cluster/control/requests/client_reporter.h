@@ -31,7 +31,7 @@ public:
     explicit ClientReporter(std::shared_ptr<Cluster> cluster, ClientRoles roles = ClientRoles::changing);
 
     // Replaces the client's previous request. A status without a name goes to the first client that is not waiting,
-    // watching or in doubt about another write.
+    // watching or in doubt about another write. In lockstep, this waits for the supervisor's current action.
     Ticket begin(telemetry::ClientStatus status);
     Ticket resume(const telemetry::ClientStatus& status);  // takes over a client that was reported before a rewind
     // Does nothing if the client has sent another request since.
@@ -41,6 +41,8 @@ public:
 
 private:
     std::string freeName(const telemetry::ClientStatus& request) const;
+    bool isOutdated() const;
+    bool needsOwnInstants() const;
     void enqueue(const telemetry::ClientStatus& status);
     void run(const std::stop_token& stop);
 

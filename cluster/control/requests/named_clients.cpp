@@ -63,6 +63,7 @@ base::Result<ClientResponse> NamedClients::sendAndReport(const ClientRequest& re
     std::atomic<bool> maybeSent = request.verb == renew || request.verb == save;  // streams do not call onSend
     options.onSend = [&maybeSent] { maybeSent = true; };
     auto response = sendRequest(request, options, directory);
+    if (options.stop.stop_requested()) return response;  // the client has moved on, or has been removed
     m_reporter.update(ticket, [&](telemetry::ClientStatus& client) {
         if (response)
             addResponse(client, *response);

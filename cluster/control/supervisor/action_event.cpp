@@ -6,6 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/clock.h"
 #include "cluster/control/action/action_words.h"
+#include "cluster/observe/action_names.h"
 
 #include <nlohmann/json.hpp>
 
@@ -41,11 +42,13 @@ observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const 
 }
 
 void finishActionEvent(observe::Event& event, const std::optional<std::string>& error, const base::Clock& clock) {
+    auto& taken = std::get<observe::ActionTaken>(event.kind);
     if (error) {
-        auto& taken = std::get<observe::ActionTaken>(event.kind);
         taken.outcome = telemetry::ActionOutcome::failed;
         taken.error = *error;
     }
+    // A timeout skips seconds of cluster time at once, so none of its effects has been shown yet.
+    if (observe::isAction(taken, "timeOut")) return;
     // Date the action before its effects, but not so far back that events already shown would have to be reordered.
     event.atNs = std::max(event.atNs, clock.monotonicNow() - kLateNs);
 }

@@ -9,6 +9,8 @@
 #include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/feed_parts.h"
+#include "cluster/observe/feed/feed_writer.h"
+#include "cluster/observe/store_comparison.h"
 #include "cluster/observe/store_findings.h"
 
 #include <algorithm>
@@ -66,6 +68,15 @@ base::Text stateWithFindings(const History& history, const ClusterState& state, 
             {comparisonSummary(findings.differences().back(), state), stateCaption(state)}};
 }
 
+// A broken connection is often noticed just before the node's exit, which is its cause and must be shown first.
+bool mayPrecedeExit(const ClusterState& state, const Event& event, TimeNs nowNs) {
+    if (nowNs - event.atNs >= FeedWriter::kHoldNs) return false;
+    if (std::holds_alternative<StreamEnded>(event.kind)) return true;
+    const auto* const client = std::get_if<Shared<ClientStatus>>(&event.kind);
+    return client != nullptr && (*client)->phase == ClientPhase::disconnected &&
+           captions::isRunning(state.node((*client)->node));
+}
+
 // Returns the time of the nearest event of these kinds that is later (1) or earlier (-1) than `timeNs`.
 std::optional<TimeNs> nearest(const History& history, TimeNs timeNs, KindSet kinds, int direction) {
     constexpr std::size_t kMaxDistance = 200'000;  // events
@@ -100,9 +111,58 @@ bool endsMoment(const History& history, TimeNs timeNs, KindSet kinds) {
         const std::optional<TimeNs> nextNs = nearest(history, timeNs, some, 1);
         return nextNs && *nextNs - timeNs <= withinNs;
     };
-    KindSet own = kindSetOf(history.at(history.positionAt(timeNs) - 1));
+    KindSet own = 0;
+    history.visitBack(timeNs, kinds, kMaxEventsVisited, [&own](const Event& event) {
+        own = kindSetOf(event);
+        return false;
+    });
     if (own == kindSet<ActionTaken>()) own = kindSet<FaultsChanged>();
     return !follows(own, kBurstNs) && (!follows(kinds, kMomentNs) || isPausedAt(history, timeNs));
+}
+
+enum class Input : std::uint8_t { none, client, action };
+
+// Says whether somebody acted on the cluster or on a client at this position, if the cluster can be continued there.
+Input inputAt(const History& history, const Positions& positions, TimeNs timeNs) {
+    if (!positions.canContinue(timeNs)) return Input::none;
+    const std::size_t end = history.positionAt(positions.last(timeNs));
+    for (std::size_t index = history.positionAt(positions.first(timeNs) - 1); index < end; ++index) {
+        const EventKind& kind = history.at(index).kind;
+        const auto* const action = std::get_if<ActionTaken>(&kind);
+        if (action != nullptr && !isAction(*action, kCompareStoresAction)) return Input::action;
+        const auto* const client = std::get_if<Shared<ClientStatus>>(&kind);
+        if (client != nullptr && ((*client)->changedNs == (*client)->sentNs || (*client)->phase == ClientPhase::gone))
+            return Input::client;
+    }
+    return Input::none;
+}
+
+// Returns the nearest position that has an event of these kinds, or that comes just before an input.
+std::optional<TimeNs> adjacent(const History& history, const Positions& positions, TimeNs timeNs, KindSet kinds,
+                               int direction) {
+    const TimeNs firstNs = positions.first(timeNs), lastNs = positions.last(timeNs);
+    if (direction < 0 && firstNs > history.beginNs() && inputAt(history, positions, timeNs) != Input::none)
+        return firstNs - 1;
+    const std::optional<TimeNs> eventNs = nearest(history, direction < 0 ? firstNs : lastNs, kinds, direction);
+    if (!eventNs) return std::nullopt;
+    const TimeNs beforeNs = positions.first(*eventNs) - 1;
+    const bool stopsBefore = direction > 0 && beforeNs > lastNs && inputAt(history, positions, *eventNs) != Input::none;
+    return stopsBefore ? beforeNs : positions.last(*eventNs);
+}
+
+constexpr TimeNs kMaxLagNs = 250'000'000;  // between an action and the last node's report of its effect
+
+// A Stop is a position that is worth showing.
+struct Stop {
+    TimeNs atNs = 0;
+    base::Text text;
+    bool precedesInput = false;
+};
+
+// Of adjacent stops that show the same thing, only the last one is kept.
+bool showSameThing(const Stop& earlier, const Stop& later) {
+    const bool isMuchLater = later.precedesInput && later.atNs - earlier.atNs > kMaxLagNs;
+    return earlier.text == later.text && !earlier.precedesInput && !isMuchLater;
 }
 
 }  // namespace
@@ -133,6 +193,7 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
     history.visitBack(
         nowNs, busy ? kRareKinds : kRareKinds | kTrafficKinds, kMaxEventsVisited, [&](const Event& event) {
             if (nowNs - event.atNs > kMaxAgeNs) return false;
+            if (mayPrecedeExit(state, event, nowNs)) return true;
             const captions::Context context{history, state, event, busy};
             found = std::visit([&context](const auto& kind) { return captions::describe(context, kind); }, event.kind);
             if (!found) found = feedCaption(history, state, event);
@@ -141,26 +202,39 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
     return found ? *found : FrameCaption{stateWithFindings(history, state, nowNs)};
 }
 
-std::optional<TimeNs> CaptionFinder::neighbor(History& history, TimeNs fromNs, int direction) {
+std::optional<TimeNs> CaptionFinder::neighbor(History& history, const Positions& positions, TimeNs fromNs,
+                                              int direction) {
     using namespace caption_finder;
-    constexpr TimeNs kMaxLagNs = 250'000'000;  // between an action and the last node's report of its effect
     constexpr int kMaxTries = 1000;
+    const auto precedesInput = [&](TimeNs atNs) { return inputAt(history, positions, atNs + 1) != Input::none; };
+    fromNs = positions.last(fromNs);
     const ClusterState& start = history.seek(fromNs);  // valid until the next seek
-    const FrameCaption current = at(history, start, fromNs);
+    Stop previous{fromNs, at(history, start, fromNs).text, precedesInput(fromNs)};
     const KindSet rare = (kRareKinds | kindSet<FaultsChanged>()) & ~kindSet<MessageDropped>();
     bool busy = isBusy(history, start, fromNs);
-    std::optional<TimeNs> timeNs = fromNs;
+    std::optional<TimeNs> timeNs = fromNs, foundNs;
     for (int tries = 0; tries < kMaxTries; ++tries) {
-        const KindSet kinds = busy ? rare : rare | kTrafficKinds;
-        timeNs = nearest(history, *timeNs, kinds, direction);
+        const KindSet kinds = busy ? rare : rare | kTrafficKinds | kindSet<ClientRequest>();
+        timeNs = adjacent(history, positions, *timeNs, kinds, direction);
         if (!timeNs) break;
-        if (!endsMoment(history, *timeNs, kinds)) continue;
+        const bool isBeforeInput = precedesInput(*timeNs);
+        // An action is a stop even if its effects follow at once.
+        const bool hasAction = inputAt(history, positions, *timeNs) == Input::action;
+        if (!isBeforeInput && !hasAction && !endsMoment(history, *timeNs, kinds)) continue;
         const ClusterState& state = history.seek(*timeNs);
         const FrameCaption caption = at(history, state, *timeNs);
-        if (caption.atNs >= *timeNs - kMaxLagNs && caption.text != current.text) return timeNs;
         busy = isBusy(history, state, *timeNs);
+        const TimeNs oldestNs = hasAction ? positions.first(*timeNs) : *timeNs - kMaxLagNs;
+        if (!isBeforeInput && caption.atNs < oldestNs) continue;
+
+        const Stop stop{*timeNs, caption.text, isBeforeInput};
+        const bool isNew = direction < 0 ? !showSameThing(stop, previous) : !showSameThing(previous, stop);
+        if (isNew && direction < 0) return timeNs;
+        if (isNew && foundNs) break;
+        if (isNew || foundNs) foundNs = timeNs;
+        previous = stop;
     }
-    return std::nullopt;
+    return foundNs;
 }
 
 }  // namespace raftarium::observe

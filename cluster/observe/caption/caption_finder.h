@@ -9,6 +9,7 @@
 #include "cluster/observe/caption/frame_caption.h"
 #include "cluster/observe/feed/feed_line.h"
 #include "cluster/observe/history.h"
+#include "cluster/observe/positions.h"
 
 #include <map>
 #include <optional>
@@ -22,9 +23,10 @@ public:
 
     // `state` is the one at `nowNs`.
     FrameCaption at(const History& history, const ClusterState& state, TimeNs nowNs);
-    // Returns the time of the next (1) or previous (-1) event that has a caption. Events within a few milliseconds
-    // count as one. It moves the history's seek() cursor.
-    std::optional<TimeNs> neighbor(History& history, TimeNs fromNs, int direction);
+    // Returns the next (1) or previous (-1) position at which Step and Back stop. That is the last one of each caption,
+    // and the moment before each action if the cluster can be continued there. Both directions have the same stops.
+    // It moves the history's seek() cursor.
+    std::optional<TimeNs> neighbor(History& history, const Positions& positions, TimeNs fromNs, int direction);
 
 private:
     std::optional<FrameCaption> feedCaption(const History& history, const ClusterState& state, const Event& event);

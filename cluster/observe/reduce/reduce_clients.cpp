@@ -120,6 +120,8 @@ void reduceClient(ClusterState& state, ClientStatus client) {
     std::vector<ClientStatus>& clients = state.clients;
     const auto known = std::find_if(clients.begin(), clients.end(),
                                     [&client](const ClientStatus& other) { return other.name == client.name; });
+    // The response to a request can be stamped after the client's next request.
+    if (known != clients.end() && client.sentNs < known->sentNs) return;
     if (client.phase == ClientPhase::gone) {
         if (known != clients.end()) clients.erase(known);
         return;

@@ -387,6 +387,8 @@ void Session::followLiveEdge(bool releasesText) {
 
 // True if what is shown may be another than before.
 bool Session::refresh(qreal seconds, bool eventsCame) {
+    if (const control::Past& past = m_rewind.past(); past.rewindable)
+        m_player.setContinuable(past.beginNs, past.cutoff ? past.cutoff->atNs : clock::kNever);
     const bool moved = m_player.advance(seconds, m_beginNs, m_edgeNs);
     const observe::ClusterState* before = std::exchange(m_view, &m_history->show(m_player.atNs()));
     m_clients.setView(m_view);

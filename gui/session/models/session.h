@@ -141,7 +141,7 @@ public:
     const observe::ClusterState& targetState() const { return m_actions.rewindsFirst() ? *m_view : m_history->live(); }
     // Returns the time of the next (1) or previous (-1) caption from the playhead.
     std::optional<observe::TimeNs> neighborCaption(int direction) {
-        return m_captions.neighbor(*m_history, m_player.atNs(), direction);
+        return m_captions.neighbor(*m_history, m_player.positions(), m_player.atNs(), direction);
     }
     observe::History& history() { return *m_history; }
     const observe::History& history() const { return *m_history; }

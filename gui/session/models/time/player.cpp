@@ -3,6 +3,7 @@
 
 #include "gui/session/models/time/player.h"
 
+#include "cluster/clock/clock_file.h"
 #include "gui/session/models/text/time_text.h"
 
 #include <QDateTime>
@@ -27,16 +28,52 @@ observe::TimeNs boundOf(observe::TimeNs lag) {
     return (lag / kHour + 1) * kHour;
 }
 
+static_assert(observe::Positions::kInstantNs == clock::kInstantNs);
+
+// Returns 0 if no node has been started since `fromNs`.
+observe::TimeNs firstStartSince(const observe::History& history, observe::TimeNs fromNs) {
+    constexpr std::size_t kMaxEvents = 1000;
+    const std::size_t first = history.positionAt(fromNs - 1), end = std::min(history.size(), first + kMaxEvents);
+    for (std::size_t index = first; index < end; ++index) {
+        const observe::Event& event = history.at(index);
+        const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
+        if (process != nullptr && process->state != observe::ProcessState::stopped) return event.atNs;
+    }
+    return 0;
+}
+
 }  // namespace
 
 void Player::open(Source source, const observe::History* history, observe::TimeNs beginNs) {
     m_source = source;
     m_history = history;
     m_playhead = {};
+    m_positions = {};
     if (source == Source::nothing) m_clockChanges.clear();
     m_beginNs = m_edgeNs = beginNs;
     ++m_jumps;
     emit changed();
+}
+
+void Player::setContinuable(observe::TimeNs fromNs, observe::TimeNs untilNs) {
+    if (fromNs != m_positions.fromNs) m_positions = {.fromNs = fromNs};
+    m_positions.untilNs = untilNs;
+    if (m_positions.startedNs != 0 || untilNs < fromNs || m_history == nullptr) return;
+    const observe::TimeNs startedNs = firstStartSince(*m_history, fromNs);
+    if (m_positions.canContinue(startedNs)) m_positions.startedNs = startedNs;
+}
+
+// The history has no event beyond the edge, so an instant that ends there is whole too.
+observe::TimeNs Player::atNs() const {
+    const observe::TimeNs timeNs = m_playhead.at();
+    return following() ? timeNs : std::min(m_positions.last(timeNs), std::max(timeNs, m_edgeNs));
+}
+
+bool Player::showsStoppedClock() const {
+    if (mode() != Paused || exportsVideo()) return false;
+    if (m_source == Source::live) return !m_clockChanges.empty();
+    const auto later = m_clockChanges.upper_bound(atNs());
+    return later != m_clockChanges.begin() && std::prev(later)->second.rate == 0;
 }
 
 bool Player::advance(qreal seconds, observe::TimeNs beginNs, observe::TimeNs edgeNs) {
@@ -195,7 +232,7 @@ void Player::step(int direction, bool messages) {
     if (m_history) {
         const auto weight = messages ? observe::Weight::message : observe::Weight::meaningful;
         const auto time =
-            direction > 0 ? m_history->next(m_playhead.at(), weight) : m_history->previous(m_playhead.at(), weight);
+            direction > 0 ? m_history->next(atNs(), weight) : m_history->previous(m_positions.first(atNs()), weight);
         if (time) m_playhead.seek(*time);
     }
     jump();

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/observe/history.h"
+#include "cluster/observe/positions.h"
 #include "gui/session/models/time/playhead.h"
 
 #include <QObject>
@@ -24,7 +25,7 @@ class Player : public QObject {
     Q_PROPERTY(bool past READ past NOTIFY changed)
     Q_PROPERTY(qreal speed READ speed WRITE setSpeed NOTIFY changed)
     Q_PROPERTY(QString speedText READ speedText NOTIFY changed)
-    Q_PROPERTY(double time READ time NOTIFY moved)  // as atNs; QML has no other numbers
+    Q_PROPERTY(double time READ time NOTIFY moved)  // for bookmarks; QML has no other numbers
     Q_PROPERTY(QString clockText READ clockText NOTIFY moved)
     Q_PROPERTY(QString dayText READ dayText NOTIFY moved)
     Q_PROPERTY(QString lagText READ lagText NOTIFY moved)
@@ -45,8 +46,13 @@ public:
     // is shown may be another than before: the playhead moved, or a text did.
     bool advance(qreal seconds, observe::TimeNs beginNs, observe::TimeNs edgeNs);
 
-    observe::TimeNs atNs() const { return m_playhead.at(); }
-    double time() const { return static_cast<double>(atNs()); }
+    // A live cluster can be continued from these instants and those between them. See observe::Positions.
+    void setContinuable(observe::TimeNs fromNs, observe::TimeNs untilNs);
+    const observe::Positions& positions() const { return m_positions; }
+
+    // Returns the position that is shown, which is where an action in the past continues the cluster.
+    observe::TimeNs atNs() const;
+    double time() const { return static_cast<double>(m_playhead.at()); }  // exactly as seek() has set it
     observe::TimeNs beginNs() const { return m_beginNs; }
     observe::TimeNs edgeNs() const { return m_edgeNs; }  // the live edge, or the end of the recording
     std::uint64_t jumpCount() const { return m_jumps; }  // changes whenever the view jumped in time
@@ -65,6 +71,8 @@ public:
     qreal shownSpeed() const { return (following() ? m_liveSpeed : speed()) * slowdown(); }
     void setSlowdown(qreal factor);  // see Playhead
     qreal slowdown() const { return m_playhead.slowdown(); }
+    // The playhead rests in the past of a cluster that has a clock, or where a recorded cluster was paused.
+    bool showsStoppedClock() const;
     // It hurries to the live edge.
     bool catchingUp() const { return following() && lagShownNs() > 0; }
     qreal speed() const { return m_playhead.speed(); }
@@ -112,6 +120,7 @@ private:
     Source m_source = Source::nothing;
     const observe::History* m_history = nullptr;
     Playhead m_playhead;
+    observe::Positions m_positions;
     observe::TimeNs m_beginNs = 0, m_edgeNs = 0;
     observe::TimeNs m_shownAtNs = -1, m_shownLagNs = -1;  // when moved() was last emitted
     std::uint64_t m_jumps = 0;
