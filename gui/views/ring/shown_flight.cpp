@@ -46,7 +46,7 @@ QString capsuleLabel(const StageFrame& frame, const observe::Message& message) {
     return textWidthInEm(label) <= kMaxWidthEm ? label : QString();
 }
 
-// On a paused cluster, a message that has just been sent would cover its sender and the messages sent with it. It is
+// While time is stopped, a message that has just been sent would cover its sender and the messages sent with it. It is
 // drawn a little way out, where it can be clicked, and continues from there.
 static qreal shareAfterPause(const StageFrame& frame, const Flight& flight, const FlightTiming& timing, qreal share) {
     constexpr qreal kFirstShare = 0.34, kSpacing = 0.2;

@@ -134,7 +134,8 @@ void StageItem::frame() {
     const bool wasDivided = divided();
     m_scene.frame().canAct = session()->controllable() && !m_bare;
     m_scene.frame().clusterPaused = session()->time()->showsPausedCluster();
-    if (m_scene.frame().clusterPaused) m_scene.frame().pausedAtNs = session()->player()->atNs();
+    if (m_scene.frame().clusterPaused || (!isGuided && session()->player()->showsStoppedClock()))
+        m_scene.frame().pausedAtNs = session()->player()->atNs();
     updateScene(input);
     const StageFrame& current = m_scene.frame();
     if (input.playing && (current.hasMovingWatchEvents() || current.hasMovingRequests())) session()->keepMoving(0.1);
