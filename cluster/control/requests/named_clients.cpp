@@ -52,15 +52,16 @@ base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, st
         m_watches.create(request, std::move(options), ticket);
         return ClientResponse{request.name};
     }
-    return sendAndReport(request, std::move(options), ticket, cluster.spec.directory);
+    return sendAndReport(request, std::move(options), ticket, cluster.spec.directory, false);
 }
 
 base::Result<ClientResponse> NamedClients::sendAndReport(const ClientRequest& request, client::ClientOptions options,
                                                          const ClientReporter::Ticket& ticket,
-                                                         const std::string& directory) {
+                                                         const std::string& directory, bool wasSent) {
     using enum ClientRequest::Verb;
     if (request.verb == put || request.verb == get) options.requestKey = static_cast<std::uint64_t>(ticket.sentNs);
-    std::atomic<bool> maybeSent = request.verb == renew || request.verb == save;  // streams do not call onSend
+    // Streams do not call onSend.
+    std::atomic<bool> maybeSent = wasSent || request.verb == renew || request.verb == save;
     options.onSend = [&maybeSent] { maybeSent = true; };
     auto response = sendRequest(request, options, directory);
     if (options.stop.stop_requested()) return response;  // the client has moved on, or has been removed
@@ -116,7 +117,8 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
         if (status.verb == ClientVerb::watch) return m_watches.create(*request, std::move(options), ticket);
         const std::int64_t waitedMs = (options.clock->monotonicNow() - status.sentNs) / base::kMillisecond;
         options.requestTimeoutMs = std::max<std::int64_t>(timeoutMs - waitedMs, 1);
-        (void)sendAndReport(*request, std::move(options), ticket, cluster.spec.directory);
+        (void)sendAndReport(*request, std::move(options), ticket, cluster.spec.directory,
+                            status.findings.requestId != 0);
     };
 }
 

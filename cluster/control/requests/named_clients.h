@@ -23,7 +23,8 @@ public:
     void lock(const std::string& client, const std::string& node, std::int64_t timeoutMs, const std::stop_token& stop,
               const std::function<void()>& onSettled);
     // Takes over a client as the history shows it after a rewind. The result continues its request, its watch or its
-    // lock, and blocks as send() and lock() do. It is empty if the client has nothing left to do.
+    // lock, and blocks as send() and lock() do. It is empty if the client has nothing left to do. A client whose
+    // node is not a member is reported as disconnected.
     using Continuation = std::function<void(const std::stop_token&)>;
     Continuation resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs);
     // Applies any action. If it is a simple request (see requestOf), a client is shown for it.
@@ -34,7 +35,8 @@ public:
 
 private:
     base::Result<ClientResponse> sendAndReport(const ClientRequest& request, client::ClientOptions options,
-                                               const ClientReporter::Ticket& ticket, const std::string& directory);
+                                               const ClientReporter::Ticket& ticket, const std::string& directory,
+                                               bool wasSent);
 
     const std::shared_ptr<Cluster> m_cluster;
     ClientReporter m_reporter;

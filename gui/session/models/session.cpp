@@ -185,7 +185,7 @@ void Session::restartLive(std::vector<observe::Event> events, const control::Pas
     m_marks.open(marks);
     take(std::move(events));
     advance(0);
-    m_roster.select(marked);
+    m_roster.select(m_roster.idOf(marked) != 0 ? marked : QString());  // the node may not exist at this moment
     m_clients.resume();
     m_rewind.setPast(past);
     m_rewind.noteRestart(m_history->live());

@@ -27,6 +27,22 @@ QString incremented(const QString& value) {
     return isNumber ? QString::number(number + 1) : value;
 }
 
+// A waiting write can be sent again after a rewind only if its node would not perform it a second time. A node that has
+// restarted no longer knows the write, and the supervisor's request for a client that chose no node has no key.
+bool wouldWriteTwice(const observe::History& history, const observe::ClientStatus& client) {
+    if (client.verb != observe::ClientVerb::write) return false;
+    const std::uint64_t requestId = client.findings.requestId;
+    if (requestId != 0 && !history.live().calls.contains(requestId)) return true;
+    using Reported = observe::Shared<observe::ClientStatus>;
+    constexpr std::size_t kMaxEventsVisited = 100'000;
+    bool choseNode = true;
+    history.visitBack(client.sentNs, observe::kindSet<Reported>(), kMaxEventsVisited, [&](const observe::Event& event) {
+        choseNode = std::get<Reported>(event.kind)->node != 0;
+        return false;
+    });
+    return !choseNode;
+}
+
 }  // namespace
 
 StageClients::StageClients(Actions& actions, const Roster& roster, const ClusterApi& api,
@@ -56,8 +72,10 @@ void StageClients::reset(const observe::History* history) {
 
 void StageClients::resume() {
     observe::TimeNs lastWriteNs = 0;
-    for (const observe::ClientStatus& status : m_history->live().clients) {
+    for (observe::ClientStatus status : m_history->live().clients) {
         const QString client = QString::fromStdString(status.name);
+        // A wiped node has a new ID at the same address. A client without a node has lost its connection.
+        status.node = wouldWriteTwice(*m_history, status) ? 0 : m_roster.idOf(m_roster.nameOf(status.node));
         const auto continuation = m_actions.namedClients()->resume(status, kStageRequestTimeoutMs);
         m_roles[client] = status.verb == observe::ClientVerb::read    ? Read
                           : status.verb == observe::ClientVerb::watch ? Watch
@@ -86,11 +104,11 @@ const observe::ClusterState& StageClients::targetState() const {
     return m_view != nullptr && m_actions.rewindsFirst() ? *m_view : m_history->live();
 }
 
-std::vector<Roster::Node> StageClients::targetMembers() const {
-    if (m_actions.rewindsFirst()) return m_roster.nodes();
-    std::vector<Roster::Node> members;
-    for (const Roster::Endpoint& member : m_roster.endpoints()) members.push_back({member.id, member.name});
-    return members;
+std::vector<Roster::Node> StageClients::targetNodes() const {
+    if (m_view != nullptr && m_actions.rewindsFirst()) return m_roster.nodes();
+    std::vector<Roster::Node> nodes;
+    for (const Roster::Endpoint& endpoint : m_roster.endpoints()) nodes.push_back({endpoint.id, endpoint.name});
+    return nodes;
 }
 
 QString StageClients::leader() const {
@@ -99,7 +117,7 @@ QString StageClients::leader() const {
         return std::tuple(observe::canAcknowledge(state, member.id), observe::canCommit(state, member.id),
                           member.id == state.leader, observe::votersInReach(state, member.id).size());
     };
-    const std::vector<Roster::Node> members = targetMembers();
+    const std::vector<Roster::Node> members = targetNodes();
     return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
 }
 
@@ -110,7 +128,7 @@ QString StageClients::follower() const {
                           std::ranges::count(state.configuration.voters, member.id), member.name != except,
                           observe::votersInReach(state, member.id).size());
     };
-    const std::vector<Roster::Node> members = targetMembers();
+    const std::vector<Roster::Node> members = targetNodes();
     return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
 }
 
@@ -122,8 +140,9 @@ std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& 
         return std::nullopt;
     const auto& guarded = status->operation.transaction->success;
     const observe::BasicOperation& operation = guarded.empty() ? status->operation : guarded.front();
-    Request request{client, status->node == 0 ? leader() : m_roster.nameOf(status->node), Write,
-                    QString::fromStdString(operation.key), m_value};
+    Request request{client, m_roster.nameOf(status->node), Write, QString::fromStdString(operation.key), m_value};
+    // The client chose no node, or its node has been removed.
+    if (std::ranges::count(targetNodes(), request.node, &Roster::Node::name) == 0) request.node = leader();
     // The status has only a preview of a long or binary key.
     if (operation.key.empty() || operation.key.size() >= observe::kOperationPreviewBytes ||
         request.key.toStdString() != operation.key)
