@@ -24,4 +24,13 @@ inline bool awaitsCommit(const ClusterState& state, const ClientCall& call) {
     return false;
 }
 
+// Returns false for requests that the stage leaves out. The app's panels log in and list users and
+// alarms, which passes through the log too, and the nodes raise alarms themselves.
+inline bool isShownRequest(OperationKind kind) {
+    return kind != OperationKind::none && kind != OperationKind::auth && kind != OperationKind::alarmGet &&
+           kind != OperationKind::alarmRaise;
+}
+
+inline bool isFromOtherProgram(const ClientCall& call) { return !call.named && isShownRequest(call.operation->kind); }
+
 }  // namespace raftarium::observe

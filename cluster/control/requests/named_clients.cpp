@@ -98,6 +98,10 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
     using telemetry::ClientPhase;
     using telemetry::ClientVerb;
     const ClientReporter::Ticket ticket = m_reporter.resume(status);
+    if (status.verb == ClientVerb::other) {  // the app no longer waits for its action
+        m_reporter.remove(ticket);
+        return {};
+    }
     const bool lasts = status.verb == ClientVerb::watch
                            ? status.error.empty()
                            : status.verb == ClientVerb::lock && status.phase != ClientPhase::rejected;
@@ -125,7 +129,13 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
 base::Result<ActionOutcome> NamedClients::apply(const Action& action) {
     const auto request = requestOf(action);
     auto status = request ? waitingStatus(*request) : std::nullopt;
-    if (!status) return m_cluster->apply(action);
+    if (!status) {
+        const auto kind = m_roles == ClientRoles::fixed ? operationKindOf(action) : std::nullopt;
+        if (!kind) return m_cluster->apply(action);
+        base::Result<ActionOutcome> result = ActionOutcome();
+        showAppDuring(*kind, [&] { result = m_cluster->apply(action); });
+        return result;
+    }
     const ClientReporter::Ticket ticket = m_reporter.begin(std::move(*status));
     auto outcome = m_cluster->apply(action);
     m_reporter.update(ticket, [&outcome](telemetry::ClientStatus& client) {
@@ -135,6 +145,15 @@ base::Result<ActionOutcome> NamedClients::apply(const Action& action) {
             addFailure(client, outcome.error(), true);
     });
     return outcome;
+}
+
+void NamedClients::showAppDuring(telemetry::OperationKind kind, const std::function<void()>& work) {
+    telemetry::ClientStatus status;
+    status.name = "Raftarium";
+    status.operation.kind = kind;
+    const ClientReporter::Ticket ticket = m_reporter.begin(std::move(status));
+    work();
+    m_reporter.remove(ticket);
 }
 
 void NamedClients::remove(const std::string& client) {

@@ -14,7 +14,7 @@ namespace raftarium::control {
 class NamedClients {
 public:
     explicit NamedClients(const std::shared_ptr<Cluster>& cluster, ClientRoles roles = ClientRoles::changing)
-        : m_cluster(cluster), m_reporter(cluster, roles) {}
+        : m_cluster(cluster), m_roles(roles), m_reporter(cluster, roles) {}
 
     // Blocks until the response. A watch returns at once, and runs under `request.name` until it is canceled.
     base::Result<ClientResponse> send(const ClientRequest& request, std::int64_t timeoutMs,
@@ -27,8 +27,12 @@ public:
     // node is not a member is reported as disconnected.
     using Continuation = std::function<void(const std::stop_token&)>;
     Continuation resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs);
-    // Applies any action. If it is a simple request (see requestOf), a client is shown for it.
+    // Applies any action. If it is a simple request (see requestOf), a client is shown for it. In free play, the app
+    // itself is shown as the client of any other action that writes to the log.
     base::Result<ActionOutcome> apply(const Action& action);
+    // Shows the app as a client during `work`, so that its requests of this kind are not taken for another program's.
+    // A transaction stands for all writes of keys.
+    void showAppDuring(telemetry::OperationKind kind, const std::function<void()>& work);
     // Takes the client off the stage, and cancels the watch that has its name.
     void remove(const std::string& client);
     std::optional<telemetry::ClientStatus> statusOf(const std::string& client) const { return m_reporter.find(client); }
@@ -39,6 +43,7 @@ private:
                                                bool wasSent);
 
     const std::shared_ptr<Cluster> m_cluster;
+    const ClientRoles m_roles;
     ClientReporter m_reporter;
     WatchSet m_watches{m_reporter};
 };

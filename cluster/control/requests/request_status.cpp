@@ -4,6 +4,7 @@
 #include "cluster/control/requests/request_status.h"
 
 #include "cluster/base/lease_id.h"
+#include "cluster/control/store/store_actions.h"
 #include "cluster/telemetry/compare_failed.h"
 #include "cluster/telemetry/secret_key.h"
 
@@ -73,6 +74,16 @@ std::optional<ClientRequest> requestOf(const Action& action) {
             return request;
         },
         static_cast<const ActionVariant&>(action));
+}
+
+std::optional<OperationKind> operationKindOf(const Action& action) {
+    if (std::holds_alternative<Compact>(action)) return OperationKind::compact;
+    if (std::holds_alternative<RevokeLease>(action)) return OperationKind::leaseRevoke;
+    if (std::holds_alternative<DisarmAlarms>(action)) return OperationKind::alarmClear;
+    const bool usesStore = std::visit([]<typename Kind>(const Kind&) { return StoreAction<Kind>; },
+                                      static_cast<const ActionVariant&>(action));
+    if (!usesStore || std::holds_alternative<Defragment>(action)) return std::nullopt;
+    return OperationKind::txn;
 }
 
 std::optional<ClientRequest> requestOf(const telemetry::ClientStatus& status) {

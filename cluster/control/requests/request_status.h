@@ -15,6 +15,9 @@ namespace raftarium::control {
 // Returns the request that has the same effect as a simple action on a key or a lease. It names no node.
 std::optional<ClientRequest> requestOf(const Action& action);
 
+// Returns what any other action on the store writes to the log. A transaction stands for all writes of keys.
+std::optional<telemetry::OperationKind> operationKindOf(const Action& action);
+
 // Returns the write, read or watch that continues this status. It is nothing if the status has only a part of the key
 // or the value.
 std::optional<ClientRequest> requestOf(const telemetry::ClientStatus& status);

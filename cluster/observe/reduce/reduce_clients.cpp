@@ -83,8 +83,19 @@ bool isStepOfLock(const ClientStatus& client, const Operation& operation) {
     return (writes.empty() ? operation.lease : writes.front().lease) == client.operation.lease;
 }
 
+// The app's own client reports only the kind of its requests, because one action can make many.
+bool isRequestOfApp(const ClientStatus& client, const Operation& operation) {
+    const OperationKind own = client.operation.kind;
+    const bool editsKeys = changesKeys(operation.kind) || operation.kind == OperationKind::leaseGrant;
+    return client.verb == ClientVerb::other && (own == OperationKind::txn ? editsKeys : own == operation.kind);
+}
+
 void matchRequest(ClusterState& state, NodeId node, const ClientRequest& request) {
     for (ClientStatus& client : state.clients) {
+        if (isRequestOfApp(client, *request.operation)) {
+            state.calls[request.requestId].named = true;
+            client.node = node;
+        }
         if (isStepOfLock(client, *request.operation)) state.calls[request.requestId].named = true;
         if (client.phase != ClientPhase::waiting && !client.isUnanswered()) continue;
         if (client.findings.requestId != 0 || (client.node != 0 && client.node != node)) continue;

@@ -64,6 +64,14 @@ QString writeText(const observe::Operation& operation) {
     return QString::fromStdString(summaryOf(operation));
 }
 
+// The app reports only the kind of its own requests.
+QString appRequestText(OperationKind kind) {
+    if (kind == OperationKind::compact) return QCoreApplication::translate("Ring", "compact the store");
+    if (kind == OperationKind::leaseRevoke) return QCoreApplication::translate("Ring", "revoke a lease");
+    if (kind == OperationKind::alarmClear) return QCoreApplication::translate("Ring", "disarm alarms");
+    return QCoreApplication::translate("Ring", "edit keys");
+}
+
 QString processProblem(const ClusterState& state, observe::NodeId id) {
     const observe::NodeState* node = state.node(id);
     if (node == nullptr) return {};
@@ -203,6 +211,8 @@ QString clientRequestText(const observe::ClientStatus& client) {
             return QCoreApplication::translate("Ring", "lock");
         case observe::ClientVerb::backup:
             return QCoreApplication::translate("Ring", "save a backup");
+        case observe::ClientVerb::other:
+            return client_text::appRequestText(operation.kind);
         default:
             return client_text::writeText(operation);
     }

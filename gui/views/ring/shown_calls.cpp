@@ -15,14 +15,6 @@ constexpr int kCallsLookedAt = 3000;
 constexpr observe::TimeNs kServerPatienceNs =
     5'000'000'000;  // and two election timeouts, then it gives up as etcd does
 
-// The app's own panels log in and list users and alarms, and those requests pass through the log too. Alarms are
-// raised by the nodes themselves.
-bool isShownKind(telemetry::OperationKind kind) {
-    using telemetry::OperationKind;
-    return kind != OperationKind::none && kind != OperationKind::auth && kind != OperationKind::alarmGet &&
-           kind != OperationKind::alarmRaise;
-}
-
 // A call whose answer was not reported, because its client or the member is gone, or under load.
 bool isOver(const observe::ClusterState& state, const observe::ClientCall& call, observe::TimeNs now) {
     const observe::NodeState* node = state.node(call.node);
@@ -39,7 +31,7 @@ ShownCalls callsShown(const observe::ClusterState& state, observe::TimeNs now) {
     int looked = 0;
     for (auto call = state.calls.rbegin(); call != state.calls.rend() && looked < kCallsLookedAt; ++call, ++looked) {
         const observe::ClientCall& one = call->second;
-        if (one.named || one.receivedNs > now || !isShownKind(one.operation->kind)) continue;
+        if (!observe::isFromOtherProgram(one) || one.receivedNs > now) continue;
         if (one.answeredNs > 0 ? now - one.answeredNs > kAnswerShownNs : isOver(state, one, now)) continue;
         shown.push_back(&one);
     }
@@ -64,7 +56,7 @@ const observe::ClientCall* LastCall::at(observe::History& history, observe::Time
             return true;
         }
         lastEvents.try_emplace(request->requestId, event.atNs);
-        if (isShownKind(request->operation->kind)) found = request->requestId;
+        if (observe::isShownRequest(request->operation->kind)) found = request->requestId;
         return !found && lastEvents.size() < kMaxRequests;
     });
     if (!found || lastActionNs - lastEvents[*found] > kAnswerShownNs) return nullptr;

@@ -77,6 +77,7 @@ void StageClients::resume() {
         // A wiped node has a new ID at the same address. A client without a node has lost its connection.
         status.node = wouldWriteTwice(*m_history, status) ? 0 : m_roster.idOf(m_roster.nameOf(status.node));
         const auto continuation = m_actions.namedClients()->resume(status, kStageRequestTimeoutMs);
+        if (status.verb == observe::ClientVerb::other) continue;  // the app itself
         m_roles[client] = status.verb == observe::ClientVerb::read    ? Read
                           : status.verb == observe::ClientVerb::watch ? Watch
                           : status.verb == observe::ClientVerb::lock  ? Lock
@@ -136,8 +137,8 @@ std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& 
     const auto& own = m_actions.namedClients();
     const auto& shown = targetState().clients;
     const auto status = std::ranges::find(shown, client.toStdString(), &observe::ClientStatus::name);
-    if (!own || status == shown.end() || !(own->statusOf(status->name) || m_actions.rewindsFirst()))
-        return std::nullopt;
+    if (!own || status == shown.end() || status->verb == observe::ClientVerb::other) return std::nullopt;
+    if (!own->statusOf(status->name) && !m_actions.rewindsFirst()) return std::nullopt;
     const auto& guarded = status->operation.transaction->success;
     const observe::BasicOperation& operation = guarded.empty() ? status->operation : guarded.front();
     Request request{client, m_roster.nameOf(status->node), Write, QString::fromStdString(operation.key), m_value};

@@ -3,6 +3,7 @@
 
 #include "gui/session/models/control/time_control.h"
 
+#include "cluster/observe/open_call.h"
 #include "gui/session/models/control/actions.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/time/player.h"
@@ -15,12 +16,10 @@ namespace raftarium::gui {
 namespace {
 
 bool isOtherProgramWaiting(const observe::ClusterState& state, const clock::ClusterClock& clock) {
-    const auto isOwnRead = [](const observe::ClientStatus& client) {
-        return client.phase == observe::ClientPhase::waiting && client.verb == observe::ClientVerb::read;
+    const auto isOtherWrite = [](const auto& call) {
+        return observe::isFromOtherProgram(call.second) && call.second.answeredNs == 0;
     };
-    const auto isOtherWrite = [](const auto& call) { return !call.second.named && call.second.answeredNs == 0; };
-    return clock.waitingReads() > std::ranges::count_if(state.clients, isOwnRead) ||
-           std::ranges::any_of(state.calls, isOtherWrite);
+    return clock.waitingReads() > 0 || std::ranges::any_of(state.calls, isOtherWrite);
 }
 
 }  // namespace

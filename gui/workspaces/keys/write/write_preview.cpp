@@ -7,6 +7,7 @@
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/plan/plan_text.h"
 #include "cluster/control/plan/plan_writer.h"
+#include "cluster/control/requests/named_clients.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"
@@ -120,9 +121,20 @@ void WritePreview::startWriting() {
     client::ClientOptions servers = m_target->connection().servers;
     servers.background = false;
     m_phase = Writing;
+    // The job must not keep the cluster open.
+    std::weak_ptr<control::NamedClients> stageClients;
+    if (m_target->isOpenCluster()) stageClients = m_target->session()->actions()->namedClients();
     onPool(
         this,
-        [plan = m_plan, servers, progress = m_work.begin()] { return control::writePlan(*plan, servers, progress); },
+        [plan = m_plan, servers, stageClients, progress = m_work.begin()] {
+            control::WriteResult written;
+            const auto writeAll = [&] { written = control::writePlan(*plan, servers, progress); };
+            if (const auto clients = stageClients.lock())
+                clients->showAppDuring(telemetry::OperationKind::txn, writeAll);
+            else
+                writeAll();
+            return written;
+        },
         [this](const control::WriteResult& result) {
             m_work.end();
             if (!result.status) m_error = say(result.status.error());
