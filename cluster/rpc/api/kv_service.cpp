@@ -118,10 +118,14 @@ void KvService::whenReadable(UnaryCall& call, bool serializable, void (KvService
         void (KvService::*next)(UnaryCall&);
     };
     const Waiting waiting{this, &call, next};
-    if (!call.info().background) m_context.node().clockSlot().addWaitingReads(1);
+    static constexpr auto isFromOtherProgram = [](const CallInfo& info) {
+        return !info.background && info.appKey == 0;
+    };
+    if (isFromOtherProgram(call.info())) m_context.node().clockSlot().addWaitingReads(1);
     m_context.node().linearizableRead(
         [waiting](const base::Status& status) {
-            if (!waiting.call->info().background) waiting.service->m_context.node().clockSlot().addWaitingReads(-1);
+            if (isFromOtherProgram(waiting.call->info()))
+                waiting.service->m_context.node().clockSlot().addWaitingReads(-1);
             if (!status) {
                 waiting.call->fail(status.error());
                 return;
