@@ -78,7 +78,8 @@ struct MemberChange {
 struct AdmittedRequests {
     std::string encoded;  // ClientInputs of control.proto
     int count = 0;
-    bool hasOthersWrite = false;  // one of them is a write that no client on the stage has sent
+    bool hasOthersWrite = false;  // one of them is an edit in Keys, or a write of another program
+    bool onlyAbandons = false;
 };
 
 class ControlClient {

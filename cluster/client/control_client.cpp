@@ -6,6 +6,7 @@
 #include "cluster/client/channels_internal.h"
 #include "cluster/client/session_internal.h"
 #include "cluster/telemetry/codec.h"
+#include "proto/etcd/raft_internal.pb.h"
 #include "proto/raftarium/control.grpc.pb.h"
 
 #include <grpcpp/client_context.h>
@@ -50,6 +51,16 @@ ControlState stateOf(const controlpb::ControlState& in) {
                                member.learner()});
     if (in.has_change_result()) out.changeResult = statusOf(in.change_result());
     return out;
+}
+
+// Logins and queries about users and alarms pass through the log too, but undoing them loses nothing.
+bool isOthersWrite(const controlpb::ClientInput& input) {
+    if (input.kind() != controlpb::ClientInput::PROPOSE || input.app_key() != 0) return false;
+    etcdserverpb::InternalRaftRequest request;
+    if (!request.ParseFromString(input.payload())) return true;
+    if (request.has_alarm()) return request.alarm().action() != etcdserverpb::AlarmRequest::GET;
+    return !request.has_authenticate() && !request.has_auth_status() && !request.has_auth_user_get() &&
+           !request.has_auth_user_list() && !request.has_auth_role_get() && !request.has_auth_role_list();
 }
 
 class GrpcControlClient final : public ControlClient {
@@ -136,10 +147,12 @@ public:
         if (!request.ParseFromString(replayed)) return base::Error{base::Errc::corruption, "malformed requests"};
         const auto admitted = send(&controlpb::Control::Stub::AdmitRequests, request, *clock::ClusterClock::realTime());
         if (!admitted) return admitted.error();
-        const bool hasOthersWrite = std::ranges::any_of(admitted->inputs(), [](const controlpb::ClientInput& input) {
-            return input.kind() == controlpb::ClientInput::PROPOSE && input.app_key() == 0;
-        });
-        return AdmittedRequests{admitted->SerializeAsString(), admitted->inputs_size(), hasOthersWrite};
+        const auto isAbandon = [](const controlpb::ClientInput& input) {
+            return input.kind() == controlpb::ClientInput::ABANDON;
+        };
+        return AdmittedRequests{admitted->SerializeAsString(), admitted->inputs_size(),
+                                std::ranges::any_of(admitted->inputs(), isOthersWrite),
+                                std::ranges::all_of(admitted->inputs(), isAbandon)};
     }
     base::Result<ControlState> beginChange(const MemberChange& change) override {
         controlpb::ClientInput request;

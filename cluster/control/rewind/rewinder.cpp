@@ -109,7 +109,9 @@ RunDriver::Outcome Rewinder::perform(const Action& action) {
 }
 
 base::Nanoseconds Rewinder::stampClientEvent(bool isRequest) {
+    const std::uint32_t rewinds = m_clock.rewinds();
     const ClockDriver::Hold hold(m_parts.clock);
+    if (m_clock.rewinds() != rewinds) return m_clock.stamp();  // the client belongs to a branch now
     m_driver.moveToNewInstant();
     if (isRequest) m_driver.expectRequest();
     return m_clock.stamp();

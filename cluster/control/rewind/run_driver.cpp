@@ -100,7 +100,7 @@ base::Nanoseconds RunDriver::doWhatIsDue() {
 
     const ClockDriver::Hold hold(m_parts.clock);  // this moves the nodes to the present
     for (const std::uint64_t node : m_parts.clock.owner().nodesWithRequests()) {
-        if (std::exchange(m_requestInstantNs, 0) != m_clock.timerNow()) moveToNewInstant();
+        if (m_requestInstantNs != m_clock.timerNow()) moveToNewInstant();
         if (!isActive() || admit(node, {})) continue;
         // The node may have been killed just now.
         if (m_parts.clock.advanceTo(0) && m_members.contains(node)) cutOff(Cutoff::Reason::stuckNode);
@@ -123,6 +123,8 @@ base::Status RunDriver::admit(std::uint64_t node, const std::string& replayed) {
     const base::Nanoseconds nowNs = m_clock.timerNow();
     m_run.inputs.push_back({.atNs = nowNs, .endNs = nowNs, .node = node, .requests = std::move(admitted->encoded)});
     m_runBytes += run_driver::bytesOf(m_run.inputs.back());
+    // A client that replaces its request abandons the old one, and that may arrive first.
+    if (!admitted->onlyAbandons) m_requestInstantNs = 0;
     if (admitted->hasOthersWrite) m_lastOthersWriteNs = nowNs;
     if (m_clock.realNow() - m_windowStartNs > base::kSecond) {
         m_windowStartNs = m_clock.realNow();

@@ -11,6 +11,12 @@ namespace {
 
 constexpr std::int64_t kMaintenanceTimeoutMs = 120'000;  // compacting or defragmenting a large store is slow
 
+// These actions are listed on the timeline, so a rewind need not ask before it undoes them.
+client::ClientOptions withRequestKey(client::ClientOptions options) {
+    if (options.clock->isInLockstep()) options.requestKey = static_cast<std::uint64_t>(options.clock->stamp());
+    return options;
+}
+
 }  // namespace
 
 StoreActions::Outcome StoreActions::perform(const Compact& action) const {
@@ -40,9 +46,9 @@ StoreActions::Outcome StoreActions::perform(const DisarmAlarms&) const {
 }
 
 StoreActions::Outcome StoreActions::perform(const GrantLease& action) const {
-    auto client = keyClient();
-    if (!client) return client.error();
-    const auto granted = (*client)->leaseGrant(action.ttlSeconds);
+    const auto servers = storeServers(m_status, m_access);
+    if (!servers) return servers.error();
+    const auto granted = m_access.etcd(withRequestKey(*servers))->leaseGrant(action.ttlSeconds);
     if (!granted) return granted.error();
     return outcomeAt(granted->header);
 }
@@ -72,9 +78,9 @@ StoreActions::Outcome StoreActions::perform(const PutWithLease& action) const {
 StoreActions::Outcome StoreActions::perform(const RevokeLease& action) const {
     const auto lease = leaseOf(action.lease);
     if (!lease) return lease.error();
-    auto client = keyClient();
-    if (!client) return client.error();
-    return outcomeAt((*client)->leaseRevoke(*lease));
+    const auto servers = storeServers(m_status, m_access);
+    if (!servers) return servers.error();
+    return outcomeAt(m_access.etcd(withRequestKey(*servers))->leaseRevoke(*lease));
 }
 
 StoreActions::Client StoreActions::storeClient(const std::string& node) const {
@@ -89,7 +95,7 @@ StoreActions::Client StoreActions::storeClient(const std::string& node) const {
     }
     if (node.empty())
         for (const NodeSpec& one : runningNodes(m_status, {}, m_access)) options.endpoints.push_back(one.clientUrl());
-    if (!options.endpoints.empty()) return m_access.etcd(options);
+    if (!options.endpoints.empty()) return m_access.etcd(withRequestKey(options));
     if (!node.empty()) return unknownNode(node, names);
     return noneToAsk();
 }

@@ -46,6 +46,7 @@ public:
         options.clock = status.clock;
         options.stop = std::move(stop);
         options.background = true;
+        options.requestKey = 1;  // so that a rewind does not take the samples for another program's writes
         options.requestTimeoutMs = 8000;
         options.credentials = status.spec.credentials();
         for (const control::NodeStatus& node : status.nodes) options.endpoints.push_back(node.spec.clientUrl());
