@@ -68,10 +68,10 @@ Item {
     Dialog {
         id: undoDialog
         objectName: "undoDialog"
-        title: qsTr("Undo later edits too?")
+        title: root.session.rewind.hasCutoff ? qsTr("Undo any later writes?") : qsTr("Undo later edits too?")
         body: root.session.rewind.hasCutoff
-              ? qsTr("Going back also undoes any later edits in Keys and writes from other programs. They are kept "
-                     + "in a branch.")
+              ? qsTr("Writes are not tracked while the cluster is not rewindable. If Keys or another program has "
+                     + "written anything in that time, going back undoes that too. It is kept in a branch.")
               : qsTr("The current run has edits from Keys or writes from another program, and going back undoes "
                      + "them too. They are kept in a branch.")
         yes: qsTr("Go back")
