@@ -37,6 +37,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_free_play.cpp
   test_free_play_controls.cpp
   test_free_play_rewind.cpp
+  test_rewind_positions.cpp
   test_guidance.cpp
   test_gui_frames.cpp
   test_gui_models.cpp
@@ -92,13 +93,13 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   text_walk.h
   window_test.h
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
-set_tests_properties(test_cluster_link test_cross_links test_free_play test_free_play_controls test_free_play_rewind test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
+set_tests_properties(test_cluster_link test_cross_links test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
 set_tests_properties(test_lesson_copy test_lesson_review PROPERTIES TIMEOUT 600)
 raftarium_tests_wait(test_lesson_copy test_lesson_review)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player test_live_class PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
-raftarium_tests_wait(test_cluster_link test_copied_commands test_free_play test_free_play_controls test_free_play_rewind test_wide_stage test_lesson_flow test_paused_cluster test_recordings test_user_watch)
+raftarium_tests_wait(test_cluster_link test_copied_commands test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster test_recordings test_user_watch)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")

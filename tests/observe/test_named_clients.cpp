@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check what the observer concludes about a named client's request, and that it concludes nothing more.
+#include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/trace/state_events.h"
@@ -117,6 +118,42 @@ private slots:
         request.phase = RequestPhase::failed;
         request.error = "etcdserver: request timed out, possibly due to connection lost";
         QVERIFY(describe({1, 1, 0, request}, {}).value_or(FeedLine()).plain().ends_with("its outcome is unknown"));
+    }
+
+    void aLateResponseDoesNotReplaceTheNextRequest() {
+        Script script = timedOutWrite();
+        const ClientStatus late = script.client;
+        script.send(ClientVerb::write, "put x = 2");
+        script.add(0, Shared<ClientStatus>(late));
+        QCOMPARE(script.state.clients.at(0).phase, ClientPhase::waiting);
+    }
+
+    void theAppClaimsOnlyRequestsOfItsOwnKind() {
+        Script script;
+        script.send(ClientVerb::other, "compact 5");
+        ClientRequest request;
+        request.requestId = 1;
+        request.operation = parseOldSummary("put x = 1");
+        script.add(1, request);
+        request.requestId = 2;
+        request.operation = parseOldSummary("compact 5");
+        script.add(1, request);
+        QVERIFY(!script.state.calls.at(1).named && script.state.calls.at(2).named);
+    }
+
+    // Without lockstep, the observers can notice a kill before the supervisor does.
+    void aKillIsShownBeforeTheConnectionsThatItBreaks() {
+        ClientStatus client = timedOutWrite().client;
+        client.phase = ClientPhase::disconnected;
+        client.changedNs = 3000;
+        History history;
+        history.append({{1000, 1, 1, CommitAdvanced{1, 1}},
+                        {2000, 1, 0, StreamEnded{}},
+                        {3000, 0, 0, Shared<ClientStatus>(client)},
+                        {4000, 1, 0, ProcessChanged{ProcessState::stopped, "n1", 0, 9, {}}}});
+        CaptionFinder finder;
+        QCOMPARE(finder.at(history, history.seek(3000), 3000).atNs, 0);
+        QCOMPARE(finder.at(history, history.live(), 4000).text.english(), describe(history.at(3), {})->plain());
     }
 
     void anExcerptKeepsTheFindings() {
