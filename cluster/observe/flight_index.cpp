@@ -95,7 +95,10 @@ void FlightIndex::receiverEnded(NodeId node, TimeNs at) {
     for (auto& [link, open] : m_open) {
         std::vector<Kept*> cutOff, gone;
         for (const auto& [key, flight] : open) {
-            if (died && flight->holder() == node && (flight->held || flight->endNs > at))
+            // A snapshot is streamed, so it needs its sender even while it waits at its receiver.
+            const bool needsNode =
+                flight->holder() == node || (link.first == node && flight->message.kind == MessageKind::snapshot);
+            if (died && needsNode && (flight->held || flight->endNs > at))
                 gone.push_back(flight);
             else if (link.second == node && !flight->held && flight->sentNs <= at)
                 cutOff.push_back(flight);

@@ -39,7 +39,7 @@ void Loop::stepDelayedSnapshot(GatedMessage& message) {
     const std::uint64_t sender = message.id.sender;
     if (m_lockstep != nullptr &&
         incarnationOf(m_lockstep->file, sender, m_lockstep->transport.upSince(sender)) != message.id.incarnation)
-        return emit(telemetry::MessageDropped{valueOf(message.message, message.id), DropReason::loss, true});
+        return emit(telemetry::MessageDropped{valueOf(message.message, message.id), DropReason::unknown, true});
     const std::string path = std::move(delayed->path);
     m_delayedSnapshots.erase(delayed);
     stepSnapshot(message, path);

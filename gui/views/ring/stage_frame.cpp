@@ -136,6 +136,16 @@ void StageFrame::takeFlights(const observe::History& history) {
                     one.message.kind == observe::MessageKind::heartbeatAck);
         });
     lineUpHeld();
+    // In a rewindable cluster, a transfer lasts as long as its link's delay, and the node reports no progress.
+    for (observe::Transfer& transfer : transfers) {
+        for (const observe::Flight& flight : flights) {
+            const bool isInFlight = flight.sentNs <= now && now < flight.endNs;
+            if (transfer.doneBytes != 0 || transferOf(flight.message) != &transfer || !isInFlight) continue;
+            const double share =
+                static_cast<double>(now - flight.sentNs) / static_cast<double>(flight.endNs - flight.sentNs);
+            transfer.doneBytes = static_cast<std::uint64_t>(share * static_cast<double>(transfer.totalBytes));
+        }
+    }
     crowded = std::count_if(flights.begin(), flights.end(), [](const observe::Flight& flight) {
                   return flight.message.kind == observe::MessageKind::append && flight.message.entryCount > 0 &&
                          flight.heldNs == 0;

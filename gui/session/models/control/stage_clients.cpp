@@ -105,11 +105,11 @@ const observe::ClusterState& StageClients::targetState() const {
     return m_view != nullptr && m_actions.rewindsFirst() ? *m_view : m_history->live();
 }
 
-std::vector<Roster::Node> StageClients::targetNodes() const {
-    if (m_view != nullptr && m_actions.rewindsFirst()) return m_roster.nodes();
-    std::vector<Roster::Node> nodes;
-    for (const Roster::Endpoint& endpoint : m_roster.endpoints()) nodes.push_back({endpoint.id, endpoint.name});
-    return nodes;
+std::vector<Roster::Node> StageClients::targetMembers() const {
+    if (m_actions.rewindsFirst()) return m_roster.nodes();
+    std::vector<Roster::Node> members;
+    for (const Roster::Endpoint& member : m_roster.endpoints()) members.push_back({member.id, member.name});
+    return members;
 }
 
 QString StageClients::leader() const {
@@ -118,7 +118,7 @@ QString StageClients::leader() const {
         return std::tuple(observe::canAcknowledge(state, member.id), observe::canCommit(state, member.id),
                           member.id == state.leader, observe::votersInReach(state, member.id).size());
     };
-    const std::vector<Roster::Node> members = targetNodes();
+    const std::vector<Roster::Node> members = targetMembers();
     return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
 }
 
@@ -129,7 +129,7 @@ QString StageClients::follower() const {
                           std::ranges::count(state.configuration.voters, member.id), member.name != except,
                           observe::votersInReach(state, member.id).size());
     };
-    const std::vector<Roster::Node> members = targetNodes();
+    const std::vector<Roster::Node> members = targetMembers();
     return members.empty() ? QString() : std::ranges::max(members, {}, rank).name;
 }
 
@@ -143,7 +143,7 @@ std::optional<StageClients::Request> StageClients::nextRequestOf(const QString& 
     const observe::BasicOperation& operation = guarded.empty() ? status->operation : guarded.front();
     Request request{client, m_roster.nameOf(status->node), Write, QString::fromStdString(operation.key), m_value};
     // The client chose no node, or its node has been removed.
-    if (std::ranges::count(targetNodes(), request.node, &Roster::Node::name) == 0) request.node = leader();
+    if (std::ranges::count(targetMembers(), request.node, &Roster::Node::name) == 0) request.node = leader();
     // The status has only a preview of a long or binary key.
     if (operation.key.empty() || operation.key.size() >= observe::kOperationPreviewBytes ||
         request.key.toStdString() != operation.key)

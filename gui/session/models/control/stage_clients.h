@@ -72,9 +72,8 @@ private:
         QString key, value;
         qint64 fromRevision = 0;
     };
-    // These return the state and the members that an action would apply to.
-    const observe::ClusterState& targetState() const;
-    std::vector<Roster::Node> targetNodes() const;
+    const observe::ClusterState& targetState() const;  // the one that an action would apply to
+    std::vector<Roster::Node> targetMembers() const;
     std::optional<Request> nextRequestOf(const QString& client) const;
     QString chooseClient(const Request& request, bool mayMove) const;
     QString unusedName(Kind kind) const;
