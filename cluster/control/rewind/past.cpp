@@ -53,6 +53,8 @@ base::Text cutoffText(Cutoff::Reason reason) {
             return {RAFTARIUM_TEXT("Control", "another program stopped a node"), {}};
         case tooLarge:
             return {RAFTARIUM_TEXT("Control", "the session grew too long or its data too large"), {}};
+        case fullDisk:
+            return {RAFTARIUM_TEXT("Control", "a node ran out of disk space"), {}};
         case notRewindable:
             break;
     }

@@ -29,6 +29,7 @@ struct Cutoff {
         stuckNode,
         externalStop,
         tooLarge,
+        fullDisk,
     };
     base::Nanoseconds atNs = 0;
     Reason reason = Reason::notRewindable;

@@ -9,6 +9,7 @@
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
 
+#include <csignal>
 #include <filesystem>
 
 namespace raftarium::control {
@@ -182,6 +183,8 @@ base::Status Rewinder::renameBranch(int number, const std::string& title) {
 // --- The recording -------------------------------------------------------------------------------------------------
 
 void Rewinder::record(const observe::Event& event) {
+    const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
+    if (process != nullptr && process->signal == SIGKILL) m_driver.noteKillAt(event.atNs);
     const std::lock_guard lock(m_recorderMutex);
     if (m_recorder) m_recorder->add(event);
 }

@@ -4,6 +4,7 @@
 #include "cluster/control/rewind/run_driver.h"
 
 #include "cluster/control/progress.h"
+#include "cluster/control/rewind/full_disk.h"
 
 #include <algorithm>
 #include <csignal>
@@ -53,6 +54,7 @@ void RunDriver::begin(Run run, base::Nanoseconds lastOthersWriteNs) {
     m_lastOthersWriteNs = lastOthersWriteNs;
     m_requestInstantNs = 0;
     m_settledNs = m_run.endNs;
+    m_lastKillNs = 0;
     m_members.clear();
     m_runBytes = m_run.digests.size() * sizeof(RunDigest);
     for (const RunInput& input : m_run.inputs) m_runBytes += run_driver::bytesOf(input);
@@ -248,6 +250,8 @@ void RunDriver::noteExit(const NodeEntry& node) {
         m_run.inputs.push_back({.atNs = nowNs, .action = KillNode{node.spec.name}, .endNs = nowNs});
     else if (node.exitCode == 0 && node.message.empty())
         cutOff(Cutoff::Reason::externalStop);
+    else if (reportsFullDisk(node.message))
+        cutOff(Cutoff::Reason::fullDisk);
 }
 
 // --- Digests -------------------------------------------------------------------------------------------------------
@@ -256,6 +260,14 @@ base::Status RunDriver::onSettled(std::optional<clock::Settled>& settled) {
     if (!settled) {
         if (m_original != nullptr) return mismatch();
         cutOff(run_driver::reasonFor(m_clock.file()->unrepeatable));
+        return {};
+    }
+    // Another program may have killed a node while the clock was running toward its limit.
+    const base::Nanoseconds killNs =
+        std::min(clock::instantAtOrBefore(m_lastKillNs), settled->nextDueNs - clock::kInstantNs);
+    if (killNs > m_clock.timerNow() && m_original == nullptr && !m_isPerforming &&
+        m_tableChanges != m_parts.table.changes()) {
+        settled->nextDueNs = killNs;
         return {};
     }
     const bool haveMembersChanged = updateMembers();

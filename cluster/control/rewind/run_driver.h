@@ -51,6 +51,7 @@ public:
     Outcome perform(const Action& action);
     std::shared_future<Outcome> takeUnfinishedChange() { return std::exchange(m_unfinishedChange, {}); }
     void cancelChanges();
+    void noteKillAt(base::Nanoseconds stampNs) { m_lastKillNs = stampNs; }  // of any node; this needs no Hold
 
     // Repeats the rest of `original`, of which the current run must be the beginning. It fails with Errc::corruption at
     // the first difference, and with Errc::aborted if tellProgress() says so.
@@ -86,6 +87,7 @@ private:
     base::Nanoseconds m_requestInstantNs = 0;   // see expectRequest()
     std::map<std::uint64_t, Member> m_members;  // the nodes that are up
     std::uint64_t m_tableChanges = 0;           // when m_members was updated
+    std::atomic<base::Nanoseconds> m_lastKillNs = 0;
     bool m_isPerforming = false;
     const Run* m_original = nullptr;        // during a replay
     base::Nanoseconds m_windowStartNs = 0;  // in real time; requests are counted to detect load
