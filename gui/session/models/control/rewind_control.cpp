@@ -22,6 +22,14 @@ constexpr int kSubscribingTimeoutMs = 3000;
 // The clock runs again when the action has finished. An action that waits for time to pass gets only this long.
 constexpr int kActingTimeoutMs = 400;
 
+// A run's title describes its actions, requests and elections.
+bool mayChangeTitles(const observe::Event& event) {
+    if (const auto* const client = std::get_if<observe::Shared<observe::ClientStatus>>(&event.kind))
+        return (*client)->changedNs == (*client)->sentNs;
+    return std::holds_alternative<observe::ActionTaken>(event.kind) ||
+           std::holds_alternative<observe::RoleChanged>(event.kind);
+}
+
 }  // namespace
 
 RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time)
@@ -98,7 +106,8 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
     bool hasChanged = false;
     for (const observe::Event& event : events) {
         const auto* const change = std::get_if<observe::ClockChanged>(&event.kind);
-        hasChanged = hasChanged || (change != nullptr && !change->requested);
+        hasChanged = hasChanged || (change != nullptr && !change->requested) ||
+                     (!m_past.branches.empty() && mayChangeTitles(event));
         const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
         if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind) ||
             (process != nullptr && process->state != observe::ProcessState::running))
