@@ -363,20 +363,20 @@
         <source>Use etcdctl to defragment a remote member.</source>
         <translation>请使用 etcdctl 对远程成员做碎片整理。</translation>
     </message>
+    <message>
+        <source>Returns the store’s free pages to the file system.</source>
+        <translation>把存储中的空闲页归还给文件系统。</translation>
+    </message>
+    <message>
+        <source>Defragment %1</source>
+        <translation>整理 %1 的碎片</translation>
+    </message>
 </context>
 <context>
     <name>Beside</name>
     <message>
         <source>Stop the second cluster and keep its data</source>
         <translation>停止第二个集群并保留其数据</translation>
-    </message>
-    <message>
-        <source>Stop showing the branch</source>
-        <translation>不再显示这个分支</translation>
-    </message>
-    <message>
-        <source>At the end of the branch: %1</source>
-        <translation>分支结束时：%1</translation>
     </message>
 </context>
 <context>
@@ -454,6 +454,429 @@
     </message>
 </context>
 <context>
+    <name>Branch</name>
+    <message>
+        <source>{0} timed out first</source>
+        <translation>{0} 先超时</translation>
+    </message>
+    <message>
+        <source>{0} first</source>
+        <translation>先是 {0}</translation>
+    </message>
+    <message>
+        <source>{0} at {1} s</source>
+        <translation>{0}（第 {1} 秒）</translation>
+    </message>
+    <message>
+        <source>a damaged branch</source>
+        <translation>已损坏的分支</translation>
+    </message>
+    <message>
+        <source>the cluster ran undisturbed until {0} s</source>
+        <translation>集群未受干预，运行到第 {0} 秒</translation>
+    </message>
+    <message>
+        <source>another session</source>
+        <translation>另一次会话</translation>
+    </message>
+    <message>
+        <source>the same so far</source>
+        <translation>目前尚无不同</translation>
+    </message>
+    <message>
+        <source>“{0}” was run</source>
+        <translation>执行了“{0}”</translation>
+    </message>
+    <message>
+        <source>“{0}” was not run</source>
+        <translation>未执行“{0}”</translation>
+    </message>
+    <message>
+        <source>{0} = {1} was written</source>
+        <translation>写入了 {0} = {1}</translation>
+    </message>
+    <message>
+        <source>{0} = {1} was not written</source>
+        <translation>未写入 {0} = {1}</translation>
+    </message>
+    <message>
+        <source>{0} was deleted</source>
+        <translation>{0} 被删除</translation>
+    </message>
+    <message>
+        <source>{0} was not deleted</source>
+        <translation>{0} 未被删除</translation>
+    </message>
+    <message>
+        <source>{0} was isolated</source>
+        <translation>{0} 被隔离</translation>
+    </message>
+    <message>
+        <source>{0} was not isolated</source>
+        <translation>{0} 未被隔离</translation>
+    </message>
+    <message>
+        <source>{0} was dropped</source>
+        <translation>{0} 被丢弃</translation>
+    </message>
+    <message>
+        <source>{0} was not dropped</source>
+        <translation>{0} 未被丢弃</translation>
+    </message>
+    <message>
+        <source>{0} was duplicated</source>
+        <translation>{0} 被复制</translation>
+    </message>
+    <message>
+        <source>{0} was not duplicated</source>
+        <translation>{0} 未被复制</translation>
+    </message>
+    <message>
+        <source>{0} was delivered manually</source>
+        <translation>{0} 被手动投递</translation>
+    </message>
+    <message>
+        <source>{0} was not delivered manually</source>
+        <translation>{0} 未被手动投递</translation>
+    </message>
+    <message>
+        <source>every link</source>
+        <translation>所有链路</translation>
+    </message>
+    <message>
+        <source>every link of {0}</source>
+        <translation>{0} 的所有链路</translation>
+    </message>
+    <message>
+        <source>every link from {0}</source>
+        <translation>{0} 的所有出向链路</translation>
+    </message>
+    <message>
+        <source>every link to {0}</source>
+        <translation>{0} 的所有入向链路</translation>
+    </message>
+    <message>
+        <source>the link between {0} and {1}</source>
+        <translation>{0} 与 {1} 之间的链路</translation>
+    </message>
+    <message>
+        <source>the link from {0} to {1}</source>
+        <translation>{0} 到 {1} 的链路</translation>
+    </message>
+    <message>
+        <source>{0} was killed</source>
+        <translation>{0} 被杀死</translation>
+    </message>
+    <message>
+        <source>{0} was not killed</source>
+        <translation>{0} 未被杀死</translation>
+    </message>
+    <message>
+        <source>{0} was stopped</source>
+        <translation>{0} 被停止</translation>
+    </message>
+    <message>
+        <source>{0} was not stopped</source>
+        <translation>{0} 未被停止</translation>
+    </message>
+    <message>
+        <source>{0} was started</source>
+        <translation>{0} 已启动</translation>
+    </message>
+    <message>
+        <source>{0} was not started</source>
+        <translation>{0} 未启动</translation>
+    </message>
+    <message>
+        <source>{0} was restarted</source>
+        <translation>{0} 已重启</translation>
+    </message>
+    <message>
+        <source>{0} was not restarted</source>
+        <translation>{0} 未重启</translation>
+    </message>
+    <message>
+        <source>{0} was frozen</source>
+        <translation>{0} 被冻结</translation>
+    </message>
+    <message>
+        <source>{0} was not frozen</source>
+        <translation>{0} 未被冻结</translation>
+    </message>
+    <message>
+        <source>{0} was resumed</source>
+        <translation>{0} 被解冻</translation>
+    </message>
+    <message>
+        <source>{0} was not resumed</source>
+        <translation>{0} 未被解冻</translation>
+    </message>
+    <message>
+        <source>{0} was promoted</source>
+        <translation>{0} 被提升为投票成员</translation>
+    </message>
+    <message>
+        <source>{0} was not promoted</source>
+        <translation>{0} 未被提升为投票成员</translation>
+    </message>
+    <message>
+        <source>{0} was removed</source>
+        <translation>{0} 被移除</translation>
+    </message>
+    <message>
+        <source>{0} was not removed</source>
+        <translation>{0} 未被移除</translation>
+    </message>
+    <message>
+        <source>{0} was defragmented</source>
+        <translation>{0} 整理了碎片</translation>
+    </message>
+    <message>
+        <source>{0} was not defragmented</source>
+        <translation>{0} 未整理碎片</translation>
+    </message>
+    <message>
+        <source>{0} timed out</source>
+        <translation>{0} 超时</translation>
+    </message>
+    <message>
+        <source>{0} did not time out early</source>
+        <translation>{0} 未提前超时</translation>
+    </message>
+    <message>
+        <source>{0} started an election</source>
+        <translation>{0} 发起了选举</translation>
+    </message>
+    <message>
+        <source>{0} did not start an election early</source>
+        <translation>{0} 未提前发起选举</translation>
+    </message>
+    <message>
+        <source>leadership was transferred to {0}</source>
+        <translation>领导权转移给了 {0}</translation>
+    </message>
+    <message>
+        <source>leadership was not transferred to {0}</source>
+        <translation>领导权未转移给 {0}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk failed</source>
+        <translation>{0} 的磁盘发生故障</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk did not fail</source>
+        <translation>{0} 的磁盘未发生故障</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk was healed</source>
+        <translation>{0} 的磁盘已恢复</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk was not healed</source>
+        <translation>{0} 的磁盘未恢复</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk was slowed by {1} ms</source>
+        <translation>{0} 的磁盘变慢 {1} 毫秒</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk kept its speed</source>
+        <translation>{0} 的磁盘速度不变</translation>
+    </message>
+    <message>
+        <source>the stopped nodes were started</source>
+        <translation>启动了已停止的节点</translation>
+    </message>
+    <message>
+        <source>the stopped nodes were not started</source>
+        <translation>未启动已停止的节点</translation>
+    </message>
+    <message>
+        <source>the power failed</source>
+        <translation>发生断电</translation>
+    </message>
+    <message>
+        <source>the power did not fail</source>
+        <translation>未发生断电</translation>
+    </message>
+    <message>
+        <source>{0} was wiped</source>
+        <translation>{0} 被清空</translation>
+    </message>
+    <message>
+        <source>{0} was not wiped</source>
+        <translation>{0} 未被清空</translation>
+    </message>
+    <message>
+        <source>a learner was added</source>
+        <translation>添加了学习者</translation>
+    </message>
+    <message>
+        <source>a learner was not added</source>
+        <translation>未添加学习者</translation>
+    </message>
+    <message>
+        <source>a voter was added</source>
+        <translation>添加了投票成员</translation>
+    </message>
+    <message>
+        <source>a voter was not added</source>
+        <translation>未添加投票成员</translation>
+    </message>
+    <message>
+        <source>the network was healed</source>
+        <translation>网络已恢复</translation>
+    </message>
+    <message>
+        <source>the network was not healed</source>
+        <translation>网络未恢复</translation>
+    </message>
+    <message>
+        <source>the network was partitioned ({0})</source>
+        <translation>网络发生分区（{0}）</translation>
+    </message>
+    <message>
+        <source>the network was not partitioned ({0})</source>
+        <translation>网络未发生分区（{0}）</translation>
+    </message>
+    <message>
+        <source>{0} was cut</source>
+        <translation>{0} 被切断</translation>
+    </message>
+    <message>
+        <source>{0} was not cut</source>
+        <translation>{0} 未被切断</translation>
+    </message>
+    <message>
+        <source>{0} was healed</source>
+        <translation>{0} 已恢复</translation>
+    </message>
+    <message>
+        <source>{0} was not healed</source>
+        <translation>{0} 未恢复</translation>
+    </message>
+    <message>
+        <source>{0} got a delay of {1} ms</source>
+        <translation>{0} 的延迟改为 {1} 毫秒</translation>
+    </message>
+    <message>
+        <source>{0} kept its delay</source>
+        <translation>{0} 的延迟不变</translation>
+    </message>
+    <message>
+        <source>{0} lost {1}% of its messages</source>
+        <translation>{0} 丢失 {1}% 的消息</translation>
+    </message>
+    <message>
+        <source>{0} kept its loss rate</source>
+        <translation>{0} 的丢包率不变</translation>
+    </message>
+    <message>
+        <source>{0} duplicated {1}% of its messages</source>
+        <translation>{0} 重复 {1}% 的消息</translation>
+    </message>
+    <message>
+        <source>{0} kept its duplication rate</source>
+        <translation>{0} 的重复率不变</translation>
+    </message>
+    <message>
+        <source>{0} held its messages</source>
+        <translation>{0} 暂扣了消息</translation>
+    </message>
+    <message>
+        <source>{0} did not hold its messages</source>
+        <translation>{0} 未暂扣消息</translation>
+    </message>
+    <message>
+        <source>{0} released its messages</source>
+        <translation>{0} 放行了消息</translation>
+    </message>
+    <message>
+        <source>{0} did not release its messages</source>
+        <translation>{0} 未放行消息</translation>
+    </message>
+    <message>
+        <source>every held message</source>
+        <translation>所有暂扣的消息</translation>
+    </message>
+    <message>
+        <source>a message from {0}</source>
+        <translation>{0} 发出的一条消息</translation>
+    </message>
+    <message>
+        <source>the store was compacted</source>
+        <translation>存储已压缩</translation>
+    </message>
+    <message>
+        <source>the store was not compacted</source>
+        <translation>存储未压缩</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {1} to {2}</source>
+        <translation>{0} 发给 {2} 的 {1}</translation>
+    </message>
+    <message>
+        <source>{0} became the leader</source>
+        <translation>{0} 成为领导者</translation>
+    </message>
+    <message>
+        <source>{0} did not become the leader</source>
+        <translation>{0} 未成为领导者</translation>
+    </message>
+    <message>
+        <source>{0} read {1}</source>
+        <translation>{0} 读取了 {1}</translation>
+    </message>
+    <message>
+        <source>{0} did not read {1}</source>
+        <translation>{0} 未读取 {1}</translation>
+    </message>
+    <message>
+        <source>{0} watched {1}</source>
+        <translation>{0} 监听了 {1}</translation>
+    </message>
+    <message>
+        <source>{0} did not watch {1}</source>
+        <translation>{0} 未监听 {1}</translation>
+    </message>
+    <message>
+        <source>{0} requested the lock</source>
+        <translation>{0} 请求了锁</translation>
+    </message>
+    <message>
+        <source>{0} did not request the lock</source>
+        <translation>{0} 未请求锁</translation>
+    </message>
+    <message>
+        <source>{0} wrote {1}</source>
+        <translation>{0} 写入了 {1}</translation>
+    </message>
+    <message>
+        <source>{0} did not write {1}</source>
+        <translation>{0} 未写入 {1}</translation>
+    </message>
+    <message>
+        <source>{0} deleted {1}</source>
+        <translation>{0} 删除了 {1}</translation>
+    </message>
+    <message>
+        <source>{0} did not delete {1}</source>
+        <translation>{0} 未删除 {1}</translation>
+    </message>
+    <message>
+        <source>{0} sent “{1}”</source>
+        <translation>{0} 发送了“{1}”</translation>
+    </message>
+    <message>
+        <source>{0} did not send “{1}”</source>
+        <translation>{0} 未发送“{1}”</translation>
+    </message>
+    <message>
+        <source>untitled</source>
+        <translation>未命名</translation>
+    </message>
+</context>
+<context>
     <name>BranchFlags</name>
     <message>
         <source>This run was set aside when you went back. Click to replay it, compare it or return to it.</source>
@@ -463,20 +886,24 @@
 <context>
     <name>BranchMenu</name>
     <message>
-        <source>Show side by side</source>
-        <translation>并排显示</translation>
-    </message>
-    <message>
-        <source>Show the branch and the current run at the same cluster time</source>
-        <translation>按同一集群时间显示这个分支和当前运行</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>删除…</translation>
     </message>
     <message>
         <source>Replay it</source>
         <translation>回放</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>Show the logs and the client outcomes of this branch beside those of the current run</source>
+        <translation>并排显示这个分支与当前运行的日志和客户端结果</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>重命名…</translation>
     </message>
 </context>
 <context>
@@ -1717,6 +2144,64 @@
     </message>
 </context>
 <context>
+    <name>Compare</name>
+    <message>
+        <source>Down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>not a member in this run</source>
+        <translation>在这次运行中不是成员</translation>
+    </message>
+    <message>
+        <source>no request in this run</source>
+        <translation>在这次运行中没有请求</translation>
+    </message>
+    <message>
+        <source>The logs differ at index %1.</source>
+        <translation>日志在索引 %1 处不同。</translation>
+    </message>
+    <message>
+        <source>Some log entries are unknown, and the others are the same.</source>
+        <translation>部分日志条目未知，其余条目相同。</translation>
+    </message>
+    <message>
+        <source>The logs are the same.</source>
+        <translation>日志相同。</translation>
+    </message>
+    <message>
+        <source>The other logs are the same.</source>
+        <translation>其余节点的日志相同。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Only one run has %1.</source>
+        <translation>只有一次运行包含 %1。</translation>
+    </message>
+    <message>
+        <source>The outcome differs for %1.</source>
+        <translation>%1 的结果不同。</translation>
+    </message>
+</context>
+<context>
+    <name>Comparison</name>
+    <message>
+        <source>≠ different    = same    ? unknown</source>
+        <translation>≠ 不同    = 相同    ? 未知</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>Connect</name>
     <message>
         <source>enter between 1 and {0} client URLs</source>
@@ -2661,14 +3146,6 @@
         <translation>集群 {0} 按真实时间运行，因为它启动时包含 etcd 节点，或者是由旧版 Raftarium 启动的</translation>
     </message>
     <message>
-        <source>the membership cannot change while the cluster is paused: run the cluster first</source>
-        <translation>集群暂停时不能变更成员：请先让集群继续运行</translation>
-    </message>
-    <message>
-        <source>the membership was changed</source>
-        <translation>成员发生了变更</translation>
-    </message>
-    <message>
         <source>the leader sent a snapshot</source>
         <translation>领导者发送了快照</translation>
     </message>
@@ -2677,16 +3154,8 @@
         <translation>有节点整理了碎片</translation>
     </message>
     <message>
-        <source>a node was frozen</source>
-        <translation>有节点被冻结</translation>
-    </message>
-    <message>
         <source>the cluster was put under load</source>
         <translation>集群运行了负载</translation>
-    </message>
-    <message>
-        <source>a node&apos;s data was erased or replaced</source>
-        <translation>有节点的数据被清空或替换</translation>
     </message>
     <message>
         <source>a node stopped responding</source>
@@ -2721,10 +3190,6 @@
         <translation>无法回退到 {0} 秒之前，因为节点在那时从磁盘重启过</translation>
     </message>
     <message>
-        <source>only moments up to {0} s can be continued, because {1}</source>
-        <translation>只能从 {0} 秒及之前的时刻继续：{1}</translation>
-    </message>
-    <message>
         <source>cannot go back to {0} s, because the cluster time is only {1} s</source>
         <translation>无法回退到 {0} 秒，因为集群时间才到 {1} 秒</translation>
     </message>
@@ -2755,10 +3220,6 @@
     <message>
         <source>the file is damaged or incomplete: save or copy it again</source>
         <translation>文件已损坏或不完整：请重新保存或复制</translation>
-    </message>
-    <message>
-        <source>a situation can hold at most 1 GiB in {0} files</source>
-        <translation>一个局面最多包含 {0} 个文件，共 1 GiB</translation>
     </message>
     <message>
         <source>it is not a situation that Raftarium saved</source>
@@ -2899,6 +3360,54 @@
     <message>
         <source>the row has both {0} and {1}, and they differ; keep only one of them</source>
         <translation>该行同时有 {0} 和 {1}，且内容不同；请只保留其中一个</translation>
+    </message>
+    <message>
+        <source>a branch&apos;s title must be one line of text with at most {0} characters</source>
+        <translation>分支标题必须是一行文本，且最多 {0} 个字符</translation>
+    </message>
+    <message>
+        <source>the disk is full ({0}): free some space, for example by deleting branches, and try again</source>
+        <translation>磁盘已满（{0}）：请释放一些空间（例如删除分支）后重试</translation>
+    </message>
+    <message>
+        <source>another program changed a member&apos;s address or started its own node</source>
+        <translation>另一个程序更改了成员的地址或启动了它自己的节点</translation>
+    </message>
+    <message>
+        <source>another program froze a node for too long</source>
+        <translation>另一个程序冻结某个节点的时间过长</translation>
+    </message>
+    <message>
+        <source>the nodes&apos; data was restored, damaged or erased</source>
+        <translation>节点的数据被还原、损坏或清除</translation>
+    </message>
+    <message>
+        <source>a node ran out of disk space</source>
+        <translation>有节点的磁盘空间不足</translation>
+    </message>
+    <message>
+        <source>only moments up to {0} s can be continued, because {1}; to make the cluster rewindable again, restart its nodes with &apos;raftariumctl cluster rewind --restart&apos;</source>
+        <translation>只能从 {0} 秒及之前的时刻继续，因为{1}；要让集群重新可以回退，请用“raftariumctl cluster rewind --restart”重启其节点</translation>
+    </message>
+    <message>
+        <source>{0}; nothing was lost, but some nodes cannot start until there is space</source>
+        <translation>{0}；没有丢失任何数据，但在腾出空间之前，部分节点无法启动</translation>
+    </message>
+    <message>
+        <source>the cluster cannot be rewindable, because its nodes have {0} MiB of data and the limit is {1} MiB: delete keys, compact and defragment, or create a new cluster</source>
+        <translation>节点共有 {0} MiB 数据，超过了 {1} MiB 的上限，因此集群无法回退：请删除一些键并压缩、整理碎片，或新建集群</translation>
+    </message>
+    <message>
+        <source>a situation can hold at most 1 GiB in {0} files, and {1} branches: delete some branches or keys before you save it</source>
+        <translation>一个局面最多包含 1 GiB、{0} 个文件和 {1} 个分支：请先删除一些分支或键再保存</translation>
+    </message>
+    <message>
+        <source>branch {0} is damaged: delete it, and save again</source>
+        <translation>分支 {0} 已损坏：请删除它后重新保存</translation>
+    </message>
+    <message>
+        <source>the cluster was rewound or stopped before the membership change finished</source>
+        <translation>成员变更尚未完成，集群就已回退或停止</translation>
     </message>
 </context>
 <context>
@@ -8811,16 +9320,24 @@
         <translation>移除</translation>
     </message>
     <message>
-        <source>This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.</source>
-        <translation>这会删除节点的数据目录，包括日志、投票和键。此操作无法撤消。</translation>
+        <source>To undo this, go back on the timeline.</source>
+        <translation>要撤消此操作，请在时间轴上回退。</translation>
     </message>
     <message>
-        <source>This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. This cannot be undone.</source>
-        <translation>这会删除节点的数据目录，包括日志、投票和键。它会作为空的新成员重新加入，再从其他成员同步数据。此操作无法撤消。</translation>
+        <source>This cannot be undone.</source>
+        <translation>此操作无法撤消。</translation>
     </message>
     <message>
-        <source>The node will be stopped and its data deleted. The other members will keep running. This cannot be undone, but you can add a new node later.</source>
-        <translation>节点会被停止，其数据会被删除，其他成员继续运行。此操作无法撤消，但可以添加新节点。</translation>
+        <source>This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. %1</source>
+        <translation>这会删除节点的数据目录，包括日志、投票和键。它会作为空的新成员重新加入，再从其他成员同步数据。%1</translation>
+    </message>
+    <message>
+        <source>This deletes the node’s data directory, including its log, vote and keys. %1</source>
+        <translation>这会删除节点的数据目录，包括日志、投票和键。%1</translation>
+    </message>
+    <message>
+        <source>The node will be stopped and its data deleted. The other members will keep running, and you can add a new node later. %1</source>
+        <translation>节点会被停止，其数据会被删除。其他成员继续运行，之后也可以添加新节点。%1</translation>
     </message>
 </context>
 <context>
@@ -10000,10 +10517,6 @@
         <translation>重新连通</translation>
     </message>
     <message>
-        <source>Remove the faults from all of this node’s links</source>
-        <translation>清除这个节点所有链路上的故障</translation>
-    </message>
-    <message>
         <source>Send request</source>
         <translation>发送请求</translation>
     </message>
@@ -10014,6 +10527,10 @@
     <message>
         <source>Command: %1</source>
         <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>Remove the faults from this node’s links</source>
+        <translation>清除这个节点的链路故障</translation>
     </message>
 </context>
 <context>
@@ -13200,10 +13717,6 @@
         <translation>同时撤销之后的修改吗？</translation>
     </message>
     <message>
-        <source>Going back also undoes any later edits in Keys and writes from other programs. They are kept in a branch.</source>
-        <translation>回退还会撤销之后在“键”页面做的修改和其他程序的写入（如果有）。它们会保留在分支中。</translation>
-    </message>
-    <message>
         <source>The current run has edits from Keys or writes from another program, and going back undoes them too. They are kept in a branch.</source>
         <translation>当前的运行包含在“键”页面所做的修改或其他程序的写入，回退会把它们一并撤销。它们会保留在分支中。</translation>
     </message>
@@ -13222,10 +13735,6 @@
     <message>
         <source>Delete the branch</source>
         <translation>删除分支</translation>
-    </message>
-    <message>
-        <source>You are viewing the past, but edits to keys and the store always apply to the live cluster.</source>
-        <translation>你正在查看过去，但对键和存储的修改总是作用于实时集群。</translation>
     </message>
     <message>
         <source>%1 This action will apply to the live cluster.</source>
@@ -13250,6 +13759,30 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Present</source>
         <translation>开始演示</translation>
+    </message>
+    <message>
+        <source>Undo any later writes?</source>
+        <translation>撤销之后可能发生的写入？</translation>
+    </message>
+    <message>
+        <source>Writes are not tracked while the cluster is not rewindable. If Keys or another program has written anything in that time, going back undoes that too. It is kept in a branch.</source>
+        <translation>集群不可回退期间，写入不会被跟踪。如果“键”页面或其他程序在这段时间写入过数据，回退也会撤销这些写入。它们会保留在分支中。</translation>
+    </message>
+    <message>
+        <source>Rename branch %1</source>
+        <translation>重命名分支 %1</translation>
+    </message>
+    <message>
+        <source>Leave the title empty to use the automatic one.</source>
+        <translation>留空则使用自动生成的标题。</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>You are viewing the past, but edits in Keys always apply to the live cluster.</source>
+        <translation>你正在查看过去，但在“键”中所做的修改总是作用于实时集群。</translation>
     </message>
 </context>
 <context>
@@ -13835,12 +14368,16 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>正在停止……</translation>
     </message>
     <message>
-        <source>Going back…</source>
-        <translation>正在回退…</translation>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
     <message>
-        <source>The nodes are repeating the session up to that moment. If you cancel, they restart from their present disks, and nothing is lost.</source>
-        <translation>节点正在重现那一刻之前的经过。如果取消，节点会从当前的磁盘重启，数据不会丢失。</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>If you cancel, the nodes restart from their present disks, and nothing is lost.</source>
+        <translation>如果取消，节点会从当前的磁盘重启，不会丢失数据。</translation>
     </message>
 </context>
 <context>
@@ -14498,6 +15035,22 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>A quorum is %1 of %2</source>
         <translation>多数派：%2 个里要 %1 个</translation>
+    </message>
+    <message>
+        <source>compact the store</source>
+        <translation>压缩存储</translation>
+    </message>
+    <message>
+        <source>revoke a lease</source>
+        <translation>撤销租约</translation>
+    </message>
+    <message>
+        <source>disarm alarms</source>
+        <translation>解除告警</translation>
+    </message>
+    <message>
+        <source>edit keys</source>
+        <translation>编辑键</translation>
     </message>
 </context>
 <context>
@@ -17637,6 +18190,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Go to the next caption (→)</source>
         <translation>跳到下一条解说（→）</translation>
     </message>
+    <message>
+        <source>Restart nodes to rewind again</source>
+        <translation>重启节点以恢复回退</translation>
+    </message>
+    <message>
+        <source>You can’t go back to the latest moments, because %1. Click to restart all nodes from their disks, so that you can go back to any moment from then on. The keys are kept, but the nodes hold a new election.</source>
+        <translation>无法回退到最近的时刻：%1。点击后所有节点将从磁盘重启，此后的任何时刻都可以回退。键会保留，但节点会重新选举。</translation>
+    </message>
 </context>
 <context>
     <name>Tour</name>
@@ -20304,12 +20865,35 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>The change was applied.</source>
         <translation>更改已生效。</translation>
     </message>
+    <message>
+        <source>This action is waiting for the paused cluster. Click Run or Step to let it finish.</source>
+        <translation>集群已暂停，这个操作正在等待。点击“继续”或“单步”让它完成。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::Awake</name>
     <message>
         <source>A presentation is running</source>
         <translation>正在演示</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::BranchControl</name>
+    <message>
+        <source>Go back to this branch</source>
+        <translation>回到这个分支</translation>
+    </message>
+    <message>
+        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
+        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
+    </message>
+    <message>
+        <source>Branch %1: %2</source>
+        <translation>分支 %1：%2</translation>
+    </message>
+    <message>
+        <source>Current run: %1</source>
+        <translation>当前运行：%1</translation>
     </message>
 </context>
 <context>
@@ -20669,6 +21253,21 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>No changes were made to the remote cluster.</source>
         <translation>未对远程集群做任何改动。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::ComparisonItem</name>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>Reading the branch…</source>
+        <translation>正在读取分支…</translation>
+    </message>
+    <message>
+        <source>at its end</source>
+        <translation>结束时</translation>
     </message>
 </context>
 <context>
@@ -21927,14 +22526,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 <context>
     <name>raftarium::gui::RewindControl</name>
     <message>
-        <source>Go back to this branch</source>
-        <translation>回到这个分支</translation>
-    </message>
-    <message>
-        <source>Continue the cluster from the end of this branch. The current run is kept as a branch.</source>
-        <translation>让集群从这个分支的末尾继续。当前运行会保留为分支。</translation>
-    </message>
-    <message>
         <source>Going back…</source>
         <translation>正在回退…</translation>
     </message>
@@ -21951,14 +22542,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>其他程序回退了集群。</translation>
     </message>
     <message>
-        <source>no action</source>
-        <translation>没有操作</translation>
-    </message>
-    <message>
-        <source>Branch %1: %2</source>
-        <translation>分支 %1：%2</translation>
-    </message>
-    <message>
         <source>The situation was saved.</source>
         <translation>局面已保存。</translation>
     </message>
@@ -21967,12 +22550,20 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>局面已保存。由于这一刻无法重现，打开时节点会从磁盘重启。</translation>
     </message>
     <message>
-        <source>Can’t go back to here: %1</source>
-        <translation>无法回退到这里：%1</translation>
-    </message>
-    <message>
         <source>Act now, and the cluster continues from here. What followed becomes a branch.</source>
         <translation>现在操作，集群就会从这里继续。之后发生的事会保留为分支。</translation>
+    </message>
+    <message>
+        <source>Restarting the nodes…</source>
+        <translation>正在重启节点……</translation>
+    </message>
+    <message>
+        <source>Nothing was done, because the cluster is not ready yet. Try again in a moment.</source>
+        <translation>集群尚未就绪，操作没有执行。请稍后再试。</translation>
+    </message>
+    <message>
+        <source>The nodes have restarted. You can go back to any moment from now on.</source>
+        <translation>节点已重启。从现在起的任何时刻都可以回退。</translation>
     </message>
 </context>
 <context>
@@ -22421,6 +23012,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>New cluster</source>
         <translation>新集群</translation>
+    </message>
+    <message>
+        <source>Can’t go back to here: %1</source>
+        <translation>无法回退到这里：%1</translation>
+    </message>
+    <message>
+        <source>the nodes restarted afterward</source>
+        <translation>节点之后重启过</translation>
     </message>
 </context>
 <context>
