@@ -41,6 +41,9 @@ class WindowTest : public QObject {
 protected:
     // `store` keeps the lessons' progress.
     void open(std::unique_ptr<QSettings> store = nullptr, bool withCluster = true) {
+        // A window that is still open refers to the session that is about to be replaced.
+        m_window.reset();
+        m_lessons.reset();
         s_warnings.clear();
         qInstallMessageHandler(keepWarning);
         m_now = m_model.startNs + 10 * base::kSecond;
