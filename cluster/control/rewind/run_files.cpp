@@ -231,7 +231,7 @@ base::Status auditParkedRun(const std::string& cluster, const std::vector<std::s
 }
 
 std::vector<Branch> listBranches(const std::string& cluster) {
-    const std::filesystem::path directory = run_files::branchesDirectory(cluster);
+    const std::filesystem::path directory = branchesDirectory(cluster);
     std::vector<Branch> branches;
     for (const std::string& name : run_files::namesIn(directory)) {
         const auto number = base::parseNumber<int>(name);
@@ -276,7 +276,7 @@ base::Status removeBranch(const std::string& cluster, int number) {
 }
 
 base::Status removeAllBranches(const std::string& cluster) {
-    const std::string directory = run_files::branchesDirectory(cluster);
+    const std::string directory = branchesDirectory(cluster);
     return run_files::isThere(directory) ? run_files::discard(cluster, directory) : base::Status();
 }
 
