@@ -27,11 +27,11 @@ public:
     }
     bool hasFinished() const { return m_outcome.wait_for(std::chrono::seconds(0)) == std::future_status::ready; }
     Outcome finishAction() {
-        if (!stepUntil([&] { return hasFinished(); })) return base::Error{base::Errc::timeout, "it did not finish"};
+        if (!hurryUntil([&] { return hasFinished(); })) return base::Error{base::Errc::timeout, "it did not finish"};
         return m_outcome.get();
     }
     Outcome perform(const control::Action& action) {
-        (void)beginAction(action);
+        if (!beginAction(action)) return base::Error{base::Errc::timeout, "it did not begin"};
         return finishAction();
     }
 
@@ -42,7 +42,7 @@ public:
     // etcd's rules allow a change only after the voters have been connected for five seconds.
     bool awaitQuiet() {
         const base::Nanoseconds untilNs = now() + 5 * base::kSecond;
-        return stepUntil([&] { return now() > untilNs; });
+        return hurryUntil([&] { return now() > untilNs; });
     }
     std::size_t membersAt(const std::string& node) {
         const auto state = client::ControlClient::create("unix:" + nodeOf(node).adminSocket)->state();
@@ -64,7 +64,7 @@ private slots:
         QVERIFY(fixture.awaitQuiet());
         QVERIFY(fixture.beginAction(control::AddNode{true}));
         // The followers have the entry, and their acknowledgments are in flight.
-        QVERIFY(fixture.stepUntil([&] { return fixture.isInFlight(observe::MessageKind::appendAck); }));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.isInFlight(observe::MessageKind::appendAck); }));
         QVERIFY(!fixture.hasFinished());
         const base::Nanoseconds middleNs = fixture.now();
         VERIFY_OK(fixture.finishAction());
@@ -73,7 +73,7 @@ private slots:
         VERIFY_OK(fixture.cluster->rewind({middleNs}));
         QCOMPARE(fixture.names().size(), std::size_t{3});
         QVERIFY(fixture.apply(control::KillNode{leader}));
-        QVERIFY(fixture.stepUntil([&] { return fixture.names().size() == 4; }));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.names().size() == 4; }));
         QCOMPARE(fixture.nodeOf("n4").id, id);
         QVERIFY(fixture.awaitEverywhere("1"));
         QVERIFY(!fixture.past().cutoff);
@@ -126,7 +126,7 @@ private slots:
         QVERIFY(fixture.write("2") && fixture.write("3"));
         const std::string leader = fixture.leaderAmong(fixture.up());
         VERIFY_OK(fixture.perform(control::AddNode{true}));
-        QVERIFY(fixture.stepUntil([&] { return fixture.isInFlight(observe::MessageKind::snapshot); }));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.isInFlight(observe::MessageKind::snapshot); }));
         const base::Nanoseconds duringNs = fixture.now();
         QVERIFY(fixture.awaitEverywhere("3"));
         const base::Nanoseconds installedNs = fixture.now();
@@ -134,7 +134,7 @@ private slots:
         VERIFY_OK(fixture.cluster->rewind({duringNs}));
         QVERIFY(fixture.isInFlight(observe::MessageKind::snapshot));
         QVERIFY(fixture.apply(control::KillNode{leader}));
-        QVERIFY(fixture.stepUntil([&] { return fixture.now() > installedNs; }));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.now() > installedNs; }));
         QCOMPARE(fixture.valueAt("n4"), std::string());
         QVERIFY(fixture.awaitEverywhere("3"));  // from the next leader
         QVERIFY(!fixture.past().cutoff);
@@ -173,7 +173,7 @@ private slots:
         QVERIFY(done.get());
         QVERIFY(fixture.apply(control::StartNode{removed.name}));
         QCOMPARE(fixture.up().size(), std::size_t{3});
-        QVERIFY(fixture.stepUntil([&] { return fixture.up().size() == 2; }));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.up().size() == 2; }));
         QVERIFY(fixture.cluster->logTail(removed.name, 500).find("according to another member") != std::string::npos);
         const base::Nanoseconds goneNs = fixture.now();
         QVERIFY(fixture.write("2"));

@@ -33,9 +33,18 @@ public:
         return waitUntil([&] { return condition() || (apply(control::StepClock{true}) && condition()); });
     }
 
+    // This does not pause between steps, so the condition must not depend on what another thread does meanwhile.
+    bool hurryUntil(const std::function<bool()>& condition) {
+        return waitUntil([&] {
+            for (int step = 0; step < 50; ++step)
+                if (condition() || !apply(control::StepClock{true})) break;
+            return condition();
+        });
+    }
+
     // Writes as another program does, to the first node that is up.
     bool write(const std::string& value) {
-        if (!stepUntil([&] { return !leaderAmong(up()).empty(); })) return false;
+        if (!hurryUntil([&] { return !leaderAmong(up()).empty(); })) return false;
         auto client = clientOf(up().front(), kWithinMs);
         auto written = std::async(std::launch::async, [&] { return client->put("x", value).ok(); });
         return stepUntil([&] { return written.wait_for(std::chrono::seconds(0)) == std::future_status::ready; }) &&
@@ -49,9 +58,11 @@ public:
         return !found ? found.error().text : found->kvs.empty() ? std::string() : found->kvs.front().value;
     }
 
+    bool hasEverywhere(const std::string& value) {
+        return std::ranges::all_of(up(), [&](const auto& node) { return valueAt(node) == value; });
+    }
     bool awaitEverywhere(const std::string& value) {
-        return stepUntil(
-            [&] { return std::ranges::all_of(up(), [&](const auto& node) { return valueAt(node) == value; }); });
+        return hurryUntil([&] { return hasEverywhere(value); });
     }
 
     std::vector<std::string> up() {

@@ -59,7 +59,7 @@ public:
     // Returns true if delayed messages wait at their receivers, so that they survive the death of their senders.
     bool delaysAtReceiver() const { return m_delaysAtReceiver; }
 
-    // --- Queries. A node's index never changes.
+    // --- Queries. Only reset() changes the index of a node.
     struct View {
         ClusterSpec spec;
         std::vector<NodeEntry> nodes;
