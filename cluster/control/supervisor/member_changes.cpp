@@ -71,8 +71,10 @@ Result MemberChanges::askThroughApi(const std::string& without,
         options.credentials = now.spec.credentials();
         options.dialTimeoutMs = options.requestTimeoutMs = kChangeWithinMs;
         options.clock = now.clock;
-        result = ask(*m_access.etcd(options));
-        if (result || !isApiError(result.error(), ApiError::notSupportedForLearner)) break;
+        Result response = ask(*m_access.etcd(options));
+        const bool isLearner = !response && isApiError(response.error(), ApiError::notSupportedForLearner);
+        if (!isLearner || !mayBeLagging(result.error())) result = std::move(response);
+        if (result || (!isLearner && !mayBeLagging(result.error()))) break;
     }
     return result;
 }

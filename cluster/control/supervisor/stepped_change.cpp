@@ -38,6 +38,8 @@ base::Error noMemberIsRunning() {
             "cannot change the membership because no member is running: start the cluster first"};
 }
 
+bool mayBeLagging(const base::Error& error) { return base::isApiError(error, base::ApiError::memberNotFound); }
+
 client::ControlClient& SteppedChange::controlOf(const NodeEntry& node) {
     std::unique_ptr<client::ControlClient>& control = m_controls[{node.spec.name, node.starts}];
     if (!control) control = m_access.control("unix:" + node.spec.adminSocket);
@@ -67,14 +69,24 @@ base::Result<bool> SteppedChange::isLearner(std::uint64_t id) {
 }
 
 base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::MemberChange change) {
-    using namespace stepped_change;
     const clock::ClusterClock& clock = *m_table.clock();
-    const std::vector<Voter> before = runningVoters();
-    if (before.empty()) return noMemberIsRunning();
-    const NodeEntry& receiver = before.front().node;
-    if (change.kind == Kind::promote && before.front().state.leader != receiver.spec.id)
+    const std::vector<Voter> voters = runningVoters();
+    if (voters.empty()) return noMemberIsRunning();
+    if (change.kind == stepped_change::Kind::promote && voters.front().state.leader != voters.front().node.spec.id)
         return base::makeError(base::ApiError::noLeader);
     if (change.id == 0) change.id = base::Rng(clock.file()->seed + static_cast<std::uint64_t>(clock.timerNow())).next();
+    base::Status status;
+    for (const Voter& voter : voters) {
+        status = send(task, change, voter.node, voters);
+        if (status) return change.id;
+        if (!mayBeLagging(status.error()) || change.kind == stepped_change::Kind::promote) break;
+    }
+    return status.error();
+}
+
+base::Status SteppedChange::send(SteppedTask& task, const client::MemberChange& change, const NodeEntry& receiver,
+                                 const std::vector<Voter>& before) {
+    using namespace stepped_change;
     if (const auto begun = controlOf(receiver).beginChange(change); !begun) return begun.error();
 
     // The receiver may die or lose its leadership, and another node may apply the change all the same. A lagging node
@@ -94,10 +106,8 @@ base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::Membe
         }
         return result.has_value();
     };
-    if (auto waited = task.await(hasResult, clock.timerNow() + kResultTimeoutNs); !waited) return waited.error();
-    if (!result) return base::makeError(base::ApiError::timeout);
-    if (!*result) return result->error();
-    return change.id;
+    if (auto waited = task.await(hasResult, m_table.clock()->timerNow() + kResultTimeoutNs); !waited) return waited;
+    return result.value_or(base::makeError(base::ApiError::timeout));
 }
 
 }  // namespace raftarium::control

@@ -14,6 +14,8 @@
 namespace raftarium::control {
 
 base::Error noMemberIsRunning();
+// A node that lags behind may not know a member yet. Another node must be asked, or the member would count as removed.
+bool mayBeLagging(const base::Error& error);
 
 class SteppedChange {
 public:
@@ -31,6 +33,8 @@ private:
     };
     client::ControlClient& controlOf(const NodeEntry& node);
     std::vector<Voter> runningVoters();  // the leader comes first
+    base::Status send(SteppedTask& task, const client::MemberChange& change, const NodeEntry& receiver,
+                      const std::vector<Voter>& before);
 
     const NodeTable& m_table;
     const NodeAccess& m_access;
