@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests rewind across membership changes, snapshot transfers, freezes, defragmentation and sleep.
+#include "cluster/control/rewind/situation_file.h"
 #include "tests/e2e/rewindable_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -118,6 +119,19 @@ private slots:
         QCOMPARE(fixture.past().restart, control::Past::Restart::none);
         QCOMPARE(fixture.nodeOf("n2").id, newId);
         QCOMPARE(fixture.describe(), after);
+
+        // The copy has other ports, also for the nodes that are added during its replay.
+        const QTemporaryDir folder;
+        const std::string file = folder.filePath("changes.situation").toStdString();
+        VERIFY_OK(fixture.cluster->saveSituation(file));
+        control::killNodes(*fixture.cluster);
+        VERIFY_OK(control::importSituation(file, "copy"));
+        auto copy = control::openCluster("copy", fixture.program);
+        VERIFY_OK(copy);
+        fixture.cluster = std::move(*copy);
+        QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+        QCOMPARE(fixture.describe(), after);
+        QVERIFY(fixture.write("4") && fixture.awaitEverywhere("4"));
     }
 
     void aSnapshotTransferCanBeEnteredAndNeedsItsSender() {

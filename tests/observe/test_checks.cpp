@@ -182,6 +182,14 @@ private slots:
         content.append(1, 1, 1, "put a = 1");
         content.append(2, 1, 1, "put a = 2");
         BREAKS(content, logMatching, rule);
+
+        // An opened situation has other ports than its recording.
+        Telling moved;
+        moved.append(1, 1, 1, "add n4 http://127.0.0.1:21000");
+        moved.append(2, 1, 1, "add n4 http://127.0.0.1:22000");
+        QVERIFY(!moved.checker.violation());
+        moved.append(3, 1, 1, "add n5 http://127.0.0.1:21000");
+        BREAKS(moved, logMatching, rule);
     }
 
     void leaderCompleteness() {

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/checks/log_checks.h"
 
+#include "cluster/observe/entry_content.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
@@ -28,8 +29,11 @@ void extend(TermRuns& log, std::uint64_t first, std::uint64_t last, std::uint64_
 
 std::uint64_t contentOf(const LogEntry& entry) {
     // The summary is hashed because it is the same whether an older or a newer node reported the entry.
-    std::uint64_t mixed = std::hash<std::string>()(summaryOf(*entry.operation));
-    for (const std::uint64_t value : {std::uint64_t{entry.type}, std::uint64_t{entry.bytes}, entry.requestId})
+    const Operation& operation = *entry.operation;
+    const bool hasUrls = containsUrls(operation);
+    std::uint64_t mixed = std::hash<std::string>()(hasUrls ? summaryOf(withoutUrls(operation)) : summaryOf(operation));
+    for (const std::uint64_t value :
+         {std::uint64_t{entry.type}, std::uint64_t{hasUrls ? 0 : entry.bytes}, entry.requestId})
         mixed = (mixed ^ value) * 0x9E3779B97F4A7C15ULL;
     return mixed | 1;
 }

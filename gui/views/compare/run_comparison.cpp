@@ -3,6 +3,7 @@
 
 #include "gui/views/compare/run_comparison.h"
 
+#include "cluster/observe/entry_content.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/kit/glyphs/node_knowledge.h"
 
@@ -46,7 +47,8 @@ RunMatch compareEntries(const observe::LogEntry* a, const observe::LogEntry* b) 
     if (a->term != b->term) return RunMatch::different;
     if (a->operation->kind == observe::OperationKind::none || b->operation->kind == observe::OperationKind::none)
         return RunMatch::unknown;
-    return a->operation == b->operation ? RunMatch::same : RunMatch::different;
+    return observe::withoutUrls(*a->operation) == observe::withoutUrls(*b->operation) ? RunMatch::same
+                                                                                      : RunMatch::different;
 }
 
 // The time that this takes depends on the entries in memory, not on the length of the logs.
