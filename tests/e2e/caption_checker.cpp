@@ -168,6 +168,11 @@ std::vector<Rule> logRules() {
                     c.node(1).log.commitIndex < c.number(3) &&
                     (c.text(4).isEmpty() || !reachesMajority(c, c.node(1), true));
          }},
+        {"N appends a membership change as entry #\\. It takes effect after it is committed",
+         [](In c) {
+             const observe::LogEntry* entry = c.node(1).log.find(c.number(2));
+             return leads(c.node(1)) && entry != nullptr && entry->type != 0 && c.node(1).log.commitIndex < c.number(2);
+         }},
         {"L ha(?:s|ve) stored W, but N has not heard back yet",
          [](In c) {
              return leads(c.node(3)) && anyWaiting(c.node(3), c.text(2), [&c](std::uint64_t index) {

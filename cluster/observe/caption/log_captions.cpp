@@ -129,6 +129,17 @@ MaybeCaption describeCatchUp(const Context& context, const NodeState& node, cons
         {context.self(), first, last}, last);
 }
 
+MaybeCaption describeMemberChange(const Context& context, const NodeState& node, std::uint64_t index) {
+    const LogEntry* const entry = node.log.find(index);
+    if (entry == nullptr || !telemetry::isMemberChange(entry->operation->kind) || !isRunning(&node) ||
+        node.role != Role::leader || node.log.commitIndex >= index)
+        return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT("Caption",
+                       "{0} appends a membership change as entry {1}. It takes effect after it is committed"),
+        {context.self(), index}, index);
+}
+
 // False if the frame does not show it, because the nodes' disks are not visible or their events are late.
 bool isOnMajorityOfDisks(const ClusterState& state, const LogEntry& entry) {
     std::vector<NodeId> nodes;
@@ -143,6 +154,7 @@ bool isOnMajorityOfDisks(const ClusterState& state, const LogEntry& entry) {
 MaybeCaption describe(const Context& context, const LogAppended& appended) {
     if (context.node() == nullptr) return std::nullopt;
     MaybeCaption caption = describeCatchUp(context, *context.node(), appended);
+    if (!caption) caption = describeMemberChange(context, *context.node(), appended.lastIndex);
     return caption ? caption : describeNewestWrite(context, appended.lastIndex);
 }
 

@@ -26,7 +26,9 @@ Role withLearning(const NodeState& node, Role role) {
     const auto& learners = node.configuration.learners;
     if (std::find(learners.begin(), learners.end(), node.id) != learners.end()) return Role::learner;
     const auto& voters = node.configuration.voters;
-    return std::find(voters.begin(), voters.end(), node.id) != voters.end() ? Role::follower : role;
+    if (std::find(voters.begin(), voters.end(), node.id) != voters.end()) return Role::follower;
+    // A node that has just joined knows from its peers that it is a learner, before it has a configuration.
+    return node.role == Role::learner ? Role::learner : role;
 }
 
 // Configurations follow each other by index; a node that replays its log reports old ones again, which change nothing.
