@@ -1264,6 +1264,10 @@
         <source>{0} sends a read of {1} to {2}</source>
         <translation>{0} 向 {2} 发送读取 {1} 的请求</translation>
     </message>
+    <message>
+        <source>{0} appends a membership change as entry {1}. It takes effect after it is committed</source>
+        <translation>{0} 把成员变更追加为条目 {1}，提交之后才会生效</translation>
+    </message>
 </context>
 <context>
     <name>CaptionText</name>
@@ -11578,10 +11582,6 @@
         <translation>集群会回退到屏幕上的这一刻，并把这一刻连同数据、故障和客户端一起保存。之后发生的事会保留为分支。</translation>
     </message>
     <message>
-        <source>The file holds this moment with its data, faults and clients, and everything that led to it. It reopens paused, here or on another computer.</source>
-        <translation>文件包含这一刻的数据、故障和客户端，以及此前的全部经过。在本机或其他电脑上打开时处于暂停状态。</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>保存</translation>
     </message>
@@ -11592,6 +11592,10 @@
     <message>
         <source>file</source>
         <translation>文件</translation>
+    </message>
+    <message>
+        <source>The file holds this moment with its data, faults and clients, everything that led to it, and the branches. It reopens paused, here or on another computer.</source>
+        <translation>文件包含这一刻的数据、故障和客户端，此前的全部经过，以及各个分支。在本机或其他电脑上打开时处于暂停状态。</translation>
     </message>
 </context>
 <context>
@@ -20866,8 +20870,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>更改已生效。</translation>
     </message>
     <message>
-        <source>This action is waiting for the paused cluster. Click Run or Step to let it finish.</source>
-        <translation>集群已暂停，这个操作正在等待。点击“继续”或“单步”让它完成。</translation>
+        <source>Click Run or Step to let this action finish.</source>
+        <translation>点击“继续”或“单步”，让这个操作完成。</translation>
     </message>
 </context>
 <context>

@@ -192,7 +192,7 @@ private slots:
         AWAIT(user.control("Add learner") != nullptr);
         QVERIFY(user.control("Fork this cluster") == nullptr);
         QVERIFY(user.click("Add learner"));
-        AWAIT(notices.join(' ').contains("waiting for the paused cluster"));
+        AWAIT(notices.join(' ').contains("Click Run or Step"));
         while (appendOfWrite().end == observe::FlightEnd::flying) {
             QVERIFY(apply(control::StepClock{}));
             AWAIT(showsEverything(session));

@@ -50,8 +50,8 @@ Item {
         body: root.session.rewind.continuesFromHere
               ? qsTr("The cluster goes back to the moment on the screen, and that moment is saved with its data, "
                      + "faults and clients. What followed is kept as a branch.")
-              : qsTr("The file holds this moment with its data, faults and clients, and everything that led to it. It "
-                     + "reopens paused, here or on another computer.")
+              : qsTr("The file holds this moment with its data, faults and clients, everything that led to it, and the "
+                     + "branches. It reopens paused, here or on another computer.")
         yes: qsTr("Save")
         ready: situationFile.text.trim().length > 0
         onAccepted: root.session.rewind.save(situationFile.text)

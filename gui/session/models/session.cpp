@@ -178,6 +178,7 @@ void Session::restartLive(std::vector<observe::Event> events, const control::Pas
     for (const Marks::Mark& mark : m_marks.all())
         if (past.seed == m_rewind.past().seed && mark.atNs <= clusterNow())
             marks.emplace_back(mark.atNs, mark.name.toStdString());
+    const observe::TimeNs originNs = m_beginNs;
     clearHistory();
     enter(Opening, name, {});
     emit phaseChanged();
@@ -185,6 +186,8 @@ void Session::restartLive(std::vector<observe::Event> events, const control::Pas
     m_marks.open(marks);
     take(std::move(events));
     advance(0);
+    // The recording begins just before the window did, which must not shift the times on the screen.
+    if (past.seed == m_rewind.past().seed && std::abs(originNs - m_beginNs) < base::kSecond) beginAt(originNs);
     m_roster.select(m_roster.idOf(marked) != 0 ? marked : QString());  // the node may not exist at this moment
     m_clients.resume();
     m_rewind.setPast(past);

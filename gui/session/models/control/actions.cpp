@@ -139,8 +139,7 @@ void Actions::start(const control::Action& action, const Done& done) {
     const QString command = lineOf(action);
     const bool runsSoon = m_rewinder != nullptr && m_rewinder->runsSoon();
     if (control::needsOf(action).waitsForClock && m_cluster->clock()->isPaused() && !runsSoon)
-        emit toast(tr("This action is waiting for the paused cluster. Click Run or Step to let it finish."), command,
-                   false);
+        emit toast(tr("Click Run or Step to let this action finish."), command, false);
     m_workers.start([this, action, done, command, cluster = m_cluster, clients = m_clients,
                      copy = m_both ? m_copy : QString(), rewinds = m_cluster->clock()->rewinds()] {
         auto outcome = copy.isEmpty() ? clients->apply(action) : applyTo(*cluster, copy, action);
