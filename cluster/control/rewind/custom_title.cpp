@@ -4,7 +4,7 @@
 #include "cluster/control/rewind/custom_title.h"
 
 #include "cluster/base/text_encoding.h"
-#include "cluster/control/rewind/run_files.h"
+#include "cluster/control/rewind/run_paths.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/os/atomic_write.h"
 

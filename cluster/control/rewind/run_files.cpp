@@ -125,12 +125,6 @@ std::optional<Branch> readBranch(const std::string& directory, int number) {
 }  // namespace
 }  // namespace run_files
 
-base::Status removeTree(const std::string& path) {
-    std::error_code error;
-    std::filesystem::remove_all(path, error);
-    return error ? base::Status(ioError("cannot delete " + path, error.value())) : base::Status();
-}
-
 base::Status checkFirstDisksSize(const ClusterSpec& spec) {
     constexpr std::uint64_t kMiB = 1 << 20, kMaxMiB = 256;
     std::uint64_t bytes = 0;

@@ -15,19 +15,10 @@
 #pragma once
 
 #include "cluster/control/rewind/run.h"
+#include "cluster/control/rewind/run_paths.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 namespace raftarium::control {
-
-inline std::string sessionDirectory(const std::string& cluster) { return cluster + "/session"; }
-inline std::string parkedDirectory(const std::string& cluster) { return cluster + "/parked"; }
-inline std::string firstDisksOf(const std::string& runDirectory) { return runDirectory + "/start"; }
-inline std::string lastDisksOf(const std::string& runDirectory) { return runDirectory + "/disks"; }
-inline std::string runFileOf(const std::string& runDirectory) { return runDirectory + "/run"; }
-// This file exists while the session is a saved situation that has not been opened yet.
-inline std::string resumeMarkerOf(const std::string& cluster) { return sessionDirectory(cluster) + "/resume"; }
-
-base::Status removeTree(const std::string& path);
 
 base::Status checkFirstDisksSize(const ClusterSpec& spec);  // every rewind copies them, so they must be small
 // Replaces session/ with one that starts from the cluster's present disks. No node may be running.
@@ -48,8 +39,6 @@ base::Status auditParkedRun(const std::string& cluster, const std::vector<std::s
 
 // --- Branches
 inline constexpr const char* kUnknownBranchName = "?";  // of a branch whose branch.json is damaged
-inline std::string branchesDirectory(const std::string& cluster) { return cluster + "/branches"; }
-inline std::string branchFileOf(const std::string& runDirectory) { return runDirectory + "/branch.json"; }
 
 std::vector<Branch> listBranches(const std::string& cluster);  // by number, and without their differences
 base::Status updateBranch(const Branch& branch);

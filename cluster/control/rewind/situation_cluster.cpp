@@ -3,8 +3,8 @@
 
 #include "cluster/control/rewind/situation_cluster.h"
 
+#include "cluster/control/capabilities.h"
 #include "cluster/control/rewind/run_files.h"
-#include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/rewind/stored_disks.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
@@ -134,6 +134,13 @@ base::Status moveIntoCluster(const std::string& unpacked, const std::vector<Bran
 
 }  // namespace
 }  // namespace situation_cluster
+
+std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec) {
+    if (supportsClock(spec) && spec.missingRule.empty()) return std::nullopt;
+    return base::sayError(
+        base::Errc::unimplemented,
+        {RAFTARIUM_TEXT("Control", "a situation can hold only a local cluster of ordinary Raftarium nodes"), {}});
+}
 
 base::Error damagedSituation() {
     return base::sayError(base::Errc::corruption,

@@ -5,11 +5,15 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/control/spec/cluster_spec.h"
 
 #include <string>
 
 namespace raftarium::control {
 
+inline constexpr std::size_t kMaxSituationBranches = 200;
+
+std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec);
 base::Error damagedSituation();
 
 // The files in `unpacked` are untrusted, and are used up. The cluster is created completely or not at all.

@@ -8,12 +8,10 @@
 #include "cluster/archive/zip_writer.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/base/json_limits.h"
-#include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/rewind/custom_title.h"
 #include "cluster/control/rewind/full_disk.h"
 #include "cluster/control/rewind/run_files.h"
-#include "cluster/control/rewind/situation_cluster.h"
 #include "cluster/control/rewind/stored_disks.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -196,13 +194,6 @@ base::Status importFile(const std::string& path, const std::string& name) {
 
 }  // namespace
 }  // namespace situation
-
-std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec) {
-    if (supportsClock(spec) && spec.missingRule.empty()) return std::nullopt;
-    return base::sayError(
-        base::Errc::unimplemented,
-        {RAFTARIUM_TEXT("Control", "a situation can hold only a local cluster of ordinary Raftarium nodes"), {}});
-}
 
 base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run,
                             const std::string& session) {

@@ -6,14 +6,12 @@
 #pragma once
 
 #include "cluster/control/rewind/run.h"
-#include "cluster/control/spec/cluster_spec.h"
+#include "cluster/control/rewind/situation_cluster.h"
 
 namespace raftarium::control {
 
 inline constexpr const char* kSituationSuffix = ".situation";
-inline constexpr std::size_t kMaxSituationBranches = 200;
 
-std::optional<base::Error> whyNotSaveSituation(const ClusterSpec& spec);
 // The nodes' files must not change meanwhile. `session` is the directory of the run, or empty if there is none.
 base::Status writeSituation(const std::string& path, const ClusterSpec& spec, const Run& run,
                             const std::string& session);

@@ -5,7 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/control/fd.h"
-#include "cluster/control/rewind/run_files.h"
+#include "cluster/control/rewind/run_paths.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/node_command.h"

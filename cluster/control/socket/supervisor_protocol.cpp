@@ -9,6 +9,7 @@
 #include "cluster/control/engine.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/rewind_protocol.h"
+#include "cluster/control/socket/text_json.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/telemetry/codec.h"
@@ -21,8 +22,6 @@
 #include <array>
 #include <filesystem>
 #include <memory>
-#include <mutex>
-#include <set>
 #include <utility>
 
 namespace raftarium::control {
@@ -52,16 +51,6 @@ constexpr std::array<std::pair<ProcessState, const char*>, 5> kStates{{{ProcessS
                                                                        {ProcessState::running, "running"},
                                                                        {ProcessState::paused, "paused"},
                                                                        {ProcessState::unreachable, "unreachable"}}};
-
-// A template's strings live as long as the program. Those of the other side are kept once each; a supervisor that sent
-// more of them than there are sentences would be none of ours, and is answered in English.
-const char* keptForever(const std::string& text) {
-    static std::mutex mutex;
-    static std::set<std::string> kept;
-    const std::lock_guard lock(mutex);
-    if (kept.size() >= kTemplatesMax && !kept.contains(text)) return nullptr;
-    return kept.insert(text).first->c_str();
-}
 
 std::string errorLine(const base::Error& error) {
     const char* name = "internal";
@@ -142,30 +131,6 @@ observe::Message messageFromJson(const json& object) {
 }
 
 }  // namespace
-
-json textToJson(const base::Text& text) {
-    json values = json::array();
-    for (const base::TextValue& value : text.values)
-        values.push_back(value.text ? textToJson(*value.text) : json(value.plain));
-    return {{"context", text.pattern.context}, {"source", text.pattern.source}, {"values", values}};
-}
-
-std::optional<base::Text> textFromJson(const json& object) {
-    const char* const context = keptForever(object.at("context").get<std::string>());
-    const char* const source = keptForever(object.at("source").get<std::string>());
-    if (context == nullptr || source == nullptr) return std::nullopt;
-    base::Text text{{context, source}, {}};
-    for (const json& value : object.at("values")) {
-        if (value.is_string()) {
-            text.values.emplace_back(value.get<std::string>());
-            continue;
-        }
-        auto inner = textFromJson(value);
-        if (!inner) return std::nullopt;
-        text.values.emplace_back(std::move(*inner));
-    }
-    return text;
-}
 
 const char* processStateName(ProcessState state) {
     for (const auto& [known, text] : kStates) {

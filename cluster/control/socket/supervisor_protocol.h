@@ -36,9 +36,6 @@ inline constexpr int kSupervisorProtocol = 2;
 
 const char* processStateName(observe::ProcessState state);
 
-nlohmann::json textToJson(const base::Text& text);
-std::optional<base::Text> textFromJson(const nlohmann::json& object);  // throws if a field is wrong
-
 nlohmann::json clockToJson(const clock::ClusterClock& clock);  // null for real time
 nlohmann::json statusToJson(const ClusterStatus& status);
 base::Result<ClusterStatus> statusFromJson(const nlohmann::json& object);

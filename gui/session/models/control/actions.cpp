@@ -11,7 +11,6 @@
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/why_not.h"
-#include "gui/session/models/control/rewind_control.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -103,9 +102,7 @@ void Actions::act(control::Action action, Done done) {
                 [this, action = std::move(action), done = std::move(done)] { start(action, done); });
 }
 
-bool Actions::rewindsFirst() const {
-    return m_rewinder != nullptr && (m_rewinder->busy() || m_rewinder->continuesFromHere());
-}
+bool Actions::rewindsFirst() const { return m_rewinder && (m_rewinder->busy() || m_rewinder->continuesFromHere()); }
 
 void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform) {
     if (!m_cluster) {
@@ -137,7 +134,7 @@ void Actions::start(const control::Action& action, const Done& done) {
     ++m_running;
     if (m_running == 1) emit busyChanged();
     const QString command = lineOf(action);
-    const bool runsSoon = m_rewinder != nullptr && m_rewinder->runsSoon();
+    const bool runsSoon = m_rewinder && m_rewinder->runsSoon();
     if (control::needsOf(action).waitsForClock && m_cluster->clock()->isPaused() && !runsSoon)
         emit toast(tr("Click Run or Step to let this action finish."), command, false);
     m_workers.start([this, action, done, command, cluster = m_cluster, clients = m_clients,
@@ -158,7 +155,7 @@ void Actions::start(const control::Action& action, const Done& done) {
 
 // The error code alone does not tell, because the members also reject changes with Errc::aborted.
 bool Actions::endedByRewind(const base::Error& error, bool wasRewound) const {
-    return wasRewound || (error.code == base::Errc::aborted && m_rewinder != nullptr && m_rewinder->busy());
+    return wasRewound || (error.code == base::Errc::aborted && m_rewinder && m_rewinder->busy());
 }
 
 void Actions::tell(const control::Action& action, const QString& command, const Outcome& outcome) {

@@ -35,8 +35,6 @@ class NamedClients;
 
 namespace raftarium::gui {
 
-class RewindControl;
-
 class Actions : public QObject {
     Q_OBJECT
     QML_ELEMENT
@@ -60,7 +58,11 @@ public:
     void setObjection(const QObject* owner, std::function<QString()> objection) {
         m_objections[owner] = std::move(objection);
     }
-    void setRewinder(RewindControl* rewinder) { m_rewinder = rewinder; }  // may be null
+    struct Rewinder {  // see RewindControl
+        std::function<bool()> busy, runsSoon, continuesFromHere;
+        std::function<void(std::function<void()> perform)> continueFromHere;
+    };
+    void setRewinder(std::optional<Rewinder> rewinder) { m_rewinder = std::move(rewinder); }
     bool rewindsFirst() const;  // an action on the stage would not apply to the present
     // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
@@ -150,7 +152,7 @@ private:
     QString m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::NamedClients> m_clients;
-    RewindControl* m_rewinder = nullptr;
+    std::optional<Rewinder> m_rewinder;
     QString m_copy;
     bool m_both = false;
     std::function<void()> m_pending;                                  // until confirmPast()

@@ -49,11 +49,13 @@ RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time
     connect(&time, &TimeControl::changed, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::availableChanged);
     connect(this, &RewindControl::changed, this, &RewindControl::availableChanged);
-    actions.setRewinder(this);
+    actions.setRewinder(Actions::Rewinder{
+        [this] { return busy(); }, [this] { return runsSoon(); }, [this] { return continuesFromHere(); },
+        [this](std::function<void()> perform) { continueFromHere(std::move(perform)); }});
 }
 
 RewindControl::~RewindControl() {
-    m_actions.setRewinder(nullptr);
+    m_actions.setRewinder(std::nullopt);
     m_work.cancel();
 }
 
