@@ -7,6 +7,7 @@
 #include "tests/runner/test_class.h"
 
 #include <csignal>
+#include <sys/wait.h>
 
 namespace cluster_rewind_members_test {
 
@@ -24,7 +25,7 @@ public:
     bool beginAction(const control::Action& action) {
         const base::Nanoseconds beforeNs = now();
         m_outcome = std::async(std::launch::async, [this, action] { return cluster->apply(action); });
-        return e2e::waitUntil([&] { return now() > beforeNs; });
+        return e2e::waitUntil([&] { return now() > beforeNs || !cluster->clock()->isInLockstep(); });
     }
     bool hasFinished() const { return m_outcome.wait_for(std::chrono::seconds(0)) == std::future_status::ready; }
     Outcome finishAction() {
@@ -91,6 +92,20 @@ private slots:
         QCOMPARE(outcome.error().code, base::Errc::aborted);
         QCOMPARE(fixture.up().size(), std::size_t{3});
         QCOMPARE(fixture.valueAt("n2"), std::string("1"));
+    }
+
+    void aWipeOutlastsTheLeader() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin({.name = "demo", .nodes = 5}) && fixture.awaitQuiet());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        const control::NodeSpec wiped = fixture.nodeOf(fixture.others({leader}).front());
+        QVERIFY(fixture.beginAction(control::WipeNode{wiped.name}));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.membersAt(leader) == 4; }));
+        QVERIFY(fixture.apply(control::KillNode{leader}));
+        VERIFY_OK(fixture.finishAction());
+        QVERIFY(fixture.nodeOf(wiped.name).id != wiped.id);
+        QCOMPARE(fixture.up().size(), std::size_t{4});
+        QVERIFY(fixture.awaitEverywhere("1"));
     }
 
     void everyChangeComesBackWithItsBranch() {
@@ -216,7 +231,11 @@ private slots:
         ChangingCluster fixture;
         QVERIFY(fixture.begin());
         const std::vector<control::NodeStatus> nodes = fixture.cluster->status().nodes;
-        for (const control::NodeStatus& node : nodes) ::kill(node.pid, SIGSTOP);
+        for (const control::NodeStatus& node : nodes) {
+            siginfo_t stopped{};
+            ::kill(node.pid, SIGSTOP);
+            ::waitid(P_PID, static_cast<id_t>(node.pid), &stopped, WSTOPPED | WNOWAIT);
+        }
         auto stepped = std::async(std::launch::async, [&] { return fixture.apply(control::StepClock{true}); });
         const auto length = std::chrono::milliseconds(e2e::isLongRun() ? 6000 : 500);
         const bool hasWaited = stepped.wait_for(length) == std::future_status::timeout;

@@ -83,18 +83,20 @@ base::Result<std::uint64_t> MemberChanges::make(const std::string& without, cons
     const clock::ClusterClock& clock = *m_table.clock();
     SteppedTask* const task = SteppedTask::current();
     const base::Nanoseconds deadlineNs = clock.timerNow() + kHealthyWithinNs;
+    SteppedChange stepped(m_table, m_access, without);
     while (true) {
         const std::uint64_t seen = m_table.changes();
         const bool allRun = areAllRunning(without);
         auto changed = task != nullptr
-                           ? SteppedChange(m_table, m_access, without).make(*task, change)
+                           ? stepped.make(*task, change)
                            : askThroughApi<base::Result<std::uint64_t>>(
                                  without, [&](client::EtcdClient& client) { return changeThroughApi(client, change); });
         if (changed) return changed;
         // A running member counts as started only after it has published its name through the log.
         const bool temporary = isApiError(changed.error(), ApiError::unhealthy) ||
                                isApiError(changed.error(), ApiError::memberNotEnoughStarted);
-        if (!allRun || !temporary || clock.timerNow() >= deadlineNs) return changed;
+        const bool awaitsLeader = task != nullptr && isApiError(changed.error(), ApiError::noLeader);
+        if (!(awaitsLeader || (allRun && temporary)) || clock.timerNow() >= deadlineNs) return changed;
         if (task == nullptr)
             m_table.awaitChange(seen, std::chrono::milliseconds(kAskAgainAfterNs / base::kMillisecond));
         else if (auto waited = task->await({}, clock.timerNow() + kAskAgainAfterNs); !waited)

@@ -61,6 +61,19 @@ std::vector<SteppedChange::Voter> SteppedChange::runningVoters() {
     return voters;
 }
 
+// Without a majority, the request is sent anyway, because the node's error says more than a long wait would.
+bool SteppedChange::expectsElection(const Voter& voter) const {
+    const std::vector<NodeEntry> nodes = m_table.nodes();
+    const auto isRunning = [&nodes](std::uint64_t id) {
+        return std::ranges::any_of(
+            nodes, [id](const NodeEntry& node) { return !node.removed && node.spec.id == id && node.servesControl(); });
+    };
+    int margin = 0;  // of the running voters over the others
+    for (const telemetry::Member& member : voter.state.members)
+        if (!member.learner) margin += isRunning(member.id) ? 1 : -1;
+    return margin > 0 && !isRunning(voter.state.leader);
+}
+
 base::Result<bool> SteppedChange::isLearner(std::uint64_t id) {
     const std::vector<Voter> voters = runningVoters();
     if (voters.empty()) return noMemberIsRunning();
@@ -72,9 +85,12 @@ base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::Membe
     const clock::ClusterClock& clock = *m_table.clock();
     const std::vector<Voter> voters = runningVoters();
     if (voters.empty()) return noMemberIsRunning();
-    if (change.kind == stepped_change::Kind::promote && voters.front().state.leader != voters.front().node.spec.id)
-        return base::makeError(base::ApiError::noLeader);
-    if (change.id == 0) change.id = base::Rng(clock.file()->seed + static_cast<std::uint64_t>(clock.timerNow())).next();
+    if (m_newId == 0) m_newId = base::Rng(clock.file()->seed + static_cast<std::uint64_t>(clock.timerNow())).next();
+    if (change.id == 0) change.id = m_newId;
+    const Voter& first = voters.front();
+    if (m_mayHaveEntry && stepped_change::isApplied(change, first.state)) return change.id;
+    const bool needsLeader = change.kind == stepped_change::Kind::promote && first.state.leader != first.node.spec.id;
+    if (needsLeader || expectsElection(first)) return base::makeError(base::ApiError::noLeader);
     base::Status status;
     for (const Voter& voter : voters) {
         status = send(task, change, voter.node, voters);
@@ -97,17 +113,27 @@ base::Status SteppedChange::send(SteppedTask& task, const client::MemberChange& 
                    return earlier.node.spec.id == voter.node.spec.id && !isApplied(change, earlier.state);
                });
     };
+    bool hasNewLeader = false;
     const auto hasResult = [&] {
         for (const Voter& voter : runningVoters()) {
             const bool isReceiver = voter.node.spec.id == receiver.spec.id && voter.node.starts == receiver.starts;
             if (isReceiver && voter.state.changeResult) result = voter.state.changeResult;
+            if (voter.state.leader == voter.node.spec.id && before.front().state.leader != voter.state.leader)
+                hasNewLeader = true;
             if (hasApplied(voter)) result = base::Status();
             if (result && *result) break;
         }
         return result.has_value();
     };
-    if (auto waited = task.await(hasResult, m_table.clock()->timerNow() + kResultTimeoutNs); !waited) return waited;
-    return result.value_or(base::makeError(base::ApiError::timeout));
+    const clock::ClusterClock& clock = *m_table.clock();
+    base::Status waited = task.await([&] { return hasResult() || hasNewLeader; }, clock.timerNow() + kResultTimeoutNs);
+    if (waited && !result && hasNewLeader) {
+        // The new leader commits the entry soon if it has it, and never otherwise.
+        waited = task.await(hasResult, clock.timerNow() + m_table.spec().timing.electionMs * base::kMillisecond);
+        m_mayHaveEntry = true;
+        if (!result) result = base::makeError(base::ApiError::noLeader);
+    }
+    return waited ? result.value_or(base::makeError(base::ApiError::timeout)) : waited;
 }
 
 }  // namespace raftarium::control

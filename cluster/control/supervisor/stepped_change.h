@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// SteppedChange makes one attempt at a membership change in a SteppedTask. It talks only to the nodes' control service,
-// and decides only by what idle nodes report, so a replay makes the same attempt.
+// SteppedChange makes the attempts at one membership change in a SteppedTask. It talks only to the nodes' control
+// service, and decides only by what idle nodes report, so a replay makes the same attempts.
 #pragma once
 
 #include "cluster/control/store/node_access.h"
@@ -23,7 +23,9 @@ public:
     SteppedChange(const NodeTable& table, const NodeAccess& access, std::string without)
         : m_table(table), m_access(access), m_without(std::move(without)) {}
 
-    base::Result<std::uint64_t> make(SteppedTask& task, client::MemberChange change);  // returns the member's ID
+    // Returns the member's ID. It fails with ApiError::noLeader if the leader is down, or has changed without applying
+    // the change. Another attempt is safe then.
+    base::Result<std::uint64_t> make(SteppedTask& task, client::MemberChange change);
     base::Result<bool> isLearner(std::uint64_t id);
 
 private:
@@ -33,12 +35,15 @@ private:
     };
     client::ControlClient& controlOf(const NodeEntry& node);
     std::vector<Voter> runningVoters();  // the leader comes first
+    bool expectsElection(const Voter& voter) const;
     base::Status send(SteppedTask& task, const client::MemberChange& change, const NodeEntry& receiver,
                       const std::vector<Voter>& before);
 
     const NodeTable& m_table;
     const NodeAccess& m_access;
     const std::string m_without;
+    std::uint64_t m_newId = 0;
+    bool m_mayHaveEntry = false;  // from an earlier attempt
     std::map<std::pair<std::string, std::uint64_t>, std::unique_ptr<client::ControlClient>> m_controls;  // by process
 };
 
