@@ -125,18 +125,25 @@ private slots:
                               third = control::TimeOut{"n3"};
         QCOMPARE(titlesOf(logOf({kill}), logOf({})), "n1 was killed / n1 was not killed");
         QCOMPARE(titlesOf(logOf({kill, third}), logOf({kill, second})), "n3 timed out first / n2 timed out first");
-        QCOMPARE(titlesOf(logOf({third, kill}), logOf({kill, third})), "n3 timed out first / n1 was killed first");
+        QCOMPARE(titlesOf(logOf({third, kill}), logOf({kill, third})), "n3 timed out / n1 was killed");
+        const control::Action heal = control::HealAll{};
+        const base::Nanoseconds laterNs = 13 * base::kSecond;
+        QCOMPARE(titlesOf(logOf({heal}, laterNs), logOf({second})), "n2 did not time out early / n2 timed out");
+        QCOMPARE(titlesOf(logOf({heal}, laterNs), logOf({second, heal})), "n2 did not time out early / n2 timed out");
+        QCOMPARE(titlesOf(logOf({heal, kill}, laterNs), logOf({kill})), "the network was healed / n1 was killed");
+        QCOMPARE(titlesOf(logOf({control::KillNode{"n2"}}, laterNs), logOf({kill})), "n2 was killed / n1 was killed");
         QCOMPARE(titlesOf(logOf({kill}), logOf({kill}, 2 * base::kSecond)),
                  "n1 was killed at 1.000000 s / n1 was killed at 2.000000 s");
         QCOMPARE(titlesOf(logOf({kill}), logOf({kill})), "n1 was killed / the same so far");
-        QCOMPARE(titlesOf(logOf({}), logOf({})), "the cluster ran undisturbed until 9.000000 s / the same so far");
-        QCOMPARE(titlesOf(logOf({control::Put{"x", "\x1b"}}), nullptr), "x = \\x1b was written / another session");
+        QCOMPARE(titlesOf(logOf({}), logOf({})), "the run that ended at 9.0 s / the same so far");
+        QCOMPARE(titlesOf(logOf({control::Put{"x", "\x1b"}}), nullptr), "x = \\x1b was written / started separately");
 
         const Log elected = logOf({});
         telemetry::v1::Event election;
         election.mutable_role_changed()->set_role(telemetry::v1::ROLE_LEADER);
         elected->add(2, election);
-        QCOMPARE(titlesOf(elected, logOf({third})), "n2 became the leader / n3 timed out first");
+        QCOMPARE(titlesOf(elected, logOf({third})), "n3 did not time out early / n3 timed out");
+        QVERIFY(titlesOf(elected, logOf({})).starts_with("n2 became the leader /"));
 
         const Log written = logOf({});
         observe::ClientStatus alice;
@@ -147,6 +154,19 @@ private slots:
         alice.operation.value = "2";
         written->add({0, 0, 0, observe::Shared<observe::ClientStatus>(alice)});
         QCOMPARE(titlesOf(written, logOf({})), "Alice wrote x = 2 / Alice did not write x = 2");
+    }
+
+    void aLaterRewindKeepsATitle() {
+        control::Past past;
+        past.branches.emplace_back().number = 1;
+        past.branches.emplace_back().number = 2;
+        control::BranchTitles titles;
+        titles.addBranch(1, logOf({control::TimeOut{"n3"}}));
+        titles.addBranch(2, logOf({control::TimeOut{"n2"}}));
+        titles.describe(past, logOf({control::KillNode{"n1"}}, 0).get());
+        QCOMPARE(control::titleOf(past.branches[0]).english(), "n3 timed out first");
+        QCOMPARE(control::titleOf(past.branches[1]).english(), "n1 was not killed");
+        QCOMPARE(control::currentRunTitle(past, past.branches[0]).english(), "n1 was killed");
     }
 
     void aMessageIsDescribedEvenIfItsEventArrivesLate() {

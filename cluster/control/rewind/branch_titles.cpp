@@ -7,7 +7,10 @@
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/rewind/run_recorder.h"
 
+#include <absl/strings/str_format.h>
+
 #include <algorithm>
+#include <string_view>
 
 namespace raftarium::control {
 
@@ -28,24 +31,34 @@ SinceFork sinceFork(const MilestoneLog& log, base::Nanoseconds forkNs) {
     return run;
 }
 
-// Returns the first of `own` that has no counterpart in `other`, at any time, or null.
-const Milestone* firstUnmatched(const std::vector<Milestone>& own, const std::vector<Milestone>& other) {
-    std::vector<const base::Text*> unused;
-    unused.reserve(other.size());
-    for (const Milestone& milestone : other) unused.push_back(&milestone.text);
-    for (const Milestone& milestone : own) {
-        const auto match =
-            std::ranges::find_if(unused, [&milestone](const base::Text* text) { return *text == milestone.text; });
-        if (match == unused.end()) return &milestone;
-        unused.erase(match);
+// Without its recording, only a branch's first command is known.
+SinceFork branchSinceFork(const Branch& branch, const MilestoneLog& log, base::Nanoseconds forkNs) {
+    SinceFork run = sinceFork(log, forkNs);
+    if (log.isEmpty() && !branch.name.empty() && branch.name != kUnknownBranchName) {
+        run.inputs.push_back(commandMilestone(branch.name));
+        run.inputs.back().stampNs = branch.forkNs;
     }
-    return nullptr;
+    return run;
 }
 
-base::Text cameFirst(const Milestone& milestone) {
-    if (milestone.kind == Milestone::Kind::timeOut)
-        return {RAFTARIUM_TEXT("Branch", "{0} timed out first"), milestone.text.values};
-    return {RAFTARIUM_TEXT("Branch", "{0} first"), {milestone.text}};
+// Describes the first place where the lists differ, which later milestones cannot move.
+std::optional<base::Text> firstMismatch(const std::vector<Milestone>& own, const std::vector<Milestone>& other) {
+    constexpr base::Nanoseconds kNearlySameTimeNs = base::kSecond / 2;
+    const auto next = std::ranges::mismatch(own, other, {}, &Milestone::text, &Milestone::text);
+    if (next.in2 == other.end()) {
+        if (next.in1 == own.end()) return std::nullopt;
+        return next.in1->text;
+    }
+    if (next.in1 == own.end()) return next.in2->absentText;
+    const Milestone& mine = *next.in1;
+    const Milestone& theirs = *next.in2;
+    if (mine.kind == Milestone::Kind::timeOut && theirs.kind == Milestone::Kind::timeOut)
+        return base::Text{RAFTARIUM_TEXT("Branch", "{0} timed out first"), mine.text.values};
+    const bool isSameSort = std::string_view(mine.text.pattern.source) == theirs.text.pattern.source;
+    if (isSameSort || mine.stampNs <= theirs.stampNs + kNearlySameTimeNs) return mine.text;
+    // The title must not deny something that this run did later.
+    const bool happensLater = std::ranges::find(next.in1, own.end(), theirs.text, &Milestone::text) != own.end();
+    return happensLater ? mine.text : theirs.absentText;
 }
 
 // For two runs with the same inputs, this describes the first input that came at another time.
@@ -57,32 +70,20 @@ std::optional<base::Text> differenceInTime(const SinceFork& own, const SinceFork
                       {moved->text, secondsText(instantOf(*moved) - originNs)}};
 }
 
-// What the user did in this run says the most. Next come its elections, and last what happened only in the other run.
+// Elections follow from the inputs, so they count only while the inputs are the same.
 std::optional<base::Text> differenceOf(const SinceFork& own, const SinceFork& other, base::Nanoseconds originNs) {
-    const Milestone* const extra = firstUnmatched(own.inputs, other.inputs);
-    const Milestone* const absent = firstUnmatched(other.inputs, own.inputs);
-    const auto next = std::ranges::mismatch(own.inputs, other.inputs, {}, &Milestone::text, &Milestone::text);
-    const bool bothGoOn = next.in1 != own.inputs.end() && next.in2 != other.inputs.end();
-    if (bothGoOn && &*next.in1 != extra && &*next.in2 != absent) return cameFirst(*next.in1);  // the order differs
-    if (extra != nullptr) {
-        const auto timeOut = std::ranges::find(own.inputs, Milestone::Kind::timeOut, &Milestone::kind);
-        return timeOut != own.inputs.end() && &*timeOut == extra ? cameFirst(*extra) : extra->text;
-    }
-    if (absent == nullptr)
-        if (auto moved = differenceInTime(own, other, originNs)) return moved;
-    if (const Milestone* const election = firstUnmatched(own.elections, other.elections)) return election->text;
-    if (absent != nullptr) return absent->absentText;
-    if (const Milestone* const election = firstUnmatched(other.elections, own.elections)) return election->absentText;
-    return std::nullopt;
+    if (auto input = firstMismatch(own.inputs, other.inputs)) return input;
+    if (auto moved = differenceInTime(own, other, originNs)) return moved;
+    return firstMismatch(own.elections, other.elections);
 }
 
-// This describes a branch from which the current run does not differ yet.
+// This describes a branch that does not differ from the run that replaced it.
 base::Text summaryOf(const Branch& branch, const SinceFork& run) {
     if (branch.name == kUnknownBranchName) return {RAFTARIUM_TEXT("Branch", "a damaged branch"), {}};
     if (!run.inputs.empty()) return run.inputs.front().text;
     if (!run.elections.empty()) return run.elections.front().text;
-    return {RAFTARIUM_TEXT("Branch", "the cluster ran undisturbed until {0} s"),
-            {secondsText(branch.endNs - branch.originNs)}};
+    const double seconds = static_cast<double>(branch.endNs - branch.originNs) / static_cast<double>(base::kSecond);
+    return {RAFTARIUM_TEXT("Branch", "the run that ended at {0} s"), {absl::StrFormat("%.1f", seconds)}};
 }
 
 }  // namespace
@@ -98,20 +99,24 @@ void BranchTitles::describe(Past& past, const MilestoneLog* current) {
     std::erase_if(m_branches, [&past](const auto& known) {
         return std::ranges::count(past.branches, known.first, &Branch::number) == 0;
     });
+    const auto runOf = [this](const Branch& source, base::Nanoseconds forkNs) {
+        std::shared_ptr<const MilestoneLog>& log = m_branches[source.number];
+        if (!log) log = readMilestones(recordingOf(source.directory));
+        return branch_titles::branchSinceFork(source, *log, forkNs);
+    };
     for (Branch& branch : past.branches) {
-        std::shared_ptr<const MilestoneLog>& log = m_branches[branch.number];
-        if (!log) log = readMilestones(recordingOf(branch.directory));
-        branch_titles::SinceFork own = branch_titles::sinceFork(*log, branch.forkNs), other;
-        // Without its recording, only the branch's first command is known.
-        if (log->isEmpty() && !branch.name.empty() && branch.name != kUnknownBranchName) {
-            own.inputs.push_back(commandMilestone(branch.name));
-            own.inputs.back().stampNs = branch.forkNs;
-        }
+        const branch_titles::SinceFork own = runOf(branch, branch.forkNs);
         const bool isSameSession = current != nullptr && branch.seed == past.seed;
+        branch_titles::SinceFork other;
         if (isSameSession) other = branch_titles::sinceFork(*current, branch.forkNs);
-        branch.difference =
-            branch_titles::differenceOf(own, other, branch.originNs).value_or(branch_titles::summaryOf(branch, own));
-        branch.currentRunDifference = {RAFTARIUM_TEXT("Branch", "another session"), {}};
+        // The run that replaced this branch became the next branch, unless it is still the current run.
+        const auto next = std::ranges::find_if(past.branches, [&branch](const Branch& each) {
+            return each.number > branch.number && each.number - 1 == branch.number && each.seed == branch.seed;
+        });
+        const branch_titles::SinceFork replacement = next == past.branches.end() ? other : runOf(*next, branch.forkNs);
+        branch.difference = branch_titles::differenceOf(own, replacement, branch.originNs)
+                                .value_or(branch_titles::summaryOf(branch, own));
+        branch.currentRunDifference = {RAFTARIUM_TEXT("Branch", "started separately"), {}};
         if (isSameSession)
             branch.currentRunDifference = branch_titles::differenceOf(other, own, branch.originNs)
                                               .value_or(base::Text{RAFTARIUM_TEXT("Branch", "the same so far"), {}});

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// BranchTitles says how each branch differs from the current run. The titles are not stored, because they change as the
-// current run goes on. They come from the runs' milestones, for which a branch's recording is read at most once. It is
-// thread-safe.
+// BranchTitles says how each branch differs from the run that replaced it, and how the current run differs from each
+// branch. The titles are not stored. They come from the runs' milestones, for which a branch's recording is read at
+// most once. It is thread-safe.
 #pragma once
 
 #include "cluster/control/rewind/past.h"
