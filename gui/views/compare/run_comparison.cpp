@@ -51,11 +51,12 @@ RunMatch compareEntries(const observe::LogEntry* a, const observe::LogEntry* b) 
                                                                                       : RunMatch::different;
 }
 
+std::uint64_t firstReported(const LogView& log) {
+    return log.entries.empty() ? log.lastIndex + 1 : log.entries.front().index;
+}
+
 // The time that this takes depends on the entries in memory, not on the length of the logs.
 void compareLogs(const LogView& a, const LogView& b, std::uint64_t sharedIndex, NodeComparison& node) {
-    const auto firstReported = [](const LogView& log) {
-        return log.entries.empty() ? log.lastIndex + 1 : log.entries.front().index;
-    };
     const std::uint64_t shared = std::min({sharedIndex, a.commitIndex, b.commitIndex});
     const std::uint64_t first = std::max(firstReported(a), firstReported(b)), last = std::min(a.lastIndex, b.lastIndex);
     addRange(node.unknown, shared + 1, std::min(first - 1, last));
@@ -67,6 +68,35 @@ void compareLogs(const LogView& a, const LogView& b, std::uint64_t sharedIndex, 
     addRange(node.different, last + 1, std::max(a.lastIndex, b.lastIndex));
     if (!node.unknown.empty()) node.log = RunMatch::unknown;
     if (!node.different.empty()) node.log = RunMatch::different;
+}
+
+bool mayHaveEntry(const RunState& run, std::uint64_t index, const observe::LogEntry* entry) {
+    return std::ranges::any_of(run.nodes, [&](const ViewNode& member) {
+        const NodeState* const node = run.state->node(member.id);
+        return isLogKnown(node) && node->log.lastIndex >= index &&
+               compareEntries(entry, node->log.find(index)) != RunMatch::different;
+    });
+}
+
+// Returns the node's first difference after the fork that is more than lag, or 0. A node only lags if another node of
+// its run has the missing entry.
+std::uint64_t firstDivergence(const NodeComparison& node, const LogView& longer, const LogView& shorter,
+                              const RunState& runOfShorter, std::uint64_t sharedIndex) {
+    for (const IndexRange& range : node.different)
+        for (std::uint64_t index = std::max({range.first, sharedIndex + 1, firstReported(longer)}); index <= range.last;
+             ++index)
+            if (index <= shorter.lastIndex || !mayHaveEntry(runOfShorter, index, longer.find(index))) return index;
+    return 0;
+}
+
+// An index of 0 means none.
+std::uint64_t lowerIndex(std::uint64_t a, std::uint64_t b) {
+    return a == 0 || b == 0 ? std::max(a, b) : std::min(a, b);
+}
+
+bool hasSameRequest(const ClientComparison& client) {
+    const std::optional<ShownClient>&a = client.clients[0], &b = client.clients[1];
+    return a && b && a->request == b->request;
 }
 
 RunMatch compareClients(const ShownClient& a, const ShownClient& b) {
@@ -137,6 +167,7 @@ RunComparison compareRuns(const RunState& current, const RunState& branch, std::
     std::ranges::sort(result.nodes, [](const NodeComparison& a, const NodeComparison& b) {
         return a.name.size() != b.name.size() ? a.name.size() < b.name.size() : a.name < b.name;
     });
+    std::uint64_t divergence = 0;
     for (NodeComparison& node : result.nodes) {
         if (!isInBothRuns(node)) continue;
         const observe::NodeState* const a = current.state->node(node.ids[0]);
@@ -146,9 +177,12 @@ RunComparison compareRuns(const RunState& current, const RunState& branch, std::
         else
             node.log = RunMatch::unknown;
         if (node.different.empty()) continue;
-        const std::uint64_t first = node.different.front().first;
-        if (result.firstDifference == 0 || first < result.firstDifference) result.firstDifference = first;
+        result.firstDifference = lowerIndex(result.firstDifference, node.different.front().first);
+        divergence = lowerIndex(divergence, a->log.lastIndex >= b->log.lastIndex
+                                                ? firstDivergence(node, a->log, b->log, branch, sharedIndex)
+                                                : firstDivergence(node, b->log, a->log, current, sharedIndex));
     }
+    if (divergence != 0) result.firstDifference = divergence;
     for (ClientComparison& client : result.clients) {
         const std::optional<ShownClient>&a = client.clients[0], &b = client.clients[1];
         client.match = a && b ? compareClients(*a, *b) : RunMatch::different;
@@ -163,8 +197,13 @@ QString comparisonSummary(const RunComparison& comparison) {
     if (!members.isEmpty())
         sentences.append(QCoreApplication::translate("Compare", "Only one run has %1.").arg(members));
     sentences.append(logsSentence(comparison));
-    const QString clients =
-        namesOf(comparison.clients, [](const ClientComparison& client) { return client.match == RunMatch::different; });
+    const QString requesters =
+        namesOf(comparison.clients, [](const ClientComparison& client) { return !hasSameRequest(client); });
+    if (!requesters.isEmpty())
+        sentences.append(QCoreApplication::translate("Compare", "The requests differ for %1.").arg(requesters));
+    const QString clients = namesOf(comparison.clients, [](const ClientComparison& client) {
+        return hasSameRequest(client) && client.match == RunMatch::different;
+    });
     if (!clients.isEmpty())
         sentences.append(QCoreApplication::translate("Compare", "The outcome differs for %1.").arg(clients));
     return sentences.join(QLatin1Char(' '));

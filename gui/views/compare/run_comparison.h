@@ -47,7 +47,9 @@ struct ClientComparison {
 struct RunComparison {
     std::vector<NodeComparison> nodes;      // of both runs, n2 before n10
     std::vector<ClientComparison> clients;  // only named clients, each with its latest request
-    std::uint64_t firstDifference = 0;      // the lowest index that is known to differ, or 0
+    // This is the lowest index after the fork at which the runs have different entries. If nodes only lag, it is the
+    // lowest index that one of them lacks. It is 0 if no entry is known to differ.
+    std::uint64_t firstDifference = 0;
 };
 
 // Entries are compared by term and content: after a fork, two runs can have different entries with the same index and
@@ -55,7 +57,7 @@ struct RunComparison {
 // `sharedIndex`, the commit index at the fork.
 RunComparison compareRuns(const RunState& current, const RunState& branch, std::uint64_t sharedIndex);
 
-// Returns up to three short sentences, such as "The logs differ at index 13. The outcome differs for Alice."
+// Returns up to four short sentences, such as "The logs differ at index 13. The outcome differs for Alice."
 QString comparisonSummary(const RunComparison& comparison);
 
 }  // namespace raftarium::gui

@@ -175,7 +175,28 @@ private slots:
         const gui::RunComparison result = compareModels(current, branch);
         QVERIFY(result.clients[0].match == RunMatch::same);
         QVERIFY(result.clients[1].match == RunMatch::unknown && result.clients[2].match == RunMatch::unknown);
-        QVERIFY(gui::comparisonSummary(result).endsWith("The outcome differs for Dave, Erin, Frank."));
+        QVERIFY(gui::comparisonSummary(result).endsWith(
+            "The requests differ for Frank. The outcome differs for Dave, Erin."));
+    }
+
+    void differentRequestsAreNotDifferentOutcomes() {
+        ModelRun current, branch;
+        current.write("Alice", ClientPhase::answered, 2);
+        branch.write("Alice", ClientPhase::answered, 3);
+        branch.state.clients.back().operation = telemetry::parseOldSummary("put x = 4");
+        QCOMPARE(gui::comparisonSummary(compareModels(current, branch)),
+                 "The logs are the same. The requests differ for Alice.");
+    }
+
+    void aLaggingNodeDoesNotHideALaterDifference() {
+        ModelRun current(3, 15), branch(3, 15);
+        branch.state.nodes[3].log = observe::LogView();
+        QCOMPARE(gui::comparisonSummary(compareModels(current, branch, 13)), "The logs differ at index 1.");
+        current.append(3, "put x = 1");
+        QCOMPARE(gui::comparisonSummary(compareModels(current, branch, 13)), "The logs differ at index 16.");
+        QCOMPARE(gui::comparisonSummary(compareModels(branch, current, 13)), "The logs differ at index 16.");
+        branch.append(2, "put x = 2", 1);
+        QCOMPARE(gui::comparisonSummary(compareModels(current, branch, 13)), "The logs differ at index 16.");
     }
 
     void longLogsOpenAtTheFirstDifference() {
