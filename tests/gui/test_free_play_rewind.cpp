@@ -117,6 +117,8 @@ private slots:
 
         QVERIFY(renameBranch(user, " <b>Lost</b>  %1 "));
         AWAIT(comparisonShows(user, "Branch 1: <b>Lost</b> %1"));
+        QVERIFY(renameBranch(user, QString(81, QLatin1Char('a'))));
+        AWAIT(branches.customTitleOf(1) == QString(80, QLatin1Char('a')));
         QVERIFY(renameBranch(user, {}));
         AWAIT(comparisonShows(user, title));
         QVERIFY(user.click("closeComparison"));

@@ -106,6 +106,7 @@ Item {
         Field {
             id: titleField
             objectName: "branchTitle"
+            maximumLength: 80  // the limit in custom_title.cpp
             width: parent.width
             font.family: Theme.sans
             font.preferShaping: true
