@@ -880,7 +880,7 @@
     <name>BranchFlags</name>
     <message>
         <source>This run was set aside when you went back. Click to replay it, compare it or return to it.</source>
-        <translation>回退时保留下来的一段运行。点击可以回放、对比或回到它。</translation>
+        <translation>回退时保留下来的一段运行。点击可以回放、比较或回到它。</translation>
     </message>
 </context>
 <context>
@@ -890,7 +890,7 @@
         <translation>删除…</translation>
     </message>
     <message>
-        <source>Replay it</source>
+        <source>Replay</source>
         <translation>回放</translation>
     </message>
     <message>
@@ -3159,7 +3159,7 @@
     </message>
     <message>
         <source>the cluster was put under load</source>
-        <translation>集群运行了负载</translation>
+        <translation>对集群进行了负载测试</translation>
     </message>
     <message>
         <source>a node stopped responding</source>
@@ -9325,11 +9325,11 @@
     </message>
     <message>
         <source>To undo this, go back on the timeline.</source>
-        <translation>要撤消此操作，请在时间轴上回退。</translation>
+        <translation>要撤销此操作，请在时间轴上回退。</translation>
     </message>
     <message>
         <source>This cannot be undone.</source>
-        <translation>此操作无法撤消。</translation>
+        <translation>此操作无法撤销。</translation>
     </message>
     <message>
         <source>This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. %1</source>

@@ -130,7 +130,7 @@ private slots:
         session.rewind()->save(file);
         AWAIT(QFile::exists(file));
 
-        QVERIFY(user.click("branchFlag") && user.click("Replay it"));
+        QVERIFY(user.click("branchFlag") && user.click("Replay"));
         AWAIT(second->watched() != nullptr && second->watched()->readShare() == 1);
         QVERIFY(user.click("Go back to this branch"));
         AWAIT(!session.rewind()->busy() && fateOfWrite(session) == observe::EntryFate::superseded);

@@ -24,7 +24,7 @@ PopupMenu {
         onChosen: root.session.branches.compare(root.number)
     }
     MenuEntry {
-        text: qsTr("Replay it")
+        text: qsTr("Replay")
         onChosen: root.session.branches.replay(root.number)
     }
     MenuEntry {
