@@ -3,6 +3,7 @@
 
 // These tests check which time range the timeline shows after zooming, panning and moving the playhead.
 #include "cluster/base/clock.h"
+#include "gui/views/timeline/branch_labels.h"
 #include "gui/views/timeline/time_scale.h"
 #include "tests/runner/test_class.h"
 
@@ -19,6 +20,23 @@ class TestTimeScale : public QObject {
     Q_OBJECT
 
 private slots:
+    void branchLabelsStayInOrderAndNearTheirForks() {
+        const auto placed = [](const std::vector<double>& forks, double width) {
+            std::vector<raftarium::gui::BranchLabel> labels;
+            labels.reserve(forks.size());
+            for (const double fork : forks)
+                labels.push_back({static_cast<int>(labels.size()) + 1, fork, {200, 60, 10}});
+            QStringList texts;
+            for (const auto& label : raftarium::gui::placeBranchLabels(labels, {width, 4, 80, {{0, 20}}}))
+                texts.append(QString("%1:%2+%3").arg(label.number).arg(label.left).arg(label.widths[label.text]));
+            return texts.join(' ');
+        };
+        QCOMPARE(placed({300, 0}, 600), "2:24+200 1:304+200");
+        QCOMPARE(placed({100, 100}, 600), "1:104+60 2:168+200");
+        QCOMPARE(placed({60, 60, 60}, 70), "1:32+10 2:46+10 3:60+10");
+        QCOMPARE(placed({50, 50, 50}, 55), "2:31+10 3:45+10");
+    }
+
     void timelineZoomsAroundThePointer();
     void playheadIsNeverLost();
 };

@@ -6,6 +6,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/role_text.h"
 #include "gui/session/models/text/time_text.h"
+#include "gui/views/timeline/branch_labels.h"
 #include "gui/views/timeline/draw_timeline.h"
 #include "gui/views/timeline/timeline_item.h"
 
@@ -14,6 +15,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace raftarium::gui {
 
@@ -115,13 +117,13 @@ void TimelineItem::refreshNotes() {
     const QFontMetricsF metrics(font);
     const qreal gap = Theme::instance()->gap();
     std::vector<TapeLabel> notes;
-    const auto put = [&](qreal left, const QString& text, const QString& kind, TimeNs atNs = 0, int branch = 0) {
+    const auto put = [&](qreal left, const QString& text, const QString& kind, TimeNs atNs = 0) {
         const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
         const auto meets = [&](const TapeLabel& other) {
             return left < other.place + other.room + gap / 2 && other.place < left + room + gap / 2;
         };
         if (left < 0 || left + room > width() || std::any_of(notes.begin(), notes.end(), meets)) return false;
-        notes.push_back({left, room, text, 0, kind, atNs, branch});
+        notes.push_back({left, room, text, 0, kind, atNs});
         return true;
     };
     const Player& player = *session()->player();
@@ -134,16 +136,6 @@ void TimelineItem::refreshNotes() {
             const qreal end = reset == resets.end() ? width() : std::min(width(), xOf(*reset) - gap);
             put(std::max(0.0, std::min(x, end - room)), mark.name, QStringLiteral("mark"), mark.atNs);
         }
-    // These notes take the nearest free place, and their short text if the long one has no room.
-    const auto putNear = [&](TimeNs atNs, const QStringList& texts, const QString& kind, int branch) {
-        for (const QString& text : texts) {
-            const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
-            const qreal wanted = std::max(0.0, std::min(xOf(atNs) + gap, width() - room));
-            for (int shift = 0; shift < width(); shift += static_cast<int>(gap))
-                for (const qreal left : {wanted + shift, wanted - shift})
-                    if (put(left, text, kind, atNs, branch)) return;
-        }
-    };
     for (const TimeNs atNs : resets)
         if (const QString text = tr("New cluster"); atNs > player.beginNs() && xOf(atNs) < width())
             put(std::min(xOf(atNs), width() - std::ceil(metrics.horizontalAdvance(text)) - gap), text,
@@ -166,13 +158,26 @@ void TimelineItem::refreshNotes() {
     if (const auto& cutoff = rewind.past().cutoff) putCutoff(xOf(cutoff->atNs), width(), rewind.cutoffReason());
     if (rewind.past().rewindable && rewind.past().beginNs > player.beginNs())
         putCutoff(xOf(player.beginNs()), xOf(rewind.past().beginNs), tr("the nodes restarted afterward"));
-    const std::vector<control::Branch>& branches = rewind.past().branches;
-    for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch)  // the newest first
-        if (branch->seed == rewind.past().seed && xOf(branch->forkNs) < width())
-            putNear(branch->forkNs,
-                    {session()->branches()->elidedTitleOf(branch->number, 26),
-                     session()->branches()->elidedTitleOf(branch->number, 13), tr("Branch %1").arg(branch->number)},
-                    QStringLiteral("branch"), branch->number);
+    BranchLabelRow row{width(), gap / 2, 6.0 * Theme::instance()->smallSize(), {}};
+    for (const TapeLabel& note : notes) row.occupied.push_back({note.place, note.place + note.room});
+    std::vector<BranchLabel> flags;
+    std::map<int, std::pair<TimeNs, QStringList>> forksAndTexts;
+    for (const control::Branch& branch : rewind.past().branches) {
+        if (branch.seed != rewind.past().seed || xOf(branch.forkNs) >= width()) continue;
+        const QStringList texts{session()->branches()->elidedTitleOf(branch.number, 26),
+                                session()->branches()->elidedTitleOf(branch.number, 13),
+                                tr("Branch %1").arg(branch.number), QString::number(branch.number)};
+        forksAndTexts[branch.number] = {branch.forkNs, texts};
+        BranchLabel& flag = flags.emplace_back();
+        flag.number = branch.number;
+        flag.forkX = std::max(0.0, xOf(branch.forkNs));
+        for (const QString& text : texts) flag.widths.push_back(std::ceil(metrics.horizontalAdvance(text)) + gap);
+    }
+    for (const BranchLabel& flag : placeBranchLabels(std::move(flags), std::move(row))) {
+        const auto& [forkNs, texts] = forksAndTexts.at(flag.number);
+        notes.push_back({flag.left, flag.widths[flag.text], texts.at(static_cast<qsizetype>(flag.text)), 0,
+                         QStringLiteral("branch"), forkNs, flag.number});
+    }
     if (player.past()) {
         const qreal left = std::max(0.0, xOf(player.atNs())), right = std::min(width(), xOf(player.edgeNs()));
         const QString text = player.gapText();
