@@ -25,6 +25,24 @@ bool nothingWasDone(const grpc::Status& status) {
 
 }  // namespace
 
+std::optional<base::Nanoseconds> dialDeadline(const ClientOptions& options) {
+    if (!options.clock->isShared() || !options.onSend || !options.stop.stop_possible()) return std::nullopt;
+    return options.clock->monotonicNow() + options.dialTimeoutMs * base::kMillisecond;
+}
+
+base::Result<const Endpoint*> awaitEndpoint(Endpoints& endpoints, const ClientOptions& options,
+                                            const std::atomic<bool>& stopped) {
+    constexpr std::int64_t kDialSliceMs = 1000;
+    const std::optional<base::Nanoseconds> deadlineNs = dialDeadline(options);
+    if (!deadlineNs) return endpoints.choose(options.dialTimeoutMs, &stopped);
+    for (;;) {
+        auto endpoint = endpoints.choose(std::min(options.dialTimeoutMs, kDialSliceMs), &stopped);
+        if (endpoint.ok() || endpoint.error().code == base::Errc::invalidArgument || stopped ||
+            options.clock->hasReached(*deadlineNs))
+            return endpoint;
+    }
+}
+
 Tries::Tries(Endpoints& endpoints, std::int64_t timeoutMs, Retry retry, bool share, const base::Clock& clock)
     : m_endpoints(endpoints),
       m_timeoutMs(timeoutMs),

@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <type_traits>
 #include <utility>
 
@@ -52,6 +53,12 @@ bool needsLeader(const Request& request) {
                !std::is_same_v<Request, etcdserverpb::LeaseLeasesRequest>;
 }
 
+// Returns the cluster time until which to wait for a connection, or nothing if the wait takes real time. A pause may
+// last indefinitely, so only a caller that tracks its request with onSend and can cancel it waits through a pause.
+std::optional<base::Nanoseconds> dialDeadline(const ClientOptions& options);
+base::Result<const Endpoint*> awaitEndpoint(Endpoints& endpoints, const ClientOptions& options,
+                                            const std::atomic<bool>& stopped);
+
 // One call, from its first endpoint to the last. All of them together have the time of one request.
 class Tries {
 public:
@@ -87,7 +94,7 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
     std::atomic<bool> stopped = false;
     const std::stop_callback stopDialing(options.stop, [&stopped] { stopped = true; });
     for (bool first = true;; first = false) {
-        const auto endpoint = endpoints.choose(options.dialTimeoutMs, &stopped);
+        const auto endpoint = awaitEndpoint(endpoints, options, stopped);
         if (!endpoint.ok()) return first ? endpoint.error() : last;
         Response response;
         const auto stub = Service::NewStub((*endpoint)->channel);

@@ -122,8 +122,10 @@ public:
         const std::size_t tries = std::max<std::size_t>(m_endpoints->size(), 1);
         const std::int64_t shareMs = m_options.requestTimeoutMs / static_cast<std::int64_t>(tries);
         base::Error last;
+        std::atomic<bool> stopped = false;
+        const std::stop_callback stopDialing(m_options.stop, [&stopped] { stopped = true; });
         for (std::size_t i = 0; i < tries; ++i) {
-            const auto endpoint = m_endpoints->choose(m_options.dialTimeoutMs);
+            const auto endpoint = awaitEndpoint(*m_endpoints, m_options, stopped);
             if (!endpoint.ok()) return i == 0 ? endpoint.error() : last;
             auto renewed = keepAliveAt(**endpoint, id, shareMs);
             if (renewed || !mayBeElsewhere(renewed.error())) return renewed;
@@ -247,7 +249,11 @@ public:
     std::unique_ptr<WatchHandle> watch(const std::string& key, const WatchOptions& options,
                                        std::function<void(WatchUpdate)> onUpdate,
                                        std::function<void(base::Error)> onEnd) override {
-        return startWatch(m_endpoints, m_options.dialTimeoutMs, key, options, std::move(onUpdate), std::move(onEnd));
+        const auto keepsDialing = [clusterClock = m_options.clock, deadlineNs = dialDeadline(m_options)] {
+            return deadlineNs && !clusterClock->hasReached(*deadlineNs);
+        };
+        return startWatch(m_endpoints, m_options.dialTimeoutMs, key, options, std::move(onUpdate), std::move(onEnd),
+                          keepsDialing);
     }
 
     base::Result<std::vector<KeyValue>> history(const std::string& key, std::size_t max) override {

@@ -44,7 +44,8 @@ StatusResult statusResultOf(const etcdserverpb::StatusResponse& in);
 std::unique_ptr<WatchHandle> startWatch(std::shared_ptr<Endpoints> endpoints, std::int64_t dialTimeoutMs,
                                         const std::string& key, const WatchOptions& options,
                                         std::function<void(WatchUpdate)> onUpdate,
-                                        std::function<void(base::Error)> onEnd);
+                                        std::function<void(base::Error)> onEnd,
+                                        std::function<bool()> keepsDialing = {});
 
 // EtcdClient::history by the client's other calls.
 base::Result<std::vector<KeyValue>> readHistory(EtcdClient& client, const std::string& key, std::size_t max);

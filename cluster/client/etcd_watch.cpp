@@ -53,13 +53,15 @@ std::chrono::milliseconds pauseAfter(std::size_t failures, bool inGroup) {
 class Watching {
 public:
     Watching(std::shared_ptr<Endpoints> endpoints, std::int64_t dialTimeoutMs, std::string key, WatchOptions options,
-             std::function<void(WatchUpdate)> onUpdate, std::function<void(base::Error)> onEnd)
+             std::function<void(WatchUpdate)> onUpdate, std::function<void(base::Error)> onEnd,
+             std::function<bool()> keepsDialing)
         : m_endpoints(std::move(endpoints)),
           m_dialTimeoutMs(dialTimeoutMs),
           m_key(std::move(key)),
           m_options(std::move(options)),
           m_onUpdate(std::move(onUpdate)),
-          m_onEnd(std::move(onEnd)) {}
+          m_onEnd(std::move(onEnd)),
+          m_keepsDialing(std::move(keepsDialing)) {}
 
     void run() {
         const auto giveUpAt = Steady::now() + std::chrono::milliseconds(m_dialTimeoutMs);
@@ -72,7 +74,8 @@ public:
             const auto endpoint = m_endpoints->choose(m_dialTimeoutMs, &m_stop);
             if (!endpoint.ok()) {
                 reason = endpoint.error();
-                if (!m_created || reason.code != base::Errc::unavailable) break;
+                const bool retries = m_created || (m_keepsDialing && m_keepsDialing());
+                if (!retries || reason.code != base::Errc::unavailable) break;
                 continue;
             }
             const End end = follow(**endpoint);
@@ -261,10 +264,11 @@ private:
     WatchOptions m_options;
     std::function<void(WatchUpdate)> m_onUpdate;
     std::function<void(base::Error)> m_onEnd;
-    std::string m_token;          // of the last stream
-    bool m_tokenRenewed = false;  // because the stream before was refused
-    bool m_useful = false;        // the last stream brought events or progress
-    bool m_created = false;       // on any endpoint
+    std::function<bool()> m_keepsDialing;  // whether to go on after the first connection has timed out; may be null
+    std::string m_token;                   // of the last stream
+    bool m_tokenRenewed = false;           // because the stream before was refused
+    bool m_useful = false;                 // the last stream brought events or progress
+    bool m_created = false;                // on any endpoint
     std::atomic<bool> m_stop = false;
     bool m_paused = false;  // under m_mutex
     std::mutex m_mutex;
@@ -302,9 +306,10 @@ void requestProgress(WatchHandle& watch) {
 std::unique_ptr<WatchHandle> startWatch(std::shared_ptr<Endpoints> endpoints, std::int64_t dialTimeoutMs,
                                         const std::string& key, const WatchOptions& options,
                                         std::function<void(WatchUpdate)> onUpdate,
-                                        std::function<void(base::Error)> onEnd) {
+                                        std::function<void(base::Error)> onEnd, std::function<bool()> keepsDialing) {
     return std::make_unique<Handle>(std::make_shared<Watching>(std::move(endpoints), dialTimeoutMs, key, options,
-                                                               std::move(onUpdate), std::move(onEnd)));
+                                                               std::move(onUpdate), std::move(onEnd),
+                                                               std::move(keepsDialing)));
 }
 
 }  // namespace raftarium::client

@@ -18,6 +18,7 @@ client::ClientOptions requestOptions(const ClientRequest& request, const Cluster
     options.endpoints = {node.clientUrl()};
     options.requestTimeoutMs = timeoutMs;
     options.dialTimeoutMs = std::min(timeoutMs, kConnectTimeoutMs);
+    options.onSend = [] {};  // makes the wait for a connection follow the cluster clock
     options.credentials = cluster.credentials();
     if (!request.useLogin) {
         options.credentials.user = request.asUser;
