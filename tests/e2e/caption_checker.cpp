@@ -233,6 +233,15 @@ std::vector<Rule> logRules() {
                         return std::ranges::count(c.state.configuration.voters, node.id) == 1;
                     });
          }},
+        {"The cluster was asked to add a node", [](In c) { return !c.state.configuration.voters.empty(); }},
+        {"The cluster was asked to promote N to a voter",
+         [](In c) { return std::ranges::count(c.state.configuration.learners, c.node(1).id) == 1; }},
+        {"The cluster was asked to (?:remove|wipe) N(?:, which removes it and adds it again as a new member)?",
+         [](In c) {
+             return std::ranges::any_of(c.state.configuration.members, [&c](const auto& member) {
+                 return c.state.nameOf(member.id) == c.text(1).toStdString();
+             });
+         }},
         {"N joins as a learner, .*",
          [](In c) { return std::ranges::count(c.state.configuration.learners, c.node(1).id) == 1; }},
     };
@@ -339,6 +348,10 @@ std::vector<Rule> faultRules() {
         {"N's disk is healthy again", [](In c) { return c.node(1).disk.none(); }},
         {"The next fsync on N's disk will fail", [](In c) { return c.node(1).disk.failNext; }},
         {"N's .* to N was dropped manually", [](In c) { return c.node(1).id != 0 && c.node(2).id != 0; }},
+        {"N's .* to N was duplicated, so it is delivered twice",
+         [](In c) {
+             return runs(c.node(2)) && !anyEnd(c.node(1), c.node(2), [](const auto& link) { return link.cut; });
+         }},
         {"PreVote is now (on|off), .*",
          [](In c) {
              return c.voters([&c](const NodeState& node) { return node.pace.preVote == (c.text(1) == "on"); }) > 0;

@@ -101,7 +101,7 @@ public:
             const observe::Message& message = (*inFlight)[rng.below(inFlight->size())];
             (void)cluster.apply(
                 control::ResolveHeld{{cluster.nameOf(message.from), message.key.counter, message.key.incarnation},
-                                     static_cast<control::HeldAction>(rng.below(2))});
+                                     static_cast<control::HeldAction>(rng.below(3))});
         }
     }
 
@@ -216,6 +216,24 @@ private slots:
              std::vector<control::Action>{control::Compact{}, control::AddNode{true}, control::RemoveNode{"n4"}})
             VERIFY_EMPTY(cluster.apply(action));
         STEP_UNTIL("n4 is removed from the cluster");
+        QCOMPARE(session.falseCaption, "");
+    }
+
+    void aDuplicateIsDescribed() {
+        Session session;
+        ClockedCluster& cluster = session.cluster;
+        VERIFY_EMPTY(session.start(3));
+        std::optional<observe::Message> message;
+        QVERIFY(cluster.stepUntil([&] {
+            if (const auto inFlight = cluster.cluster->held(); inFlight && !inFlight->empty())
+                message = inFlight->front();
+            return message.has_value();
+        }));
+        VERIFY_EMPTY(cluster.apply(
+            control::ResolveHeld{{cluster.nameOf(message->from), message->key.counter, message->key.incarnation},
+                                 control::HeldAction::duplicate}));
+        QVERIFY(cluster.awaitAllEvents());
+        STEP_UNTIL("was duplicated, so it is delivered twice");
         QCOMPARE(session.falseCaption, "");
     }
 

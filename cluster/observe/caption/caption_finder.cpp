@@ -21,6 +21,8 @@ namespace {
 
 using captions::kMaxEventsVisited;
 
+constexpr TimeNs kMomentNs = 5'000'000;  // events this close together are shown as one moment
+
 constexpr KindSet kRareKinds =
     kindSet<RoleChanged, VoteCast, VoteTally, LogTruncated, ConfigurationChanged, SnapshotProgress, ProcessChanged,
             StreamEnded, ActionTaken, PaceChanged, DiskChanged, Holds, AlarmChanged, Compacted, MessageDropped,
@@ -56,6 +58,20 @@ std::optional<FrameCaption> reopening(const History& history, TimeNs nowNs) {
         if (action != nullptr && action->json == kReopenedJson && nowNs - event.atNs <= CaptionFinder::kMaxAgeNs)
             found = FrameCaption{{templateOf(Say::reopened), {}}, event.atNs};
         return false;
+    });
+    return found;
+}
+
+// A duplicate has the same effects as a single delivery, so at that moment its own caption comes before theirs.
+std::optional<FrameCaption> justDuplicated(const History& history, const ClusterState& state, TimeNs nowNs) {
+    std::optional<FrameCaption> found;
+    history.visitBack(nowNs, kindSet<ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited, [&](const Event& event) {
+        if (nowNs - event.atNs > kMomentNs) return false;
+        if (const auto* const client = std::get_if<Shared<ClientStatus>>(&event.kind))
+            return (*client)->changedNs != (*client)->sentNs;  // a new request ends the moment
+        const auto& action = std::get<ActionTaken>(event.kind);
+        if (isAction(action, "resolveHeld")) found = captions::describe({history, state, event}, action);
+        return hashGapIn(action).has_value();
     });
     return found;
 }
@@ -106,7 +122,7 @@ bool isPausedAt(const History& history, TimeNs timeNs) {
 // False in the middle of a burst of events, such as the nodes' reports of one heal. During a pause, no time passes
 // between the user's actions, so only events of one kind form a burst.
 bool endsMoment(const History& history, TimeNs timeNs, KindSet kinds) {
-    constexpr TimeNs kMomentNs = 5'000'000, kBurstNs = 40'000'000;
+    constexpr TimeNs kBurstNs = 40'000'000;
     const auto follows = [&](KindSet some, TimeNs withinNs) {
         const std::optional<TimeNs> nextNs = nearest(history, timeNs, some, 1);
         return nextNs && *nextNs - timeNs <= withinNs;
@@ -188,6 +204,7 @@ std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, c
 FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
     using namespace caption_finder;
     std::optional<FrameCaption> found = reopening(history, nowNs);
+    if (!found) found = justDuplicated(history, state, nowNs);
     if (found) return *found;
     const bool busy = isBusy(history, state, nowNs);
     history.visitBack(

@@ -9,6 +9,7 @@
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/state_caption.h"
 #include "cluster/observe/feed/feed_parts.h"
+#include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/store_comparison.h"
 #include "cluster/telemetry/hanging_disk.h"
@@ -70,9 +71,58 @@ MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFau
                            {context.state.nameOf(worst.from), context.state.nameOf(worst.to), format(worst.*value)});
 }
 
+// The action names its message as "n1:42" or "n1:42@INCARNATION".
+bool namesMessage(const ActionTaken& action, const ClusterState& state, const MessageKey& key) {
+    const std::string name = '"' + state.nameOf(key.sender) + ':' + std::to_string(key.counter);
+    return action.json.find(name + '"') != std::string::npos ||
+           action.json.find(name + '@' + std::to_string(key.incarnation) + '"') != std::string::npos;
+}
+
+MaybeCaption describeDuplicate(const Context& context, const ActionTaken& action) {
+    if (action.json.find(R"("duplicate")") == std::string::npos) return std::nullopt;
+    const ClusterState& state = context.state;
+    std::optional<Message> message;
+    context.history.visitBack(context.event.atNs, kindSet<MessageDelayed>(), kMaxEventsVisited,
+                              [&](const Event& event) {
+                                  const Message& delayed = std::get<MessageDelayed>(event.kind).message;
+                                  if (namesMessage(action, state, delayed.key)) message = delayed;
+                                  return !message;
+                              });
+    // A forwarded write is never duplicated.
+    if (!message || message->kind == MessageKind::proposal || !isRunning(state.node(message->to)) ||
+        faultsOf(state, message->from, message->to).cut)
+        return std::nullopt;
+    return context.caption(RAFTARIUM_TEXT("Caption", "{0}'s {2} to {1} was duplicated, so it is delivered twice"),
+                           {state.nameOf(message->from), state.nameOf(message->to), nameOf(message->kind)});
+}
+
+// A change may wait for the clock or for an earlier change, and until then only its request can be described.
+MaybeCaption describeMemberRequest(const Context& context, const ActionTaken& action) {
+    if (isAction(action, "addNode"))
+        return context.caption(RAFTARIUM_TEXT("Caption", "The cluster was asked to add a node"), {});
+    const Configuration& configuration = context.state.configuration;
+    const bool isLearner = std::ranges::count(configuration.learners, context.event.node) > 0;
+    if (!isLearner && std::ranges::count(configuration.voters, context.event.node) == 0) return std::nullopt;
+    if (isAction(action, "promoteNode") && isLearner)
+        return context.caption(RAFTARIUM_TEXT("Caption", "The cluster was asked to promote {0} to a voter"),
+                               {context.self()});
+    if (isAction(action, "removeNode"))
+        return context.caption(RAFTARIUM_TEXT("Caption", "The cluster was asked to remove {0}"), {context.self()});
+    if (isAction(action, "wipeNode"))
+        return context.caption(
+            RAFTARIUM_TEXT("Caption",
+                           "The cluster was asked to wipe {0}, which removes it and adds it again as a new member"),
+            {context.self()});
+    return std::nullopt;
+}
+
 }  // namespace
 
 MaybeCaption describe(const Context& context, const ActionTaken& action) {
+    if (action.outcome == ActionOutcome::done) {
+        if (isAction(action, "resolveHeld")) return describeDuplicate(context, action);
+        if (MaybeCaption request = describeMemberRequest(context, action)) return request;
+    }
     if (const auto comparison = storeComparisonIn(action)) {
         const auto hasLeft = [&context](NodeId id) {
             const NodeState* const node = context.state.node(id);
