@@ -6,6 +6,7 @@
 #include "cluster/observe/caption/state_caption.h"
 #include "cluster/telemetry/hanging_disk.h"
 #include "gui/session/models/text/say.h"
+#include "gui/views/ring/node_status_text.h"
 #include "gui/views/ring/partition_shape.h"
 #include "tests/runner/test_class.h"
 
@@ -123,6 +124,16 @@ private slots:
             ++verdicts[{quorum, commits}];
         }
         QCOMPARE(verdicts.size(), 3U);
+    }
+
+    void aNodeIsStartingUntilItsFirstReport() {
+        observe::ClusterState state = cluster(2, 1);
+        state.nodes[1].pid = 100;
+        observe::NodeState& node = state.nodes[2];
+        node.known = false;
+        QCOMPARE(gui::nodeStatusTexts(node, state, false).front(), "Starting");
+        node.pid = 101;
+        QCOMPARE(gui::nodeStatusTexts(node, state, false).front(), "No telemetry");
     }
 
     void eachSideIsOneArcOfTheRing() {

@@ -65,13 +65,22 @@ bool isReceivingSnapshot(const NodeState& node, const observe::ClusterState& sta
     });
 }
 
+// A node's first report, which has its process ID, arrives shortly after its process is known to run. The members of a
+// remote etcd cluster never report a process ID.
+bool awaitsFirstReport(const NodeState& node, const observe::ClusterState& state) {
+    if (node.process != ProcessState::running || node.known || node.ready || node.pid != 0) return false;
+    return node.has(observe::Facet::timer) ||
+           std::ranges::any_of(state.nodes, [](const auto& entry) { return entry.second.pid != 0; });
+}
+
 }  // namespace
 
 StatusTexts nodeStatusTexts(const NodeState& node, const observe::ClusterState& state, bool detailed) {
     if (node.process == ProcessState::stopped && node.powerFailure)
         return {QCoreApplication::translate("StageModel", "No power")};
     if (node.process == ProcessState::stopped) return {exitTitle(node.exitSignal)};
-    if (node.process == ProcessState::starting) return {QCoreApplication::translate("StageModel", "Starting")};
+    if (node.process == ProcessState::starting || awaitsFirstReport(node, state))
+        return {QCoreApplication::translate("StageModel", "Starting")};
     if (node.process == ProcessState::paused) return {QCoreApplication::translate("StageModel", "Paused")};
     if (isUnreachable(&node)) {
         const QString unreachable = QCoreApplication::translate("StageModel", "Unreachable");

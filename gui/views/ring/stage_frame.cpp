@@ -126,6 +126,32 @@ const observe::Transfer* StageFrame::transferOf(const observe::Message& message)
     return nullptr;
 }
 
+// A delayed message that is later delivered or dropped ahead of time is still heading for the time at which it is due.
+static void restoreDueTimes(std::vector<observe::Flight>& flights, const observe::History& history,
+                            observe::TimeNs now) {
+    constexpr observe::TimeNs kToleranceNs = 1'000'000;
+    constexpr std::size_t kMaxEvents = 5000;
+    std::map<observe::MessageKey, observe::Flight*> endingLater;
+    observe::TimeNs oldestNs = now;
+    for (observe::Flight& flight : flights) {
+        if (flight.end == observe::FlightEnd::flying || flight.endNs <= now || flight.heldNs != 0) continue;
+        endingLater[flight.message.key] = &flight;
+        oldestNs = std::min(oldestNs, flight.sentNs);
+    }
+    if (endingLater.empty()) return;
+    history.visitBack(now, observe::kindSet<observe::MessageDelayed>(), kMaxEvents, [&](const observe::Event& event) {
+        const auto& delayed = std::get<observe::MessageDelayed>(event.kind);
+        if (const auto found = endingLater.find(delayed.message.key); found != endingLater.end()) {
+            if (observe::Flight& early = *found->second; delayed.untilNs > early.endNs + kToleranceNs) {
+                early.end = observe::FlightEnd::flying;
+                early.endNs = delayed.untilNs;
+            }
+            endingLater.erase(found);
+        }
+        return !endingLater.empty() && event.atNs >= oldestNs;
+    });
+}
+
 void StageFrame::takeFlights(const observe::History& history) {
     flights = history.flights(now - flightLookBack(history, now), now);
     // A schedule first drops the remaining heartbeats. That is not one of its steps, so they are hidden.
@@ -135,6 +161,7 @@ void StageFrame::takeFlights(const observe::History& history) {
                    (one.message.kind == observe::MessageKind::heartbeat ||
                     one.message.kind == observe::MessageKind::heartbeatAck);
         });
+    restoreDueTimes(flights, history, now);
     lineUpHeld();
     // In a rewindable cluster, a transfer lasts as long as its link's delay, and the node reports no progress.
     for (observe::Transfer& transfer : transfers) {
