@@ -29,6 +29,9 @@ constexpr std::size_t kValueTyped = 64 << 10;  // bytes
 constexpr int kMaxActionThreads = 64;          // each write during a pause blocks one, and must not delay a kill
 constexpr int kStemMax = 34;                   // a name has up to 40 characters
 
+// The command of the latest action that waited for a rewind.
+constexpr char kRewoundForProperty[] = "rewoundFor";
+
 // Of the value that it writes into a key.
 std::size_t valueSize(const control::Action& action) {
     return std::visit(
@@ -98,6 +101,13 @@ void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> 
 void Actions::act(control::Action action, Done done) {
     const QString command = m_player.past() ? lineOf(action) : QString();
     const bool mayRewind = !isEditInKeys(action);
+    // A double click must not repeat the action that the cluster is being rewound for.
+    const bool isRewinding = m_rewinder && (m_rewinder->busy() || m_rewinder->runsSoon());
+    if (mayRewind && (isRewinding || rewindsFirst())) {
+        const QString line = lineOf(action);
+        if (isRewinding && !line.isEmpty() && property(kRewoundForProperty).toString() == line) return;
+        if (rewindsFirst()) setProperty(kRewoundForProperty, line);
+    }
     whenAllowed(command, mayRewind,
                 [this, action = std::move(action), done = std::move(done)] { start(action, done); });
 }

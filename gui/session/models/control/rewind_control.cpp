@@ -4,6 +4,7 @@
 #include "gui/session/models/control/rewind_control.h"
 
 #include "cluster/control/rewind/situation_file.h"
+#include "cluster/observe/action_names.h"
 #include "gui/session/models/control/actions.h"
 #include "gui/session/models/control/time_control.h"
 #include "gui/session/models/text/say.h"
@@ -12,6 +13,7 @@
 
 #include <QFileInfo>
 
+#include <algorithm>
 #include <utility>
 
 namespace raftarium::gui {
@@ -30,6 +32,25 @@ bool mayChangeTitles(const observe::Event& event) {
            std::holds_alternative<observe::RoleChanged>(event.kind);
 }
 
+// The event of a failure and the result of the app's own action arrive separately, within this time.
+constexpr int kOwnFailureDelayMs = 500;
+constexpr char kOwnFailureProperty[] = "ownFailure";  // the error of the app's latest failed action
+
+bool isFailedMemberChange(const observe::ActionTaken& action) {
+    return action.outcome == observe::ActionOutcome::failed &&
+           (observe::isAction(action, "addNode") || observe::isAction(action, "promoteNode") ||
+            observe::isAction(action, "removeNode") || observe::isAction(action, "wipeNode"));
+}
+
+// Capitalizes the first word, unless it is a name such as "n1".
+QString errorAsSentence(const base::Error& error) {
+    QString text = say(error);
+    const QString word = text.section(u' ', 0, 0);
+    if (!word.isEmpty() && std::ranges::all_of(word, [](QChar letter) { return letter.isLetter(); }))
+        text[0] = text.at(0).toUpper();
+    return text;
+}
+
 }  // namespace
 
 RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time)
@@ -44,6 +65,9 @@ RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time
     });
     connect(&actions, &Actions::busyChanged, this, [this] {
         if (m_state == State::acting && !m_actions.busy()) runCluster();
+    });
+    connect(&actions, &Actions::finished, this, [this](const control::Action&, const Actions::Outcome& outcome) {
+        if (!outcome) setProperty(kOwnFailureProperty, QString::fromStdString(outcome.error().text));
     });
     connect(&player, &Player::moved, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::refreshHint);
@@ -114,6 +138,17 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind) ||
             (process != nullptr && process->state != observe::ProcessState::running))
             m_silentNodes.erase(event.node);
+        // A membership change that a rewind has resumed has no caller left to show its failure.
+        const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
+        if (taken == nullptr || m_shownRewinds == 0 || !isFailedMemberChange(*taken)) continue;
+        QTimer::singleShot(kOwnFailureDelayMs, this, [this, failed = *taken] {
+            const QString error = QString::fromStdString(failed.error);
+            const bool wasShown = property(kOwnFailureProperty).toString() == error;
+            setProperty(kOwnFailureProperty, QString());
+            if (!wasShown)
+                m_actions.say(tr("The membership change failed: %1").arg(error), QString::fromStdString(failed.line),
+                              true);
+        });
     }
     if (hasChanged) refreshPast();
     // The events are not in the history yet.
@@ -203,6 +238,7 @@ void RewindControl::enter(State state) {
 void RewindControl::replay(const control::RewindRequest& request) {
     m_request = request;
     setFailure({});
+    setProperty(kOwnFailureProperty, QString());
     runInBackground(
         [request, progress = m_work.begin()](control::Cluster& cluster) {
             const control::ProgressTold told(progress);
@@ -244,8 +280,8 @@ void RewindControl::finish() {
     const std::vector<std::function<void()>> pending = std::exchange(m_pending, {});
     m_player.follow();
     enter(m_result && m_runsAfterward ? State::acting : State::idle);
-    if (m_wasCanceled) return m_actions.say(say(m_result.error()), {}, false);
-    if (!m_result) return setFailure(say(m_result.error()));
+    if (m_wasCanceled) return m_actions.say(errorAsSentence(m_result.error()), {}, false);
+    if (!m_result) return setFailure(errorAsSentence(m_result.error()));
     if (m_request.restart)
         m_actions.say(tr("The nodes have restarted. You can go back to any moment from now on."), {}, false);
     if (m_request.branch != 0 && m_past.restart != control::Past::Restart::none)
