@@ -141,6 +141,10 @@ void TimelineItem::refreshNotes() {
             put(std::min(xOf(atNs), width() - std::ceil(metrics.horizontalAdvance(text)) - gap), text,
                 QStringLiteral("reset"));
     const RewindControl& rewind = *session()->rewind();
+    const auto isClearOf = [gap](const std::vector<qreal>& icons, qreal left, qreal room) {
+        const auto icon = std::ranges::lower_bound(icons, left - gap / 2);
+        return icon == icons.end() || *icon > left + room + gap / 2;
+    };
     // This note stays below the moments that it is about, and clear of the icons that share its row.
     const auto putCutoff = [&](qreal from, qreal to, const QString& reason) {
         const qreal first = std::max(0.0, from), last = std::min(width(), to);
@@ -149,9 +153,7 @@ void TimelineItem::refreshNotes() {
         for (const QString& text : {tr("Can’t go back to here: %1").arg(reason), tr("Can’t go back to here")}) {
             const qreal room = std::ceil(metrics.horizontalAdvance(text)) + gap;
             for (int shift = 0; first + shift + room <= last; shift += static_cast<int>(gap)) {
-                const auto icon = std::ranges::lower_bound(icons, first + shift - gap / 2);
-                const bool isClear = icon == icons.end() || *icon > first + shift + room + gap / 2;
-                if (isClear && put(first + shift, text, QStringLiteral("cutoff"))) return;
+                if (isClearOf(icons, first + shift, room) && put(first + shift, text, QStringLiteral("cutoff"))) return;
             }
         }
     };
@@ -182,8 +184,13 @@ void TimelineItem::refreshNotes() {
         const qreal left = std::max(0.0, xOf(player.atNs())), right = std::min(width(), xOf(player.edgeNs()));
         const QString text = player.gapText();
         const qreal room = metrics.horizontalAdvance(text) + 2 * gap;
-        if (!text.isEmpty() && right - left > room)
-            put((left + right - room + gap) / 2, text, QStringLiteral("behind"));
+        const qreal centered = (left + right - room + gap) / 2;
+        const std::vector<qreal> icons = iconPlaces();
+        const auto putAt = [&](qreal x) {
+            return isClearOf(icons, x, room - gap) && put(x, text, QStringLiteral("behind"));
+        };
+        for (int shift = 0; !text.isEmpty() && 2 * shift < right - left - room; shift += static_cast<int>(gap))
+            if (putAt(centered - shift) || putAt(centered + shift)) break;
     }
     for (const TimeAxis::Fold& fold : m_axis.folds()) {
         const QString text = tr("%1 idle").arg(durationText(fold.toNs - fold.fromNs));
