@@ -29,9 +29,6 @@ constexpr std::size_t kValueTyped = 64 << 10;  // bytes
 constexpr int kMaxActionThreads = 64;          // each write during a pause blocks one, and must not delay a kill
 constexpr int kStemMax = 34;                   // a name has up to 40 characters
 
-// The command of the latest action that waited for a rewind.
-constexpr char kRewoundForProperty[] = "rewoundFor";
-
 // Of the value that it writes into a key.
 std::size_t valueSize(const control::Action& action) {
     return std::visit(
@@ -105,8 +102,8 @@ void Actions::act(control::Action action, Done done) {
     const bool isRewinding = m_rewinder && (m_rewinder->busy() || m_rewinder->runsSoon());
     if (mayRewind && (isRewinding || rewindsFirst())) {
         const QString line = lineOf(action);
-        if (isRewinding && !line.isEmpty() && property(kRewoundForProperty).toString() == line) return;
-        if (rewindsFirst()) setProperty(kRewoundForProperty, line);
+        if (isRewinding && !line.isEmpty() && m_rewoundFor == line) return;
+        if (rewindsFirst()) m_rewoundFor = line;
     }
     whenAllowed(command, mayRewind,
                 [this, action = std::move(action), done = std::move(done)] { start(action, done); });

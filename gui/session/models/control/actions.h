@@ -153,6 +153,7 @@ private:
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::NamedClients> m_clients;
     std::optional<Rewinder> m_rewinder;
+    QString m_rewoundFor;  // the command of the latest action that waited for a rewind
     QString m_copy;
     bool m_both = false;
     std::function<void()> m_pending;                                  // until confirmPast()

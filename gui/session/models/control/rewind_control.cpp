@@ -34,7 +34,6 @@ bool mayChangeTitles(const observe::Event& event) {
 
 // The event of a failure and the result of the app's own action arrive separately, within this time.
 constexpr int kOwnFailureDelayMs = 500;
-constexpr char kOwnFailureProperty[] = "ownFailure";  // the error of the app's latest failed action
 
 bool isFailedMemberChange(const observe::ActionTaken& action) {
     return action.outcome == observe::ActionOutcome::failed &&
@@ -67,7 +66,7 @@ RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time
         if (m_state == State::acting && !m_actions.busy()) runCluster();
     });
     connect(&actions, &Actions::finished, this, [this](const control::Action&, const Actions::Outcome& outcome) {
-        if (!outcome) setProperty(kOwnFailureProperty, QString::fromStdString(outcome.error().text));
+        if (!outcome) m_ownFailure = outcome.error().text;
     });
     connect(&player, &Player::moved, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::refreshHint);
@@ -142,12 +141,9 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
         if (taken == nullptr || m_shownRewinds == 0 || !isFailedMemberChange(*taken)) continue;
         QTimer::singleShot(kOwnFailureDelayMs, this, [this, failed = *taken] {
-            const QString error = QString::fromStdString(failed.error);
-            const bool wasShown = property(kOwnFailureProperty).toString() == error;
-            setProperty(kOwnFailureProperty, QString());
-            if (!wasShown)
-                m_actions.say(tr("The membership change failed: %1").arg(error), QString::fromStdString(failed.line),
-                              true);
+            if (std::exchange(m_ownFailure, {}) == failed.error) return;
+            m_actions.say(tr("The membership change failed: %1").arg(QString::fromStdString(failed.error)),
+                          QString::fromStdString(failed.line), true);
         });
     }
     if (hasChanged) refreshPast();
@@ -238,7 +234,7 @@ void RewindControl::enter(State state) {
 void RewindControl::replay(const control::RewindRequest& request) {
     m_request = request;
     setFailure({});
-    setProperty(kOwnFailureProperty, QString());
+    m_ownFailure.clear();
     runInBackground(
         [request, progress = m_work.begin()](control::Cluster& cluster) {
             const control::ProgressTold told(progress);

@@ -115,6 +115,7 @@ private:
     bool m_canSave = false;
     control::Past m_past;
     QString m_hint, m_failure;
+    std::string m_ownFailure;  // the error of the app's latest failed action, which has had its own toast
     LongWork m_work;
 
     State m_state = State::idle;
