@@ -460,24 +460,12 @@
         <translation>{0} 先超时</translation>
     </message>
     <message>
-        <source>{0} first</source>
-        <translation>先是 {0}</translation>
-    </message>
-    <message>
         <source>{0} at {1} s</source>
         <translation>{0}（第 {1} 秒）</translation>
     </message>
     <message>
         <source>a damaged branch</source>
         <translation>已损坏的分支</translation>
-    </message>
-    <message>
-        <source>the cluster ran undisturbed until {0} s</source>
-        <translation>集群未受干预，运行到第 {0} 秒</translation>
-    </message>
-    <message>
-        <source>another session</source>
-        <translation>另一次会话</translation>
     </message>
     <message>
         <source>the same so far</source>
@@ -875,6 +863,14 @@
         <source>untitled</source>
         <translation>未命名</translation>
     </message>
+    <message>
+        <source>the run that ended at {0} s</source>
+        <translation>在第 {0} 秒结束的运行</translation>
+    </message>
+    <message>
+        <source>started separately</source>
+        <translation>单独启动</translation>
+    </message>
 </context>
 <context>
     <name>BranchFlags</name>
@@ -1267,6 +1263,26 @@
     <message>
         <source>{0} appends a membership change as entry {1}. It takes effect after it is committed</source>
         <translation>{0} 把成员变更追加为条目 {1}，提交之后才会生效</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} to {1} was duplicated, so it is delivered twice</source>
+        <translation>{0} 发给 {1} 的 {2} 被复制，因此会投递两次</translation>
+    </message>
+    <message>
+        <source>The cluster was asked to add a node</source>
+        <translation>已请求集群添加一个节点</translation>
+    </message>
+    <message>
+        <source>The cluster was asked to promote {0} to a voter</source>
+        <translation>已请求集群将 {0} 提升为投票成员</translation>
+    </message>
+    <message>
+        <source>The cluster was asked to remove {0}</source>
+        <translation>已请求集群移除 {0}</translation>
+    </message>
+    <message>
+        <source>The cluster was asked to wipe {0}, which removes it and adds it again as a new member</source>
+        <translation>已请求集群清空 {0}：先将其移除，再作为新成员重新加入</translation>
     </message>
 </context>
 <context>
@@ -2192,6 +2208,10 @@
     <message>
         <source>The outcome differs for %1.</source>
         <translation>%1 的结果不同。</translation>
+    </message>
+    <message>
+        <source>The requests differ for %1.</source>
+        <translation>%1 的请求不同。</translation>
     </message>
 </context>
 <context>
@@ -22568,6 +22588,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>The nodes have restarted. You can go back to any moment from now on.</source>
         <translation>节点已重启。从现在起的任何时刻都可以回退。</translation>
+    </message>
+    <message>
+        <source>The membership change failed: %1</source>
+        <translation>成员变更失败：%1</translation>
     </message>
 </context>
 <context>
