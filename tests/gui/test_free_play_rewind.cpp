@@ -147,6 +147,7 @@ private slots:
         QVERIFY(user.control("restartNodes") == nullptr);
         QVERIFY(apply(control::StopNode{rival.toStdString()}) && apply(control::DamageStore{rival.toStdString(), "y"}));
         AWAIT(user.control("restartNodes") != nullptr && showsEverything(session));
+        session.actions()->say({}, {}, false);  // the notice of the saved file elides its long path on purpose
         VERIFY_LAYOUT("cutoff");
         session.player()->seek(session.rewind()->past().cutoff.value_or(control::Cutoff()).atNs);
         auto* const tape = gui::findItem<gui::TimelineItem>(user.window()->contentItem());
