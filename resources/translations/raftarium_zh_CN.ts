@@ -3411,7 +3411,7 @@
     </message>
     <message>
         <source>only moments up to {0} s can be continued, because {1}; to make the cluster rewindable again, restart its nodes with &apos;raftariumctl cluster rewind --restart&apos;</source>
-        <translation>只能从 {0} 秒及之前的时刻继续，因为{1}；要让集群重新可以回退，请用“raftariumctl cluster rewind --restart”重启其节点</translation>
+        <translation>只能从 {0} 秒及之前的时刻继续，因为 {1}；要让集群重新可以回退，请用“raftariumctl cluster rewind --restart”重启其节点</translation>
     </message>
     <message>
         <source>{0}; nothing was lost, but some nodes cannot start until there is space</source>
