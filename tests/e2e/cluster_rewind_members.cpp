@@ -108,6 +108,15 @@ private slots:
         QVERIFY(fixture.awaitEverywhere("1"));
     }
 
+    void theLastNodeStartsAnewAfterAWipe() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin({.name = "demo", .nodes = 2}));
+        VERIFY_OK(fixture.perform(control::RemoveNode{"n2"}));
+        VERIFY_OK(fixture.perform(control::WipeNode{"n1"}));
+        QCOMPARE(fixture.valueAt("n1"), std::string());
+        QVERIFY(fixture.write("2"));
+    }
+
     void everyChangeComesBackWithItsBranch() {
         ChangingCluster fixture;
         QVERIFY(fixture.begin());

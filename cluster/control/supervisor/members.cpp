@@ -218,8 +218,8 @@ base::Status Members::wipe(const std::string& name) {
     if (runs)
         if (auto killed = m_processes.kill(name); !killed) return killed;
     if (auto deleted = deleteData(node.spec.dataDir); !deleted) return deleted;
-    // etcd derives its ID from its current peer URL, which is not the original one in a copy.
-    if (hasProxiedNode(m_table.spec()))
+    // No cluster is left to join. etcd also derives its ID from its current peer URL, which differs in a copy.
+    if (const ClusterSpec spec = m_table.spec(); spec.reconfigured || hasProxiedNode(spec))
         if (auto written = m_table.changeSpec(makeFirstMembers); !written) return written;
     return runs ? m_processes.start(name) : base::Status{};
 }
