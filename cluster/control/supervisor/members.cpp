@@ -239,6 +239,9 @@ base::Status Members::rejoin(std::size_t index) {
              {spec.name, textOf(isLearner.error())}});
     }
     if (auto left = leave(node); !left) return left;
+    // If the node is started before it is a member again, it must not bootstrap a cluster under its old ID.
+    if (auto marked = m_table.changeSpec([](ClusterSpec& changed) { changed.reconfigured = true; }); !marked)
+        return marked;
     const auto added =
         m_changes.make(spec.name, {*isLearner ? ChangeKind::addLearner : ChangeKind::add, 0, spec.peerUrl()});
     if (!added) {
@@ -249,7 +252,6 @@ base::Status Members::rejoin(std::size_t index) {
                                {spec.name, textOf(added.error())}});
     }
     const auto written = m_table.changeSpec([&](ClusterSpec& changed) {
-        changed.reconfigured = true;
         for (NodeSpec& one : changed.nodes) {
             if (one.name != spec.name) continue;
             one.id = *added;
