@@ -56,6 +56,7 @@ public:
         for (int step = 0; step < 12; ++step) apply(control::StepClock{});
         for (int move = 0; move < 60; ++move) playMove();
         apply(control::StopClock{});
+        if (m_nodes.size() == 1) apply(control::StartAll{});  // after a wipe, there would be no WAL to compare
         stopClients();
         return {};
     }

@@ -31,8 +31,6 @@ using base::Errc;
 using nlohmann::json;
 using observe::ProcessState;
 
-constexpr std::size_t kTemplatesMax = 2000;
-
 constexpr std::array<std::pair<Errc, const char*>, 12> kCodes{{{Errc::invalidArgument, "invalidArgument"},
                                                                {Errc::notFound, "notFound"},
                                                                {Errc::exists, "exists"},

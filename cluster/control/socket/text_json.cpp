@@ -12,6 +12,8 @@ namespace raftarium::control {
 
 namespace {
 
+constexpr std::size_t kTemplatesMax = 2000;
+
 // A template's strings live as long as the program. Those of the other side are kept once each; a supervisor that sent
 // more of them than there are sentences would be none of ours, and is answered in English.
 const char* keptForever(const std::string& text) {
