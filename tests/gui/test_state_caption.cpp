@@ -13,6 +13,7 @@
 #include <QTest>
 
 #include <bit>
+#include <set>
 
 namespace state_caption_test {
 
