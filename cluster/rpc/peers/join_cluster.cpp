@@ -55,10 +55,12 @@ base::Result<node::Membership> fetchMembership(const node::Config& config) {
         }
         return false;
     };
-    bool known = askAll(true, kAnswerWithin) || (!answer && askAll(false, kLateAnswerWithin));
+    // The first round does not wait for a member to listen, so a dead one causes no delay while another is running.
+    bool known = askAll(false, kAnswerWithin) || (!answer && askAll(true, kAnswerWithin)) ||
+                 (!answer && askAll(false, kLateAnswerWithin));
     while (!known && answer && std::chrono::steady_clock::now() < giveUp) {
         std::this_thread::sleep_for(kAskAgainAfter);
-        known = askAll(true, kAnswerWithin);
+        known = askAll(false, kAnswerWithin);
     }
     if (answer) return std::move(*answer);
     const char* const advice = asked.find("certificate") != std::string::npos
