@@ -223,6 +223,26 @@ private slots:
         QCOMPARE(session.view().node(session.roster()->idOf(leader))->process, observe::ProcessState::stopped);
         QCOMPARE(session.view().node(session.roster()->idOf(frozen))->process, observe::ProcessState::running);
         QCOMPARE(errors, QStringList());
+
+        // A double click goes back once, and acts once.
+        const std::size_t branches = session.rewind()->past().branches.size();
+        int started = 0;
+        connect(session.actions(), &gui::Actions::started, &listener, [&started] { ++started; });
+        session.player()->seek(momentNs);
+        session.actions()->addNode(true);
+        session.actions()->addNode(true);
+        AWAIT(started > 0 && !session.rewind()->busy());
+        QCOMPARE(started, 1);
+        AWAIT(session.rewind()->past().branches.size() == branches + 1 && showsEverything(session));
+
+        // After a rewind into that change, nobody is waiting for its result, but its failure is still shown.
+        QVERIFY(apply(control::StepClock{}));
+        const observe::TimeNs changingNs = session.clusterNow();
+        QVERIFY(apply(control::StepClock{}) && cluster.rewind({changingNs}).ok());
+        AWAIT(!session.actions()->busy() && session.rewind()->past().branches.size() == branches + 2);
+        for (const QString& node : session.roster()->names()) QVERIFY(apply(control::KillNode{node.toStdString()}));
+        QVERIFY(apply(control::SetClockSpeed{4}) && apply(control::RunClock{}));
+        AWAIT(errors.join(' ').startsWith("The membership change failed: "));
     }
 };
 

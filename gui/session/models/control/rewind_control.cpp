@@ -32,9 +32,6 @@ bool mayChangeTitles(const observe::Event& event) {
            std::holds_alternative<observe::RoleChanged>(event.kind);
 }
 
-// The event of a failure and the result of the app's own action arrive separately, within this time.
-constexpr int kOwnFailureDelayMs = 500;
-
 bool isFailedMemberChange(const observe::ActionTaken& action) {
     return action.outcome == observe::ActionOutcome::failed &&
            (observe::isAction(action, "addNode") || observe::isAction(action, "promoteNode") ||
@@ -137,14 +134,13 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind) ||
             (process != nullptr && process->state != observe::ProcessState::running))
             m_silentNodes.erase(event.node);
-        // A membership change that a rewind has resumed has no caller left to show its failure.
+        // A membership change that a rewind has resumed has no caller left to show its failure. If there is a caller
+        // and its result comes after this event, its toast replaces this one.
         const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
-        if (taken == nullptr || m_shownRewinds == 0 || !isFailedMemberChange(*taken)) continue;
-        QTimer::singleShot(kOwnFailureDelayMs, this, [this, failed = *taken] {
-            if (std::exchange(m_ownFailure, {}) == failed.error) return;
-            m_actions.say(tr("The membership change failed: %1").arg(QString::fromStdString(failed.error)),
-                          QString::fromStdString(failed.line), true);
-        });
+        if (taken != nullptr && m_shownRewinds != 0 && isFailedMemberChange(*taken) &&
+            std::exchange(m_ownFailure, {}) != taken->error)
+            m_actions.say(tr("The membership change failed: %1").arg(QString::fromStdString(taken->error)),
+                          QString::fromStdString(taken->line), true);
     }
     if (hasChanged) refreshPast();
     // The events are not in the history yet.
