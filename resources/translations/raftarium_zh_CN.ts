@@ -16843,6 +16843,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>No power</source>
         <translation>已断电</translation>
     </message>
+    <message>
+        <source>Connecting</source>
+        <translation>正在连接</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>

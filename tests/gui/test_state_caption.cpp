@@ -127,12 +127,12 @@ private slots:
         QCOMPARE(verdicts.size(), 3U);
     }
 
-    void aNodeIsStartingUntilItsFirstReport() {
+    void aNodeIsConnectingUntilItsFirstReport() {
         observe::ClusterState state = cluster(2, 1);
         state.nodes[1].pid = 100;
         observe::NodeState& node = state.nodes[2];
         node.known = false;
-        QCOMPARE(gui::nodeStatusTexts(node, state, false).front(), "Starting");
+        QCOMPARE(gui::nodeStatusTexts(node, state, false).front(), "Connecting");
         node.pid = 101;
         QCOMPARE(gui::nodeStatusTexts(node, state, false).front(), "No telemetry");
     }

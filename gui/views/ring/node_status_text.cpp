@@ -79,8 +79,8 @@ StatusTexts nodeStatusTexts(const NodeState& node, const observe::ClusterState& 
     if (node.process == ProcessState::stopped && node.powerFailure)
         return {QCoreApplication::translate("StageModel", "No power")};
     if (node.process == ProcessState::stopped) return {exitTitle(node.exitSignal)};
-    if (node.process == ProcessState::starting || awaitsFirstReport(node, state))
-        return {QCoreApplication::translate("StageModel", "Starting")};
+    if (node.process == ProcessState::starting) return {QCoreApplication::translate("StageModel", "Starting")};
+    if (awaitsFirstReport(node, state)) return {QCoreApplication::translate("StageModel", "Connecting")};
     if (node.process == ProcessState::paused) return {QCoreApplication::translate("StageModel", "Paused")};
     if (isUnreachable(&node)) {
         const QString unreachable = QCoreApplication::translate("StageModel", "Unreachable");
