@@ -52,7 +52,8 @@ Item {
             }
             MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: menu.show(flag.branch) }
             Hint {
-                text: qsTr("This run was set aside when you went back. Click to replay it, compare it or return to it.")
+                text: (shown ? root.session.branches.titleOf(flag.branch) + "\n" : "")
+                    + qsTr("This run was set aside when you went back. Click to replay it, compare it or return to it.")
                 shown: area.containsMouse && !menu.visible
             }
         }
