@@ -136,6 +136,27 @@ private slots:
         AWAIT_CARD("Bob", "read x | x = 1");
     }
 
+    void aMessageDoesNotShowInThePastThatItWillBeDeliveredEarly() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        gui::Session& session = user.session();
+        QVERIFY(user.click("barWrite"));
+        AWAIT(inFlight(user, MessageKind::append).size() == 4 && session.player()->atNs() >= clockOf(user).latest());
+        const observe::TimeNs momentNs = session.player()->atNs();
+        const QMultiMap<QString, QPoint> places = inFlight(user, MessageKind::append);
+
+        const std::vector<observe::Flight>& flights = user.stage().scene().frame().flights;
+        const auto append = std::ranges::find_if(flights, [](const observe::Flight& flight) {
+            return flight.message.entryCount > 0 && flight.end == observe::FlightEnd::flying;
+        });
+        QVERIFY(append != flights.end());
+        session.selection()->select(append->message.key);
+        QVERIFY(user.click("Deliver"));
+        AWAIT(inFlight(user, MessageKind::append).size() < 4);
+        session.player()->seek(momentNs);
+        AWAIT(inFlight(user, MessageKind::append) == places);
+    }
+
     void isolatingOrReconnectingOneNodeLeavesAnotherIsolated() {
         MouseUser user;
         QVERIFY(startFast(user));
@@ -186,11 +207,18 @@ private slots:
         QVERIFY(pause(user));
         QVERIFY(user.click("barWrite"));
         AWAIT_CARD("Alice", "write x = 1 | waiting");
+        // Bob's node is down, so he is waiting for a connection.
+        const QString dead = followersOf(user, leader).front();
+        QVERIFY(user.choose(dead, "Kill (SIGKILL)"));
+        AWAIT(user.session().summary()->stoppedNodes() == 1);
+        user.session().clients()->send(gui::StageClients::Write, dead);
+        AWAIT_CARD("Bob", "write x = 2 | waiting");
         const std::int64_t ttl = other->leaseTimeToLive(lease->id, false)->ttl;
         QVERIFY(ttl > 0);
 
         QTest::qWait(pauseMs);
         QVERIFY(user.card("Alice").contains("waiting"));
+        QVERIFY(user.card("Bob").contains("waiting"));
         QCOMPARE(other->leaseTimeToLive(lease->id, false)->ttl, ttl);
         const double pausedAt = clockOf(user).seconds();
         QVERIFY(user.click("pauseButton"));
