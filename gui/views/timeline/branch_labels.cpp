@@ -4,6 +4,7 @@
 #include "gui/views/timeline/branch_labels.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace raftarium::gui {
@@ -40,9 +41,13 @@ bool arrange(std::vector<BranchLabel>& labels, const BranchLabelRow& row) {
 std::vector<BranchLabel> placeBranchLabels(std::vector<BranchLabel> labels, BranchLabelRow row) {
     std::ranges::sort(labels, {}, [](const BranchLabel& label) { return std::pair(label.forkX, label.number); });
     std::ranges::sort(row.occupied, {}, &BranchLabelRow::Span::left);
-    const auto isNear = [&row](const BranchLabel& label) {
-        return label.left - label.forkX <= row.maxDistance &&
-               label.forkX - label.left - branch_labels::widthOf(label) <= row.maxDistance;
+    // Labels with almost the same fork cannot be mistaken for another moment's, so only one of them has to be near it.
+    const auto isNear = [&](const BranchLabel& label) {
+        return std::ranges::any_of(labels, [&](const BranchLabel& other) {
+            return std::abs(other.forkX - label.forkX) <= row.maxDistance &&
+                   other.left - label.forkX <= row.maxDistance &&
+                   label.forkX - other.left - branch_labels::widthOf(other) <= row.maxDistance;
+        });
     };
     while (!labels.empty()) {
         const bool fits = branch_labels::arrange(labels, row);

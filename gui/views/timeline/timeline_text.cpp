@@ -160,7 +160,7 @@ void TimelineItem::refreshNotes() {
     if (const auto& cutoff = rewind.past().cutoff) putCutoff(xOf(cutoff->atNs), width(), rewind.cutoffReason());
     if (rewind.past().rewindable && rewind.past().beginNs > player.beginNs())
         putCutoff(xOf(player.beginNs()), xOf(rewind.past().beginNs), tr("the nodes restarted afterward"));
-    BranchLabelRow row{width(), gap / 2, std::max(6.0 * Theme::instance()->smallSize(), width() / 5), {}};
+    BranchLabelRow row{width(), gap / 2, 6.0 * Theme::instance()->smallSize(), {}};
     for (const TapeLabel& note : notes) row.occupied.push_back({note.place, note.place + note.room});
     std::vector<BranchLabel> flags;
     std::map<int, std::pair<TimeNs, QStringList>> forksAndTexts;
