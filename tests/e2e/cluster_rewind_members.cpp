@@ -108,6 +108,36 @@ private slots:
         QVERIFY(fixture.awaitEverywhere("1"));
     }
 
+    void aWipeThatIsCommittedAfterItsTimeoutCanBeFinished() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin() && fixture.awaitQuiet());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        const control::NodeSpec wiped = fixture.nodeOf(fixture.others({leader}).front());
+        QVERIFY(fixture.beginAction(control::WipeNode{wiped.name}));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.membersAt(leader) == 2; }));
+        QVERIFY(fixture.apply(control::HoldLink{fixture.others({leader}).back(), leader}));
+        QVERIFY(!fixture.finishAction());
+        QVERIFY(fixture.apply(control::HealAll{}));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.membersAt(leader) == 3; }));
+        const base::Nanoseconds committedNs = fixture.now();
+
+        QVERIFY(fixture.apply(control::StartNode{wiped.name}));
+        const std::uint64_t id = fixture.nodeOf(wiped.name).id;
+        QVERIFY(id != wiped.id);
+        QVERIFY(fixture.awaitEverywhere("1"));
+        QVERIFY(!fixture.past().cutoff);
+
+        VERIFY_OK(fixture.cluster->rewind({committedNs}));
+        QCOMPARE(fixture.nodeOf(wiped.name).id, wiped.id);
+        VERIFY_OK(fixture.perform(control::WipeNode{wiped.name}));
+        QCOMPARE(fixture.nodeOf(wiped.name).id, id);
+        QVERIFY(fixture.awaitEverywhere("1"));
+
+        VERIFY_OK(fixture.cluster->rewind({0, fixture.past().branches.front().number}));
+        QCOMPARE(fixture.past().restart, control::Past::Restart::none);
+        QCOMPARE(fixture.up().size(), std::size_t{3});
+    }
+
     void theLastNodeStartsAnewAfterAWipe() {
         ChangingCluster fixture;
         QVERIFY(fixture.begin({.name = "demo", .nodes = 2}));

@@ -37,7 +37,8 @@ MemberList sendThroughApi(client::EtcdClient& client, const client::MemberChange
     return client.memberAdd({change.peerUrl}, change.kind == addLearner);
 }
 
-base::Result<std::uint64_t> changeThroughApi(client::EtcdClient& client, const client::MemberChange& change) {
+base::Result<std::uint64_t> changeThroughApi(client::EtcdClient& client, const client::MemberChange& change,
+                                             const ClusterSpec& spec) {
     const auto findByUrl = [&change](const std::vector<client::MemberInfo>& members) -> std::uint64_t {
         for (const client::MemberInfo& member : members)
             if (std::ranges::count(member.peerUrls, change.peerUrl) > 0) return member.id;
@@ -45,10 +46,13 @@ base::Result<std::uint64_t> changeThroughApi(client::EtcdClient& client, const c
     };
     const MemberList response = sendThroughApi(client, change);
     if (response) return change.id != 0 ? change.id : findByUrl(*response);
-    if (change.peerUrl.empty() || !isOutcomeUnknown(response.error())) return response.error();
+    if (change.peerUrl.empty()) return response.error();
     const auto now = client.members();
-    if (const std::uint64_t id = now ? findByUrl(now->second) : 0; id != 0) return id;
-    return response.error();
+    if (!now) return response.error();
+    const std::uint64_t id =
+        isOutcomeUnknown(response.error()) ? findByUrl(now->second) : idAddedEarlier(change, now->second, spec);
+    if (id == 0) return response.error();
+    return id;
 }
 
 }  // namespace
@@ -89,8 +93,9 @@ base::Result<std::uint64_t> MemberChanges::make(const std::string& without, cons
         const bool allRun = areAllRunning(without);
         auto changed = task != nullptr
                            ? stepped.make(*task, change)
-                           : askThroughApi<base::Result<std::uint64_t>>(
-                                 without, [&](client::EtcdClient& client) { return changeThroughApi(client, change); });
+                           : askThroughApi<base::Result<std::uint64_t>>(without, [&](client::EtcdClient& client) {
+                                 return changeThroughApi(client, change, m_table.spec());
+                             });
         if (changed) return changed;
         // A running member counts as started only after it has published its name through the log.
         const bool temporary = isApiError(changed.error(), ApiError::unhealthy) ||

@@ -131,8 +131,15 @@ void NodeTable::takeSpec(ClusterSpec spec) {
         if (it != added.end()) {
             const bool moved =
                 node.spec.isForeign() && (node.spec.name != it->name || node.spec.clientUrls != it->clientUrls);
+            // Observers know a process by its ID, so they see one end and another begin.
+            const bool hasNewId = node.pid != 0 && node.spec.id != it->id;
+            if (hasNewId) {
+                NodeEntry former;
+                former.spec = node.spec;
+                publish(former);
+            }
             node.spec = std::move(*it);
-            if (moved) publish(node);
+            if (moved || hasNewId) publish(node);
             added.erase(it);
             continue;
         }

@@ -36,6 +36,21 @@ client::PaceSettings paceSettings(const ClusterSpec& spec) {
     return settings;
 }
 
+// A node without data joins under the ID that the cluster has for its peer URL. That ID is new to the supervisor if the
+// member was added with etcdctl, or if the change was committed after it had timed out. Returns true if the ID changed.
+bool adoptIdOfProcess(NodeTable& table, const NodeEntry& node) {
+    if (!table.clock()->isShared() || !table.spec().reconfigured) return false;
+    const clock::ClockFile& file = *table.clock()->file();
+    const auto slot = std::ranges::find_if(file.pids, [&node](const auto& pid) { return pid == node.pid; });
+    const std::uint64_t id = slot == file.pids.end() ? 0 : file.nodeIds[slot - file.pids.begin()].load();
+    if (id == 0 || std::ranges::count(table.spec().nodes, id, &NodeSpec::id) > 0) return false;
+    const base::Status written = table.changeSpec([&](ClusterSpec& spec) {
+        for (NodeSpec& each : spec.nodes)
+            if (each.name == node.spec.name) each.id = id;
+    });
+    return written.ok();
+}
+
 }  // namespace
 
 Settings::Settings(NodeTable& table, const NodeAccess& access)
@@ -115,6 +130,10 @@ bool Settings::sendInitial(std::size_t index, const NodeEntry& node) {
     if (!engineOf(node.spec.engine).serves(node.spec, m_table.spec().credentials())) return false;
     const std::uint64_t before = version();
     const base::Status sent = node.proxied ? base::Status() : sendTo(node);  // a proxy already has them
+    if (adoptIdOfProcess(m_table, node)) {
+        (void)sendToAll();  // the faults of its links name it by ID
+        return false;
+    }
     if (!sent && shouldRetry(node, kTakenWithin)) return false;
     {
         const MutexLock lock(m_mutex);

@@ -89,6 +89,7 @@ base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::Membe
     if (change.id == 0) change.id = m_newId;
     const Voter& first = voters.front();
     if (m_mayHaveEntry && stepped_change::isApplied(change, first.state)) return change.id;
+    if (const std::uint64_t id = idAddedEarlier(change, first.state.members, m_table.spec()); id != 0) return id;
     const bool needsLeader = change.kind == stepped_change::Kind::promote && first.state.leader != first.node.spec.id;
     if (needsLeader || expectsElection(first)) return base::makeError(base::ApiError::noLeader);
     base::Status status;

@@ -9,13 +9,29 @@
 #include "cluster/control/supervisor/node_table.h"
 #include "cluster/control/supervisor/stepped_task.h"
 
+#include <algorithm>
 #include <map>
+#include <vector>
 
 namespace raftarium::control {
 
 base::Error noMemberIsRunning();
 // A node that lags behind may not know a member yet. Another node must be asked, or the member would count as removed.
 bool mayBeLagging(const base::Error& error);
+
+// An addition that has timed out may still be committed. Returns the ID of the member that such an attempt has left
+// behind with the peer URL that `change` adds, or 0.
+template <typename Member>
+std::uint64_t idAddedEarlier(const client::MemberChange& change, const std::vector<Member>& members,
+                             const ClusterSpec& spec) {
+    using enum client::MemberChange::Kind;
+    if (change.kind != add && change.kind != addLearner) return 0;
+    for (const Member& member : members) {
+        const bool isKnown = std::ranges::count(spec.nodes, member.id, &NodeSpec::id) > 0;
+        if (!isKnown && member.name.empty() && member.peerUrls == std::vector{change.peerUrl}) return member.id;
+    }
+    return 0;
+}
 
 class SteppedChange {
 public:
