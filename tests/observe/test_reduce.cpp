@@ -163,6 +163,11 @@ void TestReduce::membersComeAndLeave() {
     joint.votersOutgoing = {1, 2, 3};
     feed(ConfigurationChanged{joint, 15}, 1);
     QVERIFY(!feed.state.nodes.at(3).left && feed.state.isMember(4));
+    // n5 was removed before this observer attached, and starts again under a new ID.
+    feed(ProcessChanged{ProcessState::stopped, "n5", 0, 0, ""}, 5);
+    QVERIFY(!feed.state.nodes.at(5).left);
+    feed(ProcessChanged{ProcessState::starting, "n5", 0, 0, ""}, 6);
+    QVERIFY(feed.state.nodes.at(5).left && !feed.state.nodes.at(6).left);
 }
 
 void TestReduce::process() {

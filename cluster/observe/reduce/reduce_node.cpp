@@ -104,6 +104,13 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const Stream
 
 void reducePart(ClusterState& state, NodeState& node, const Event& event, const ProcessChanged& process) {
     if (!process.name.empty()) node.name = process.name;
+    // A wiped node starts under a new ID. An observer that attached after its removal has not seen the old one leave.
+    if (process.state == ProcessState::starting && !node.name.empty()) {
+        for (auto& [id, other] : state.nodes) {
+            const bool isReplaced = id != node.id && other.name == node.name && other.process == ProcessState::stopped;
+            if (isReplaced && !state.isMember(id)) other.left = true;
+        }
+    }
     node.process = process.state;
     node.processText = process.text;
     node.exitSignal = process.signal;
