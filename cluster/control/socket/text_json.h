@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A Text crosses the supervisor's socket as its template and values, so that the app can still translate it.
+// The supervisor sends a Text as its template and values, so that the app can still translate it.
 #pragma once
 
 #include "cluster/base/text.h"

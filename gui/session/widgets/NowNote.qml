@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Beside what writes: while the playhead stands in the past, it says which moment an action applies to.
+// While the playhead is in the past, this note says which moment the actions next to it apply to.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
