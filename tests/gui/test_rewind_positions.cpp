@@ -237,6 +237,31 @@ private slots:
         }
     }
 
+    void clientsNoticeADeathThatTheRewindEndsIn() {
+        MouseUser user;
+        QVERIFY(startPaused(user));
+        gui::Session& session = user.session();
+        const QString leader = workingLeader(user);
+        const auto countClients = [&session](ClientPhase phase) {
+            return std::ranges::count(session.view().clients, phase, &observe::ClientStatus::phase);
+        };
+        QVERIFY(user.click("barWrite") && awaitRequest(user, 0));
+        const auto countMessages = [&user] {
+            const auto inFlight = clusterOf(user).held();
+            return inFlight ? inFlight->size() : 0;
+        };
+        const std::size_t messages = countMessages();
+        session.clients()->send(gui::StageClients::Read, leader);
+        AWAIT(countMessages() > messages);  // the leader confirms that it still leads
+        QVERIFY(user.click("barKillLeader"));
+        AWAIT(countClients(ClientPhase::disconnected) == 2);
+        QVERIFY(awaitEffects(user));
+        while (countClients(ClientPhase::waiting) < 2) QVERIFY(user.click("backButton"));
+        AWAIT_CAPTION(leader + " is killed");
+        QVERIFY(continueFromPlayhead(user));
+        QCOMPARE(countClients(ClientPhase::disconnected), 2);
+    }
+
     void eachActionOfAPauseCanBeUndone() {
         MouseUser user;
         QVERIFY(startPaused(user));

@@ -321,6 +321,7 @@ void ClusterLink::followRewind(bool finished) {
                 m_session->actions()->say(tr("Recording stopped: %1").arg(gui::say(recording.error())), {}, true);
             observer = control::withStoreComparisons(std::move(observer), m_cluster, m_recording, findings);
             m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), m_recording);
+            m_session->clients()->resume();  // only now, or the window would miss their first reports
         });
 }
 

@@ -189,7 +189,6 @@ void Session::restartLive(std::vector<observe::Event> events, const control::Pas
     // The recording begins just before the window did, which must not shift the times on the screen.
     if (past.seed == m_rewind.past().seed && std::abs(originNs - m_beginNs) < base::kSecond) beginAt(originNs);
     m_roster.select(m_roster.idOf(marked) != 0 ? marked : QString());  // the node may not exist at this moment
-    m_clients.resume();
     m_rewind.setPast(past);
     m_rewind.noteRestart(m_history->live());
 }

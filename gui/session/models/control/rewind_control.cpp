@@ -260,7 +260,8 @@ void RewindControl::noteRestart(const observe::ClusterState& live) {
     for (const auto& [id, node] : live.nodes)
         if (node.process == observe::ProcessState::running && !node.left) m_silentNodes.insert(id);
     if (!busy()) m_actions.say(tr("Another program has rewound the cluster."), {}, false);
-    advance();
+    // The pending actions must wait until the window has subscribed to the cluster's events again.
+    QMetaObject::invokeMethod(this, &RewindControl::advance, Qt::QueuedConnection);
 }
 
 void RewindControl::advance() {

@@ -16,6 +16,7 @@ namespace {
 // This is longer than a node's own timeout at classroom pace, so that the node's error is the one shown.
 constexpr std::int64_t kStageRequestTimeoutMs = 15'000;
 constexpr int kUsualClients = 4;  // beyond these, a client is added only for a role that has none
+constexpr std::size_t kMaxEventsVisited = 100'000;
 
 StageClients::Kind roleOf(StageClients::Kind kind) {
     return kind == StageClients::SerializableRead ? StageClients::Read : kind;
@@ -34,13 +35,27 @@ bool wouldWriteTwice(const observe::History& history, const observe::ClientStatu
     const std::uint64_t requestId = client.findings.requestId;
     if (requestId != 0 && !history.live().calls.contains(requestId)) return true;
     using Reported = observe::Shared<observe::ClientStatus>;
-    constexpr std::size_t kMaxEventsVisited = 100'000;
     bool choseNode = true;
     history.visitBack(client.sentNs, observe::kindSet<Reported>(), kMaxEventsVisited, [&](const observe::Event& event) {
         choseNode = std::get<Reported>(event.kind)->node != 0;
         return false;
     });
     return !choseNode;
+}
+
+// A rewind can end between a node's death and the moment at which a reading client notices it.
+bool hasLostItsRead(const observe::History& history, const observe::ClientStatus& client) {
+    if (client.verb != observe::ClientVerb::read || client.phase != observe::ClientPhase::waiting) return false;
+    using observe::ProcessChanged;
+    bool hasStopped = false;
+    history.visitBack(history.endNs(), observe::kindSet<ProcessChanged>(), kMaxEventsVisited,
+                      [&](const observe::Event& event) {
+                          if (event.atNs < client.sentNs) return false;
+                          hasStopped = event.node == client.node &&
+                                       std::get<ProcessChanged>(event.kind).state == observe::ProcessState::stopped;
+                          return !hasStopped;
+                      });
+    return hasStopped;
 }
 
 }  // namespace
@@ -75,7 +90,8 @@ void StageClients::resume() {
     for (observe::ClientStatus status : m_history->live().clients) {
         const QString client = QString::fromStdString(status.name);
         // A wiped node has a new ID at the same address. A client without a node has lost its connection.
-        status.node = wouldWriteTwice(*m_history, status) ? 0 : m_roster.idOf(m_roster.nameOf(status.node));
+        const bool isCutOff = wouldWriteTwice(*m_history, status) || hasLostItsRead(*m_history, status);
+        status.node = isCutOff ? 0 : m_roster.idOf(m_roster.nameOf(status.node));
         const auto continuation = m_actions.namedClients()->resume(status, kStageRequestTimeoutMs);
         if (status.verb == observe::ClientVerb::other) continue;  // the app itself
         m_roles[client] = status.verb == observe::ClientVerb::read    ? Read
