@@ -92,6 +92,12 @@ QString sortedText(QStringList lines) {
     return lines.join('\n');
 }
 
+QString linesOnlyIn(const QString& text, const QString& other) {
+    QStringList lines = text.split('\n');
+    for (const QString& line : other.split('\n')) lines.removeOne(line);
+    return lines.join(", ");
+}
+
 QString frameText(const MouseUser& user) {
     const observe::ClusterState& state = user.session().view();
     QStringList lines;
@@ -105,6 +111,18 @@ QString frameText(const MouseUser& user) {
     for (const observe::Flight& flight : user.session().history().flights(atNs, atNs))
         if (flight.endNs > atNs && isUp(state, flight.message.to)) lines << messageText(flight.message);
     return sortedText(lines);
+}
+
+// A client that gets its response after the rewind takes an instant, and a node's timer may be due just then.
+QStringList sentWhileClientsAnswered(const MouseUser& user, TimeNs afterNs) {
+    const observe::ClusterState& state = user.session().view();
+    const TimeNs nowNs = positionOf(user);
+    QStringList lines;
+    if (std::ranges::none_of(state.clients, [afterNs](const auto& client) { return client.changedNs > afterNs; }))
+        return lines;
+    for (const observe::Flight& flight : user.session().history().flights(nowNs, nowNs))
+        if (flight.sentNs > afterNs && flight.endNs > nowNs) lines << messageText(flight.message);
+    return lines;
 }
 
 // Every telemetry stream starts with the node's full state.
@@ -231,9 +249,13 @@ private slots:
                 QVERIFY(user.click("backButton"));
             if (rewind % 3 == 1 && positionOf(user) > pausedNs)
                 QVERIFY(user.click("backButton") && user.click("stepButton"));
-            const QString shown = frameText(user);
+            const TimeNs shownNs = positionOf(user);
+            const QString frame = frameText(user);
             QVERIFY(continueFromPlayhead(user));
-            QCOMPARE(clusterText(clusterOf(user)), shown);
+            const QString shown = sortedText(frame.split('\n') + sentWhileClientsAnswered(user, shownNs));
+            const QString continued = clusterText(clusterOf(user));
+            QVERIFY2(continued == shown, qPrintable("only shown: " + linesOnlyIn(shown, continued) +
+                                                    "; only in the cluster: " + linesOnlyIn(continued, shown)));
         }
     }
 
