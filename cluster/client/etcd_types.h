@@ -128,7 +128,7 @@ struct ClientOptions {
     bool background = false;    // the app reads for its own panels, so the Store view does not animate these reads
     std::stop_token stop = {};  // cancels unary calls
     std::function<void()> onSend = {};  // a unary call has a connection, so from now on it may take effect
-    // The timeout of a request that needs a quorum follows this clock. Connecting always takes real time.
+    // The timeout of a request that needs a quorum follows this clock. With stop and onSend, so does dialTimeoutMs.
     clock::ClockPtr clock = clock::ClusterClock::realTime();
     std::uint64_t requestKey = 0;  // sent with unary calls, unless it is 0; see telemetry::kRequestKeyMetadata
 };
