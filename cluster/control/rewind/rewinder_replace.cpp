@@ -14,7 +14,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <future>
 
 namespace raftarium::control {
 
@@ -145,16 +144,10 @@ base::Status Rewinder::replayFromFirstDisks(const Target& target) {
         !used)
         return used;
     m_driver.begin({run.seed, run.originNs, run.beginNs, run.beginNs});
-    // A long recording takes a while to copy, so that happens during the replay.
-    auto copying = std::async(std::launch::async, RunRecorder::create, recordingOf(sessionDirectory(m_directory)),
-                              m_parts.table.spec().name, m_parts.table.clock(), target.past);
     if (auto repeated = m_driver.replay(run); !repeated) return repeated;
     if (target.mayRestart) m_restart = Past::Restart::none;
     m_parts.clock.owner().continueStampsAfter(target.past.lastStampNs);
-    auto recorder = copying.get();
-    if (!recorder) return recorder.error();
-    resumeRecording(std::move(*recorder));
-    return {};
+    return startRecording(target.past);
 }
 
 base::Status Rewinder::restartFromLastDisks(const Target& target) {

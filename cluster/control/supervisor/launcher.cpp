@@ -199,8 +199,7 @@ base::Status Launcher::fork(Command& command) {
     prepared.parent = ::getpid();
     prepared.suspended = command.suspended;
 
-    // fork() takes milliseconds to copy a large process. vfork() blocks until execve(), which a suspended child delays.
-    const pid_t pid = command.suspended ? ::fork() : ::vfork();
+    const pid_t pid = ::fork();
     if (pid < 0) return ioError("cannot start another process", errno);
     if (pid == 0) runChild(prepared);
     report.reset();

@@ -20,7 +20,6 @@ using observe::ProcessState;
 namespace {
 
 constexpr std::chrono::milliseconds kServesLookEvery{10};
-constexpr std::chrono::milliseconds kLockstepLookEvery{1};  // the whole cluster waits for the node, also in a replay
 constexpr std::chrono::seconds kTakenWithin{10};
 constexpr std::chrono::seconds kProxyReadyWithin{60};  // a proxy reads the whole WAL before it listens
 constexpr std::int64_t kTicksPerHeartbeat = 10;
@@ -82,8 +81,7 @@ void Settings::run() {
             const bool postponed = nodes[index].proxied && !configureProxies();
             if (postponed || !sendInitial(index, nodes[index])) waiting = true;
         }
-        const auto interval = m_table.clock()->isInLockstep() ? kLockstepLookEvery : kServesLookEvery;
-        m_table.awaitChange(seen, waiting ? std::optional(interval) : std::nullopt);
+        m_table.awaitChange(seen, waiting ? std::optional<std::chrono::milliseconds>(kServesLookEvery) : std::nullopt);
     }
 }
 
