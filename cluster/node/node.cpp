@@ -267,6 +267,9 @@ private:
     }
     bool hasWork() const override { return !m_inbox.empty(); }
     bool maySleep() override { return m_inbox.maySleep(); }
+    // In a hop of the clock, nothing more arrives until this node is done, so a delay would only slow the whole
+    // cluster.
+    bool mayBeDelayed() const override { return !clock().isInLockstep() && !clock().isPaused(); }
     // What came too late for the last step must not wait for ever.
     void ended() override {
         m_inbox.close();

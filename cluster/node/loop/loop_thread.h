@@ -20,6 +20,8 @@ public:
     // Asked before the thread sleeps. False: something waits for the next step. True: whoever brings something calls
     // LoopThread::wake().
     virtual bool maySleep() = 0;
+    // The thread may delay a step so that more requests share it, unless this returns false.
+    virtual bool mayBeDelayed() const { return true; }
     // No step follows.
     virtual void ended() = 0;
 };

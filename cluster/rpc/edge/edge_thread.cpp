@@ -93,7 +93,7 @@ int EdgeThread::waitForEvents(epoll_event* events, base::Nanoseconds until) {
 }
 
 void EdgeThread::turn() {
-    if (m_pause.length() > 0) pause();
+    if (pauses()) pause();
     epoll_event events[kEventsAtOnce];
     const int count = waitForEvents(events, sleepsUntil());
     m_now = base::SystemClock().monotonicNow();
@@ -120,7 +120,7 @@ void EdgeThread::turn() {
     if (m_loop != nullptr) runLoop(input);
     runTurnEnds();
     // After a full turn more waits already.
-    if (m_pause.length() > 0) m_turnEnded = count < kEventsAtOnce ? base::SystemClock().monotonicNow() : 0;
+    if (pauses()) m_turnEnded = count < kEventsAtOnce ? base::SystemClock().monotonicNow() : 0;
 }
 
 // 0: something waits already.
@@ -130,6 +130,8 @@ base::Nanoseconds EdgeThread::sleepsUntil() {
     if (m_loop == nullptr) return timer;
     return m_loop->maySleep() ? std::min(timer, m_loopDue) : 0;
 }
+
+bool EdgeThread::pauses() const { return m_pause.length() > 0 && (m_loop == nullptr || m_loop->mayBeDelayed()); }
 
 // Not by epoll, which would wake the thread for each request that comes.
 void EdgeThread::pause() {
@@ -227,7 +229,7 @@ void EdgeThread::end() {
 void EdgeThread::runLoop(bool moreMayCome) {
     if (m_now < m_loopDue) {
         if (!m_loop->hasWork()) return;
-        if (m_pause.length() == 0 && moreMayCome && ++m_turnsHeld < kTurnsHeldMax) return;
+        if (!pauses() && moreMayCome && ++m_turnsHeld < kTurnsHeldMax) return;
     }
     stepLoop();
     m_posted.run();  // handlers that the step let go on

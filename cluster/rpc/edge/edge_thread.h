@@ -77,6 +77,7 @@ private:
     void run();
     void turn();
     int waitForEvents(epoll_event* events, base::Nanoseconds until);
+    bool pauses() const;
     void pause();  // between two turns
     base::Nanoseconds sleepsUntil();
     void runTimers();
