@@ -3,6 +3,7 @@
 
 // These tests rewind across membership changes, snapshot transfers, freezes, defragmentation and sleep.
 #include "cluster/control/rewind/situation_file.h"
+#include "cluster/control/spec/spec_file.h"
 #include "tests/e2e/rewindable_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -13,6 +14,16 @@ namespace cluster_rewind_members_test {
 
 using namespace raftarium;
 using Outcome = base::Result<control::ActionOutcome>;
+
+// Returns a letter for each member that `node` knows: L for a learner, and V for a voter.
+std::string kindsAt(e2e::ClusterFixture& fixture, const std::string& node) {
+    const auto state = client::ControlClient::create("unix:" + fixture.nodeOf(node).adminSocket)->state();
+    if (!state) return {};
+    std::string kinds;
+    for (const telemetry::Member& member : state->members) kinds += member.learner ? 'L' : 'V';
+    std::ranges::sort(kinds);
+    return kinds;
+}
 
 class ChangingCluster : public e2e::RewindableCluster {
 public:
@@ -46,10 +57,7 @@ public:
         const base::Nanoseconds untilNs = now() + 5 * base::kSecond;
         return hurryUntil([&] { return now() > untilNs; });
     }
-    std::size_t membersAt(const std::string& node) {
-        const auto state = client::ControlClient::create("unix:" + nodeOf(node).adminSocket)->state();
-        return state ? state->members.size() : 0;
-    }
+    std::size_t membersAt(const std::string& node) { return kindsAt(*this, node).size(); }
 
 private:
     std::future<Outcome> m_outcome;
@@ -136,6 +144,66 @@ private slots:
         VERIFY_OK(fixture.cluster->rewind({0, fixture.past().branches.front().number}));
         QCOMPARE(fixture.past().restart, control::Past::Restart::none);
         QCOMPARE(fixture.up().size(), std::size_t{3});
+    }
+
+    void anAdditionAfterALateOneAddsTheRequestedKind_data() {
+        QTest::addColumn<bool>("firstIsLearner");
+        QTest::addColumn<bool>("secondIsLearner");
+        QTest::newRow("a voter twice") << false << false;
+        QTest::newRow("a voter, then a learner") << false << true;
+        QTest::newRow("a learner, then a voter") << true << false;
+    }
+    void anAdditionAfterALateOneAddsTheRequestedKind() {
+        QFETCH(bool, firstIsLearner);
+        QFETCH(bool, secondIsLearner);
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin({.name = "demo", .nodes = 2}) && fixture.awaitQuiet());
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        QVERIFY(fixture.apply(control::HoldLink{fixture.others({leader}).front(), leader}));
+        QVERIFY(!fixture.perform(control::AddNode{firstIsLearner}));
+        QVERIFY(fixture.apply(control::HealAll{}));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.membersAt("n1") == 3 && fixture.membersAt("n2") == 3; }));
+
+        VERIFY_OK(fixture.perform(control::AddNode{secondIsLearner}));
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        const base::Nanoseconds addedNs = fixture.now();
+        QVERIFY(fixture.awaitQuiet());
+        VERIFY_OK(fixture.cluster->rewind({addedNs}));
+        QCOMPARE(kindsAt(fixture, "n3"), std::string(secondIsLearner ? "LVV" : "VVV"));
+    }
+
+    void anOrdinaryClusterAlsoReplacesALateAddition() {
+        e2e::ClusterFixture fixture;
+        VERIFY_EMPTY(fixture.start(2));
+        VERIFY_OK(fixture.cluster->apply(control::SetProtocol{true, false}));  // the leader must not step down
+        const std::string leader = fixture.awaitLeader(fixture.names());
+        QVERIFY(!leader.empty() && fixture.putSome(leader, 1));
+        VERIFY_OK(fixture.cluster->apply(control::SlowDisk{fixture.others({leader}).front(), 60'000}));
+        QVERIFY(!fixture.cluster->apply(control::AddNode{false}));
+        VERIFY_OK(fixture.cluster->apply(control::HealDisk{fixture.others({leader}).front()}));
+        QVERIFY(e2e::waitUntil([&] { return kindsAt(fixture, "n1") == "VVV" && kindsAt(fixture, "n2") == "VVV"; }));
+
+        VERIFY_OK(fixture.cluster->apply(control::AddNode{true}));
+        QVERIFY(e2e::waitUntil([&] { return kindsAt(fixture, "n3") == "LVV"; }));
+    }
+
+    void aLearnerStaysALearnerIfItsWipeIsRepeated() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string leader = fixture.leaderAmong(fixture.up()), follower = fixture.others({leader}).front();
+        VERIFY_OK(fixture.perform(control::AddNode{true}));
+        QVERIFY(fixture.awaitEverywhere("1"));
+        QVERIFY(fixture.apply(control::KillNode{follower}));  // no member can be added while a voter of three is down
+        QVERIFY(!fixture.perform(control::WipeNode{"n4"}));
+        QCOMPARE(kindsAt(fixture, leader), std::string("VVV"));
+        const std::string directory = fixture.cluster->status().spec.directory;
+        QVERIFY(control::readSpec(directory)->nodes.back().rejoinsAsLearner);
+
+        QVERIFY(fixture.apply(control::StartNode{follower}));
+        VERIFY_OK(fixture.perform(control::WipeNode{"n4"}));
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        QCOMPARE(kindsAt(fixture, "n4"), std::string("LVVV"));
+        QVERIFY(!control::readSpec(directory)->nodes.back().rejoinsAsLearner);
     }
 
     void theLastNodeStartsAnewAfterAWipe() {

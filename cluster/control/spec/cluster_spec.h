@@ -44,7 +44,8 @@ struct NodeSpec {
     // Our learner's client URL is a private socket (see privateClientUrl()), and is not saved.
     std::vector<std::string> peerUrls, clientUrls;
     std::string listenPeerUrl;
-    std::string program;  // the path of its etcd program; empty means etcd on the PATH
+    std::string program;            // the path of its etcd program; empty means etcd on the PATH
+    bool rejoinsAsLearner = false;  // it was a learner when a wipe began, and has not been added back yet
     bool isForeign() const { return engine == EngineKind::foreign; }
     std::string clientUrl() const;     // empty: it has none
     std::string peerUrl() const;       // where it listens

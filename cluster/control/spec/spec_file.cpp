@@ -141,6 +141,7 @@ base::Result<NodeSpec> decodeNode(const json& object, std::size_t position, cons
     node.peerPort = static_cast<std::uint16_t>(fields.number("peerPort", 1, 65535));
     if (object.contains("knownPeerPort"))
         node.knownPeerPort = static_cast<std::uint16_t>(fields.number("knownPeerPort", 1, 65535));
+    if (object.contains("rejoinsAsLearner")) node.rejoinsAsLearner = fields.flag("rejoinsAsLearner");
     if (!fields.error.empty()) return bad(directory, fields.error);
     node.dataDir = directory + "/" + node.name;
     return node;
@@ -267,6 +268,7 @@ std::string encodeSpec(const ClusterSpec& spec) {
         if (node.engine != EngineKind::raftarium) nodes.back()["engine"] = engineOf(node.engine).name;
         if (!node.program.empty()) nodes.back()["program"] = node.program;
         if (node.knownPeerPort != 0) nodes.back()["knownPeerPort"] = node.knownPeerPort;
+        if (node.rejoinsAsLearner) nodes.back()["rejoinsAsLearner"] = true;
     }
     json object = {{"format", kFormat},
                    {"formatVersion", !spec.missingRule.empty()     ? kFormatWithoutRule

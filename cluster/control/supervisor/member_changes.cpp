@@ -49,8 +49,12 @@ base::Result<std::uint64_t> changeThroughApi(client::EtcdClient& client, const c
     if (change.peerUrl.empty()) return response.error();
     const auto now = client.members();
     if (!now) return response.error();
-    const std::uint64_t id =
-        isOutcomeUnknown(response.error()) ? findByUrl(now->second) : idAddedEarlier(change, now->second, spec);
+    if (const client::MemberInfo* const earlier = findAddedEarlier(change, now->second, spec)) {
+        if (earlier->learner == addsLearner(change)) return earlier->id;
+        if (const auto removed = client.memberRemove(earlier->id); !removed) return removed.error();
+        return changeThroughApi(client, change, spec);
+    }
+    const std::uint64_t id = isOutcomeUnknown(response.error()) ? findByUrl(now->second) : 0;
     if (id == 0) return response.error();
     return id;
 }
@@ -110,13 +114,12 @@ base::Result<std::uint64_t> MemberChanges::make(const std::string& without, cons
     }
 }
 
-base::Result<bool> MemberChanges::isLearner(const std::string& without, std::uint64_t id) const {
-    if (SteppedTask::current() != nullptr) return SteppedChange(m_table, m_access, without).isLearner(id);
-    return askThroughApi<base::Result<bool>>(without, [id](client::EtcdClient& client) -> base::Result<bool> {
+base::Result<bool> MemberChanges::isLearner(const NodeSpec& node) const {
+    if (SteppedTask::current() != nullptr) return SteppedChange(m_table, m_access, node.name).isLearner(node);
+    return askThroughApi<base::Result<bool>>(node.name, [&node](client::EtcdClient& client) -> base::Result<bool> {
         const auto listed = client.members();
         if (!listed) return listed.error();
-        return std::ranges::any_of(
-            listed->second, [id](const client::MemberInfo& member) { return member.id == id && member.learner; });
+        return isLearnerAmong(listed->second, node);
     });
 }
 

@@ -26,7 +26,8 @@ public:
     // etcd only allows a change once all voters have been connected for five seconds, so this waits for that if they
     // are all running.
     base::Result<std::uint64_t> make(const std::string& without, const client::MemberChange& change) const;
-    base::Result<bool> isLearner(const std::string& without, std::uint64_t id) const;  // asks the other members
+    // Asks the other members. If they do not know the node, its `rejoinsAsLearner` decides.
+    base::Result<bool> isLearner(const NodeSpec& node) const;
 
 private:
     template <typename Result>

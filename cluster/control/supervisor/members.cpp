@@ -228,7 +228,7 @@ base::Status Members::wipe(const std::string& name) {
 base::Status Members::rejoin(std::size_t index) {
     const NodeEntry node = m_table.at(index);
     const NodeSpec& spec = node.spec;
-    const auto isLearner = m_changes.isLearner(spec.name, spec.id);
+    const auto isLearner = m_changes.isLearner(spec);
     if (!isLearner) {
         return base::sayError(
             isLearner.error().code,
@@ -237,6 +237,14 @@ base::Status Members::rejoin(std::size_t index) {
                             "vote twice in a term and lose acknowledged writes. The member must be removed from the "
                             "cluster and added again, which requires the other nodes to be running: {1}"),
              {spec.name, textOf(isLearner.error())}});
+    }
+    // If the wipe has to be repeated, the cluster may no longer know the member.
+    if (*isLearner != spec.rejoinsAsLearner) {
+        const auto noted = m_table.changeSpec([&](ClusterSpec& changed) {
+            for (NodeSpec& one : changed.nodes)
+                if (one.name == spec.name) one.rejoinsAsLearner = *isLearner;
+        });
+        if (!noted) return noted;
     }
     if (auto left = leave(node); !left) return left;
     // If the node is started before it is a member again, it must not bootstrap a cluster under its old ID.
@@ -256,6 +264,7 @@ base::Status Members::rejoin(std::size_t index) {
             if (one.name != spec.name) continue;
             one.id = *added;
             one.knownPeerPort = 0;
+            one.rejoinsAsLearner = false;
         }
     });
     if (!written) return written;
@@ -280,6 +289,7 @@ void Members::makeFirstMembers(ClusterSpec& spec) {
     spec.reconfigured = false;
     for (NodeSpec& node : spec.nodes) {
         node.knownPeerPort = 0;
+        node.rejoinsAsLearner = false;
         node.id = memberId(node.peerUrl(), spec.token);
     }
 }

@@ -45,8 +45,11 @@ bool adoptIdOfProcess(NodeTable& table, const NodeEntry& node) {
     const std::uint64_t id = slot == file.pids.end() ? 0 : file.nodeIds[slot - file.pids.begin()].load();
     if (id == 0 || std::ranges::count(table.spec().nodes, id, &NodeSpec::id) > 0) return false;
     const base::Status written = table.changeSpec([&](ClusterSpec& spec) {
-        for (NodeSpec& each : spec.nodes)
-            if (each.name == node.spec.name) each.id = id;
+        for (NodeSpec& each : spec.nodes) {
+            if (each.name != node.spec.name) continue;
+            each.id = id;
+            each.rejoinsAsLearner = false;
+        }
     });
     return written.ok();
 }

@@ -74,11 +74,10 @@ bool SteppedChange::expectsElection(const Voter& voter) const {
     return margin > 0 && !isRunning(voter.state.leader);
 }
 
-base::Result<bool> SteppedChange::isLearner(std::uint64_t id) {
+base::Result<bool> SteppedChange::isLearner(const NodeSpec& node) {
     const std::vector<Voter> voters = runningVoters();
     if (voters.empty()) return noMemberIsRunning();
-    const telemetry::Member* const member = stepped_change::findMember(voters.front().state, id);
-    return member != nullptr && member->learner;
+    return isLearnerAmong(voters.front().state.members, node);
 }
 
 base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::MemberChange change) {
@@ -89,7 +88,12 @@ base::Result<std::uint64_t> SteppedChange::make(SteppedTask& task, client::Membe
     if (change.id == 0) change.id = m_newId;
     const Voter& first = voters.front();
     if (m_mayHaveEntry && stepped_change::isApplied(change, first.state)) return change.id;
-    if (const std::uint64_t id = idAddedEarlier(change, first.state.members, m_table.spec()); id != 0) return id;
+    if (const telemetry::Member* const earlier = findAddedEarlier(change, first.state.members, m_table.spec())) {
+        if (earlier->learner == addsLearner(change)) return earlier->id;
+        auto removed =
+            SteppedChange(m_table, m_access, m_without).make(task, {stepped_change::Kind::remove, earlier->id});
+        if (!removed) return removed;
+    }
     const bool needsLeader = change.kind == stepped_change::Kind::promote && first.state.leader != first.node.spec.id;
     if (needsLeader || expectsElection(first)) return base::makeError(base::ApiError::noLeader);
     base::Status status;

@@ -19,18 +19,30 @@ base::Error noMemberIsRunning();
 // A node that lags behind may not know a member yet. Another node must be asked, or the member would count as removed.
 bool mayBeLagging(const base::Error& error);
 
-// An addition that has timed out may still be committed. Returns the ID of the member that such an attempt has left
-// behind with the peer URL that `change` adds, or 0.
+inline bool addsLearner(const client::MemberChange& change) {
+    return change.kind == client::MemberChange::Kind::addLearner;
+}
+
+// An addition that has timed out may still be committed. Returns the member that such an attempt has left behind with
+// the peer URL that `change` adds, or null. The caller takes it over, or removes it if it is not of the requested kind.
 template <typename Member>
-std::uint64_t idAddedEarlier(const client::MemberChange& change, const std::vector<Member>& members,
-                             const ClusterSpec& spec) {
-    using enum client::MemberChange::Kind;
-    if (change.kind != add && change.kind != addLearner) return 0;
+const Member* findAddedEarlier(const client::MemberChange& change, const std::vector<Member>& members,
+                               const ClusterSpec& spec) {
+    if (change.kind != client::MemberChange::Kind::add && !addsLearner(change)) return nullptr;
     for (const Member& member : members) {
         const bool isKnown = std::ranges::count(spec.nodes, member.id, &NodeSpec::id) > 0;
-        if (!isKnown && member.name.empty() && member.peerUrls == std::vector{change.peerUrl}) return member.id;
+        if (!isKnown && member.name.empty() && member.peerUrls == std::vector{change.peerUrl}) return &member;
     }
-    return 0;
+    return nullptr;
+}
+
+// A member with the node's peer URL has replaced the node, so it counts if the node's own ID is no longer listed.
+template <typename Member>
+bool isLearnerAmong(const std::vector<Member>& members, const NodeSpec& node) {
+    const auto member = std::ranges::find_if(members, [&node](const Member& each) {
+        return each.id == node.id || each.peerUrls == std::vector{node.peerUrl()};
+    });
+    return member != members.end() ? member->learner : node.rejoinsAsLearner;
 }
 
 class SteppedChange {
@@ -42,7 +54,7 @@ public:
     // Returns the member's ID. It fails with ApiError::noLeader if the leader is down, or has changed without applying
     // the change. Another attempt is safe then.
     base::Result<std::uint64_t> make(SteppedTask& task, client::MemberChange change);
-    base::Result<bool> isLearner(std::uint64_t id);
+    base::Result<bool> isLearner(const NodeSpec& node);
 
 private:
     struct Voter {
