@@ -78,11 +78,11 @@ bool ClockedCluster::awaitAllEvents() {
     return await([&] { return !events.empty() && events.back().atNs >= markNs; });
 }
 
-bool ClockedCluster::stepUntil(const std::function<bool()>& condition) {
+bool ClockedCluster::stepUntil(const std::function<bool()>& condition, control::StepClock step) {
     for (int steps = 0; steps < 50; ++steps) {
         if (!awaitAllEvents()) return false;
         if (condition()) return true;
-        if (!apply(control::StepClock{}).empty()) return false;
+        if (!apply(step).empty()) return false;
     }
     return false;
 }

@@ -33,7 +33,8 @@ public:
     // Takes in events until the condition holds.
     bool await(const std::function<bool()>& condition);
     bool awaitAllEvents();  // of a paused cluster
-    bool stepUntil(const std::function<bool()>& condition);
+    // An idle step lasts a whole number of heartbeat intervals, so only `messages` can find a heartbeat in flight.
+    bool stepUntil(const std::function<bool()>& condition, control::StepClock step = {});
 
     std::string leader() const { return state.leader == 0 ? std::string() : state.nameOf(state.leader); }
     const observe::NodeState& observed(const std::string& name) { return *state.node(nodeOf(name).id); }

@@ -224,11 +224,12 @@ private slots:
         ClockedCluster& cluster = session.cluster;
         VERIFY_EMPTY(session.start(3));
         std::optional<observe::Message> message;
-        QVERIFY(cluster.stepUntil([&] {
+        const auto findsMessage = [&] {
             if (const auto inFlight = cluster.cluster->held(); inFlight && !inFlight->empty())
                 message = inFlight->front();
             return message.has_value();
-        }));
+        };
+        QVERIFY(cluster.stepUntil(findsMessage, {.messages = true}));
         VERIFY_EMPTY(cluster.apply(
             control::ResolveHeld{{cluster.nameOf(message->from), message->key.counter, message->key.incarnation},
                                  control::HeldAction::duplicate}));
