@@ -83,6 +83,8 @@ struct NodeState {
     StorageState storage;
     SharedMap<Rule, FiredRule> rules;
     std::uint64_t lostEvents = 0;
+    bool ranUnseen = false;  // it has started since its last report, so its log may have changed
+    bool lacksRule = false;  // one of Raft's rules is disabled, so `rules` may not say what it did
     bool ready = false;
     bool left = false;  // was a member, and the newest configuration known has it no more
 

@@ -17,6 +17,7 @@ FullState fullStateOf(const NodeState& node) {
     FullState out;
     out.name = node.name;
     out.version = node.version;
+    out.lacksRule = node.lacksRule;
     out.evidence = node.evidence;
     out.incarnation = node.incarnation;
     out.pid = node.pid;

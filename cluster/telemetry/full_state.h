@@ -49,6 +49,7 @@ struct FullState {
     Evidence evidence;            // the fields of an unknown facet are zero and mean nothing
     std::vector<Message> held;    // by the node's fault gate
     bool heldIsComplete = false;  // otherwise, the node may also hold messages that are not listed
+    bool lacksRule = false;       // one of Raft's rules is disabled
     friend bool operator==(const FullState&, const FullState&) = default;
 };
 

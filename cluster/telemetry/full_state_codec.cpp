@@ -77,6 +77,7 @@ void encodeFullState(const Event& full, const Describer& describer, v1::EventBat
     for (const LinkFaults& link : state.faults) toProto(link, *out.add_faults());
     for (const Message& message : state.held) toProto(message, *out.add_held());
     out.set_held_is_complete(state.heldIsComplete);
+    out.set_lacks_rule(state.lacksRule);
     toProto(state.pace, *out.mutable_pace());
     if (!state.disk.none()) toProto(state.disk, *out.mutable_disk());
     encodeStorageState(state, out);
@@ -131,6 +132,7 @@ FullState decode(const v1::FullState& in, const v1::NodeIdentity& identity) {
     for (const auto& link : in.faults()) out.faults.push_back(fromProto(link));
     for (const auto& message : in.held()) out.held.push_back(fromProto(message));
     out.heldIsComplete = in.held_is_complete();
+    out.lacksRule = in.lacks_rule();
     out.pace = fromProto(in.pace());
     out.disk = fromProto(in.disk());
     for (const auto& watcher : in.watchers()) out.watchers.push_back(decode(watcher));

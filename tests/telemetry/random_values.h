@@ -197,11 +197,11 @@ private:
         auto& [name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
                durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision,
                compactRevision, faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues,
-               holds, evidence, held, heldIsComplete] = value;
+               holds, evidence, held, heldIsComplete, lacksRule] = value;
         all(name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
             durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision, compactRevision,
             faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues, holds, evidence,
-            held, heldIsComplete);
+            held, heldIsComplete, lacksRule);
     }
     void fill(Evidence& value) {
         value = Evidence::none();

@@ -112,6 +112,7 @@ struct Config {
     bool logRotationInvalid = false;  // --log-rotation-config-json is malformed, which matters only with rotation
     bool exitWithParent = false;      // PR_SET_PDEATHSIG re-check, set by the controller
     bool takesMembers = true;         // false: of a program that others must not join (tools/node_program.h); no flag
+    bool lacksRule = false;           // it has no flag, and only raftarium-node-mutant sets it
     std::string notesDirectory;       // where the proxies of etcd members listen; empty if there are none
     std::string clockFile;            // of the supervisor's cluster clock; empty for real time
     bool delayAtReceiver = false;     // see FaultGate

@@ -165,6 +165,7 @@ telemetry::Event Loop::fullState() {
     state.faults = m_faults.links();
     state.held = m_faults.heldUpTo(telemetry::kMaxHeldInFullState);
     state.heldIsComplete = state.held.size() < telemetry::kMaxHeldInFullState;
+    state.lacksRule = m_parts.config.lacksRule;
     state.pace = m_ticker.pace();
     state.disk = diskFaults();
     for (const mvcc::WatcherView& view : m_store.watchers()) state.watchers.push_back(valueOf(view));

@@ -70,6 +70,8 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     node.known = !full.evidence.isEmpty();
     node.evidence = full.evidence;
     node.version = full.version;
+    node.lacksRule = full.lacksRule;
+    node.ranUnseen = false;
     node.role = full.role;
     node.term = full.term;
     node.votedFor = full.votedFor;
@@ -112,6 +114,7 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
         }
     }
     node.process = process.state;
+    if (process.state == ProcessState::starting) node.ranUnseen = true;
     node.processText = process.text;
     node.exitSignal = process.signal;
     node.powerFailure = process.powerFailure;

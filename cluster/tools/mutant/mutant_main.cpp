@@ -78,6 +78,7 @@ int main(int argc, char** argv) {
     if (!chooseMutant(arguments)) return kExitBadFlags;
     return tools::runNode(std::move(arguments), {[](node::Config& config) {
                               config.takesMembers = false;
+                              config.lacksRule = raft::activeMutant != raft::Mutant::none;
                               return claimDirectory(config);
                           }});
 }
