@@ -95,6 +95,7 @@ public:
     virtual base::Result<ControlState> resolveHeld(const observe::MessageKey& id, HeldAction action) = 0;
     virtual base::Result<ControlState> campaign() = 0;
     virtual base::Result<ControlState> runOutTimer() = 0;  // its election timer runs out, also one that is held
+    virtual base::Result<ControlState> trimLog() = 0;
     virtual base::Result<ControlState> setVoters(const std::vector<std::uint64_t>& voters) = 0;  // asked of the leader
     // Holds its election timer, but lets the time pass for which it ignores candidates.
     virtual base::Result<ControlState> waitOutLeader(bool on) = 0;

@@ -114,6 +114,10 @@ public:
         return call(&controlpb::Control::Stub::Campaign, controlpb::CampaignRequest());
     }
 
+    base::Result<ControlState> trimLog() override {
+        return call(&controlpb::Control::Stub::TrimLog, controlpb::TrimLogRequest());
+    }
+
     base::Result<ControlState> runOutTimer() override {
         controlpb::CampaignRequest request;
         request.set_timer_runs_out(true);

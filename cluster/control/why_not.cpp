@@ -154,6 +154,9 @@ struct ActionChecker {
     Reason operator()(const Campaign&) const {
         return node->process == ProcessState::running ? Reason() : Reason(notServing(name(), node->process));
     }
+    Reason operator()(const TrimLog&) const {
+        return node->process == ProcessState::running ? Reason() : Reason(notServing(name(), node->process));
+    }
     Reason operator()(const TimeOut&) const {
         return node->process == ProcessState::running ? Reason() : Reason(notServing(name(), node->process));
     }

@@ -78,6 +78,7 @@ private:
             return write([](Told& told) { told.campaigns++; });
         }
         State setVoters(const std::vector<std::uint64_t>&) override { return client::ControlState{}; }
+        State trimLog() override { return client::ControlState{}; }
         State runOutTimer() override { return client::ControlState{}; }
         State waitOutLeader(bool) override { return client::ControlState{}; }
         State transferLeadership(std::uint64_t target, const clock::ClusterClock&) override {

@@ -276,6 +276,26 @@ private slots:
         QVERIFY(!fixture.past().cutoff);
     }
 
+    void aTrimmedLogMakesALaggingFollowerNeedASnapshot() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin());
+        const std::string leader = fixture.leaderAmong(fixture.up()), follower = fixture.others({leader}).back();
+        QVERIFY(fixture.apply(control::KillNode{follower}));
+        QVERIFY(!fixture.apply(control::TrimLog{follower}));
+        QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
+        for (int times = 0; times < 2; ++times) QVERIFY(fixture.apply(control::TrimLog{leader}));
+        QVERIFY(fixture.apply(control::StartNode{follower}));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.isInFlight(observe::MessageKind::snapshot); }));
+        const base::Nanoseconds duringNs = fixture.now();
+        QVERIFY(!fixture.apply(control::TrimLog{leader}));
+        QVERIFY(fixture.awaitEverywhere("2"));
+
+        VERIFY_OK(fixture.cluster->rewind({duringNs}));
+        QVERIFY(fixture.isInFlight(observe::MessageKind::snapshot));
+        QVERIFY(fixture.apply(control::KillNode{leader}) && fixture.apply(control::StartNode{leader}));
+        QVERIFY(fixture.write("3") && fixture.awaitEverywhere("3"));
+    }
+
     void aFrozenLeaderWakesUpToWhatItMissed() {
         ChangingCluster fixture;
         QVERIFY(fixture.begin());

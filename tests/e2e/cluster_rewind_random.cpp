@@ -196,7 +196,10 @@ private:
     }
 
     control::Action randomFault(const std::string& node, const std::string& other) {
-        switch (m_rng.below(16)) {
+        switch (m_rng.below(18)) {
+            case 16:
+            case 17:
+                return control::TrimLog{node};
             case 0:
                 return control::Partition{{{node}}};
             case 1:

@@ -115,6 +115,7 @@ private:
     std::vector<node::MessageInfo> heldMessages() const override { return {}; }
     base::Status resolveHeld(const node::MessageId& id, node::HeldAction action) override;
     void campaign() override {}
+    base::Status trimLog() override { return {}; }
     void runOutTimer() override {}
     void waitOutLeader(bool) override {}
     base::Status setVoters(const std::vector<std::uint64_t>&) override { return {}; }

@@ -134,6 +134,11 @@ struct TimeOut {
     std::string node;
     friend bool operator==(const TimeOut&, const TimeOut&) = default;
 };
+// The node saves a snapshot, and drops all applied entries from its log. A follower that lacks them needs a snapshot.
+struct TrimLog {
+    std::string node;
+    friend bool operator==(const TrimLog&, const TrimLog&) = default;
+};
 struct TransferLeadership {  // from whoever leads to this node
     std::string node;
     friend bool operator==(const TransferLeadership&, const TransferLeadership&) = default;
@@ -354,7 +359,8 @@ using ActionVariant =
                  FailDisk, SlowDisk, SetPace, SetProtocol, SwitchRule, Put, DeleteKey, PutBackKeys, DeleteKeys,
                  ImportKeys, KeepVersions, Compact, Defragment, DisarmAlarms, GrantLease, RenewLease, PutWithLease,
                  EditKey, RevokeLease, RestoreCluster, ForceNewCluster, DamageStore, StallBackend, StallCatchUp,
-                 StallCompaction, Unstall, CatchUp, TimeOut, StopClock, RunClock, StepClock, SetClockSpeed, PowerOff>;
+                 StallCompaction, Unstall, CatchUp, TimeOut, StopClock, RunClock, StepClock, SetClockSpeed, PowerOff,
+                 TrimLog>;
 
 // Copied and compared in one place: what the compiler makes of so many alternatives would cost most in every source
 // that passes actions on.

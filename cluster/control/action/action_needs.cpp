@@ -62,6 +62,8 @@ struct NeedsVisitor {
                                "leadership to {0}, or stop the leader")};
     }
 
+    ActionNeeds operator()(const TrimLog&) const { return {&Capabilities::storeInternals, kUnsupported}; }
+
     template <OneOf<StopClock, RunClock, StepClock, SetClockSpeed> T>
     ActionNeeds operator()(const T&) const {
         return {&Capabilities::clock,

@@ -167,6 +167,11 @@ void describe(TimeOut& a, V& v) {
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
+void describe(TrimLog& a, V& v) {
+    v.command("trimLog", "trim-log", "Makes a node save a snapshot and drop the applied entries from its log");
+    v.node("node", kNodeHelp, a.node);
+}
+template <typename V>
 void describe(StopClock&, V& v) {
     v.command("stopClock", "clock", "Pauses the cluster");
     v.keyword("stop");

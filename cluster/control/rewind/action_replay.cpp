@@ -16,7 +16,7 @@ Replay of(const Kind& /*action*/) {
     if constexpr (kIsOneOf<Kind, StartAll, StartNode, StopNode, KillNode, RestartNode, PauseNode, ResumeNode, PowerOff,
                            Campaign, TimeOut, CutLink, HealLink, HealAll, Partition, DelayLink, DropOnLink,
                            RepeatOnLink, HoldLink, ResolveHeld, SlowDisk, FailDisk, HealDisk, StallBackend,
-                           StallCatchUp, StallCompaction, Unstall, CatchUp, SetPace, SetProtocol>) {
+                           StallCatchUp, StallCompaction, Unstall, CatchUp, SetPace, SetProtocol, TrimLog>) {
         return Replay::input;
     } else if constexpr (kIsOneOf<Kind, AddNode, PromoteNode, RemoveNode, UpdateNode>) {
         return Replay::memberChange;

@@ -143,6 +143,10 @@ struct ActionTexts {
         return withTexts(RAFTARIUM_TEXT("Branch", "{0} was defragmented"),
                          RAFTARIUM_TEXT("Branch", "{0} was not defragmented"), {a.node});
     }
+    MaybeMilestone operator()(const TrimLog& a) const {
+        return withTexts(RAFTARIUM_TEXT("Branch", "{0} trimmed its log"),
+                         RAFTARIUM_TEXT("Branch", "{0} did not trim its log"), {a.node});
+    }
     MaybeMilestone operator()(const TimeOut& a) const {
         return withTexts(RAFTARIUM_TEXT("Branch", "{0} timed out"),
                          RAFTARIUM_TEXT("Branch", "{0} did not time out early"), {a.node});

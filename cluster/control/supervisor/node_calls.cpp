@@ -52,22 +52,26 @@ std::vector<NodeEntry> NodeCalls::listening() const {
     return nodes;
 }
 
-base::Status NodeCalls::campaign(const std::string& name) const {
+template <typename Call>
+base::Status NodeCalls::callNode(const std::string& name, const Call& call) const {
     const auto index = m_table.find(name);
     if (!index) return index.error();
     const auto control = controlOf(m_table.at(*index));
     if (!control) return control.error();
-    if (auto done = (*control)->campaign(); !done) return done.error();
+    if (auto done = call(**control); !done) return done.error();
     return {};
 }
 
+base::Status NodeCalls::campaign(const std::string& name) const {
+    return callNode(name, [](client::ControlClient& control) { return control.campaign(); });
+}
+
+base::Status NodeCalls::trimLog(const std::string& name) const {
+    return callNode(name, [](client::ControlClient& control) { return control.trimLog(); });
+}
+
 base::Status NodeCalls::setHolds(const std::string& name, const client::HoldSettings& holds) const {
-    const auto index = m_table.find(name);
-    if (!index) return index.error();
-    const auto control = controlOf(m_table.at(*index));
-    if (!control) return control.error();
-    if (auto done = (*control)->setHolds(holds); !done) return done.error();
-    return {};
+    return callNode(name, [&holds](client::ControlClient& control) { return control.setHolds(holds); });
 }
 
 base::Status NodeCalls::releaseHolds(const std::string& name) const {

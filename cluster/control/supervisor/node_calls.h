@@ -22,6 +22,7 @@ public:
     NodeCalls(const NodeTable& table, const NodeAccess& access) : m_table(table), m_access(access) {}
 
     base::Status campaign(const std::string& node) const;
+    base::Status trimLog(const std::string& node) const;
     base::Status transferLeadership(const std::string& to) const;
     base::Status setHolds(const std::string& node, const client::HoldSettings& holds) const;
     base::Status releaseHolds(const std::string& node) const;  // "*" means all running nodes
@@ -33,6 +34,9 @@ public:
     std::vector<NodeEntry> listening() const;  // running nodes that have a control service
 
 private:
+    template <typename Call>
+    base::Status callNode(const std::string& name, const Call& call) const;
+
     base::Result<ActionOutcome> resolveAll(HeldAction action) const;
 
     const NodeTable& m_table;

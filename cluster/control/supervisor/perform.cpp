@@ -69,6 +69,7 @@ struct LocalCluster::Performer {
 
     // --- Requests to a node's control service
     Outcome operator()(const Campaign& a) { return outcomeOf(on.m_calls.campaign(a.node)); }
+    Outcome operator()(const TrimLog& a) { return outcomeOf(on.m_calls.trimLog(a.node)); }
     Outcome operator()(const TimeOut& a) {
         return outcomeOf(timeOutNode(a.node, on.m_table, on.m_calls, on.m_clock, on.m_settings.faults()));
     }

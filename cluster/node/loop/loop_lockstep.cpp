@@ -160,7 +160,7 @@ base::Nanoseconds Loop::nextTurnNs() {
     }
     const bool hasInput = !lockstep.logDone.empty() || !lockstep.results.empty() || !lockstep.unreachable.empty() ||
                           lockstep.requests.hasAdmitted() || lockstep.transport.needsTurn() || m_raft.hasReady() ||
-                          lockstep.lastTurnNs < self->resumedNs;
+                          m_snapshots.canBeginTrim() || lockstep.lastTurnNs < self->resumedNs;
     return hasInput ? m_now : std::max(m_now, clock::instantAtOrAfter(dueNs));
 }
 

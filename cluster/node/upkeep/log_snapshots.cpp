@@ -27,8 +27,19 @@ SnapshotPtr LogSnapshots::snapshotNow() const {
     return snapshot;
 }
 
+base::Status LogSnapshots::requestTrim() {
+    if (!m_sendingTo.empty())
+        return base::Error{base::Errc::unavailable,
+                           "cannot trim the log while the node is sending a snapshot: try again after the transfer"};
+    m_isTrimRequested = true;
+    if (!m_saving && m_host.applied().index <= m_index) compact(m_index, 0);  // so that the next step reports it
+    return {};
+}
+
 void LogSnapshots::step(base::Nanoseconds) {
-    if (m_host.failed() || !isDue()) return;
+    if (m_host.failed() || !(isDue() || canBeginTrim())) return;
+    m_savesForTrim = std::exchange(m_isTrimRequested, false);
+    if (m_host.applied().index <= m_index) return compact(m_index, 0);
     m_saving = true;
     // The log may forget only what the backend has for sure.
     m_parts.commits.commit([this, snapshot = snapshotNow()](const base::Status& status) {
@@ -52,12 +63,14 @@ void LogSnapshots::saved(const SnapshotPtr& snapshot) {
     m_host.emit(telemetry::SnapshotProgress{telemetry::SnapshotPhase::created, metadata.index, metadata.term, 0, 0, 0});
     raft::MemoryStorage& log = *m_parts.start.log;
     if (!log.createSnapshot(metadata.index, metadata.confState, snapshot->data)) return;
+    compact(metadata.index, m_savesForTrim ? 0 : m_parts.config.snapshotCatchupEntries);
+}
+
+void LogSnapshots::compact(raft::Index snapshotIndex, raft::Index keep) {
     // A member that is being sent the store needs the entries after it.
-    if (!m_sendingTo.empty()) return;
-    const raft::Index keep = m_parts.config.snapshotCatchupEntries;
-    if (metadata.index <= keep) return;
-    if (log.compact(metadata.index - keep))
-        m_parts.log.info("compacted the in-memory log up to index {}", metadata.index - keep);
+    if (!m_sendingTo.empty() || snapshotIndex <= keep) return;
+    if (m_parts.start.log->compact(snapshotIndex - keep))
+        m_parts.log.info("compacted the in-memory log up to index {}", snapshotIndex - keep);
 }
 
 // The core hands out the last .snap's metadata. The store is further by now, so the message is made anew at the applied

@@ -56,6 +56,9 @@ public:
     void step(base::Nanoseconds);
     base::Nanoseconds nextDueNs() const { return kNever; }  // applying is what makes one due
     bool isDue() const { return !m_saving && m_host.applied().index - m_index > m_parts.config.snapshotCount; }
+    // Takes a snapshot at the next step if anything new has been applied, and then keeps no entries before it.
+    base::Status requestTrim();
+    bool canBeginTrim() const { return m_isTrimRequested && !m_saving; }
     // The WAL writer has saved it: the log in memory lets older entries go.
     void saved(const SnapshotPtr& snapshot);
 
@@ -75,6 +78,7 @@ public:
 
 private:
     void finishSending(std::uint64_t peer, const std::string& path, bool isSent);
+    void compact(raft::Index snapshotIndex, raft::Index keep);
     SnapshotPtr snapshotNow() const;
     std::string receivedPath(raft::Index index) const;
 
@@ -82,6 +86,8 @@ private:
     LogSnapshotsParts m_parts;
     raft::Index m_index;  // of the newest one
     bool m_saving = false;
+    bool m_isTrimRequested = false;
+    bool m_savesForTrim = false;
     std::map<std::uint64_t, telemetry::SnapshotProgress> m_sendingTo;  // by member, as last told
 };
 

@@ -47,6 +47,7 @@ void ControlService::registerMethods(MethodTable& table) {
     add("SetPace", &ControlService::setPace);
     add("ResolveHeld", &ControlService::resolveHeld);
     add("Campaign", &ControlService::campaign);
+    add("TrimLog", &ControlService::trimLog);
     add("WaitOutLeader", &ControlService::waitOutLeader);
     add("TransferLeadership", &ControlService::transferLeadership);
     add("SetVoters", &ControlService::setVoters);
@@ -130,6 +131,10 @@ void ControlService::campaign(UnaryCall& call) {
         timer ? raft.runOutTimer() : raft.campaign();
         return base::Status();
     });
+}
+
+void ControlService::trimLog(UnaryCall& call) {
+    change(call, [](node::RaftLoop& raft) { return raft.trimLog(); });
 }
 
 void ControlService::waitOutLeader(UnaryCall& call) {

@@ -23,6 +23,7 @@ private:
     void setPace(UnaryCall& call);
     void resolveHeld(UnaryCall& call);
     void campaign(UnaryCall& call);
+    void trimLog(UnaryCall& call);
     void waitOutLeader(UnaryCall& call);
     void setVoters(UnaryCall& call);
     void transferLeadership(UnaryCall& call);

@@ -52,6 +52,7 @@ void ClusterActs::ofNode(const NodeState& node, const std::vector<const NodeStat
         add(tr("Time out %1 now (start an election)").arg(shown), control::TimeOut{name}, name);
         add(tr("Transfer leadership to %1").arg(shown), control::TransferLeadership{name}, name);
     }
+    add(tr("Snapshot and trim %1’s log").arg(shown), control::TrimLog{name}, name);
     if (node.disk.none()) {
         add(tr("Slow %1’s disk by 0.5 s").arg(shown), control::SlowDisk{name, kSlowDiskMs}, name);
         add(tr("Freeze %1’s disk").arg(shown), control::SlowDisk{name, kHangingDiskMs}, name);
@@ -96,6 +97,9 @@ void ClusterActs::ofCluster(Session& session) {
         add(held ? tr("Resume election timers") : tr("Hold election timers"), control::holdTimers(!held));
     if (endpoints.empty() || std::ranges::any_of(endpoints, [](const auto& one) { return one.can().linkFaults; }))
         add(tr("Heal all links"), control::HealAll{});
+    // A remote cluster's history is compacted only in the Storage panel, which asks first.
+    if (std::ranges::all_of(endpoints, [](const auto& one) { return one.can().localProcess; }))
+        add(tr("Compact the store"), control::Compact{});
     add(tr("Add a node"), control::AddNode{false});
     add(tr("Add a learner"), control::AddNode{true});
     const std::pair<QString, control::PacePreset> paces[] = {{tr("Pace: classroom"), control::PacePreset::classroom},

@@ -156,6 +156,18 @@ PopupMenu {
             onChosen: root.session.faults.slowDisk(root.node, 0)
         }
         MenuEntry {
+            offered: root.can(Actions.TrimLog)
+            text: qsTr("Snapshot and trim the log")
+            hint: qsTr("The node drops the entries that it has applied. As leader, it then sends a snapshot to any follower that lacks them.")
+            onChosen: root.act(Actions.TrimLog)
+        }
+        MenuEntry {
+            offered: root.runs && root.can(Actions.Kill) && root.can(Actions.Compact)  // not on a remote cluster
+            text: qsTr("Compact the store")
+            hint: qsTr("All nodes delete the old revisions of all keys. A watcher that still needs them is canceled.")
+            onChosen: root.act(Actions.Compact)
+        }
+        MenuEntry {
             offered: root.can(Actions.Wipe)
             text: qsTr("Wipe data…")
             danger: true

@@ -248,6 +248,10 @@ control::Action Actions::actionOf(NodeAct act, const QString& name) {
             return control::KillNode{node};
         case TimeOut:
             return control::TimeOut{node};
+        case TrimLog:
+            return control::TrimLog{node};
+        case Compact:
+            return control::Compact{};
         case Transfer:
             return control::TransferLeadership{node};
         case Promote:

@@ -77,7 +77,21 @@ public:
     void act(control::Action action, Done done);
     QString commandOf(const control::Action& action) const { return lineOf(action); }
     // What is done to one node. In QML: session.actions.node(Actions.Kill, "n2").
-    enum NodeAct { Start, Resume, Pause, Restart, Stop, Kill, TimeOut, Transfer, Promote, Wipe, Remove };
+    enum NodeAct {
+        Start,
+        Resume,
+        Pause,
+        Restart,
+        Stop,
+        Kill,
+        TimeOut,
+        Transfer,
+        Promote,
+        Wipe,
+        Remove,
+        TrimLog,
+        Compact
+    };
     Q_ENUM(NodeAct)
     static control::Action actionOf(NodeAct act, const QString& name);
     Q_INVOKABLE void node(NodeAct act, const QString& name) { this->act(actionOf(act, name)); }
