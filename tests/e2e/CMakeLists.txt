@@ -1,7 +1,7 @@
 # Real processes, driven as a user would.
 find_package(ZLIB REQUIRED)
 raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
-  caption_checker.cpp
+  caption_checker.cpp caption_decision_rules.cpp
   clocked_cluster.cpp
   cluster_captions.cpp
   cluster_clock.cpp

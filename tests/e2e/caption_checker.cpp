@@ -3,161 +3,12 @@
 
 #include "tests/e2e/caption_checker.h"
 
-#include <QRegularExpression>
-
-#include <algorithm>
-#include <functional>
+#include "tests/e2e/caption_claim.h"
 
 namespace raftarium::e2e {
 namespace caption_checker {
 namespace {
 
-using observe::ClientPhase;
-using observe::ClientStatus;
-using observe::NodeState;
-using observe::ProcessState;
-using observe::Role;
-using Nodes = std::vector<const NodeState*>;
-
-// Claim gives access to the parts of a sentence, and to the facts that they are about.
-struct Claim {
-    const observe::ClusterState& state;
-    QRegularExpressionMatch match;
-
-    QString text(int part) const { return match.captured(part); }
-    std::uint64_t number(int part) const { return text(part).toULongLong(); }
-    Nodes nodesIn(const QString& list) const {
-        static const NodeState kNobody;
-        static const QRegularExpression kName(R"(n\d+)");
-        Nodes found;
-        for (const auto& name : kName.globalMatch(list)) {
-            const auto node = std::ranges::find(state.nodes, name.captured().toStdString(),
-                                                [](const auto& one) { return one.second.name; });
-            found.push_back(node == state.nodes.end() ? &kNobody : &node->second);
-        }
-        return found;
-    }
-    const NodeState& node(int part) const { return *nodesIn(text(part)).at(0); }
-    bool all(int part, const std::function<bool(const NodeState&)>& test) const {
-        return std::ranges::all_of(nodesIn(text(part)), [&test](const NodeState* one) { return test(*one); });
-    }
-    std::uint64_t voters(const std::function<bool(const NodeState&)>& test) const {
-        return static_cast<std::uint64_t>(
-            std::ranges::count_if(state.configuration.voters, [&](auto id) { return test(*state.node(id)); }));
-    }
-    std::uint64_t majority() const { return state.configuration.voters.size() / 2 + 1; }
-    const ClientStatus& client(int part) const {
-        static const ClientStatus kNobody;
-        const auto found = std::ranges::find(state.clients, text(part).toStdString(), &ClientStatus::name);
-        return found == state.clients.end() ? kNobody : *found;
-    }
-    bool isAt(int clientPart, int nodePart) const { return client(clientPart).node == node(nodePart).id; }
-};
-
-bool runs(const NodeState& node) { return node.process == ProcessState::running; }
-bool isDown(const NodeState& node) { return node.process == ProcessState::stopped; }
-bool leads(const NodeState& node) { return runs(node) && node.role == Role::leader; }
-
-bool says(const observe::BasicOperation& put, const QString& write) {
-    return write.endsWith(QString::fromStdString(put.key + " = " + put.value));
-}
-
-bool says(const observe::Operation& operation, const QString& write) {
-    if (operation.kind == observe::OperationKind::deleteRange)
-        return write == QString::fromStdString("delete " + operation.key);
-    if (operation.kind == observe::OperationKind::leaseGrant)
-        return write == QString("lease grant %1 s").arg(operation.number);
-    const auto& puts = operation.transaction->success;
-    return says(puts.empty() ? static_cast<const observe::BasicOperation&>(operation) : puts.front(), write);
-}
-
-bool has(const NodeState& node, const QString& write, std::uint64_t index) {
-    const observe::LogEntry* entry = node.log.find(index);
-    return entry != nullptr && says(*entry->operation, write);
-}
-
-// Tests the node's uncommitted entries that have this write.
-bool anyWaiting(const NodeState& node, const QString& write, const std::function<bool(std::uint64_t)>& test) {
-    for (std::uint64_t index = node.log.commitIndex + 1; index <= node.log.lastIndex; ++index)
-        if (has(node, write, index) && test(index)) return true;
-    return false;
-}
-
-bool hasAcknowledged(const NodeState& node, const NodeState& leader, std::uint64_t index) {
-    if (&node == &leader) return leader.log.durableIndex >= index;
-    return std::ranges::any_of(leader.progress,
-                               [&](const auto& one) { return one.peer == node.id && one.match >= index; });
-}
-
-// Either end may apply a link's faults.
-bool anyEnd(const NodeState& from, const NodeState& to, const std::function<bool(const observe::LinkFaults&)>& test) {
-    return (from.faults.contains(to.id) && test(from.faults.at(to.id))) ||
-           (to.inboundFaults.contains(from.id) && test(to.inboundFaults.at(from.id)));
-}
-
-bool isBlocked(const NodeState& from, const NodeState& to) {
-    return anyEnd(from, to, [](const auto& link) { return link.cut || link.hold || link.dropShare >= 1; });
-}
-
-bool allPairs(const Nodes& senders, const Nodes& receivers,
-              const std::function<bool(const NodeState&, const NodeState&)>& test) {
-    return std::ranges::all_of(senders, [&](const NodeState* from) {
-        return std::ranges::all_of(receivers, [&](const NodeState* to) {
-            return from == to || (!runs(*from) && !runs(*to)) || test(*from, *to);
-        });
-    });
-}
-
-Nodes everyone(const Claim& c) {
-    Nodes nodes;
-    for (const auto& [id, node] : c.state.nodes)
-        if (!node.left) nodes.push_back(&node);
-    return nodes;
-}
-
-bool reachesMajority(const Claim& c, const NodeState& node, bool inItsTerm) {
-    return runs(node) && c.voters([&](const NodeState& peer) {
-        return runs(peer) && (!inItsTerm || peer.term <= node.term) &&
-               (&peer == &node || (!isBlocked(node, peer) && !isBlocked(peer, node)));
-    }) >= c.majority();
-}
-
-bool anyReachesMajority(const Claim& c) {
-    return c.voters([&c](const NodeState& node) { return reachesMajority(c, node, false); }) > 0;
-}
-
-bool campaigns(const NodeState& node, bool preVote, std::uint64_t term) {
-    return runs(node) && node.role == (preVote ? Role::preCandidate : Role::candidate) &&
-           node.term + (preVote ? 1 : 0) == term;
-}
-
-bool believesInLock(const ClientStatus& client) {
-    return client.verb == observe::ClientVerb::lock && client.revision != 0 && client.phase != ClientPhase::rejected;
-}
-
-bool holdsLock(const Claim& c, int part) {
-    const ClientStatus& holder = c.client(part);
-    return believesInLock(holder) && std::ranges::none_of(c.state.clients, [&holder](const ClientStatus& other) {
-               return other.verb == observe::ClientVerb::lock && other.revision > holder.revision;
-           });
-}
-
-struct Rule {
-    // In the pattern, N is a node, L a list of nodes, C a client, W any text, and # a number. Each is a part.
-    Rule(QString pattern, std::function<bool(const Claim&)> test) : isTrue(std::move(test)) {
-        for (const auto& [mark, part] : {std::pair(R"(\bN\b)", R"((n\d+))"),
-                                         {R"(\bL\b)", R"((n\d+(?:(?:, | and )n\d+)*))"},
-                                         {R"(\bC\b)", R"((\w+))"},
-                                         {R"(\bW\b)", "(.+?)"},
-                                         {"#", R"((\d+))"}})
-            pattern.replace(QRegularExpression(mark), part);
-        expression.setPattern(QRegularExpression::anchoredPattern(pattern));
-    }
-    QRegularExpression expression;
-    std::function<bool(const Claim&)> isTrue;
-};
-
-using In = const Claim&;
 bool areClausesTrue(In c, int part);
 
 std::vector<Rule> logRules() {
@@ -511,7 +362,8 @@ bool CaptionChecker::isTrue(const QString& caption, const observe::ClusterState&
     using namespace caption_checker;
     static const std::vector<Rule> kRules = [] {
         std::vector<Rule> rules;
-        for (const auto& group : {logRules(), electionRules(), faultRules(), clientRules(), stateRules()})
+        for (const auto& group :
+             {decisionRules(), logRules(), electionRules(), faultRules(), clientRules(), stateRules()})
             rules.insert(rules.end(), group.begin(), group.end());
         return rules;
     }();

@@ -2,10 +2,13 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check every caption of seeded sessions on real nodes against its frame: live, while stepping, and going
-// back. RAFTARIUM_LONG plays 100 seeds.
+// back. They also compare the prediction for each message with its receiver's report. RAFTARIUM_LONG plays 100 seeds.
 
 #include "cluster/base/rng.h"
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/observe/caption/caption_finder.h"
+#include "cluster/observe/rules/election_chance.h"
+#include "cluster/observe/rules/message_decision.h"
 #include "tests/e2e/caption_checker.h"
 #include "tests/e2e/clocked_cluster.h"
 #include "tests/runner/test_class.h"
@@ -43,6 +46,7 @@ control::Action randomFault(base::Rng& rng, const std::string& node, const std::
                                               control::TimeOut{node},
                                               control::TimeOut{node},
                                               control::Campaign{node},
+                                              control::TrimLog{node},
                                               control::SetProtocol{rng.below(2) == 0, std::nullopt}};
     return faults[rng.below(faults.size())];
 }
@@ -147,10 +151,116 @@ public:
         return {};
     }
 
+    // Returns the first message whose receiver decided differently from the prediction just before its arrival.
+    QString checkPredictions() {
+        std::map<observe::NodeId, TimeNs> lastArrivalNs;
+        std::set<observe::MessageKey> seen;
+        for (std::size_t position = 0; position < history.size(); ++position) {
+            const observe::Event event = history.at(position);
+            const auto* const received = std::get_if<observe::MessageReceived>(&event.kind);
+            if (received == nullptr) continue;
+            const observe::Message& message = received->message;
+            const bool isInBatch = event.atNs - std::exchange(lastArrivalNs[event.node], event.atNs) < 2'000'000;
+            const bool isHeartbeat =
+                message.kind == observe::MessageKind::heartbeat || message.kind == observe::MessageKind::heartbeatAck;
+            if (!seen.insert(message.key).second || (isHeartbeat && message.key.counter % 50 != 0)) continue;
+            const std::optional<std::size_t> effect = firstEffectOf(message, position);
+            if (!effect && isInBatch) continue;  // the events do not show which state it met
+            const auto reported = reportedDecision(history, message, event.atNs);
+            const auto predicted =
+                predictDecision(history, history.stateBefore(effect.value_or(position)), message, event.atNs - 1);
+            if (reported.verdict == observe::MessageVerdict::unknown ||
+                predicted.verdict == observe::MessageVerdict::unknown) {
+                unpredicted += reported.verdict != predicted.verdict ? 1 : 0;
+                continue;
+            }
+            if (predicted != reported) return textOf(predicted) + " instead of " + textOf(reported);
+            ++verdicts[reported.verdict];
+        }
+        return {};
+    }
+
+    // Returns a node that could win although it lacks an entry that some node knows to be committed.
+    std::string winnerWithoutCommittedEntry() const {
+        for (const auto& [id, node] : cluster.state.nodes) {
+            const observe::LogEntry* const entry = node.log.find(node.log.commitIndex);
+            if (entry == nullptr) continue;
+            const auto winners = winnersWithout(cluster.state, entry->index, entry->term);
+            if (winners.empty()) continue;
+            std::string logs;
+            for (const auto& [each, one] : cluster.state.nodes)
+                logs += "; " + one.name + " has " + std::to_string(one.log.firstIndex) + " to " +
+                        std::to_string(one.log.lastIndex) + " and commit index " + std::to_string(one.log.commitIndex);
+            return cluster.state.nameOf(winners.front()) + " lacks entry " + std::to_string(entry->index) + logs;
+        }
+        return {};
+    }
+
+    // Starts the stopped cluster with its timers held, and lets only the supporters of its weakest possible winner
+    // talk.
+    std::string electWeakestWinner() {
+        std::string problem = cluster.apply(control::HealAll{}) + cluster.apply(control::holdTimers(true));
+        // Without PreVote, nobody responds to a candidate that is several terms behind, so it needs more timeouts.
+        problem += cluster.apply(control::SetProtocol{true, std::nullopt});
+        problem += cluster.apply(control::StartAll{});
+        const auto isKnown = [](const auto& node) { return node.second.known; };
+        if (!cluster.awaitAllEvents() ||
+            !cluster.await([&] { return std::ranges::all_of(cluster.state.nodes, isKnown); }))
+            return problem + "not all nodes report";
+        std::string candidate;
+        std::vector<std::string> supporters;
+        for (const auto& [id, node] : cluster.state.nodes) {
+            const observe::ElectionChance chance = electionChanceOf(cluster.state, id);
+            if (chance.result != observe::ElectionChance::Result::couldWin) continue;
+            if (!candidate.empty() && chance.supporters.size() >= supporters.size()) continue;
+            candidate = node.name;
+            supporters.clear();
+            for (const observe::NodeId supporter : chance.supporters)
+                supporters.push_back(cluster.state.nameOf(supporter));
+        }
+        if (candidate.empty()) return problem + "no node could win";
+        for (const std::string& other : cluster.others(supporters)) problem += cluster.apply(control::KillNode{other});
+        const auto hasWon = [&] { return cluster.observed(candidate).role == observe::Role::leader; };
+        const auto isOver = [&] {
+            const auto inFlight = cluster.cluster->held();
+            return hasWon() || (inFlight && inFlight->empty());
+        };
+        for (int timeouts = 0; timeouts < 2 && !hasWon(); ++timeouts) {
+            problem += cluster.apply(control::TimeOut{candidate});
+            // The request has left its sender only after a step, which waits for the disks.
+            problem += cluster.apply(control::StepClock{true});
+            if (!cluster.stepUntil(isOver, {.messages = true})) return problem + "the election does not end";
+        }
+        if (!hasWon()) problem += candidate + " does not win";
+        return problem + cluster.apply(control::holdTimers(false));
+    }
+
     QStringList captions;
     QString falseCaption;
+    std::map<observe::MessageVerdict, int> verdicts;  // that were predicted
+    int unpredicted = 0;
 
 private:
+    // A node reports the effects of a turn's inputs in order, after all arrivals. A tally does not name its cause.
+    std::optional<std::size_t> firstEffectOf(const observe::Message& message, std::size_t arrival) const {
+        std::size_t previous = arrival;
+        const std::size_t end = history.positionAt(history.at(arrival).atNs + observe::kMaxRuleLagNs);
+        for (std::size_t position = arrival; position < end; ++position) {
+            const observe::Event& event = history.at(position);
+            if (event.node != message.to) continue;
+            if (event.cause == observe::Cause::ofMessage(message.key))
+                return std::holds_alternative<observe::VoteTally>(history.at(previous).kind) ? previous : position;
+            previous = position;
+        }
+        return std::nullopt;
+    }
+    static QString textOf(const observe::MessageDecision& decision) {
+        std::string text = "verdict " + std::to_string(static_cast<int>(decision.verdict));
+        for (const observe::MessageCheck& check : decision.checks)
+            text += "; " + check.question.english() + " " + check.detail.english();
+        return QString::fromStdString(text);
+    }
+
     observe::CaptionFinder m_finder;
     std::size_t m_taken = 0;
     int m_locks = 0;
@@ -179,11 +289,13 @@ private slots:
         for (int move = 0; move < 150; ++move) {
             session.playRandomMove(rng, move);
             QCOMPARE(session.followLive(), "");
+            VERIFY_EMPTY(session.winnerWithoutCommittedEntry());
         }
         // A node whose fsync has just failed may be exiting, and could not be healed.
         VERIFY_EMPTY(session.cluster.apply(control::PowerOff{}));
         for (const std::string& node : session.cluster.names())
             VERIFY_EMPTY(session.cluster.apply(control::HealDisk{node}));
+        VERIFY_EMPTY(session.electWeakestWinner());
         for (const control::Action& action : std::vector<control::Action>{
                  control::HealAll{}, control::StartAll{}, control::SetClockSpeed{4}, control::RunClock{}})
             VERIFY_EMPTY(session.cluster.apply(action));
@@ -191,6 +303,12 @@ private slots:
         QCOMPARE(session.followLive(), "");
         QCOMPARE(session.goBack(), "");
         QCOMPARE_GE(session.checker.kindsSeen(), 10U);
+        VERIFY_EMPTY(session.checkPredictions().toStdString());
+        const int accepted = session.verdicts[observe::MessageVerdict::accepted];
+        qInfo("predicted %d accepted, %d rejected and %d ignored messages, and not %d others", accepted,
+              session.verdicts[observe::MessageVerdict::rejected], session.verdicts[observe::MessageVerdict::ignored],
+              session.unpredicted);
+        QCOMPARE_GT(accepted, 4 * session.unpredicted);
         VERIFY_EMPTY(session.cluster.firstFault());
     }
 
@@ -252,6 +370,8 @@ private slots:
         for (const QString& caption :
              {commit.arg(state.commitIndex + 1), QString("All links are restored"), QString("n2 is killed"),
               QString("Network partitioned: n1, n2 | n3, n4, n5"), QString("Something happens"),
+              QString("n2 rejects n1's append, because n2 lacks the previous entry 900: its log ends at entry 899"),
+              QString("Split vote in term 2: n2 has 2, n3 has 2, and nobody can reach 3 votes"),
               QString("%1 becomes leader of term %2").arg(leader.c_str()).arg(state.term + 1)})
             QVERIFY2(!session.checker.isTrue(caption, state), qPrintable(caption));
     }

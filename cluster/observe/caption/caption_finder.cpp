@@ -22,14 +22,15 @@ namespace {
 using captions::kMaxEventsVisited;
 
 constexpr TimeNs kMomentNs = 5'000'000;  // events this close together are shown as one moment
+constexpr TimeNs kBurstNs = 40'000'000;  // the same for the nodes' reports of one cause
 
 constexpr KindSet kRareKinds =
     kindSet<RoleChanged, VoteCast, VoteTally, LogTruncated, ConfigurationChanged, SnapshotProgress, ProcessChanged,
-            StreamEnded, ActionTaken, PaceChanged, DiskChanged, Holds, AlarmChanged, Compacted, MessageDropped,
-            Shared<ClientStatus>>();
+            StreamEnded, ActionTaken, PaceChanged, DiskChanged, Holds, AlarmChanged, Compacted, LogCompacted,
+            MessageDropped, Shared<ClientStatus>>();
 // Under load, these come too often to be read.
 constexpr KindSet kTrafficKinds =
-    kindSet<LogAppended, WalSynced, ProgressChanged, CommitAdvanced, KeyRead, LeaseChanged, WatcherMoved>();
+    kindSet<LogAppended, WalSynced, ProgressChanged, CommitAdvanced, KeyRead, LeaseChanged, WatcherMoved, RuleFired>();
 
 bool isBusy(const History& history, const ClusterState& state, TimeNs nowNs) {
     constexpr int kMaxRequests = 6;
@@ -62,18 +63,48 @@ std::optional<FrameCaption> reopening(const History& history, TimeNs nowNs) {
     return found;
 }
 
-// A duplicate has the same effects as a single delivery, so at that moment its own caption comes before theirs.
-std::optional<FrameCaption> justDuplicated(const History& history, const ClusterState& state, TimeNs nowNs) {
-    std::optional<FrameCaption> found;
-    history.visitBack(nowNs, kindSet<ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited, [&](const Event& event) {
-        if (nowNs - event.atNs > kMomentNs) return false;
-        if (const auto* const client = std::get_if<Shared<ClientStatus>>(&event.kind))
-            return (*client)->changedNs != (*client)->sentNs;  // a new request ends the moment
-        const auto& action = std::get<ActionTaken>(event.kind);
-        if (isAction(action, "resolveHeld")) found = captions::describe({history, state, event}, action);
-        return hashGapIn(action).has_value();
-    });
-    return found;
+// The captions of one moment compete. The newest wins, unless an earlier one has a higher rank.
+enum class Rank : std::uint8_t {
+    commitNotice,  // a follower learns of a commit
+    routine,       // an entry or a granted vote moves on
+    echo,          // of the user's click on a message
+    decision,      // a node rejects, ignores or postpones something
+    other,
+};
+
+Rank rankOf(const Event& event, const ClusterState& state) {
+    if (const auto* const fired = std::get_if<RuleFired>(&event.kind))  // a stale rejection follows the one that counts
+        return fired->rule == Rule::staleAnswerIgnored ? Rank::echo : Rank::decision;
+    if (const auto* const vote = std::get_if<VoteCast>(&event.kind))
+        return vote->result == VoteResult::logBehind ? Rank::decision : Rank::routine;
+    if (const auto* const action = std::get_if<ActionTaken>(&event.kind))
+        return isAction(*action, "resolveHeld") ? Rank::echo : Rank::other;
+    if (std::holds_alternative<MessageDropped>(event.kind)) return Rank::echo;
+    if (std::holds_alternative<CommitAdvanced>(event.kind))
+        return state.node(event.node) != nullptr && state.node(event.node)->role == Role::leader ? Rank::other
+                                                                                                 : Rank::commitNotice;
+    return (kindSetOf(event) & kindSet<LogAppended, WalSynced, ProgressChanged>()) != 0 ? Rank::routine : Rank::other;
+}
+
+// Returns whether the caption of `earlier` replaces the one that was found after it.
+bool outranks(const Event& earlier, const ClusterState& state, Rank later, TimeNs laterNs) {
+    const Rank rank = rankOf(earlier, state);
+    const bool isCommit = rank == Rank::other && std::holds_alternative<CommitAdvanced>(earlier.kind);
+    const bool isSameMoment = laterNs - earlier.atNs <= kBurstNs;
+    if (later == Rank::commitNotice) return rank != later && (isSameMoment || (rank >= Rank::decision && !isCommit));
+    if (!isSameMoment || rank <= later) return false;
+    // A duplicate has the same effects as a single delivery, so its echo comes before theirs.
+    if (rank == Rank::echo)
+        return std::holds_alternative<ActionTaken>(earlier.kind) && laterNs - earlier.atNs <= kMomentNs;
+    return rank == Rank::decision || (isCommit && later == Rank::decision);
+}
+
+// During a pause, all inputs are in one moment, and each ends the competition of the captions before it.
+bool isInput(const Event& event) {
+    if (const auto* const client = std::get_if<Shared<ClientStatus>>(&event.kind))
+        return (*client)->changedNs == (*client)->sentNs;
+    const auto* const action = std::get_if<ActionTaken>(&event.kind);
+    return action != nullptr && !hashGapIn(*action);
 }
 
 // Data that differs matters more than who leads, so it comes first.
@@ -122,7 +153,6 @@ bool isPausedAt(const History& history, TimeNs timeNs) {
 // False in the middle of a burst of events, such as the nodes' reports of one heal. During a pause, no time passes
 // between the user's actions, so only events of one kind form a burst.
 bool endsMoment(const History& history, TimeNs timeNs, KindSet kinds) {
-    constexpr TimeNs kBurstNs = 40'000'000;
     const auto follows = [&](KindSet some, TimeNs withinNs) {
         const std::optional<TimeNs> nextNs = nearest(history, timeNs, some, 1);
         return nextNs && *nextNs - timeNs <= withinNs;
@@ -204,17 +234,29 @@ std::optional<FrameCaption> CaptionFinder::feedCaption(const History& history, c
 FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
     using namespace caption_finder;
     std::optional<FrameCaption> found = reopening(history, nowNs);
-    if (!found) found = justDuplicated(history, state, nowNs);
     if (found) return *found;
     const bool busy = isBusy(history, state, nowNs);
+    Rank rank = Rank::other;
     history.visitBack(
         nowNs, busy ? kRareKinds : kRareKinds | kTrafficKinds, kMaxEventsVisited, [&](const Event& event) {
             if (nowNs - event.atNs > kMaxAgeNs) return false;
+            if (found && rank != Rank::commitNotice && found->atNs - event.atNs > kBurstNs) return false;
             if (mayPrecedeExit(state, event, nowNs)) return true;
-            const captions::Context context{history, state, event, busy};
-            found = std::visit([&context](const auto& kind) { return captions::describe(context, kind); }, event.kind);
-            if (!found) found = feedCaption(history, state, event);
-            return !found && !isClusterReset(event);
+            const bool competes = !found || outranks(event, state, rank, found->atNs);
+            const bool endsNotice = found && rank == Rank::commitNotice && rankOf(event, state) == Rank::other &&
+                                    std::holds_alternative<CommitAdvanced>(event.kind);
+            if (competes) {
+                const captions::Context context{history, state, event, busy};
+                auto caption =
+                    std::visit([&context](const auto& kind) { return captions::describe(context, kind); }, event.kind);
+                if (!caption) caption = feedCaption(history, state, event);
+                if (caption) {
+                    found = std::move(caption);
+                    rank = rankOf(event, state);
+                }
+            }
+            const bool isSettled = found && (rank == Rank::other || endsNotice || isInput(event));
+            return !isSettled && !isClusterReset(event);
         });
     return found ? *found : FrameCaption{stateWithFindings(history, state, nowNs)};
 }

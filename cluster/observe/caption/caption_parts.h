@@ -47,11 +47,15 @@ MaybeCaption describe(const Context& context, const WalSynced& sync);
 MaybeCaption describe(const Context& context, const ProgressChanged& change);
 MaybeCaption describe(const Context& context, const CommitAdvanced& commit);
 MaybeCaption describe(const Context& context, const LogTruncated& cut);
+MaybeCaption describe(const Context& context, const LogCompacted& compacted);
 
 // election_captions.cpp
 MaybeCaption describe(const Context& context, const RoleChanged& change);
 MaybeCaption describe(const Context& context, const VoteCast& vote);
 MaybeCaption describe(const Context& context, const VoteTally& tally);
+
+// rule_captions.cpp
+MaybeCaption describe(const Context& context, const RuleFired& fired);
 
 // client_captions.cpp
 MaybeCaption describe(const Context& context, const Shared<ClientStatus>& reported);

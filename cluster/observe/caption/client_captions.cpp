@@ -3,6 +3,7 @@
 
 // These captions describe clients' requests and responses. A write that succeeds is described by its commit.
 
+#include "cluster/base/api_error.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
@@ -76,6 +77,39 @@ MaybeCaption describeWatch(const Context& context, const ClientStatus& client) {
         {node, client.name, writeText(Operation(client.results.back())), client.results.back().revision});
 }
 
+MaybeCaption describeRejection(const Context& context, const ClientStatus& client) {
+    const std::string node = context.state.nameOf(client.node);
+    const bool isCompacted = client.error.find(base::apiErrorText(base::ApiError::compacted)) != std::string::npos;
+    if (isCompacted && client.verb == ClientVerb::watch)
+        return context.caption(RAFTARIUM_TEXT("Caption",
+                                              "{1} cancels {0}'s watch, because the events that it needs were "
+                                              "compacted. {0} must read the key again"),
+                               {client.name, node});
+    if (isCompacted && client.verb == ClientVerb::read)
+        return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s read, because that revision was compacted"),
+                               {client.name, node});
+    return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"), {client.name, node});
+}
+
+MaybeCaption describeRestartedLease(const Context& context, const Lease& lease) {
+    const NodeState* const node = context.node();
+    if (!isRunning(node) || node->role != Role::leader || !node->leases.contains(lease.id)) return std::nullopt;
+    const auto& clients = context.state.clients;
+    const auto holder = std::ranges::find_if(clients, [&lease](const ClientStatus& client) {
+        return client.actsAsLockHolder() && client.operation.lease == lease.id;
+    });
+    if (holder != clients.end())
+        return context.caption(
+            RAFTARIUM_TEXT("Caption",
+                           "{0} restarts {1}'s lease, because a new leader does not know when it was last renewed"),
+            {context.self(), holder->name});
+    if (lockHolder(context.state) != nullptr) return std::nullopt;  // the holder's lease matters more
+    return context.caption(
+        RAFTARIUM_TEXT("Caption",
+                       "{0} restarts all leases, because a new leader does not know when they were last renewed"),
+        {context.self()});
+}
+
 MaybeCaption describeLock(const Context& context, const ClientStatus& client) {
     const ClusterState& state = context.state;
     const std::string node = state.nameOf(client.node);
@@ -117,9 +151,7 @@ MaybeCaption describe(const Context& context, const Shared<ClientStatus>& report
     if (client->phase == ClientPhase::notSent)
         return context.caption(RAFTARIUM_TEXT("Caption", "{0} could not connect to {1}, so nothing was sent"),
                                {client->name, state.nameOf(client->node)});
-    if (client->phase == ClientPhase::rejected)
-        return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"),
-                               {client->name, state.nameOf(client->node)});
+    if (client->phase == ClientPhase::rejected) return describeRejection(context, *client);
     if (client->phase == ClientPhase::waiting && node->process == ProcessState::stopped)
         return context.caption(RAFTARIUM_TEXT("Caption", "{0} cannot reach {1}, because {1} is down"),
                                {client->name, state.nameOf(client->node)});
@@ -141,6 +173,7 @@ MaybeCaption describe(const Context& context, const KeyRead& read) {
 }
 
 MaybeCaption describe(const Context& context, const LeaseChanged& change) {
+    if (change.cause == LeaseCause::newLeader) return describeRestartedLease(context, change.lease);
     if (change.kind != LeaseChange::expired && change.kind != LeaseChange::revoked) return std::nullopt;
     for (const ClientStatus& client : context.state.clients)
         if (client.actsAsLockHolder() && client.operation.lease == change.lease.id &&

@@ -8,6 +8,8 @@
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/sentences.h"
 
+#include <algorithm>
+
 namespace raftarium::observe::captions {
 namespace {
 
@@ -23,6 +25,48 @@ bool isCampaigning(const NodeState* node, std::uint64_t term, bool preVote) {
 bool isHopeless(const ClusterState& state, NodeId candidate) {
     if (areFaultsKnown(state) && state.term > 1 && largestQuorum(state).empty()) return true;
     return canCommit(state, state.leader) && !isQuorum(state.configuration, votersInReach(state, candidate));
+}
+
+std::vector<const NodeState*> candidatesOf(const ClusterState& state, std::uint64_t term) {
+    std::vector<const NodeState*> candidates;
+    for (const auto& [id, node] : state.nodes)
+        if (isCampaigning(&node, term, false) && node.tally && node.tally->term == term && !node.tally->preVote)
+            candidates.push_back(&node);
+    std::ranges::sort(candidates, {}, &NodeState::name);
+    return candidates;
+}
+
+// The votes that are still in flight count too, and so do the running voters that have not voted yet.
+bool canStillWin(const ClusterState& state, const NodeState& candidate) {
+    std::vector<NodeId> votes = candidate.tally->granted;
+    for (const auto& [id, node] : state.nodes) {
+        const bool hasVoted = node.term > candidate.term || (node.term == candidate.term && node.votedFor != 0);
+        if (hasVoted ? node.term == candidate.term && node.votedFor == candidate.id
+                     : isRunning(&node) || !node.has(Facet::vote))
+            votes.push_back(id);
+    }
+    return isQuorum(candidate.configuration, votes);
+}
+
+MaybeCaption describeRivals(const Context& context, const VoteTally& tally) {
+    const ClusterState& state = context.state;
+    const std::vector<const NodeState*> candidates = candidatesOf(state, tally.term);
+    if (candidates.size() < 2 || state.term != tally.term || state.leader != 0) return std::nullopt;
+    std::optional<base::Text> tallies;
+    for (const NodeState* const candidate : candidates) {
+        const base::Text one{RAFTARIUM_TEXT("Caption", "{0} has {1}"),
+                             {candidate->name, candidate->tally->granted.size()}};
+        tallies = tallies ? base::Text{RAFTARIUM_TEXT("StateCaption", "{0}, {1}"), {*tallies, one}} : one;
+    }
+    const bool isSplit =
+        std::ranges::none_of(candidates, [&](const NodeState* one) { return canStillWin(state, *one); });
+    return context.caption(
+        isSplit
+            ? RAFTARIUM_TEXT(
+                  "Caption",
+                  "Split vote in term {0}: {1}, and nobody can reach {2} votes, so a timer must expire again")
+            : RAFTARIUM_TEXT("Caption", "Several candidates compete in term {0}: {1}, and the winner needs {2} votes"),
+        {tally.term, *tallies, tally.needed});
 }
 
 }  // namespace
@@ -47,8 +91,11 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
     if (vote.result == VoteResult::leaderLease) {
         if (voter->leader == 0 || (voter->role == Role::leader && state.configuration.voters.size() > 2))
             return std::nullopt;
-    } else if (!isCampaigning(candidate, vote.term, vote.preVote) || isHopeless(state, vote.candidate)) {
+    } else if (isHopeless(state, vote.candidate)) {
         return std::nullopt;
+    } else if (!isCampaigning(candidate, vote.term, vote.preVote)) {
+        // An outdated log explains why the candidate has given up.
+        if (vote.result != VoteResult::logBehind || candidate->role != Role::follower) return std::nullopt;
     }
     if (vote.result == VoteResult::granted) {
         if (!vote.preVote && (voter->term != vote.term || voter->votedFor != vote.candidate)) return std::nullopt;
@@ -67,6 +114,9 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
 
 MaybeCaption describe(const Context& context, const VoteTally& tally) {
     const NodeState* const node = context.node();
+    // The candidate's own vote is no news.
+    if (!tally.preVote && tally.result == TallyResult::pending && tally.granted.size() + tally.refused.size() > 1)
+        if (MaybeCaption rivals = describeRivals(context, tally)) return rivals;
     if (!isCampaigning(node, tally.term, tally.preVote) || node->tally != tally || tally.granted.size() < 2 ||
         tally.granted.size() >= tally.needed || isHopeless(context.state, node->id))
         return std::nullopt;

@@ -60,13 +60,18 @@ MaybeCaption describePartition(const Context& context) {
     return context.caption(templateOf(Say::divided), {sides});
 }
 
-// Describes a value that all links share, or else the link that has the highest.
+// Describes a value that all links share, or else the highest value that most links do not have.
 template <typename Value, typename Format>
 MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFaults>& links, Value LinkFaults::*value,
                                Format format, Say one, Say all) {
-    const auto [best, worst] = std::ranges::minmax(links, {}, value);
+    const auto rank = [&](const LinkFaults& link) {
+        const bool isUnusual = 2 * std::ranges::count(links, link.*value, value) <= std::ssize(links);
+        return std::pair(isUnusual && link.*value != 0, link.*value);
+    };
+    const LinkFaults worst = std::ranges::max(links, {}, rank);
     if (worst.*value == 0) return describeState(context);
-    if (best.*value == worst.*value) return context.caption(templateOf(all), {format(worst.*value)});
+    if (std::ranges::count(links, worst.*value, value) == std::ssize(links))
+        return context.caption(templateOf(all), {format(worst.*value)});
     return context.caption(templateOf(one),
                            {context.state.nameOf(worst.from), context.state.nameOf(worst.to), format(worst.*value)});
 }
@@ -93,7 +98,7 @@ MaybeCaption describeDuplicate(const Context& context, const ActionTaken& action
         faultsOf(state, message->from, message->to).cut)
         return std::nullopt;
     return context.caption(RAFTARIUM_TEXT("Caption", "{0}'s {2} to {1} was duplicated, so it is delivered twice"),
-                           {state.nameOf(message->from), state.nameOf(message->to), nameOf(message->kind)});
+                           {state.nameOf(message->from), state.nameOf(message->to), nameOf(*message)});
 }
 
 // A change may wait for the clock or for an earlier change, and until then only its request can be described.
@@ -176,6 +181,18 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
 MaybeCaption describe(const Context& context, const DiskChanged& change) {
     const NodeState* const node = context.node();
     if (!isRunning(node) || node->disk != change.faults || change.faults.syncDelayNs == 0) return std::nullopt;
+    // See "a leader with a slow disk" under "Differences from etcd" in cluster/README.md.
+    const TimeNs timeoutNs = node->pace.tickNs * node->pace.electionTicks;
+    const auto hasSlowDisk = [&context](NodeId id) {
+        return context.state.node(id) != nullptr && context.state.node(id)->disk.syncDelayNs > 0;
+    };
+    if (canCommit(context.state, node->id) && timeoutNs > 0 && change.faults.syncDelayNs > timeoutNs &&
+        !hangs(change.faults) && context.state.configuration.voters.size() > 2 &&
+        std::ranges::count_if(context.state.configuration.voters, hasSlowDisk) == 1)
+        return context.caption(RAFTARIUM_TEXT("Caption",
+                                              "{0}'s fsyncs take {1} ms longer, but it keeps leading. In etcd, its "
+                                              "heartbeats would wait for the disk, and a follower could take over"),
+                               {context.self(), milliseconds(change.faults.syncDelayNs)});
     if (hangs(change.faults))
         return context.caption(RAFTARIUM_TEXT("Caption", "{0}'s disk is frozen, so no fsync finishes"),
                                {context.self()});

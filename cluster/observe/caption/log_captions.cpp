@@ -83,6 +83,27 @@ MaybeCaption describeWaiting(const Context& context, const NodeState& leader, co
     return caption(RAFTARIUM_TEXT("Caption", "{0} appends {1} to its log as entry {2}"), {name, write, entry.index});
 }
 
+// False if the frame does not show it, because the nodes' disks are not visible or their events are late.
+bool isOnMajorityOfDisks(const ClusterState& state, const LogEntry& entry) {
+    std::vector<NodeId> nodes;
+    for (const auto& [id, node] : state.nodes)
+        if (hasEntry(node, entry) && node.has(Facet::durableIndex) && node.log.durableIndex >= entry.index)
+            nodes.push_back(id);
+    return isQuorum(state.configuration, nodes);
+}
+
+// This is figure 8 of the Raft paper. The leader's own events are left out, because its election is the news then.
+MaybeCaption describeOldWrite(const Context& context, const NodeState& leader, const LogEntry& entry) {
+    if (context.event.node == leader.id || leader.lacksRule || context.state.commitIndex >= entry.index ||
+        !isOnMajorityOfDisks(context.state, entry))
+        return std::nullopt;
+    return context.caption(RAFTARIUM_TEXT("Caption",
+                                          "A majority has stored {1} from term {2}, but {0} may commit it only "
+                                          "together with an entry of its own term {3}"),
+                           {context.state.nameOf(leader.id), writeText(*entry.operation), entry.term, leader.term},
+                           entry.index);
+}
+
 // Describes the newest write up to `lastIndex` in the log of the event's node, if that write waits for its commit.
 MaybeCaption describeNewestWrite(const Context& context, std::uint64_t lastIndex) {
     const NodeState* const node = context.node();
@@ -94,6 +115,9 @@ MaybeCaption describeNewestWrite(const Context& context, std::uint64_t lastIndex
         if (isRunning(&leader) && leader.role == Role::leader && leader.term == entry.term && hasEntry(leader, entry) &&
             leader.log.commitIndex < entry.index)
             return describeWaiting(context, leader, entry);
+    const NodeState* const leader = context.state.node(context.state.leader);
+    if (isRunning(leader) && leader->role == Role::leader && leader->term > entry.term && hasEntry(*leader, entry))
+        return describeOldWrite(context, *leader, entry);
     return std::nullopt;
 }
 
@@ -140,13 +164,22 @@ MaybeCaption describeMemberChange(const Context& context, const NodeState& node,
         {context.self(), index}, index);
 }
 
-// False if the frame does not show it, because the nodes' disks are not visible or their events are late.
-bool isOnMajorityOfDisks(const ClusterState& state, const LogEntry& entry) {
-    std::vector<NodeId> nodes;
+MaybeCaption describeCommitNotice(const Context& context, const NodeState& follower, const LogEntry& write) {
+    const ClusterState& state = context.state;
+    // A leader that has stepped down since did not learn of its own commit.
+    if (!context.event.cause.isMessage() || follower.role == Role::leader ||
+        context.event.cause.message().sender != follower.leader)
+        return std::nullopt;
+    std::vector<NodeId> informed;
     for (const auto& [id, node] : state.nodes)
-        if (hasEntry(node, entry) && node.has(Facet::durableIndex) && node.log.durableIndex >= entry.index)
-            nodes.push_back(id);
-    return isQuorum(state.configuration, nodes);
+        if (isRunning(&node) && !node.left && node.role != Role::leader && node.log.commitIndex >= write.index)
+            informed.push_back(id);
+    if (informed.empty()) return std::nullopt;
+    return context.caption(
+        informed.size() == 1
+            ? RAFTARIUM_TEXT("Caption", "{0} has learned from the leader that {1} (entry {2}) is committed")
+            : RAFTARIUM_TEXT("Caption", "{0} have learned from the leader that {1} (entry {2}) is committed"),
+        {nameList(state, informed), writeText(*write.operation), write.index}, write.index);
 }
 
 }  // namespace
@@ -179,12 +212,14 @@ MaybeCaption describe(const Context& context, const ProgressChanged& change) {
 MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     const NodeState* const node = context.node();
     const LogEntry* const last = node == nullptr ? nullptr : node->log.find(commit.index);
-    // Only the leader of a term can commit that term's entries. Followers learn of the same commit later.
-    if (last == nullptr || node->role != Role::leader || node->term != last->term) return std::nullopt;
+    if (last == nullptr || !isRunning(node)) return std::nullopt;
     const std::uint64_t before = commitIndexAt(context.history, context.event.atNs - 1, node->id);
     const std::vector<const LogEntry*> writes =
         writesIn(node->log, before == 0 ? commit.index - 1 : before, commit.index);
     if (writes.empty()) return std::nullopt;
+    // Only the leader of a term can commit that term's entries. Followers learn of the same commit later.
+    if (node->role != Role::leader || node->term != last->term)
+        return describeCommitNotice(context, *node, *writes.front());
     const auto named = std::ranges::find_if(writes, [&context](const LogEntry* entry) {
         return std::ranges::any_of(context.state.clients, [entry](const ClientStatus& client) {
             return client.findings.entryIndex == entry->index && client.findings.entryTerm == entry->term;
@@ -210,6 +245,17 @@ MaybeCaption describe(const Context& context, const LogTruncated&) {
     return context.caption(
         RAFTARIUM_TEXT("Caption", "{0} drops {1} (entry {2}), which conflicts with the leader's log"),
         {context.self(), writeText(*entry.operation), entry.index}, entry.index);
+}
+
+// Under load, every node does this again and again.
+MaybeCaption describe(const Context& context, const LogCompacted& compacted) {
+    const NodeState* const node = context.node();
+    if (context.busy || !isRunning(node) || node->log.firstIndex != compacted.firstIndex ||
+        context.event.source != Source::reported)
+        return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT("Caption", "{0} trims its log, because a snapshot now covers the entries up to {1}"),
+        {context.self(), compacted.firstIndex - 1});
 }
 
 }  // namespace raftarium::observe::captions

@@ -28,6 +28,12 @@ bool isCauseUnseen(const Event& event, const RoleChanged& change) {
            (change.cause == RoleCause::unknown || change.cause == RoleCause::electionTimeout);
 }
 
+// A held timer has a negative deadline. A reported deadline may be off by a tick.
+bool wasExpiredEarly(const NodeState& node, TimeNs atNs) {
+    return node.deadline.deadlineNs < 0 ||
+           (node.pace.tickNs > 0 && node.deadline.deadlineNs > atNs + 2 * node.pace.tickNs);
+}
+
 MaybeLine becameFollowerUnseen(const Event& event, const ClusterState& before, const RoleChanged& change) {
     const std::string self = before.nameOf(event.node), term = text(change.term);
     const NodeState* const was = before.node(event.node);
@@ -73,6 +79,12 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const RoleChan
             return feedLine(event, Say::preElectionStarted, {self, text(change.term + 1)});
         case Role::candidate:
             if (isCauseUnseen(event, change)) return feedLine(event, Say::electionSeen, {self, term}, 1);
+            if (was && change.cause == RoleCause::electionTimeout && wasExpiredEarly(*was, event.atNs)) {
+                // A lone voter skips its timeout by itself.
+                if (was->configuration.voters.size() == 1) return feedLine(event, Say::electionSeen, {self, term}, 1);
+                const base::Text reason{RAFTARIUM_TEXT("Feed", "its election timer was expired manually"), {}};
+                return feedLine(event, Say::electionStartedBecause, {self, term, reason}, 1);
+            }
             if (was && was->deadline.timeoutNs > 0 &&
                 (change.cause == RoleCause::unknown || change.cause == RoleCause::electionTimeout))
                 return feedLine(event, Say::electionStarted, {self, term, milliseconds(was->deadline.timeoutNs)}, 1);

@@ -196,7 +196,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const MessageD
     const Message& message = dropped.message;
     if (!worthALine(message.kind) && dropped.reason != DropReason::byHand) return std::nullopt;
     const auto line = [&](Say say) {
-        return feedLine(event, say, {before.nameOf(message.from), before.nameOf(message.to), nameOf(message.kind)}, 2);
+        return feedLine(event, say, {before.nameOf(message.from), before.nameOf(message.to), nameOf(message)}, 2);
     };
     switch (dropped.reason) {
         case DropReason::linkCut:
@@ -220,8 +220,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const MessageD
 MaybeLine sayPart(const Event& event, const ClusterState& before, const MessageDelayed& delayed) {
     if (delayed.untilNs != 0) return std::nullopt;
     const Message& message = delayed.message;
-    return feedLine(event, Say::messageHeld,
-                    {before.nameOf(message.from), before.nameOf(message.to), nameOf(message.kind)}, 1);
+    return feedLine(event, Say::messageHeld, {before.nameOf(message.from), before.nameOf(message.to), nameOf(message)},
+                    1);
 }
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const LeaseChanged& change) {

@@ -43,4 +43,11 @@ base::Text nameOf(MessageKind kind) {
     return {RAFTARIUM_TEXT("Message", "message"), {}};
 }
 
+base::Text nameOf(const Message& message) {
+    if (message.preVote && message.kind == MessageKind::voteGranted) return {RAFTARIUM_TEXT("Message", "pre-vote"), {}};
+    if (message.preVote && message.kind == MessageKind::voteRefused)
+        return {RAFTARIUM_TEXT("Message", "pre-vote rejection"), {}};
+    return nameOf(message.kind);
+}
+
 }  // namespace raftarium::observe

@@ -10,5 +10,6 @@
 namespace raftarium::observe {
 
 base::Text nameOf(MessageKind kind);
+base::Text nameOf(const Message& message);  // this also tells a pre-vote from a vote
 
 }  // namespace raftarium::observe
