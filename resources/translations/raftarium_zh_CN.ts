@@ -452,6 +452,42 @@
         <source>pre-votes for %3: %1 (%2 needed)</source>
         <translation>%3 的预投票：%1（需要 %2）</translation>
     </message>
+    <message>
+        <source>could win</source>
+        <translation>可当选</translation>
+    </message>
+    <message>
+        <source>could win: all votes</source>
+        <translation>可当选（全票）</translation>
+    </message>
+    <message>
+        <source>cannot win: log behind</source>
+        <translation>无法当选：日志落后</translation>
+    </message>
+    <message>
+        <source>cannot win</source>
+        <translation>无法当选</translation>
+    </message>
+    <message>
+        <source>not a voter</source>
+        <translation>没有投票权</translation>
+    </message>
+    <message>
+        <source>n/a: a rule is disabled</source>
+        <translation>不适用：规则已禁用</translation>
+    </message>
+    <message>
+        <source>n/a</source>
+        <translation>不适用</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>could win with %1</source>
+        <translation>可当选（%1 支持）</translation>
+    </message>
 </context>
 <context>
     <name>Branch</name>
@@ -871,6 +907,14 @@
         <source>started separately</source>
         <translation>单独启动</translation>
     </message>
+    <message>
+        <source>{0} trimmed its log</source>
+        <translation>{0} 裁剪了日志</translation>
+    </message>
+    <message>
+        <source>{0} did not trim its log</source>
+        <translation>{0} 没有裁剪日志</translation>
+    </message>
 </context>
 <context>
     <name>BranchFlags</name>
@@ -1283,6 +1327,118 @@
     <message>
         <source>The cluster was asked to wipe {0}, which removes it and adds it again as a new member</source>
         <translation>已请求集群清空 {0}：先将其移除，再作为新成员重新加入</translation>
+    </message>
+    <message>
+        <source>{1} cancels {0}&apos;s watch, because the events that it needs were compacted. {0} must read the key again</source>
+        <translation>{0} 需要的事件已被压缩，所以 {1} 取消了这个 watch。{0} 必须重新读取该键</translation>
+    </message>
+    <message>
+        <source>{1} rejects {0}&apos;s read, because that revision was compacted</source>
+        <translation>该修订版本已被压缩，所以 {1} 拒绝了 {0} 的读请求</translation>
+    </message>
+    <message>
+        <source>{0} restarts {1}&apos;s lease, because a new leader does not know when it was last renewed</source>
+        <translation>新领导者不知道上次续约的时间，所以 {0} 让 {1} 的租约重新计时</translation>
+    </message>
+    <message>
+        <source>{0} restarts all leases, because a new leader does not know when they were last renewed</source>
+        <translation>新领导者不知道上次续约的时间，所以 {0} 让所有租约重新计时</translation>
+    </message>
+    <message>
+        <source>{0} has {1}</source>
+        <translation>{0} 得 {1} 票</translation>
+    </message>
+    <message>
+        <source>Split vote in term {0}: {1}, and nobody can reach {2} votes, so a timer must expire again</source>
+        <translation>任期&#xa0;{0} 的选票被瓜分：{1}，谁也凑不齐 {2} 票，只能等下一次选举超时</translation>
+    </message>
+    <message>
+        <source>Several candidates compete in term {0}: {1}, and the winner needs {2} votes</source>
+        <translation>任期&#xa0;{0} 有多个候选者竞争：{1}，当选需要 {2} 票</translation>
+    </message>
+    <message>
+        <source>A majority has stored {1} from term {2}, but {0} may commit it only together with an entry of its own term {3}</source>
+        <translation>任期&#xa0;{2} 的 {1} 已在多数派上落盘，但 {0} 只能随本任期（{3}）的条目一起提交它</translation>
+    </message>
+    <message>
+        <source>{0} has learned from the leader that {1} (entry {2}) is committed</source>
+        <translation>{0} 从领导者得知 {1}（条目 {2}）已提交</translation>
+    </message>
+    <message>
+        <source>{0} have learned from the leader that {1} (entry {2}) is committed</source>
+        <translation>{0} 从领导者得知 {1}（条目 {2}）已提交</translation>
+    </message>
+    <message>
+        <source>{0} does not act on {1}&apos;s {2} from term {3}, because {0} is already in term {4}</source>
+        <translation>{0} 已进入任期&#xa0;{4}，所以 {0} 不处理 {1} 在任期&#xa0;{3} 发出的消息（{2}）</translation>
+    </message>
+    <message>
+        <source>{0} already has entry {2}, so the second copy of {1}&apos;s append changes nothing</source>
+        <translation>{0} 已有条目 {2}，所以 {1} 重复的追加请求不会改变日志</translation>
+    </message>
+    <message>
+        <source>{0} ignores {1}&apos;s late append of entry {2}, because {0} has already committed that entry</source>
+        <translation>{0} 忽略 {1} 迟到的追加，因为 {0} 已提交条目 {2}</translation>
+    </message>
+    <message>
+        <source>{0} backs up to entry {2} and sends again, because {1} rejected its append</source>
+        <translation>{1} 拒绝了追加，所以 {0} 退回到条目 {2} 重新发送</translation>
+    </message>
+    <message>
+        <source>{0} ignores {1}&apos;s rejection, because it has already retried that append</source>
+        <translation>{0} 已经重试过那次追加，所以忽略 {1} 的拒绝</translation>
+    </message>
+    <message>
+        <source>{0} ignores {1}, because {1} is not a member</source>
+        <translation>{0} 忽略 {1} 的消息，因为 {1} 不是集群成员</translation>
+    </message>
+    <message>
+        <source>A majority has entry {1} of term {2}, but {0} may commit it only together with an entry of its own term {3}</source>
+        <translation>多数派已有任期&#xa0;{2} 的条目 {1}，但 {0} 只能随本任期（{3}）的条目一起提交它</translation>
+    </message>
+    <message>
+        <source>{0} postpones a read, because it knows what is committed only after it commits an entry of its own term {1}</source>
+        <translation>{0} 推迟读请求：要先提交一条任期&#xa0;{1} 的条目，才能确定哪些条目已提交</translation>
+    </message>
+    <message>
+        <source>{0} rejects a membership change, because it has not applied entry {1} yet</source>
+        <translation>{0} 还没有应用条目 {1}，所以拒绝成员变更</translation>
+    </message>
+    <message>
+        <source>{0} cannot hand over leadership yet, because {1} has not acknowledged entry {2}</source>
+        <translation>{1} 还没有确认条目 {2}，所以 {0} 暂时不能移交领导权</translation>
+    </message>
+    <message>
+        <source>{0} cancels the leadership transfer, because {1} did not take over in time</source>
+        <translation>{1} 没有及时接任，所以 {0} 取消领导权转移</translation>
+    </message>
+    <message>
+        <source>{0} ignores {1}&apos;s snapshot, because {0} has already committed entry {2}</source>
+        <translation>{0} 忽略 {1} 的快照，因为 {0} 已提交条目 {2}</translation>
+    </message>
+    <message>
+        <source>{0} does not start an election, because a learner cannot become leader</source>
+        <translation>learner 不能成为领导者，所以 {0} 不发起选举</translation>
+    </message>
+    <message>
+        <source>A request to {0} is {1}</source>
+        <translation>发给 {0} 的请求没有被接受（{1}）</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s fsyncs take {1} ms longer, but it keeps leading. In etcd, its heartbeats would wait for the disk, and a follower could take over</source>
+        <translation>{0} 的每次 fsync 多花 {1} 毫秒，但它仍是领导者。在 etcd 中，心跳要等磁盘，跟随者可能取而代之</translation>
+    </message>
+    <message>
+        <source>{0} trims its log, because a snapshot now covers the entries up to {1}</source>
+        <translation>快照已包含到条目 {1} 为止的内容，所以 {0} 裁剪日志</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}&apos;s append, because {0} lacks the previous entry {2}: its log ends at entry {3}</source>
+        <translation>{0} 拒绝 {1} 的追加，因为 {0} 缺少前一个条目 {2}，日志只到条目 {3}</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}&apos;s append, because the previous entry {2} has term {4} in {0}&apos;s log instead of term {3}</source>
+        <translation>{0} 拒绝 {1} 的追加，因为前一个条目 {2} 在 {0} 的日志中属于任期&#xa0;{4}，而不是任期&#xa0;{3}</translation>
     </message>
 </context>
 <context>
@@ -1868,6 +2024,186 @@
     <message>
         <source>To clients, the cluster behaves like a single store: each request sees the effects of all requests that completed before it began.</source>
         <translation>在客户端看来，集群就像单个存储：每个请求都能看到在它开始之前已完成的所有请求的效果。</translation>
+    </message>
+    <message>
+        <source>Is the message&apos;s term current?</source>
+        <translation>消息的任期没有过期？</translation>
+    </message>
+    <message>
+        <source>term {0} ≥ {1}</source>
+        <translation>任期&#xa0;{0} ≥ {1}</translation>
+    </message>
+    <message>
+        <source>term {0} &lt; {1}</source>
+        <translation>任期&#xa0;{0} &lt; {1}</translation>
+    </message>
+    <message>
+        <source>Is {0} without an active leader?</source>
+        <translation>{0} 目前没有活跃的领导者？</translation>
+    </message>
+    <message>
+        <source>no recent heartbeat</source>
+        <translation>最近没有收到心跳</translation>
+    </message>
+    <message>
+        <source>{0} is the leader</source>
+        <translation>{0} 是领导者</translation>
+    </message>
+    <message>
+        <source>heard from {0} recently</source>
+        <translation>刚收到过 {0} 的消息</translation>
+    </message>
+    <message>
+        <source>has not voted</source>
+        <translation>尚未投票</translation>
+    </message>
+    <message>
+        <source>voted for {0}</source>
+        <translation>已投给 {0}</translation>
+    </message>
+    <message>
+        <source>May {0} vote for {1} in term {2}?</source>
+        <translation>{0} 在任期&#xa0;{2} 还能投给 {1}？</translation>
+    </message>
+    <message>
+        <source>last term {0} ≥ {1}</source>
+        <translation>末条任期&#xa0;{0} ≥ {1}</translation>
+    </message>
+    <message>
+        <source>last term {0} &lt; {1}</source>
+        <translation>末条任期&#xa0;{0} &lt; {1}</translation>
+    </message>
+    <message>
+        <source>same term, index {0} ≥ {1}</source>
+        <translation>任期相同，索引 {0} ≥ {1}</translation>
+    </message>
+    <message>
+        <source>same term, index {0} &lt; {1}</source>
+        <translation>任期相同，索引 {0} &lt; {1}</translation>
+    </message>
+    <message>
+        <source>Is {0}&apos;s log at least as up to date?</source>
+        <translation>{0} 的日志至少一样新？</translation>
+    </message>
+    <message>
+        <source>Is {0} still counting these votes?</source>
+        <translation>{0} 还在统计这轮投票？</translation>
+    </message>
+    <message>
+        <source>it moves to term {0}</source>
+        <translation>转入任期&#xa0;{0}</translation>
+    </message>
+    <message>
+        <source>that round is over</source>
+        <translation>这一轮已结束</translation>
+    </message>
+    <message>
+        <source>Does {0} have a majority now?</source>
+        <translation>{0} 已获得多数票？</translation>
+    </message>
+    <message>
+        <source>{0} for, {1} against, {2} needed</source>
+        <translation>赞成 {0}，反对 {1}，需要 {2}</translation>
+    </message>
+    <message>
+        <source>Does it start after {0}&apos;s commit index?</source>
+        <translation>起点在 {0} 的提交索引之后？</translation>
+    </message>
+    <message>
+        <source>index {0} ≤ {1}</source>
+        <translation>索引 {0} ≤ {1}</translation>
+    </message>
+    <message>
+        <source>its log ends at {0}</source>
+        <translation>日志只到条目 {0}</translation>
+    </message>
+    <message>
+        <source>its entry {0} has term {1}</source>
+        <translation>它的条目 {0} 属于任期&#xa0;{1}</translation>
+    </message>
+    <message>
+        <source>Does {0} have entry {1} of term {2}?</source>
+        <translation>{0} 有任期&#xa0;{2} 的条目 {1}？</translation>
+    </message>
+    <message>
+        <source>Do {0}&apos;s later entries match?</source>
+        <translation>{0} 之后的条目也一致？</translation>
+    </message>
+    <message>
+        <source>overwritten from {0} on</source>
+        <translation>从条目 {0} 起被覆盖</translation>
+    </message>
+    <message>
+        <source>Has the leader committed more?</source>
+        <translation>领导者提交了更多条目？</translation>
+    </message>
+    <message>
+        <source>commit index {0} → {1}</source>
+        <translation>提交索引 {0} → {1}</translation>
+    </message>
+    <message>
+        <source>Is it ahead of {0}&apos;s commit index?</source>
+        <translation>快照超过了 {0} 的提交索引？</translation>
+    </message>
+    <message>
+        <source>index {0} &gt; {1}</source>
+        <translation>索引 {0} &gt; {1}</translation>
+    </message>
+    <message>
+        <source>Is {0} the leader of that term?</source>
+        <translation>{0} 是该任期的领导者？</translation>
+    </message>
+    <message>
+        <source>not anymore</source>
+        <translation>已经不是</translation>
+    </message>
+    <message>
+        <source>Does it acknowledge a new entry?</source>
+        <translation>确认了新的条目？</translation>
+    </message>
+    <message>
+        <source>Is {0} a voter?</source>
+        <translation>{0} 有投票权？</translation>
+    </message>
+    <message>
+        <source>a learner does not count</source>
+        <translation>learner 不计入多数派</translation>
+    </message>
+    <message>
+        <source>Is entry {0} from {1}&apos;s own term?</source>
+        <translation>条目 {0} 属于 {1} 的当前任期？</translation>
+    </message>
+    <message>
+        <source>term {0}, so it commits</source>
+        <translation>任期&#xa0;{0}，可以提交</translation>
+    </message>
+    <message>
+        <source>Is it about {0}&apos;s current attempt?</source>
+        <translation>针对的是 {0} 当前的这次追加？</translation>
+    </message>
+    <message>
+        <source>{0} backs up and retries</source>
+        <translation>{0} 退回并重试</translation>
+    </message>
+    <message>
+        <source>{0} has retried since</source>
+        <translation>{0} 已经重试过</translation>
+    </message>
+    <message>
+        <source>match index is already {0}</source>
+        <translation>匹配索引已是 {0}</translation>
+    </message>
+    <message>
+        <source>match index {0} → {1}</source>
+        <translation>匹配索引 {0} → {1}</translation>
+    </message>
+    <message>
+        <source>Has a majority acknowledged entry {0}?</source>
+        <translation>多数派已确认条目 {0}？</translation>
+    </message>
+    <message>
+        <source>{0} of the {1} needed</source>
+        <translation>已有 {0} 个，需要 {1} 个</translation>
     </message>
 </context>
 <context>
@@ -5634,6 +5970,10 @@
         <source>The cluster was reopened, which healed its faults and started all of its nodes</source>
         <translation>集群已重新打开，原有的故障都已修复，所有节点都已启动</translation>
     </message>
+    <message>
+        <source>its election timer was expired manually</source>
+        <translation>它的选举定时器被手动触发</translation>
+    </message>
 </context>
 <context>
     <name>FieldPane</name>
@@ -8316,10 +8656,6 @@
         <translation>是否送达未知</translation>
     </message>
     <message>
-        <source>rejected</source>
-        <translation>已拒绝</translation>
-    </message>
-    <message>
         <source>response</source>
         <translation>应答</translation>
     </message>
@@ -8390,6 +8726,10 @@
     <message>
         <source>stopped</source>
         <translation>已停止</translation>
+    </message>
+    <message>
+        <source>append rejected</source>
+        <translation>拒绝追加</translation>
     </message>
 </context>
 <context>
@@ -9188,7 +9528,7 @@
     </message>
     <message>
         <source>startup</source>
-        <translation>启动</translation>
+        <translation>初始化</translation>
     </message>
 </context>
 <context>
@@ -9847,6 +10187,14 @@
     <message>
         <source>%1 rejected the message.</source>
         <translation>%1 拒绝了该消息。</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>pre-vote rejection</source>
+        <translation>预投票拒绝</translation>
     </message>
 </context>
 <context>
@@ -10555,6 +10903,22 @@
     <message>
         <source>Remove the faults from this node’s links</source>
         <translation>清除这个节点的链路故障</translation>
+    </message>
+    <message>
+        <source>Snapshot and trim the log</source>
+        <translation>生成快照并裁剪日志</translation>
+    </message>
+    <message>
+        <source>The node drops the entries that it has applied. As leader, it then sends a snapshot to any follower that lacks them.</source>
+        <translation>节点丢弃已应用的条目。如果它是领导者，之后会向缺少这些条目的跟随者发送快照。</translation>
+    </message>
+    <message>
+        <source>Compact the store</source>
+        <translation>压缩存储</translation>
+    </message>
+    <message>
+        <source>All nodes delete the old revisions of all keys. A watcher that still needs them is canceled.</source>
+        <translation>所有节点删除全部键的旧修订版本。仍需要这些修订版本的 watcher 会被取消。</translation>
     </message>
 </context>
 <context>
@@ -16571,17 +16935,17 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Click a node, a link or a message to act on it.</source>
         <translation>点击节点、链路或消息即可操作。</translation>
     </message>
+    <message>
+        <source>Who could win?</source>
+        <translation>谁可能当选？</translation>
+    </message>
+    <message>
+        <source>Show which nodes could win an election with their logs as they are now, and whose votes they would get</source>
+        <translation>显示哪些节点凭当前的日志可能赢得选举，以及能得到谁的选票</translation>
+    </message>
 </context>
 <context>
     <name>StageCard</name>
-    <message>
-        <source>… up to %1</source>
-        <translation>… 到 %1</translation>
-    </message>
-    <message>
-        <source>Term %1, %2 bytes</source>
-        <translation>任期&#xa0;%1，%2&#xa0;字节</translation>
-    </message>
     <message>
         <source>%1 %2 → %3</source>
         <translation>%1 %2 → %3</translation>
@@ -16603,32 +16967,84 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>缺少它的节点：%1</translation>
     </message>
     <message>
-        <source>Log ends at index %1 (term %2)</source>
-        <translation>日志到任期&#xa0;%2 的索引&#xa0;%1 为止</translation>
-    </message>
-    <message>
-        <source>Rejected index %1; retry from %2</source>
-        <translation>拒绝索引 %1，从 %2 重试</translation>
-    </message>
-    <message>
-        <source>Previous entry: index %1 (term %2)</source>
-        <translation>接在任期&#xa0;%2 的索引&#xa0;%1 之后</translation>
-    </message>
-    <message>
-        <source>Committed up to index %1</source>
-        <translation>已提交到 %1</translation>
-    </message>
-    <message>
-        <source>Log matches up to index %1</source>
-        <translation>到索引 %1 为止一致</translation>
-    </message>
-    <message>
         <source>Written before recording started</source>
         <translation>写于录制开始之前</translation>
     </message>
     <message>
         <source>Known to be committed on: %1</source>
         <translation>已得知提交：%1</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2</source>
+        <translation>条目 %1：%2</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2, including %3</source>
+        <translation>条目 %1 至 %2，包括 %3</translation>
+    </message>
+    <message>
+        <source>Term %1</source>
+        <translation>任期&#xa0;%1</translation>
+    </message>
+    <message>
+        <source>Follows entry %1 of term %2</source>
+        <translation>接在任期&#xa0;%2 的条目 %1 之后</translation>
+    </message>
+    <message>
+        <source>Log ends at entry %1 of term %2</source>
+        <translation>日志止于任期&#xa0;%2 的条目 %1</translation>
+    </message>
+    <message>
+        <source>Log matches up to entry %1</source>
+        <translation>日志一致到条目 %1</translation>
+    </message>
+    <message>
+        <source>No match at entry %1; try %2 or earlier</source>
+        <translation>条目 %1 不一致，请从 %2 或更早处重试</translation>
+    </message>
+    <message>
+        <source>Commit index %1</source>
+        <translation>提交索引 %1</translation>
+    </message>
+    <message>
+        <source>%1 accepted it</source>
+        <translation>%1 已接受</translation>
+    </message>
+    <message>
+        <source>If it arrived now: accepted</source>
+        <translation>若现在到达：接受</translation>
+    </message>
+    <message>
+        <source>%1 rejected it</source>
+        <translation>%1 已拒绝</translation>
+    </message>
+    <message>
+        <source>If it arrived now: rejected</source>
+        <translation>若现在到达：拒绝</translation>
+    </message>
+    <message>
+        <source>%1 ignored it</source>
+        <translation>%1 已忽略</translation>
+    </message>
+    <message>
+        <source>If it arrived now: ignored</source>
+        <translation>若现在到达：忽略</translation>
+    </message>
+    <message>
+        <source>Cannot arrive: %1 is down</source>
+        <translation>无法到达：%1 已宕机</translation>
+    </message>
+    <message>
+        <source>Can still be lost: %1 could win without it</source>
+        <translation>仍可能丢失：%1 没有它也可能当选</translation>
+    </message>
+    <message>
+        <source>%1 acted on it</source>
+        <translation>%1 已处理</translation>
+    </message>
+    <message>
+        <source>If it arrived now: acted on</source>
+        <translation>若现在到达：处理</translation>
     </message>
 </context>
 <context>
@@ -16677,7 +17093,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>%1 · timeout %2</source>
-        <translation>%1 · 超时 %2</translation>
+        <translation>%1 · 超时时间 %2</translation>
     </message>
     <message>
         <source>%1 · failing disk</source>
@@ -16717,7 +17133,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>no %1</source>
-        <translation>没有 %1</translation>
+        <translation>删除 %1</translation>
     </message>
     <message>
         <source>transaction</source>
@@ -16860,7 +17276,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>%1 from %2</source>
-        <translation>%2 发出的：%1</translation>
+        <translation>%1（来自 %2）</translation>
     </message>
 </context>
 <context>
@@ -16953,7 +17369,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>{0} leads term {1} with a majority, although {2}.</source>
-        <translation>{0} 是任期 {1} 的领导者，仍有多数派，尽管 {2}。</translation>
+        <translation>虽然 {2}，但任期&#xa0;{1} 的领导者 {0} 仍有多数派。</translation>
     </message>
     <message>
         <source>{0} is the leader in term {1}.</source>
@@ -21191,6 +21607,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Time out %1 now (start an election)</source>
         <translation>让 %1 立即超时（发起选举）</translation>
     </message>
+    <message>
+        <source>Snapshot and trim %1’s log</source>
+        <translation>为 %1 生成快照并裁剪日志</translation>
+    </message>
+    <message>
+        <source>Compact the store</source>
+        <translation>压缩存储</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterLink</name>
@@ -22272,7 +22696,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>in %1 (timeout %2)</source>
-        <translation>%1 后（超时 %2）</translation>
+        <translation>%1 后（超时时间 %2）</translation>
     </message>
 </context>
 <context>

@@ -115,6 +115,65 @@ private slots:
         QCOMPARE(user.session().view().revision, revision + (fate == "committed" ? 1 : 0));
     }
 
+    void aMessagesCardPredictsARejectionAndThenReportsIt() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        const QString leader = workingLeader(user), follower = followersOf(user, leader).front();
+        const std::uint64_t last = nodeOf(user, leader).log.lastIndex;
+        const auto verdict = [&user] { return user.stage().card().value("verdict").toString(); };
+        for (const bool isSecond : {false, true}) {
+            QVERIFY(user.click("barWrite"));
+            AWAIT(inFlight(user, MessageKind::append).size() == (isSecond ? 7 : 4));
+            user.clickAt(inFlight(user, MessageKind::append).value(follower));
+            AWAIT(verdict() == (isSecond ? "If it arrived now: rejected" : "If it arrived now: accepted"));
+            if (isSecond) break;
+            QVERIFY(user.click("Drop"));
+            AWAIT(!inFlight(user, MessageKind::append).contains(follower) && verdict().isEmpty());
+        }
+        const QString reason = QString("its log ends at %1").arg(last);
+        QVERIFY(user.control(reason) != nullptr);
+        QCOMPARE(user.stage().card().value("checks").toList().size(), 2);
+        VERIFY_LAYOUT("message-card");
+
+        QVERIFY(user.click("Deliver"));
+        AWAIT(verdict() == follower + " rejected it");
+        QVERIFY(user.control(reason) != nullptr && user.control("Deliver") == nullptr);
+        AWAIT_CAPTION(QString("%1 rejects %2's append, because %1 lacks the previous entry %3")
+                          .arg(follower, leader)
+                          .arg(last + 1));
+        VERIFY_LAYOUT("rejected-append");
+    }
+
+    void theBoardSaysWhoCouldWin() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        const QStringList followers = followersOf(user, workingLeader(user));
+        QVERIFY(user.click("whoCouldWin"));
+        AWAIT(user.stageShows("could win: all votes"));
+        QVERIFY(user.click("barWrite"));
+        AWAIT(inFlight(user, MessageKind::append).size() == 4);
+        AWAIT(user.stageShows("could win with " + followers.mid(1).join(' ')));
+        const observe::NodeState& leader = nodeOf(user, workingLeader(user));
+        const observe::EntryRef entry{.index = leader.log.lastIndex, .term = leader.term};
+        const auto canBeLost = [&] {
+            return user.control("Can still be lost: " + followers.join(' ') + " could win without it") != nullptr;
+        };
+        user.session().selection()->select(entry);
+        AWAIT(canBeLost());
+        VERIFY_LAYOUT("entry-card");
+        for (const QString& follower : followers.first(2)) {
+            user.session().selection()->clear();
+            user.clickAt(inFlight(user, MessageKind::append).value(follower));
+            QVERIFY(user.click("Deliver"));
+            AWAIT(nodeOf(user, follower).log.lastIndex == entry.index);
+        }
+        AWAIT(user.stageShows("cannot win: log behind"));
+        VERIFY_LAYOUT("who-could-win");
+        user.session().selection()->select(entry);
+        AWAIT(user.stage().card().value("heading").toString().startsWith("Entry"));
+        QVERIFY(user.stage().card().value("lines").toStringList().filter("lost").isEmpty());
+    }
+
     void aWriteOnAMajoritySurvivesWithoutItsAcknowledgments() {
         MouseUser user;
         QVERIFY(exploreAndPause(user));

@@ -30,6 +30,7 @@ struct MatrixLabel {
 struct MatrixLabeler {
     const MatrixFrame& frame;
     std::vector<MatrixLabel> out{};
+    std::vector<std::pair<QRectF, QColor>> dividers{};  // between a cell's term and its write
     qreal body = frame.layout.metrics.body, small = frame.layout.metrics.small;
 
     MatrixLabel& put(const QRectF& box, const QString& text, qreal pixels, const QColor& color) {
@@ -192,7 +193,7 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
     if (row.conflictFrom != 0 && entry && entry->index >= row.conflictFrom) text.back = palette.stage;
 }
 
-// Labels a narrow cell with its write, above its term if there is room for both. Returns false if nothing fits.
+// Labels a narrow cell with its write, and with its term below or before it. Returns false if the write does not fit.
 bool MatrixLabeler::write(const MatrixRow& row, const QRectF& cell, std::uint64_t index, const EntryLook& look) {
     const observe::LogEntry* entry = row.node->log.find(index);
     if (frame.layout.metrics.labelWidth == 0 || !entry || entry->term != look.term) return false;
@@ -211,7 +212,17 @@ bool MatrixLabeler::write(const MatrixRow& row, const QRectF& cell, std::uint64_
     const bool twoLines = cell.height() >= 2.1 * line && strongWidth(term) <= width;
     const QColor back =
         row.conflictFrom != 0 && index >= row.conflictFrom ? frame.palette->stage : QColor(Qt::transparent);
-    const QRectF box = centeredRect(cell.center(), width, line);
+    QRectF box = centeredRect(cell.center(), width, line);
+    const qreal prefix = termPrefixWidth(frame.layout.metrics, look.term);
+    if (!twoLines && !isFolded && (frame.layout.metrics.calm || strongWidth(label) + prefix <= width)) {
+        const QRectF place(box.left(), box.top(), prefix - 0.4 * small, line);
+        out.push_back({place, cellTermText(look.term), {.color = style.color, .pixels = static_cast<int>(body)}, back});
+        dividers.push_back(
+            {{place.right() + 0.15 * small, cell.top() + 0.2 * cell.height(), 1.2, 0.6 * cell.height()}, style.color});
+        box.setLeft(box.left() + prefix);
+        if (strongWidth(label) > box.width()) label = fittingSummary(summary, style, box.width());
+        if (label == QStringLiteral("…")) label = elidedLabel(summary, style, box.width());
+    }
     out.push_back({box.translated(0, twoLines ? -line / 2 : 0), label, style, back});
     style.weight = QFont::Normal;
     style.isData = false;
@@ -340,6 +351,7 @@ void drawLabelList(ShapeList& shapes, const MatrixLabeler& labeler) {
                         1.4 * labeler.frame.layout.unit, label.look.color);
         shapes.text(label.box, label.text, label.look);
     }
+    for (const auto& [rect, color] : labeler.dividers) shapes.rect(rect, withAlpha(color, 0.5F));
 }
 
 }  // namespace

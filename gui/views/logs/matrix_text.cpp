@@ -76,4 +76,8 @@ QString entryLabel(const MatrixView& view, const observe::LogEntry& entry) {
     return QString::fromStdString(assignmentText(*entry.operation));
 }
 
+qreal termPrefixWidth(const MatrixMetrics& metrics, std::uint64_t term) {
+    return 0.66 * metrics.body * static_cast<qreal>(cellTermText(term).size()) + 0.4 * metrics.small;
+}
+
 }  // namespace raftarium::gui

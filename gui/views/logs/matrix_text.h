@@ -4,6 +4,7 @@
 // These functions produce the text that the Logs view uses in more than one place: labels, tooltips and descriptions.
 #pragma once
 
+#include "gui/views/logs/matrix_layout.h"
 #include "gui/views/logs/matrix_view.h"
 
 namespace raftarium::gui {
@@ -17,5 +18,7 @@ QString indexRangeText(const MatrixView& view, const IndexRange& visible);  // "
 
 // The same as entrySummary(), but a put is only "x = 5".
 QString entryLabel(const MatrixView& view, const observe::LogEntry& entry);
+// Returns the room that a term takes before the write in a cell of one line.
+qreal termPrefixWidth(const MatrixMetrics& metrics, std::uint64_t term);
 
 }  // namespace raftarium::gui

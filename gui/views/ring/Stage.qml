@@ -129,6 +129,20 @@ SmoothRectangle {
         quiet: true
     }
     PushButton {
+        objectName: "whoCouldWin"
+        x: stage.notesHeading.right - width
+        y: stage.notesHeading.y - 2
+        height: stage.notesHeading.height
+        visible: stage.notesHeading.width > 0 && !root.bare
+        small: true
+        letters: Theme.bodySize
+        checkable: true
+        checked: stage.showsChances
+        text: qsTr("Who could win?")
+        hint: qsTr("Show which nodes could win an election with their logs as they are now, and whose votes they would get")
+        onClicked: stage.showsChances = checked
+    }
+    PushButton {
         objectName: "clearClients"
         x: stage.clientsHeading.right - width
         y: stage.clientsHeading.y

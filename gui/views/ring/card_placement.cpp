@@ -34,8 +34,10 @@ CardSizes measureCard(const QVariantMap& card, bool hasButtons) {
     const qreal buttonRow = hasButtons ? theme.controlHeight() + theme.gap() : 0;
     const bool hasMore = card.value(QStringLiteral("more")).toInt() > 0;
     const auto rows = static_cast<qreal>(1 + std::max(lines.size(), inside.size()) + (hasMore ? 1 : 0));
+    const QString summary = card.value(QStringLiteral("summary")).toString();
     return {{width, padding + rows * textRow + 2 * buttonRow},
-            {std::max(heading, hasButtons ? 19 * em : 0), padding + textRow + buttonRow}};
+            {std::max({heading, widthOf(summary, QFont::Normal, false), hasButtons ? 19 * em : 0}),
+             padding + (summary.isEmpty() ? 1 : 2) * textRow + buttonRow}};
 }
 
 std::vector<QRectF> cardObstacles(const StageFrame& frame, std::vector<QRectF> notes) {
@@ -61,6 +63,32 @@ QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor
     for (NodePlace& place : fewer.places) place.block = {};
     const auto place = freePlace(fewer, sizes.flat, anchor, {});
     return {place.value_or(QPointF(12, frame.layout->corner.bottom())), sizes.flat};
+}
+
+QRectF dockCard(const StageFrame& frame, QVariantMap& card) {
+    const Theme& theme = *Theme::instance();
+    const BoardLayout& board = *frame.board;
+    const qreal row = std::ceil(1.4 * theme.bodySize());
+    const bool hasButtons = card.value(QStringLiteral("resolvable")).toBool() && frame.canAct;
+    const qreal rest = 1.5 * theme.gapLarge() + (hasButtons ? theme.controlHeight() + theme.gapSmall() : 0) +
+                       row * static_cast<qreal>(1 + card.value(QStringLiteral("lines")).toStringList().size());
+    QVariantList checks = card.value(QStringLiteral("checks")).toList();
+    const auto height = [&] { return rest + row * static_cast<qreal>(checks.size()); };
+    const auto beginsWithPassed = [&checks] {
+        return checks.size() > 1 && checks.front().toMap().value(QStringLiteral("outcome")) == QLatin1String("passed");
+    };
+    while (height() > board.clients.height() + board.meterHeight() && beginsWithPassed()) checks.removeFirst();
+    QRectF place = board.clients;
+    if (height() > place.height())
+        place.setTop(place.bottom() - std::max(height(), place.height() + board.meterHeight()));
+    card.insert({{QStringLiteral("docked"), true},
+                 {QStringLiteral("checks"), checks},
+                 {QStringLiteral("rowHeight"), row},
+                 {QStringLiteral("x"), place.x()},
+                 {QStringLiteral("y"), place.y()},
+                 {QStringLiteral("width"), place.width()},
+                 {QStringLiteral("height"), place.height()}});
+    return place;
 }
 
 }  // namespace raftarium::gui

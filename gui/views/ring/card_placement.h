@@ -10,7 +10,7 @@
 
 namespace raftarium::gui {
 
-// A flat card has only its heading and its buttons.
+// A flat card has only its heading, its summary and its buttons.
 struct CardSizes {
     QSizeF whole, flat;
     friend bool operator==(const CardSizes&, const CardSizes&) = default;
@@ -24,5 +24,9 @@ std::vector<QRectF> cardObstacles(const StageFrame& frame, std::vector<QRectF> n
 // Prefers the whole card to the flat one. If neither finds a free place, the result is empty unless `mayCover` is set.
 QRectF placeCard(const StageFrame& frame, const CardSizes& sizes, QPointF anchor, const std::vector<QRectF>& obstacles,
                  bool mayCover);
+
+// Puts the card in the place of the board's clients, and returns that place. The first checks that passed are left out
+// if there is no room for them.
+QRectF dockCard(const StageFrame& frame, QVariantMap& card);
 
 }  // namespace raftarium::gui

@@ -4,6 +4,7 @@
 // These functions draw the board's logs (ring_board.h): the Logs view's cells, with names, notes and the quorum meter.
 
 #include "cluster/observe/availability.h"
+#include "cluster/observe/rules/election_chance.h"
 #include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_shapes.h"
@@ -27,7 +28,7 @@ using observe::Role;
 
 struct Note {
     QString text, shortText;
-    bool isLoss = false;
+    bool isLoss = false, isWin = false;
 };
 
 // Returns the leader's oldest uncommitted entry among the columns, or null.
@@ -39,18 +40,53 @@ const observe::LogEntry* waitingEntry(const MatrixFrame& matrix) {
     return nullptr;
 }
 
-QString replicationNote(const MatrixRow& row, const observe::LogEntry& waiting) {
+QString replicationNote(const StageFrame& frame, const MatrixRow& row, const observe::LogEntry& waiting) {
     const observe::LogEntry* const own = row.node->log.find(waiting.index);
     if (own == nullptr || own->term != waiting.term || !row.node->has(observe::Facet::durableIndex)) return {};
     if (row.node->log.durableIndex < waiting.index) return QCoreApplication::translate("Board", "not synced");
     if (row.progress == nullptr) return QCoreApplication::translate("Board", "on disk");
-    return row.progress->match >= waiting.index ? QCoreApplication::translate("Board", "ack received")
-                                                : QCoreApplication::translate("Board", "ack sent");
+    if (row.progress->match >= waiting.index) return QCoreApplication::translate("Board", "ack received");
+    // The node may have the entry from an earlier leader.
+    const bool hasSent = std::ranges::any_of(frame.flights, [&](const observe::Flight& flight) {
+        const observe::Message& ack = flight.message;
+        return ack.kind == observe::MessageKind::appendAck && ack.from == row.id &&
+               ack.term == frame.matrix->view.leader->term && ack.index >= waiting.index && flight.sentNs <= frame.now;
+    });
+    return hasSent ? QCoreApplication::translate("Board", "ack sent") : QCoreApplication::translate("Board", "on disk");
+}
+
+Note chanceNote(const observe::ClusterState& state, observe::NodeId id) {
+    using Result = observe::ElectionChance::Result;
+    const observe::ElectionChance chance = observe::electionChanceOf(state, id);
+    QStringList others;
+    for (const observe::NodeId supporter : chance.supporters)
+        if (supporter != id) others.append(QString::fromStdString(state.nameOf(supporter)));
+    const QString couldWin = QCoreApplication::translate("Board", "could win");
+    switch (chance.result) {
+        case Result::couldWin:
+            if (chance.supporters.size() == state.node(id)->configuration.voters.size() &&
+                state.node(id)->configuration.votersOutgoing.empty())
+                return {QCoreApplication::translate("Board", "could win: all votes"), couldWin, false, true};
+            return {QCoreApplication::translate("Board", "could win with %1").arg(others.join(QLatin1Char(' '))),
+                    couldWin, false, true};
+        case Result::cannotWin:
+            return {QCoreApplication::translate("Board", "cannot win: log behind"),
+                    QCoreApplication::translate("Board", "cannot win")};
+        case Result::notAVoter:
+            return {QCoreApplication::translate("Board", "not a voter"), {}};
+        case Result::ruleDisabled:
+            return {QCoreApplication::translate("Board", "n/a: a rule is disabled"),
+                    QCoreApplication::translate("Board", "n/a")};
+        case Result::unknown:
+            break;
+    }
+    return {QCoreApplication::translate("Board", "unknown"), {}};
 }
 
 Note noteOf(const StageFrame& frame, const MatrixRow& row, const observe::LogEntry* waiting) {
     if (row.node == nullptr) return {};
     const NodeState& node = *row.node;
+    if (frame.showsChances) return chanceNote(*frame.state, node.id);
     if (frame.showsOverwritten(node)) {
         const QString label = entryLabel(frame.matrix->view, node.overwritten);
         const QString pattern = node.lostUnsynced ? QCoreApplication::translate("Board", "lost %1")
@@ -59,7 +95,7 @@ Note noteOf(const StageFrame& frame, const MatrixRow& row, const observe::LogEnt
     }
     if (isDown(&node)) return {QCoreApplication::translate("Board", "down"), {}};
     if (waiting != nullptr && (!frame.looks.ballots || changesKeys(waiting->operation->kind)))
-        if (QString note = replicationNote(row, *waiting); !note.isEmpty()) return {note, {}};
+        if (QString note = replicationNote(frame, row, *waiting); !note.isEmpty()) return {note, {}};
     if (frame.looks.ballots)
         if (const auto [text, shortText] = ballotTexts(frame, node); !text.isEmpty()) return {text, shortText};
     const std::uint64_t commitIndex = frame.matrix->view.commitIndex;
@@ -95,7 +131,9 @@ void drawNotes(ShapeList& shapes, const StageFrame& frame) {
     for (std::size_t place = 0; place < matrix.view.rows.size(); ++place) {
         const MatrixRow& row = matrix.view.rows[place];
         const Note note = hasFacet(row.node, observe::Facet::log) ? noteOf(frame, row, waiting) : Note();
-        const Lettering look{.color = note.isLoss ? palette.danger : palette.dim,
+        const Lettering look{.color = note.isLoss  ? palette.danger
+                                      : note.isWin ? palette.accent
+                                                   : palette.dim,
                              .pixels = static_cast<int>(layout.metrics.body),
                              .across = Qt::AlignLeft,
                              .isData = false};
@@ -169,6 +207,16 @@ void drawBoardLogs(ShapeList& shapes, const MatrixFrame& matrix, const BoardLayo
     draw_board::drawNames(shapes, matrix, board.logs);
 }
 
+void drawComparedEntry(ShapeList& shapes, const MatrixFrame& matrix, const observe::ComparedEntry& entry) {
+    const auto row = std::ranges::find(matrix.view.rows, entry.node, &MatrixRow::id);
+    const MatrixColumn* const column = matrix.column(std::max(entry.index, matrix.view.foldedIndex));
+    if (row == matrix.view.rows.end() || column == nullptr) return;
+    const qreal gap = 2.5 * matrix.layout.unit;
+    const QRectF cell = matrix.cell(static_cast<std::size_t>(row - matrix.view.rows.begin()), *column);
+    shapes.roundFrame(cell.adjusted(-gap, -gap, gap, gap), 3 * gap, gap,
+                      entry.failed ? matrix.palette->danger : matrix.palette->accent);
+}
+
 void drawBoard(ShapeList& shapes, const StageFrame& frame) {
     const BoardLayout& board = *frame.board;
     shapes.line({board.ringWidth, board.logs.top() + board.smallText / 2.0}, {board.ringWidth, board.clients.bottom()},
@@ -177,6 +225,7 @@ void drawBoard(ShapeList& shapes, const StageFrame& frame) {
     draw_board::drawNotes(shapes, frame);
     draw_board::drawMeterRow(shapes, frame);
     shapes.beginPart();
+    if (frame.cardCoversClients) return;
     drawClientRows(shapes, frame.clients, clientRowsOf(board, frame.clients.size()), *frame.palette);
 }
 

@@ -44,16 +44,19 @@ void drawBeads(ShapeList& shapes, const StageFrame& frame, const ShownFlight& sh
     const qreal r = frame.layout->messageRadius;
     const QPointF way = shown.path.from - shown.path.to;
     const QPointF back = way / std::max(0.001, std::hypot(way.x(), way.y()));
-    const QColor color = termBodyColor(*frame.palette, message.lastEntryTerm);
-    const QColor edge = frame.palette->termEdge(message.lastEntryTerm);
     if (message.entryCount > 5) {
         const QPointF at = shown.at + back * (r * 2.5);
-        shapes.roundRect({at.x() - r * 1.3, at.y() - r * 0.75, r * 2.6, r * 1.5}, r * 0.5, color);
+        shapes.roundRect({at.x() - r * 1.3, at.y() - r * 0.75, r * 2.6, r * 1.5}, r * 0.5,
+                         termBodyColor(*frame.palette, message.lastEntryTerm));
         drawNumber(shapes, message.entryCount, at, r * 0.9, frame.palette->termText(message.lastEntryTerm));
         return;
     }
     for (std::uint32_t i = 0; i < message.entryCount; ++i) {
         const QPointF at = shown.at + back * (r * 1.55 + r * 0.78 * i);
+        const observe::LogEntry* const entry =
+            message.kind == MessageKind::append ? carriedEntry(*frame.state, message, message.firstEntry + i) : nullptr;
+        const std::uint64_t term = entry != nullptr ? entry->term : message.lastEntryTerm;
+        const QColor color = termBodyColor(*frame.palette, term), edge = frame.palette->termEdge(term);
         if (edge != color) shapes.disc(at, r * 0.42, edge);
         shapes.disc(at, edge != color ? r * 0.3 : r * 0.36, color);
     }
@@ -88,7 +91,9 @@ void drawEnding(ShapeList& shapes, const StageFrame& frame, const ShownFlight& s
 // Says what it carries. One that waits is outlined alone.
 void drawCapsule(ShapeList& shapes, const StageFrame& frame, const ShownFlight& shown) {
     const Palette& p = *frame.palette;
-    const std::uint64_t term = shown.flight->message.lastEntryTerm;
+    const observe::Message& message = shown.flight->message;
+    const observe::LogEntry* const write = carriedWrite(*frame.state, message);
+    const std::uint64_t term = write != nullptr ? write->term : message.lastEntryTerm;
     const bool waits = shown.instant.held || shown.instant.waiting;
     const QSizeF size = capsuleSize(*frame.layout, shown.label, waits);
     const qreal high = size.height();
@@ -98,6 +103,8 @@ void drawCapsule(ShapeList& shapes, const StageFrame& frame, const ShownFlight& 
                   high * 0.7, withAlpha(p.termEdge(term), 0.4F));
     shapes.roundRect(place, high / 2, waits ? p.stage : termBodyColor(p, term));
     shapes.roundFrame(place, high / 2, 2 * frame.layout->unit, waits ? p.stoppedEdge : p.termEdge(term));
+    if (const qreal gap = 4 * frame.layout->unit; frame.selectedMessage == message.key)
+        shapes.roundFrame(place.adjusted(-gap, -gap, gap, gap), high / 2 + gap, gap / 2, p.accent);
     shapes.text(place.adjusted(high * 0.25, 0, -high * 0.25, 0), shown.label,
                 {.color = waits ? p.text : p.termText(term),
                  .pixels = capsuleTextPixels(*frame.layout),

@@ -51,7 +51,7 @@ qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
     const MatrixMetrics& metrics = frame.layout.metrics;
     if (index == frame.view.foldedIndex) return std::round(4.6 * metrics.body);
     const Lettering look{.color = {}, .pixels = static_cast<int>(metrics.small), .weight = QFont::DemiBold};
-    qreal width = (metrics.labelWidth == 0 ? 1.2 : 0.6) * metrics.small;
+    qreal width = (metrics.labelWidth == 0 ? 1.2 : 0.6) * metrics.small, prefix = 0;
     for (const observe::NodeState& node : frame.view.nodes) {
         const observe::LogEntry* const entry = node.log.find(index);
         if (entry == nullptr || metrics.labelWidth == 0 || isStartupOperation(entry->operation->kind)) continue;
@@ -60,9 +60,10 @@ qreal columnWidth(const MatrixFrame& frame, std::uint64_t index) {
             space != std::string::npos && !changesKeys(entry->operation->kind))
             label = label.substr(0, label.find(' ', space + 1));
         width = std::max(width, textWidth(QString::fromStdString(label), look));
+        prefix = std::max(prefix, termPrefixWidth(metrics, entry->term));
     }
     const qreal indexWidth = textWidthInEm(QString::number(index)) * metrics.body;
-    return std::ceil(std::max(std::min(width, 7.5 * metrics.small) + 0.85 * metrics.small, indexWidth));
+    return std::ceil(std::max(std::min(width, 7.5 * metrics.small) + prefix + 0.85 * metrics.small, indexWidth));
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "cluster/observe/rules/message_decision.h"
 #include "gui/kit/canvas/stage_view.h"
 #include "gui/views/logs/matrix_frame.h"
 
@@ -21,11 +22,12 @@ struct BoardLayout {
     int text = 20, smallText = 16;  // pixels
     qreal logRowHeight = 0;
     std::size_t reservedClientRows = 4;  // these always have room
-    qreal notesWidthInEm = 6.8;          // to the right of the columns
+    qreal notesWidthInEm = 7.4;          // to the right of the columns
 
     qreal headingHeight() const { return 1.5 * smallText; }
     qreal meterHeight() const { return 1.6 * smallText; }
     qreal notesWidth() const { return notesWidthInEm * smallText; }
+    QRectF notesHeading() const { return {logs.right() - notesWidth(), logs.top(), notesWidth(), headingHeight()}; }
 };
 
 BoardLayout layOutBoard(const ViewInput& input, qreal bottomReserve);
@@ -40,5 +42,7 @@ std::uint64_t firstBoardIndex(const MatrixFrame& frame, std::uint64_t last);
 
 // Draws the cells, their indexes and the nodes' names.
 void drawBoardLogs(ShapeList& shapes, const MatrixFrame& matrix, const BoardLayout& board);
+// Marks a cell that the receiver of the selected message compares, if its column is visible.
+void drawComparedEntry(ShapeList& shapes, const MatrixFrame& matrix, const observe::ComparedEntry& entry);
 
 }  // namespace raftarium::gui

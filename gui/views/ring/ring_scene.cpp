@@ -125,6 +125,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     m_board.reset();
     if (ring_scene::hasRoomForBoard(input, style)) {
         m_board = layOutBoard(input, style.bottomReserve);
+        if (style.showsChances) m_board->notesWidthInEm = 10.5;
         key.size = {m_board->ringWidth, input.size.height()};
         key.metrics = {.unit = m_board->scale,
                        .text = qreal(std::max(input.textPixels, m_board->smallText)),
@@ -161,6 +162,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
     m_frame.hasEntryCard = m_overlay.width() > 0 && input.options.targets.front().kind == "entry";
     m_frame.focus = style.focus;
+    m_frame.showsChances = style.showsChances;
     m_frame.state = input.state;
     m_frame.now = input.now;
     m_frame.speed = input.speed;

@@ -21,9 +21,10 @@ struct RingStyle {
     // Here, `quiet` hides the election timers only while there is a leader, and `ballots` applies only to a schedule.
     StageLooks looks;
     MessageFocus focus = MessageFocus::context;
-    bool showsHolds = true;   // marks the links that hold messages
-    qreal bottomReserve = 0;  // kept free for the legend
-    qreal minBoardWidth = 0;  // a stage at least this wide has the board (ring_board.h); 0 if it never has
+    bool showsHolds = true;     // marks the links that hold messages
+    bool showsChances = false;  // the board says which nodes could win an election
+    qreal bottomReserve = 0;    // kept free for the legend
+    qreal minBoardWidth = 0;    // a stage at least this wide has the board (ring_board.h); 0 if it never has
 };
 
 class RingScene {

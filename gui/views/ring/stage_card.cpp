@@ -3,8 +3,12 @@
 
 #include "gui/views/ring/stage_card.h"
 
+#include "cluster/observe/feed/message_names.h"
+#include "cluster/observe/rules/election_chance.h"
 #include "cluster/telemetry/operation_text.h"
+#include "gui/session/models/text/say.h"
 #include "gui/views/ring/log_window.h"
+#include "gui/views/ring/message_text.h"
 #include "gui/views/ring/shown_flight.h"
 
 #include <QCoreApplication>
@@ -16,8 +20,6 @@ namespace raftarium::gui {
 namespace {
 
 using observe::Flight;
-
-constexpr std::uint32_t kEntriesTold = 2;
 
 QString text(const char* source) { return QCoreApplication::translate("StageCard", source); }
 
@@ -35,45 +37,24 @@ const Flight* flightToTell(const StageFrame& frame, const telemetry::MessageKey*
     return first;
 }
 
-// What an append carries, from its sender's log.
-QStringList entryLines(const StageFrame& frame, const observe::Message& message) {
-    QStringList lines;
-    const observe::NodeState* sender = frame.state->node(message.from);
-    for (std::uint32_t i = 0; i < std::min(message.entryCount, kEntriesTold); ++i) {
-        const std::uint64_t index = message.firstEntry + i;
-        const observe::LogEntry* entry = sender ? sender->log.find(index) : nullptr;
-        lines.append(QStringLiteral("%1 · %2").arg(
-            QString::number(index),
-            entry ? QString::fromStdString(summaryOf(*entry->operation)) : QStringLiteral("…")));
-    }
-    if (message.entryCount > kEntriesTold)
-        lines.last() =
-            text(QT_TRANSLATE_NOOP("StageCard", "… up to %1")).arg(message.firstEntry + message.entryCount - 1);
-    return lines;
+bool hasArrived(const Flight& flight, observe::TimeNs nowNs) {
+    return flight.end == observe::FlightEnd::received && flight.endNs <= nowNs;
 }
 
-QStringList insideLines(const observe::Message& message) {
-    QStringList lines{text(QT_TRANSLATE_NOOP("StageCard", "Term %1, %2 bytes")).arg(message.term).arg(message.bytes)};
-    using Kind = observe::MessageKind;
-    if (message.kind == Kind::append) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Previous entry: index %1 (term %2)"))
-                     .arg(message.index)
-                     .arg(message.logTerm)
-              << text(QT_TRANSLATE_NOOP("StageCard", "Committed up to index %1")).arg(message.commit);
-    } else if (message.kind == Kind::voteRequest || message.kind == Kind::preVoteRequest) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Log ends at index %1 (term %2)"))
-                     .arg(message.index)
-                     .arg(message.logTerm);
-    } else if (message.kind == Kind::appendAck) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Log matches up to index %1")).arg(message.index);
-    } else if (message.kind == Kind::appendReject) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Rejected index %1; retry from %2"))
-                     .arg(message.index)
-                     .arg(message.rejectHint);
-    } else if (message.commit > 0) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Committed up to index %1")).arg(message.commit);
-    }
-    return lines;
+bool isDockedIn(const StageFrame& frame, const Flight& flight) {
+    return frame.board != nullptr && frame.selectedMessage == flight.message.key;
+}
+
+QVariantList checkRows(const observe::MessageDecision& decision) {
+    QVariantList rows;
+    for (const observe::MessageCheck& check : decision.checks)
+        rows.append(QVariantMap{
+            {QStringLiteral("question"), say(check.question)},
+            {QStringLiteral("detail"), say(check.detail)},
+            {QStringLiteral("outcome"), check.outcome == observe::RuleOutcome::passed    ? QStringLiteral("passed")
+                                        : check.outcome == observe::RuleOutcome::refused ? QStringLiteral("refused")
+                                                                                         : QStringLiteral("waits")}});
+    return rows;
 }
 
 }  // namespace
@@ -82,27 +63,59 @@ QVariantMap StageCard::ofMessage(const StageFrame& frame, const Flight& flight, 
     const observe::Message& message = flight.message;
     const QString from = session.roster()->nameOf(message.from), to = session.roster()->nameOf(message.to);
     const bool held = frame.held.contains(message.key);
-    const QString what = text(QT_TRANSLATE_NOOP("StageCard", "%1 %2 → %3")).arg(messageTitle(message.kind), from, to);
-    QStringList lines = entryLines(frame, message);
-    const auto entries = lines.size();
-    if (lines.isEmpty()) lines = insideLines(message).mid(1, 1);
+    const QString title = message.preVote ? say(observe::nameOf(message)) : messageTitle(message.kind);
+    const QString what = text(QT_TRANSLATE_NOOP("StageCard", "%1 %2 → %3")).arg(title, from, to);
+    const bool isDocked = isDockedIn(frame, flight);
+    const QStringList fields = messageFieldTexts(message);
+    QStringList lines{carriedEntriesText(*frame.state, message)};
+    lines.append(isDocked ? fields.join(QStringLiteral(" · ")) : lines.front().isEmpty() ? fields.value(1) : QString());
+    lines.removeAll(QString());
     Flight now = flight;  // as far as the playhead knows
     if (flight.end != observe::FlightEnd::flying && flight.endNs > frame.now) now.end = observe::FlightEnd::flying;
     now.held = held;
-    if (!held) lines.append(endText(now, to));
+    const QString verdict = verdictText(m_decision.verdict, message.kind, to, hasArrived(flight, frame.now));
+    if (!held && verdict.isEmpty()) lines.append(endText(now, to));
+    // A card in free space has room only for the check that decides.
+    if (!isDocked && !m_decision.checks.empty() && !verdict.isEmpty())
+        lines << say(m_decision.checks.back().question) << say(m_decision.checks.back().detail);
+    if (!isDocked && !verdict.isEmpty()) lines.append(verdict);
     // A message is within reach while its link delays it. A snapshot whose transfer has begun is past that point.
     const bool isDelayed = flight.end == observe::FlightEnd::flying
                                ? flight.endNs != 0
                                : flight.endNs > frame.now && frame.transferOf(message) == nullptr;
     const bool isStopped = isDelayed && flight.sentNs <= frame.now &&
                            (session.time()->showsPausedCluster() || session.rewind()->continuesFromHere());
-    return {{QStringLiteral("heading"), held ? text(QT_TRANSLATE_NOOP("StageCard", "Held · %1")).arg(what) : what},
-            {QStringLiteral("lines"), lines},
-            {QStringLiteral("entries"), entries},
-            {QStringLiteral("inside"), insideLines(message)},
-            {QStringLiteral("held"), held},
-            {QStringLiteral("resolvable"), held || isStopped},
-            {QStringLiteral("more"), held ? static_cast<int>(frame.held.size()) - 1 : 0}};
+    QVariantMap card{
+        {QStringLiteral("heading"), held ? text(QT_TRANSLATE_NOOP("StageCard", "Held · %1")).arg(what) : what},
+        {QStringLiteral("lines"), lines},
+        {QStringLiteral("inside"), fields},
+        {QStringLiteral("held"), held},
+        {QStringLiteral("resolvable"), held || isStopped},
+        {QStringLiteral("more"), held ? static_cast<int>(frame.held.size()) - 1 : 0}};
+    if (!verdict.isEmpty()) card[QStringLiteral("summary")] = verdict;
+    if (isDocked)
+        card.insert({{QStringLiteral("checks"), checkRows(m_decision)},
+                     {QStringLiteral("verdict"), verdict},
+                     {QStringLiteral("accepted"), m_decision.verdict == observe::MessageVerdict::accepted}});
+    return card;
+}
+
+void StageCard::updateDecision(const StageFrame& frame, const observe::History& history) {
+    const Flight& flight = *m_flight;
+    const bool isSelected = frame.selectedMessage == flight.message.key;
+    if (isSelected && hasArrived(flight, frame.now)) {
+        // The node's report may still be arriving.
+        const std::tuple key(flight.message.key, flight.endNs,
+                             std::min(history.endNs(), flight.endNs + observe::kMaxRuleLagNs));
+        if (std::exchange(m_reportKey, key) != key)
+            m_decision = reportedDecision(history, flight.message, flight.endNs);
+        return;
+    }
+    m_reportKey.reset();
+    const bool isInFlight = std::ranges::count(frame.flights, flight) > 0 && flight.sentNs <= frame.now &&
+                            (flight.end == observe::FlightEnd::flying || flight.endNs > frame.now);
+    m_decision = isSelected && isInFlight ? predictDecision(history, *frame.state, flight.message, frame.now)
+                                          : observe::MessageDecision();
 }
 
 QVariantMap StageCard::ofEntry(const StageFrame& frame, const observe::EntryRef& ref, const Session& session) const {
@@ -130,9 +143,15 @@ QVariantMap StageCard::ofEntry(const StageFrame& frame, const observe::EntryRef&
     add(QT_TRANSLATE_NOOP("StageCard", "On disk: %1"), disk);
     add(QT_TRANSLATE_NOOP("StageCard", "Known to be committed on: %1"), committed);
     add(QT_TRANSLATE_NOOP("StageCard", "Missing on: %1"), without);
+    QStringList winners;
+    for (const observe::NodeId id : observe::winnersWithout(*frame.state, ref.index, ref.term))
+        winners.append(session.roster()->nameOf(id));
+    winners.sort();
+    if (known) add(QT_TRANSLATE_NOOP("StageCard", "Can still be lost: %1 could win without it"), winners);
     return {{QStringLiteral("heading"),
              text(QT_TRANSLATE_NOOP("StageCard", "Entry %1 of term %2")).arg(ref.index).arg(ref.term)},
             {QStringLiteral("lines"), lines},
+            {QStringLiteral("summary"), known && !winners.isEmpty() ? lines.back() : QString()},
             {QStringLiteral("entries"), known ? 1 : 0},
             {QStringLiteral("inside"), QStringList()},
             {QStringLiteral("held"), false},
@@ -181,7 +200,18 @@ bool StageCard::refresh(const StageFrame& frame, Session& session, const std::ve
     const bool isArranged = frame.looks.arranged && flight && frame.held.contains(flight->message.key);
     if (frame.looks.sheet || frame.looks.scripted || isArranged || (entry && frame.hasEntryCard)) subject = {};
     QVariantMap now;
-    if (subject.index() != 0) {
+    if (subject.index() != 0 && !entry) {
+        updateDecision(frame, session.history());
+    } else {
+        m_decision = {};
+        m_reportKey.reset();
+    }
+    if (subject.index() != 0 && (entry ? frame.board != nullptr : isDockedIn(frame, *m_flight))) {
+        now = entry ? ofEntry(frame, *entry, session) : ofMessage(frame, *m_flight, session);
+        m_place = dockCard(frame, now);
+        m_sizes = {};
+        m_measured.clear();
+    } else if (subject.index() != 0) {
         now = entry ? ofEntry(frame, *entry, session) : ofMessage(frame, *m_flight, session);
         const bool resolvable = now.value(QStringLiteral("resolvable")).toBool();
         if (subject != m_subject || !m_place) {
@@ -212,9 +242,10 @@ void StageCard::resolve(const QString& how, Session& session) const {
     control::ResolveHeld action{{sender.toStdString(), key.counter, key.incarnation}, control::HeldAction::deliver};
     if (how == QLatin1String("drop")) action.action = control::HeldAction::drop;
     if (how == QLatin1String("duplicate")) action.action = control::HeldAction::duplicate;
-    const bool wasHeld = m_shown.value(QStringLiteral("held")).toBool();
+    const bool wasHeld = m_shown.value(QStringLiteral("held")).toBool(), wasDocked = isDocked();
     session.actions()->act(std::move(action));
-    if (!wasHeld) session.selection()->clear();  // the card would cover the messages that are still in flight
+    // A card in free space would cover the messages that are still in flight.
+    if (!wasHeld && !wasDocked) session.selection()->clear();
 }
 
 }  // namespace raftarium::gui

@@ -79,8 +79,10 @@ struct StageFrame {
     std::shared_ptr<const MatrixFrame> matrix;  // the board's logs
     const Palette* palette = nullptr;
     observe::TimeNs typicalFlightNs = 1'000'000;
-    bool crowded = false;       // so many writes are in flight that their labels would pile up
-    bool hasEntryCard = false;  // the caption's own card describes an entry
+    bool crowded = false;            // so many writes are in flight that their labels would pile up
+    bool hasEntryCard = false;       // the caption's own card describes an entry
+    bool showsChances = false;       // see RingStyle
+    bool cardCoversClients = false;  // a selected message's card has their place on the board
     bool reducedMotion = false;
     bool canAct = true;  // on the cluster; not on a recording
     bool clusterPaused = false;

@@ -128,6 +128,7 @@ void StageItem::frame() {
     input.corner = m_corner;
     input.options = session()->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
+    m_style.showsChances = m_showsChances;
     constexpr qreal kMinBoardWidth = 1100;
     const bool isGuided = m_style.looks.lesson || m_style.looks.scripted || m_style.looks.sheet;
     m_style.minBoardWidth = isGuided ? 0 : kMinBoardWidth * input.unit;
@@ -143,10 +144,14 @@ void StageItem::frame() {
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
     describeNodes();
-    const bool canClear = current.board != nullptr && current.canAct && !input.state->clients.empty();
+    if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
+    m_scene.frame().cardCoversClients = m_card.isDocked();
+    const bool canClear =
+        current.board != nullptr && current.canAct && !input.state->clients.empty() && !m_card.isDocked();
     const QRectF heading = canClear ? clientRowsOf(*current.board, 0).heading : QRectF();
     if (std::exchange(m_clientsHeading, heading) != heading) emit clientsHeadingChanged();
-    if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
+    const QRectF notes = current.board != nullptr ? current.board->notesHeading() : QRectF();
+    if (std::exchange(m_notesHeading, notes) != notes) emit notesHeadingChanged();
     if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
     redraw();
     if (const bool polled = isPolledCluster(*input.state); polled != m_polled) {
@@ -197,7 +202,7 @@ void StageItem::draw(ShapeList& shapes) {
     if (!hasFrame()) return;
     const Palette& palette = *m_scene.frame().palette;
     m_scene.drawLinksAndWalls(shapes);
-    if (const QVariantMap& card = m_card.shown(); card.value(QStringLiteral("resolvable")).toBool()) {
+    if (const QVariantMap& card = m_card.shown(); card.contains(QStringLiteral("anchor"))) {
         const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
         const QRectF place = m_card.place();
         // It ends under the card, which may be less high than its place.
@@ -210,6 +215,9 @@ void StageItem::draw(ShapeList& shapes) {
         shapes.line(pointer.p1(), pointer.p2(), 1.4 * m_shown.unit, palette.danger);
     m_missingTargets = m_scene.drawForeground(shapes).missingTargets;
     drawRingLabels(shapes, m_scene.frame());
+    if (m_card.isDocked())
+        for (const observe::ComparedEntry& entry : m_card.decision().compared)
+            drawComparedEntry(shapes, *m_scene.frame().matrix, entry);
     if (m_stroke.size() > 1) {
         shapes.polyline(m_stroke, 10 * m_shown.unit, withAlpha(palette.danger, 0.25F));
         // It divides the whole stage: that shows while it is drawn.

@@ -38,6 +38,9 @@ class StageItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
     // The line above the board's clients. It is empty unless there are clients that the user can clear.
     Q_PROPERTY(QRectF clientsHeading MEMBER m_clientsHeading NOTIFY clientsHeadingChanged)
+    // The room above the board's notes. It is empty if the stage has no board.
+    Q_PROPERTY(QRectF notesHeading MEMBER m_notesHeading NOTIFY notesHeadingChanged)
+    Q_PROPERTY(bool showsChances MEMBER m_showsChances NOTIFY roomChanged)  // of winning an election
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
     // The cluster is only polled, so neither messages nor log entries are visible.
     Q_PROPERTY(bool polled READ polled NOTIFY polledChanged)
@@ -95,6 +98,7 @@ signals:
     void looksChanged();
     void sceneChanged();
     void clientsHeadingChanged();
+    void notesHeadingChanged();
     void polledChanged();
     void notesChanged();
     void cardChanged();
@@ -134,9 +138,9 @@ private:
     std::vector<QPointF> m_stroke;
     Looks m_looks = 0;
     QSizeF m_corner{0, 0}, m_laidOutSize;
-    QRectF m_clientsHeading;
+    QRectF m_clientsHeading, m_notesHeading;
     qreal m_bottomReserve = 0, m_slowMotion = 0;
-    bool m_bare = false, m_polled = false, m_frameRequested = false;
+    bool m_bare = false, m_showsChances = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;
 };
 

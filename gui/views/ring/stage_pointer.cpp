@@ -71,8 +71,9 @@ QVariantMap StageItem::at(qreal x, qreal y) {
     if (!hasFrame()) return {};
     const QPointF point(x, y);
     const StageFrame& current = m_scene.frame();
-    const auto rows =
-        current.board == nullptr ? std::vector<QRectF>() : clientRowsOf(*current.board, current.clients.size()).rows;
+    const auto rows = current.board == nullptr || current.cardCoversClients
+                          ? std::vector<QRectF>()
+                          : clientRowsOf(*current.board, current.clients.size()).rows;
     for (std::size_t i = 0; i < m_shown.clients.size(); ++i)
         if (const ShownClient& client = current.clients[i];
             m_shown.clients[i].card.contains(point) || (i < rows.size() && rows[i].contains(point)))

@@ -103,13 +103,25 @@ QString valueOf(const observe::LogView& log) {
     return {};
 }
 
+const observe::LogEntry* carriedEntry(const observe::ClusterState& state, const observe::Message& message,
+                                      std::uint64_t index) {
+    const observe::NodeState* const sender = state.node(message.from);
+    const observe::LogEntry* const entry = sender != nullptr ? sender->log.find(index) : nullptr;
+    // An entry of a later term has overwritten the one that was sent.
+    return entry != nullptr && entry->term <= message.term ? entry : nullptr;
+}
+
+const observe::LogEntry* carriedWrite(const observe::ClusterState& state, const observe::Message& message) {
+    if (message.kind != observe::MessageKind::append) return nullptr;
+    for (std::uint64_t index = message.firstEntry + message.entryCount; index-- > message.firstEntry;)
+        if (const observe::LogEntry* entry = carriedEntry(state, message, index))
+            if (!valueLabel(*entry->operation).isEmpty()) return entry;
+    return nullptr;
+}
+
 QString valueOf(const observe::ClusterState& state, const observe::Message& message) {
-    if (message.kind != observe::MessageKind::append || message.entryCount == 0) return {};
-    const observe::NodeState* sender = state.node(message.from);
-    for (std::uint64_t index = message.firstEntry + message.entryCount; sender && index-- > message.firstEntry;)
-        if (const observe::LogEntry* entry = sender->log.find(index))
-            if (QString label = valueLabel(*entry->operation); !label.isEmpty()) return label;
-    return {};
+    const observe::LogEntry* const write = carriedWrite(state, message);
+    return write != nullptr ? valueLabel(*write->operation) : QString();
 }
 
 std::vector<ValueCell> valueCells(const observe::ClusterState& state, const StageLayout& layout) {

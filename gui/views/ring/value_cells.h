@@ -36,7 +36,11 @@ QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t pla
 QString valueLabel(const telemetry::Operation& operation);
 // Returns the label of the last write that the node has applied, or an empty string if its log does not show one.
 QString valueOf(const observe::LogView& log);
-// Returns the label of the last write in an append message, looked up in the sender's log.
+// These look up an append's entries in its sender's log. They return null if that log no longer has them.
+const observe::LogEntry* carriedEntry(const observe::ClusterState& state, const observe::Message& message,
+                                      std::uint64_t index);
+const observe::LogEntry* carriedWrite(const observe::ClusterState& state, const observe::Message& message);  // the last
+// Returns the label of that write.
 QString valueOf(const observe::ClusterState& state, const observe::Message& message);
 
 // What a cell says: the write, or less of it if that is too long. Any other entry shows its term.

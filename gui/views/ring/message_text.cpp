@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/ring/message_text.h"
+
+#include "cluster/telemetry/operation_text.h"
+#include "gui/views/ring/value_cells.h"
+
+#include <QCoreApplication>
+
+namespace raftarium::gui {
+
+QString carriedEntriesText(const observe::ClusterState& state, const observe::Message& message) {
+    if (message.entryCount == 0 || message.kind != observe::MessageKind::append) return {};
+    const std::uint64_t last = message.firstEntry + message.entryCount - 1;
+    const observe::LogEntry* const write = carriedWrite(state, message);
+    const observe::LogEntry* const entry = write != nullptr ? write : carriedEntry(state, message, last);
+    const QString summary =
+        entry != nullptr ? QString::fromStdString(summaryOf(*entry->operation)) : QStringLiteral("…");
+    if (message.entryCount == 1) return QCoreApplication::translate("StageCard", "Entry %1: %2").arg(last).arg(summary);
+    return QCoreApplication::translate("StageCard", "Entries %1 to %2, including %3")
+        .arg(QString::number(message.firstEntry), QString::number(last), summary);
+}
+
+QStringList messageFieldTexts(const observe::Message& message) {
+    using Kind = observe::MessageKind;
+    QStringList fields;
+    if (message.term != 0) fields << QCoreApplication::translate("StageCard", "Term %1").arg(message.term);
+    const QString index = QString::number(message.index), logTerm = QString::number(message.logTerm);
+    if (message.kind == Kind::append)
+        fields << QCoreApplication::translate("StageCard", "Follows entry %1 of term %2").arg(index, logTerm);
+    else if (message.kind == Kind::voteRequest || message.kind == Kind::preVoteRequest)
+        fields << QCoreApplication::translate("StageCard", "Log ends at entry %1 of term %2").arg(index, logTerm);
+    else if (message.kind == Kind::appendAck && message.index != 0)
+        fields << QCoreApplication::translate("StageCard", "Log matches up to entry %1").arg(index);
+    else if (message.kind == Kind::appendReject)
+        fields << QCoreApplication::translate("StageCard", "No match at entry %1; try %2 or earlier")
+                      .arg(index, QString::number(message.rejectHint));
+    if (message.kind == Kind::append || message.kind == Kind::heartbeat)
+        fields << QCoreApplication::translate("StageCard", "Commit index %1").arg(message.commit);
+    return fields;
+}
+
+QString verdictText(observe::MessageVerdict verdict, observe::MessageKind kind, const QString& receiver,
+                    bool hasArrived) {
+    // To say that a rejection was accepted would sound like the opposite.
+    const bool isRejection = kind == observe::MessageKind::voteRefused || kind == observe::MessageKind::appendReject;
+    if (isRejection && verdict == observe::MessageVerdict::accepted)
+        return hasArrived ? QCoreApplication::translate("StageCard", "%1 acted on it").arg(receiver)
+                          : QCoreApplication::translate("StageCard", "If it arrived now: acted on");
+    switch (verdict) {
+        case observe::MessageVerdict::accepted:
+            return hasArrived ? QCoreApplication::translate("StageCard", "%1 accepted it").arg(receiver)
+                              : QCoreApplication::translate("StageCard", "If it arrived now: accepted");
+        case observe::MessageVerdict::rejected:
+            return hasArrived ? QCoreApplication::translate("StageCard", "%1 rejected it").arg(receiver)
+                              : QCoreApplication::translate("StageCard", "If it arrived now: rejected");
+        case observe::MessageVerdict::ignored:
+            return hasArrived ? QCoreApplication::translate("StageCard", "%1 ignored it").arg(receiver)
+                              : QCoreApplication::translate("StageCard", "If it arrived now: ignored");
+        case observe::MessageVerdict::lost:
+            return QCoreApplication::translate("StageCard", "Cannot arrive: %1 is down").arg(receiver);
+        case observe::MessageVerdict::unknown:
+            break;
+    }
+    return {};
+}
+
+}  // namespace raftarium::gui
