@@ -56,7 +56,11 @@ public:
         for (int step = 0; step < 12; ++step) apply(control::StepClock{});
         for (int move = 0; move < 60; ++move) playMove();
         apply(control::StopClock{});
-        if (m_nodes.size() == 1) apply(control::StartAll{});  // after a wipe, there would be no WAL to compare
+        // Wipes may have deleted the data of all nodes, and there would be no WAL to compare.
+        const auto hasData = [](const control::NodeSpec& node) {
+            return QDir(QString::fromStdString(node.dataDir + "/member/wal")).exists();
+        };
+        if (std::ranges::none_of(cluster->status().spec.nodes, hasData)) apply(control::StartAll{});
         stopClients();
         return {};
     }
