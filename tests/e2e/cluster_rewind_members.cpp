@@ -206,6 +206,30 @@ private slots:
         QVERIFY(!control::readSpec(directory)->nodes.back().rejoinsAsLearner);
     }
 
+    void aNodeThatIsStartedDuringItsWipeDoesNotKeepItsOldId() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin({.name = "demo", .nodes = 5}));
+        const std::string leader = fixture.leaderAmong(fixture.up());
+        const std::string wiped = fixture.others({leader}).front(), lagging = fixture.others({leader}).back();
+        // The isolated node cannot publish its name, so its member looks like one that has never started.
+        QVERIFY(fixture.apply(control::Partition{{{wiped}}}));
+        VERIFY_OK(fixture.perform(control::WipeNode{wiped}));
+        QVERIFY(fixture.awaitQuiet());
+        QVERIFY(fixture.apply(control::Partition{{{wiped}, {lagging}}}));
+        const std::uint64_t oldId = fixture.nodeOf(wiped).id;
+
+        QVERIFY(fixture.beginAction(control::WipeNode{wiped}));
+        QVERIFY(fixture.hurryUntil([&] { return fixture.up().size() == 4; }));
+        QVERIFY(fixture.apply(control::StartNode{wiped}));
+        QCOMPARE(fixture.up().size(), std::size_t{5});
+        VERIFY_OK(fixture.finishAction());
+        QVERIFY(fixture.nodeOf(wiped).id != oldId);
+        QVERIFY(fixture.apply(control::HealAll{}) && fixture.awaitEverywhere("1"));
+        const base::Nanoseconds healedNs = fixture.now();
+        QVERIFY(fixture.awaitQuiet() && !fixture.past().cutoff);
+        VERIFY_OK(fixture.cluster->rewind({healedNs}));
+    }
+
     void theLastNodeStartsAnewAfterAWipe() {
         ChangingCluster fixture;
         QVERIFY(fixture.begin({.name = "demo", .nodes = 2}));

@@ -144,7 +144,7 @@ private:
         }
     }
 
-    // Returns once the change is an input of the run, or has been rejected.
+    // Returns once the change is an input of the run, or has been rejected. After a cutoff, there are no inputs.
     void beginChange(const control::Action& change) {
         const auto countBegun = [&] {
             const control::ClockDriver::Hold hold(supervisor().clockDriver());
@@ -153,7 +153,8 @@ private:
         const auto before = countBegun();
         const std::future<void>& applied =
             m_changes.emplace_back(std::async(std::launch::async, [this, change] { apply(change); }));
-        while (applied.wait_for(std::chrono::milliseconds(1)) != std::future_status::ready && countBegun() == before) {
+        while (applied.wait_for(std::chrono::milliseconds(1)) != std::future_status::ready && countBegun() == before &&
+               cluster->clock()->isInLockstep()) {
         }
     }
 

@@ -259,6 +259,11 @@ base::Status Members::rejoin(std::size_t index) {
                                               "back: {1}; wipe the node again to retry"),
                                {spec.name, textOf(added.error())}});
     }
+    // If somebody has started the node meanwhile, it may have taken its old ID from a member that lags behind.
+    if (m_table.at(index).spec.id != *added) {
+        if (auto ended = m_processes.awaitLeave(spec.name, {}); !ended) return ended;
+        if (auto deleted = deleteData(spec.dataDir); !deleted) return deleted;
+    }
     const auto written = m_table.changeSpec([&](ClusterSpec& changed) {
         for (NodeSpec& one : changed.nodes) {
             if (one.name != spec.name) continue;
