@@ -250,9 +250,7 @@ Verdict Checklist::onAcknowledgment() {
 
 // What is inferred about an etcd member may lag behind, so it does not say what that member compares. A node
 // with a disabled rule still reports that rule.
-bool reportsRules(const NodeState* node) {
-    return node != nullptr && node->known && node->has(Facet::rules) && !node->lacksRule;
-}
+bool reportsRules(const NodeState& node) { return node.known && node.has(Facet::rules) && !node.lacksRule; }
 
 }  // namespace
 }  // namespace message_decision
@@ -261,8 +259,9 @@ MessageDecision predictDecision(const History& history, const ClusterState& stat
                                 TimeNs nowNs) {
     using namespace message_decision;
     const NodeState* const receiver = state.node(message.to);
-    if (receiver != nullptr && receiver->process == ProcessState::stopped) return {{}, Verdict::lost, {}};
-    if (!reportsRules(receiver) || receiver->process != ProcessState::running) return {};
+    if (receiver == nullptr) return {};
+    if (receiver->process == ProcessState::stopped) return {{}, Verdict::lost, {}};
+    if (!reportsRules(*receiver) || receiver->process != ProcessState::running) return {};
     return Checklist(state, *receiver, message, predictRules(history, state, *receiver, message, nowNs)).decide();
 }
 
@@ -284,7 +283,7 @@ MessageDecision reportedDecision(const History& history, const Message& message,
     }
     const ClusterState before = history.stateBefore(firstEffect.value_or(arrival));
     const NodeState* const receiver = before.node(message.to);
-    if (!reportsRules(receiver)) return {};
+    if (receiver == nullptr || !reportsRules(*receiver)) return {};
     return Checklist(before, *receiver, message, std::move(rules)).decide();
 }
 
