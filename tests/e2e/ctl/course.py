@@ -141,14 +141,15 @@ class Shell:
         wanted, out = joined(self.on_free_ports(command.prints)), b""
         until = time.monotonic() + WITHIN_S
         os.set_blocking(process.stdout.fileno(), False)
+        signaled = False
         while time.monotonic() < until:
             piece = process.stdout.read()
             out += piece or b""
             if piece == b"" and process.poll() is not None:
                 break
-            if command.interrupted and wanted in joined(out.decode(errors="replace")):
+            if command.interrupted and not signaled and wanted in joined(out.decode(errors="replace")):
                 os.killpg(process.pid, signal.SIGINT)
-                command.interrupted = False
+                signaled = True
             time.sleep(0.005)
         else:
             os.killpg(process.pid, signal.SIGKILL)
@@ -156,7 +157,9 @@ class Shell:
         said = out.decode(errors="replace")
         if wanted not in joined(said):
             return f"prints, instead of {wanted!r}:\n{said}"
-        fails = "Error:" in wanted or INTERRUPT.search(command.prints) or process.returncode in (0, -signal.SIGINT)
+        # The signal kills a command that has no handler yet. One that has a handler says that it was interrupted.
+        reports_signal = signaled and "Error: interrupted" in said
+        fails = "Error:" in wanted or reports_signal or process.returncode in (0, -signal.SIGINT)
         return "" if fails or wanted else f"ends with {process.returncode}:\n{said}"
 
 
