@@ -31,6 +31,8 @@ struct LogView {
 
     static constexpr std::size_t kEntriesMax = 4096;
     const LogEntry* find(std::uint64_t index) const;
+    // Returns 0 if the log has no such entry, and nothing if it has one that is not known here.
+    std::optional<std::uint64_t> termAt(std::uint64_t index) const;
     friend bool operator==(const LogView&, const LogView&) = default;
 };
 

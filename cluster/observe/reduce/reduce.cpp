@@ -57,6 +57,12 @@ const LogEntry* LogView::find(std::uint64_t index) const {
     return &entries[index - entries.front().index];
 }
 
+std::optional<std::uint64_t> LogView::termAt(std::uint64_t index) const {
+    if (index == 0 || index > lastIndex) return 0;
+    const LogEntry* const entry = find(index);
+    return entry != nullptr ? std::optional(entry->term) : std::nullopt;
+}
+
 const NodeState* ClusterState::node(NodeId id) const {
     const auto it = nodes.find(id);
     return it == nodes.end() ? nullptr : &it->second;

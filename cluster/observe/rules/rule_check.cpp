@@ -15,12 +15,7 @@ struct LastEntry {
     std::optional<std::uint64_t> term, index;
 };
 // An entry's term is known while the entry is; that of an empty log is 0.
-std::optional<std::uint64_t> termAt(const LogView& log, std::uint64_t index) {
-    if (index == 0 || index > log.lastIndex) return 0;
-    if (const LogEntry* entry = log.find(index)) return entry->term;
-    return std::nullopt;
-}
-LastEntry lastOf(const LogView& log) { return {termAt(log, log.lastIndex), log.lastIndex}; }
+LastEntry lastOf(const LogView& log) { return {log.termAt(log.lastIndex), log.lastIndex}; }
 
 std::uint64_t countOf(const std::vector<NodeId>& voters, const std::vector<Progress>& progress, std::uint64_t index) {
     return static_cast<std::uint64_t>(std::count_if(voters.begin(), voters.end(), [&](NodeId voter) {
@@ -61,7 +56,7 @@ RuleCheck::Expected RuleCheck::expected(const RuleFired& fired, const Event& eve
     const bool told = seen.installing == 0;
     const LastEntry own = told ? lastOf(node.log) : LastEntry();
     const auto committed = told ? std::optional<std::uint64_t>(node.log.commitIndex) : std::nullopt;
-    const auto termThere = told ? termAt(node.log, first) : std::nullopt;
+    const auto termThere = told ? node.log.termAt(first) : std::nullopt;
     switch (fired.rule) {
         case Rule::oldTermIgnored:
         case Rule::staleAnswerIgnored:

@@ -15,12 +15,6 @@ namespace {
 using Rules = std::vector<RuleFired>;
 
 // As in the core, the term is 0 where the log has no entry.
-std::optional<std::uint64_t> termAtIndex(const LogView& log, std::uint64_t index) {
-    if (index == 0 || index > log.lastIndex) return 0;
-    const LogEntry* const entry = log.find(index);
-    return entry != nullptr ? std::optional(entry->term) : std::nullopt;
-}
-
 bool isFromLeader(const Message& message) {
     using enum MessageKind;
     return message.kind == append || message.kind == heartbeat || message.kind == snapshot;
@@ -66,7 +60,7 @@ Rules onVoteRequest(const History& history, const NodeState& node, const Message
                 {request.term, entersTerm ? 0 : node.votedFor, request.from, entersTerm ? 0 : node.leader,
                  entersTerm ? request.term : node.term, request.preVote ? 1U : 0U}))
         return rules;
-    if (const auto lastTerm = termAtIndex(node.log, node.log.lastIndex))
+    if (const auto lastTerm = node.log.termAt(node.log.lastIndex))
         passes(Rule::logUpToDate, {request.logTerm, request.index, *lastTerm, node.log.lastIndex, request.from});
     return rules;
 }
@@ -92,21 +86,21 @@ std::optional<std::uint64_t> termInAppend(const ClusterState& state, const Messa
     const std::uint64_t last = append.index + append.entryCount;
     if (index == last || append.logTerm == append.lastEntryTerm) return append.lastEntryTerm;
     const NodeState* const sender = state.node(append.from);
-    if (sender == nullptr || termAtIndex(sender->log, last) != append.lastEntryTerm) return std::nullopt;
-    return termAtIndex(sender->log, index);
+    if (sender == nullptr || sender->log.termAt(last) != append.lastEntryTerm) return std::nullopt;
+    return sender->log.termAt(index);
 }
 
 Rules onAppend(const ClusterState& state, const LogView& log, const Message& append) {
     if (append.index < log.commitIndex) return {{Rule::committedStays, {append.index, log.commitIndex}}};
     // A snapshot may have replaced the last committed entry, which every later leader has too.
     const bool isReplaced = append.index == log.commitIndex && append.index < log.firstIndex;
-    const auto ownTerm = isReplaced ? std::optional(append.logTerm) : termAtIndex(log, append.index);
+    const auto ownTerm = isReplaced ? std::optional(append.logTerm) : log.termAt(append.index);
     if (!ownTerm) return {};
     Rules rules{{Rule::logMatching, {append.index, append.logTerm, *ownTerm, log.lastIndex, append.from}}};
     if (outcomeOf(Rule::logMatching, rules.front().values) != RuleOutcome::passed) return rules;
     const std::uint64_t last = append.index + append.entryCount;
     for (std::uint64_t index = append.index + 1; index <= std::min(last, log.lastIndex); ++index) {
-        const auto own = termAtIndex(log, index), sent = termInAppend(state, append, index);
+        const auto own = log.termAt(index), sent = termInAppend(state, append, index);
         if (!own || !sent) return {};
         if (own == sent) continue;
         rules.push_back({Rule::conflictTruncated, {index, *own, *sent, log.lastIndex}});
@@ -144,7 +138,7 @@ Rules onAcknowledgment(const NodeState& leader, const Progress& progress, const 
     const auto count = std::ranges::count_if(matches, [index](std::uint64_t match) { return match >= index; });
     rules.push_back({Rule::majorityCommits, {index, static_cast<std::uint64_t>(count), needed}});
     if (!reachesMajority) return rules;
-    const auto term = termAtIndex(leader.log, index);
+    const auto term = leader.log.termAt(index);
     if (!term) return {};
     rules.push_back({Rule::commitOwnTermOnly, {index, *term, leader.term}});
     return rules;
