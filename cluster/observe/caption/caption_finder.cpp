@@ -69,6 +69,7 @@ enum class Rank : std::uint8_t {
     routine,       // an entry or a granted vote moves on
     echo,          // of the user's click on a message
     decision,      // a node rejects, ignores or postpones something
+    commit,        // by a leader
     other,
 };
 
@@ -81,7 +82,7 @@ Rank rankOf(const Event& event, const ClusterState& state) {
         return isAction(*action, "resolveHeld") ? Rank::echo : Rank::other;
     if (std::holds_alternative<MessageDropped>(event.kind)) return Rank::echo;
     if (std::holds_alternative<CommitAdvanced>(event.kind))
-        return state.node(event.node) != nullptr && state.node(event.node)->role == Role::leader ? Rank::other
+        return state.node(event.node) != nullptr && state.node(event.node)->role == Role::leader ? Rank::commit
                                                                                                  : Rank::commitNotice;
     return (kindSetOf(event) & kindSet<LogAppended, WalSynced, ProgressChanged>()) != 0 ? Rank::routine : Rank::other;
 }
@@ -89,14 +90,14 @@ Rank rankOf(const Event& event, const ClusterState& state) {
 // Returns whether the caption of `earlier` replaces the one that was found after it.
 bool outranks(const Event& earlier, const ClusterState& state, Rank later, TimeNs laterNs) {
     const Rank rank = rankOf(earlier, state);
-    const bool isCommit = rank == Rank::other && std::holds_alternative<CommitAdvanced>(earlier.kind);
     const bool isSameMoment = laterNs - earlier.atNs <= kBurstNs;
-    if (later == Rank::commitNotice) return rank != later && (isSameMoment || (rank >= Rank::decision && !isCommit));
+    if (later == Rank::commitNotice)
+        return rank != later && (isSameMoment || rank == Rank::decision || rank == Rank::other);
     if (!isSameMoment || rank <= later) return false;
     // A duplicate has the same effects as a single delivery, so its echo comes before theirs.
     if (rank == Rank::echo)
         return std::holds_alternative<ActionTaken>(earlier.kind) && laterNs - earlier.atNs <= kMomentNs;
-    return rank == Rank::decision || (isCommit && later == Rank::decision);
+    return rank == Rank::decision || (rank == Rank::commit && later == Rank::decision);
 }
 
 // During a pause, all inputs are in one moment, and each ends the competition of the captions before it.
@@ -243,8 +244,7 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
             if (found && rank != Rank::commitNotice && found->atNs - event.atNs > kBurstNs) return false;
             if (mayPrecedeExit(state, event, nowNs)) return true;
             const bool competes = !found || outranks(event, state, rank, found->atNs);
-            const bool endsNotice = found && rank == Rank::commitNotice && rankOf(event, state) == Rank::other &&
-                                    std::holds_alternative<CommitAdvanced>(event.kind);
+            const bool endsNotice = rank == Rank::commitNotice && rankOf(event, state) == Rank::commit;
             if (competes) {
                 const captions::Context context{history, state, event, busy};
                 auto caption =
@@ -255,7 +255,7 @@ FrameCaption CaptionFinder::at(const History& history, const ClusterState& state
                     rank = rankOf(event, state);
                 }
             }
-            const bool isSettled = found && (rank == Rank::other || endsNotice || isInput(event));
+            const bool isSettled = found && (rank >= Rank::commit || endsNotice || isInput(event));
             return !isSettled && !isClusterReset(event);
         });
     return found ? *found : FrameCaption{stateWithFindings(history, state, nowNs)};
