@@ -82,6 +82,16 @@ void TimelineView::term(TimeNs at, std::uint64_t term, NodeId leader) {
     m_terms.push_back({at, 0, term, leader});
 }
 
+// Without PreVote, an isolated node goes through terms that the others never see.
+bool TimelineView::isCutOff(NodeId node) const {
+    const auto cutsOf = [this](NodeId id) { return m_cut.contains(id) ? m_cut.at(id) : 0; };
+    const auto isBetterConnected = [&](const auto& lane) {
+        return !lane.second.empty() && lane.second.back().process == ProcessState::running &&
+               cutsOf(lane.first) < cutsOf(node);
+    };
+    return 2 * std::ranges::count_if(m_lanes, isBetterConnected) > std::ssize(m_lanes);
+}
+
 void TimelineView::leaderGone(TimeNs at, NodeId node) {
     if (m_terms.empty() || m_terms.back().leader != node) return;
     TermSpan& last = m_terms.back();
@@ -135,8 +145,9 @@ void TimelineView::addFullState(const Event& event, const FullState& full, RoleS
     now.role = full.role;
     now.term = full.term;
     now.known = !full.evidence.isEmpty();
-    term(event.atNs, now.term, full.role == Role::leader ? event.node : unlessStopped(full.leader, m_lanes));
     cuts(event.atNs, event.node, full.faults);
+    const NodeId leader = full.role == Role::leader ? event.node : unlessStopped(full.leader, m_lanes);
+    if (leader != 0 || !isCutOff(event.node)) term(event.atNs, now.term, leader);
 }
 
 void TimelineView::addRole(const Event& event, const RoleChanged& change, RoleSpan& now) {
@@ -155,7 +166,7 @@ void TimelineView::addRole(const Event& event, const RoleChanged& change, RoleSp
     const TermSpan before = m_terms.empty() ? TermSpan{} : m_terms.back();
     const NodeId leader = change.role == Role::leader ? event.node : unlessStopped(change.leader, m_lanes);
     if (leader == 0 && change.term == before.term && isUnseen(before.leader)) leaderGone(at, before.leader);
-    term(at, change.term, leader);
+    if (leader != 0 || !isCutOff(event.node)) term(at, change.term, leader);
     const bool isNews = change.term >= before.term && (change.term > before.term || leader != before.leader);
     if (change.role == Role::leader || (isNews && isUnseen(leader))) tick(event, TickKind::election);
 }
@@ -213,7 +224,7 @@ void TimelineView::add(const Event& event) {
         addRole(event, *role, now);
     } else if (const auto* seen = std::get_if<TermChanged>(&event.kind)) {
         now.term = seen->term;
-        term(at, seen->term, 0);
+        if (!isCutOff(event.node)) term(at, seen->term, 0);
     } else if (const auto* process = std::get_if<ProcessChanged>(&event.kind)) {
         addProcess(event, process->state, first, now);
     } else if (std::holds_alternative<StreamEnded>(event.kind)) {

@@ -73,6 +73,7 @@ private:
     void action(TimeNs at, const ActionTaken& taken);
     void tick(const Event& event, TickKind kind);
     void term(TimeNs at, std::uint64_t term, NodeId leader);
+    bool isCutOff(NodeId node) const;
     void leaderGone(TimeNs at, NodeId node);
     void cuts(TimeNs at, NodeId node, const std::vector<LinkFaults>& links);
     void trouble(TimeNs at, NodeId node, bool ofProcess, bool is);

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what a beginner sees: the caption, the step buttons and the values on the stage.
+#include "cluster/observe/leadership.h"
 #include "cluster/telemetry/old_summaries.h"
 #include "gui/app/classroom/caption.h"
-#include "gui/app/header/leadership.h"
 #include "gui/views/ring/layout_search.h"
 #include "gui/views/ring/value_cells.h"
 #include "tests/gui/current_test.h"

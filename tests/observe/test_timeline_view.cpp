@@ -20,6 +20,7 @@ class TestTimelineView : public QObject {
 private slots:
     void termsAndLeaders();
     void aRestoredClusterStartsItsTermsAgain();
+    void anIsolatedNodesTermsDoNotEndTheLeaders();
     void lanesFollowTheNode();
     void faultSpans();
     void actionsAreMarks();
@@ -58,6 +59,22 @@ void TestTimelineView::aRestoredClusterStartsItsTermsAgain() {
     QCOMPARE(view.resets(), std::vector<TimeNs>{40});
     QCOMPARE(view.terms().back().term, 2U);
     QCOMPARE(view.terms().back().leader, 2U);
+}
+
+void TestTimelineView::anIsolatedNodesTermsDoNotEndTheLeaders() {
+    TimelineView view;
+    const auto cut = [](NodeId from, NodeId to) { return LinkFaults{from, to, true, 0, 0, 0, 0, false}; };
+    for (NodeId id = 1; id <= 3; ++id)
+        view.add({10, id, 1, RoleChanged{id == 1 ? Role::leader : Role::follower, 2, 1}});
+    for (NodeId id = 1; id <= 2; ++id) view.add({20, id, 2, FaultsChanged{{cut(id, 3)}}});
+    view.add({20, 3, 2, FaultsChanged{{cut(3, 1), cut(3, 2)}}});
+    view.add({30, 3, 3, TermChanged{7, 2, 3}});
+    view.add({30, 3, 4, RoleChanged{Role::candidate, 7, 0}});
+    QCOMPARE(view.terms().size(), 1U);
+    view.add({40, 2, 3, RoleChanged{Role::leader, 3, 2}});
+    QCOMPARE(view.terms().back().leader, 2U);
+    view.add({50, 2, 4, TermChanged{7, 3, 3}});
+    QCOMPARE(view.terms().back().term, 7U);
 }
 
 void TestTimelineView::lanesFollowTheNode() {

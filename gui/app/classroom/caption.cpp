@@ -4,7 +4,7 @@
 #include "gui/app/classroom/caption.h"
 
 #include "cluster/observe/availability.h"
-#include "gui/app/header/leadership.h"
+#include "cluster/observe/leadership.h"
 #include "gui/session/models/quorum.h"
 
 #include <algorithm>
@@ -38,7 +38,7 @@ QString textOf(const Session& session) {
     const observe::FrameCaption& caption = session.frameCaption();
     if (caption.atNs != 0 || observe::areFaultsKnown(view)) return FeedModel::translated(caption.text);
     const Voters voters = votersOf(view);
-    const Leadership who = leadershipOf(view);
+    const observe::Leadership who = leadershipOf(view);
     if (lacksMemberList(view))
         return Caption::tr("There may be more members: the list is not available through this proxy or to this user.");
     if (voters.all == 0) return {};
@@ -103,7 +103,7 @@ void Caption::refresh() {
     if (shown && m_seen == session()->viewCount() && m_caption == session()->frameCaption()) return;
     m_seen = shown ? session()->viewCount() : 0;
     m_caption = session()->frameCaption();
-    const Leadership who = shown ? leadershipOf(session()->view()) : Leadership();
+    const observe::Leadership who = shown ? leadershipOf(session()->view()) : observe::Leadership();
     const auto now = std::tuple(shown ? textOf(*session()) : QString(), shown && m_caption.atNs != 0,
                                 session()->roster()->nameOf(who.leader), who.term, who.known);
     auto members = std::tie(m_text, m_isEvent, m_leader, m_term, m_leaderKnown);

@@ -4,6 +4,7 @@
 #include "gui/session/models/session.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/observe/leadership.h"
 #include "gui/session/models/api_endpoints.h"
 #include "gui/session/models/entry_outcomes.h"
 #include "gui/session/models/on_pool.h"
@@ -362,7 +363,8 @@ void Session::advance(qreal seconds) {
     if (m_phase == Live && m_time.clock()->rewinds() == m_rewinds) followLiveEdge(!skipsText);
     const bool changed = refresh(seconds, eventsCame);
     if (!skipsText)
-        m_summary.refresh(*m_view, m_roster.nameOf(m_view->leader), m_history->live().revision, m_player.past());
+        m_summary.refresh(*m_view, m_roster.nameOf(observe::leadershipOf(*m_view).leader), m_history->live().revision,
+                          m_player.past());
     if (changed || moves) emit frameAdvanced();
     if (eventsCame) m_invariants.refresh(m_phase == Live);
 }

@@ -92,7 +92,7 @@ QByteArray stateJson(const Session& session, const QJsonObject& window) {
     QJsonObject state{{QStringLiteral("cluster"), session.clusterName()},
                       {QStringLiteral("phase"), QLatin1String(phases[session.phase()])},
                       {QStringLiteral("mode"), QLatin1String(modes[session.player()->mode()])},
-                      {QStringLiteral("term"), static_cast<qint64>(session.summary()->term())},
+                      {QStringLiteral("term"), static_cast<qint64>(session.view().term)},
                       {QStringLiteral("leader"), session.summary()->leaderName()},
                       {QStringLiteral("commit"), static_cast<qint64>(session.summary()->commitIndex())},
                       {QStringLiteral("revision"), static_cast<qint64>(session.summary()->revision())},

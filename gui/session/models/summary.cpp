@@ -5,6 +5,7 @@
 
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/pace.h"
+#include "cluster/observe/leadership.h"
 #include "gui/session/models/text/pace_text.h"
 
 #include <QStringList>
@@ -26,7 +27,7 @@ void Summary::clear() {
 void Summary::refresh(const observe::ClusterState& view, const QString& leaderName, std::int64_t newestRevision,
                       bool past) {
     Shown now;
-    now.term = view.term;
+    now.term = observe::leadershipOf(view).term;
     now.commit = view.commitIndex;
     now.revision = view.revision;
     now.newestRevision = newestRevision;

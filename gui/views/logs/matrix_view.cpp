@@ -3,6 +3,7 @@
 
 #include "gui/views/logs/matrix_view.h"
 
+#include "cluster/observe/leadership.h"
 #include "gui/kit/glyphs/node_knowledge.h"
 
 #include <algorithm>
@@ -61,7 +62,9 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<View
         return found == view.nodes.end() ? nullptr : &*found;
     };
     // The other logs cannot be compared with a leader whose log is not visible.
-    if (hasFacet(find(state.leader), observe::Facet::log)) view.leader = find(state.leader);
+    if (const observe::NodeState* leader = find(observe::leadershipOf(state).leader);
+        hasFacet(leader, observe::Facet::log))
+        view.leader = leader;
     view.names = members;
     for (const auto& [id, node] : state.nodes)
         if (!find(id) && !node.name.empty()) view.names.push_back({id, QString::fromStdString(node.name)});

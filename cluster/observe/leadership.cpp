@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/app/header/leadership.h"
+#include "cluster/observe/leadership.h"
 
 #include <algorithm>
 
-namespace raftarium::gui {
+namespace raftarium::observe {
 
 namespace {
 
-using observe::ProcessState;
-
 // The last known role of a stopped or unreachable node says nothing about the present.
-bool hasCurrentRole(const observe::NodeState& node) {
-    return node.has(observe::Facet::role) && node.process != ProcessState::stopped &&
-           node.process != ProcessState::unreachable;
+bool hasCurrentRole(const NodeState& node) {
+    return node.has(Facet::role) && node.process != ProcessState::stopped && node.process != ProcessState::unreachable;
 }
 
-bool isLeaderKnown(const observe::ClusterState& state) {
+bool isLeaderKnown(const ClusterState& state) {
     bool allDown = !state.nodes.empty();
     for (const auto& [id, node] : state.nodes) {
         if (node.left) continue;
@@ -29,14 +26,14 @@ bool isLeaderKnown(const observe::ClusterState& state) {
 
 }  // namespace
 
-Leadership leadershipOf(const observe::ClusterState& state) {
+Leadership leadershipOf(const ClusterState& state) {
     if (!isLeaderKnown(state)) return {0, state.term, false};
     const auto& voters = state.configuration.voters;
     for (const auto& [id, node] : state.nodes) {
-        if (node.left || node.role != observe::Role::leader || !hasCurrentRole(node)) continue;
+        if (node.left || node.role != Role::leader || !hasCurrentRole(node)) continue;
         const auto followers =
-            std::count_if(voters.begin(), voters.end(), [&, leader = id, term = node.term](observe::NodeId voter) {
-                const observe::NodeState* other = state.node(voter);
+            std::count_if(voters.begin(), voters.end(), [&, leader = id, term = node.term](NodeId voter) {
+                const NodeState* other = state.node(voter);
                 return other && hasCurrentRole(*other) && other->term == term &&
                        (voter == leader || other->leader == leader);
             });
@@ -45,4 +42,4 @@ Leadership leadershipOf(const observe::ClusterState& state) {
     return {state.leader, state.term};
 }
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::observe
