@@ -196,7 +196,7 @@ void Loop::release(std::vector<GatedMessage>& messages) {
 
 void Loop::stepReceived(GatedMessage& message) {
     const raft::MessageType type = message.message.type;
-    m_stepEvents.addMessage(message.message);
+    m_stepEvents.addMessage(message.message, m_raft.core().term());
     addToDigest(message.message);
     if (type == raft::MessageType::prop || type == raft::MessageType::readIndex)
         m_outgoing.clientsWaitAt(message.message.from);
@@ -236,7 +236,7 @@ void Loop::failLogLost(std::uint64_t leader, raft::Index counted) {
 void Loop::send(std::vector<raft::Message>& messages) {
     for (raft::Message& message : messages) {
         if (message.to == 0 || message.to == m_start.nodeId) continue;
-        m_stepEvents.addMessage(message);
+        m_stepEvents.addMessage(message, message.term);
         addToDigest(message);
         if (message.type == raft::MessageType::heartbeat) watchHeartbeat(message.to);
         if (message.type == raft::MessageType::snap) {

@@ -18,15 +18,17 @@ namespace raftarium::node {
 class StepEvents {
 public:
     // The message was sent or has arrived. Heartbeats, empty appends and acknowledgments keep flowing when nothing
-    // happens, so they are visible only through a change of state, or if they confirm a read.
-    void addMessage(const raft::Message& message) {
+    // happens, so they are visible only through a change of state, if they confirm a read, or if the node ignores them
+    // because they are from before its `term`.
+    void addMessage(const raft::Message& message, raft::Term term) {
         using enum raft::MessageType;
         ++m_messages;
         const bool isHeartbeat = message.type == heartbeat || message.type == heartbeatResp;
         const bool isRoutine = (isHeartbeat && message.context.size() == 0) ||
                                (message.type == app && message.entries.empty()) ||
                                (message.type == appResp && !message.reject);
-        if (!isRoutine) ++m_visible;
+        const bool isOutdated = message.type != heartbeatResp && message.term != 0 && message.term < term;
+        if (!isRoutine || isOutdated) ++m_visible;
     }
     void addLoss(const telemetry::Message& message) {  // of a message that was in flight
         using enum telemetry::MessageKind;
