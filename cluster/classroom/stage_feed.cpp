@@ -4,6 +4,7 @@
 #include "cluster/classroom/stage_feed.h"
 
 #include "cluster/observe/earlier.h"
+#include "cluster/observe/rules/rule_book.h"
 #include "cluster/observe/trace/event_writer.h"
 #include "cluster/observe/trace/trace_in_memory.h"
 #include "cluster/page/browser_encoding.h"
@@ -16,7 +17,7 @@ bool isRoutineMessage(const observe::Message& message) {
     return message.kind == observe::MessageKind::heartbeat || message.kind == observe::MessageKind::heartbeatAck;
 }
 
-// Drops the heartbeats, and the reports of fired rules, which no view draws.
+// Drops the heartbeats, and the reports of checks that passed. A rejection is kept, because it has a caption.
 void dropRoutineEvents(std::vector<observe::Event>& events, observe::TimeNs beforeNs) {
     // A heartbeat that a full state lists as held would stay so forever, because its arrival is dropped too.
     for (observe::Event& event : events) {
@@ -31,8 +32,10 @@ void dropRoutineEvents(std::vector<observe::Event>& events, observe::TimeNs befo
         const auto isRoutine = []<typename Kind>(const Kind& kind) {
             if constexpr (requires { kind.message.kind; })
                 return isRoutineMessage(kind.message);
+            else if constexpr (std::is_same_v<Kind, observe::RuleFired>)
+                return observe::outcomeOf(kind.rule, kind.values) == observe::RuleOutcome::passed;
             else
-                return std::is_same_v<Kind, observe::RuleFired>;
+                return false;
         };
         return event.atNs < beforeNs && std::visit(isRoutine, event.kind);
     });
