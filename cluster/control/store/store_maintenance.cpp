@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the lease and maintenance actions of StoreActions.
+#include "cluster/base/api_error.h"
 #include "cluster/control/store/servers.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
@@ -28,7 +29,12 @@ StoreActions::Outcome StoreActions::perform(const Compact& action) const {
         if (!status) return status.error();
         revision = status->header.revision;
     }
-    return outcomeAt((*client)->compact(revision, true));
+    const auto compacted = (*client)->compact(revision, true);
+    if (!compacted && action.revision == 0 && isApiError(compacted.error(), base::ApiError::compacted))
+        return base::sayError(
+            compacted.error().code,
+            {RAFTARIUM_TEXT("Control", "the store is already compacted up to its current revision {0}"), {revision}});
+    return outcomeAt(compacted);
 }
 
 StoreActions::Outcome StoreActions::perform(const Defragment& action) const {
