@@ -13,7 +13,7 @@
 
 namespace raftarium::gui {
 
-// The timeline has a span for each role; a term or a short silence may have cut it.
+// The timeline has a span for each role and term; a short silence may have cut it.
 QString NodeView::sinceText(const observe::NodeState& node) const {
     const auto& lanes = session()->timeline().lanes();
     const auto lane = lanes.find(node.id);
@@ -22,10 +22,8 @@ QString NodeView::sinceText(const observe::NodeState& node) const {
     std::optional<observe::TimeNs> since;
     for (auto span = lane->second.rbegin(); span != lane->second.rend(); ++span) {
         if (span->fromNs > now) continue;
-        const bool same =
-            span->process == node.process &&
-            (node.process != observe::ProcessState::running ||
-             (span->role == node.role && (node.role != observe::Role::leader || span->term == node.term)));
+        const bool same = span->process == node.process && (node.process != observe::ProcessState::running ||
+                                                            (span->role == node.role && span->term == node.term));
         if (!same) break;
         since = span->fromNs;
     }
