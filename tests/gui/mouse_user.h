@@ -125,6 +125,11 @@ public:
         return {};
     }
 
+    gui::Card selectionCard() const {
+        const auto& placed = stage().scene().selectionCard();
+        return placed ? placed->layout.card() : gui::Card();
+    }
+
     void useLanguage(const QString& name) { m_language.use(name); }
 
     // Checks both themes and languages, and saves the pictures if RAFTARIUM_SCREENSHOTS names a folder.

@@ -209,8 +209,18 @@ void TestStage::strokeSplitsTheRing() {
     const QPointF dot[] = {{450, 300}, {452, 301}};
     QVERIFY(split(dot, layout, {900, 700}).empty());
     const std::vector<std::vector<std::size_t>> all{{0, 1, 2, 3, 4}}, three{{0, 4}, {3}, {1, 2}};
-    QCOMPARE(refine(all, halves).size(), std::size_t{2});
-    QCOMPARE(refine(three, halves).size(), std::size_t{3});
+    QCOMPARE(refine(all, halves, down, layout).size(), std::size_t{2});
+    QCOMPARE(refine(three, halves, down, layout).size(), std::size_t{3});
+
+    // A line that is drawn between two nodes of one side leaves the other side whole, although it points at it.
+    const auto between = [&layout](std::size_t a, std::size_t b) {
+        return (layout.places[a].centre + layout.places[b].centre) / 2;
+    };
+    const QPointF way = (between(1, 2) - between(3, 4)) / 10;
+    const QPointF shortLine[] = {between(3, 4) - way, between(3, 4) + way};
+    auto sides = refine({{0, 3, 4}, {1, 2}}, split(shortLine, layout, {900, 700}), shortLine, layout);
+    std::ranges::sort(sides);
+    QCOMPARE(sides, (std::vector<std::vector<std::size_t>>{{0, 4}, {1, 2}, {3}}));
 }
 
 void TestStage::groupsFollowTheCuts() {

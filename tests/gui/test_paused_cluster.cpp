@@ -120,7 +120,7 @@ private slots:
         QVERIFY(exploreAndPause(user));
         const QString leader = workingLeader(user), follower = followersOf(user, leader).front();
         const std::uint64_t last = nodeOf(user, leader).log.lastIndex;
-        const auto verdict = [&user] { return user.stage().card().value("verdict").toString(); };
+        const auto verdict = [&user] { return user.selectionCard().verdict; };
         for (const bool isSecond : {false, true}) {
             QVERIFY(user.click("barWrite"));
             AWAIT(inFlight(user, MessageKind::append).size() == (isSecond ? 7 : 4));
@@ -131,13 +131,14 @@ private slots:
             AWAIT(!inFlight(user, MessageKind::append).contains(follower) && verdict().isEmpty());
         }
         const QString reason = QString("its log ends at %1").arg(last);
-        QVERIFY(user.control(reason) != nullptr);
-        QCOMPARE(user.stage().card().value("checks").toList().size(), 2);
+        AWAIT(user.stageShows(reason));
+        const auto isCheck = [](const gui::CardLine& line) { return line.mark != gui::CardLine::Mark::none; };
+        QCOMPARE(std::ranges::count_if(user.selectionCard().lines, isCheck), 2);
         VERIFY_LAYOUT("message-card");
 
         QVERIFY(user.click("Deliver"));
         AWAIT(verdict() == follower + " rejected it");
-        QVERIFY(user.control(reason) != nullptr && user.control("Deliver") == nullptr);
+        AWAIT(user.stageShows(reason) && user.control("Deliver") == nullptr);
         AWAIT_CAPTION(QString("%1 rejects %2's append, because %1 lacks the previous entry %3")
                           .arg(follower, leader)
                           .arg(last + 1));
@@ -156,7 +157,7 @@ private slots:
         const observe::NodeState& leader = nodeOf(user, workingLeader(user));
         const observe::EntryRef entry{.index = leader.log.lastIndex, .term = leader.term};
         const auto canBeLost = [&] {
-            return user.control("Can still be lost: " + followers.join(' ') + " could win without it") != nullptr;
+            return user.stageShows("Can still be lost: " + followers.join(", ") + " could win without it");
         };
         user.session().selection()->select(entry);
         AWAIT(canBeLost());
@@ -170,8 +171,8 @@ private slots:
         AWAIT(user.stageShows("cannot win: log behind"));
         VERIFY_LAYOUT("who-could-win");
         user.session().selection()->select(entry);
-        AWAIT(user.stage().card().value("heading").toString().startsWith("Entry"));
-        QVERIFY(user.stage().card().value("lines").toStringList().filter("lost").isEmpty());
+        AWAIT(user.selectionCard().title.startsWith("Entry"));
+        QVERIFY(!user.selectionCard().description().contains("lost"));
     }
 
     void aWriteOnAMajoritySurvivesWithoutItsAcknowledgments() {

@@ -76,7 +76,7 @@ private slots:
         }
     }
 
-    void aNodeMenuIsShortAndCoversNoNode() {
+    void aNodeMenuIsShortAndBesideItsNode() {
         MouseUser user;
         QVERIFY(startFast(user, {"--nodes", "5"}));
         for (const QString& node : user.session().roster()->names()) {
@@ -85,17 +85,42 @@ private slots:
             user.window()->grabWindow();
             const QQuickItem* list = user.control("More")->parentItem();
             int rows = 0;
+            QRectF menu;
             for (const QQuickItem* row : list->childItems()) {
                 if (!row->isVisible() || !row->property("text").isValid()) continue;
                 ++rows;
                 QVERIFY(row->isEnabled());
-                for (const gui::NodePlace& place : user.stage().layout().places)
-                    QVERIFY(!gui::discTouches(place.centre, user.stage().layout().ringRadius,
-                                              row->mapRectToItem(&user.stage(), row->boundingRect())));
+                menu |= row->mapRectToItem(&user.stage(), row->boundingRect());
             }
+            const gui::StageLayout& layout = user.stage().layout();
+            const QPointF center = user.stage().centreOf(node);
+            QVERIFY(!gui::discTouches(center, layout.ringRadius, menu));
+            QVERIFY(gui::discTouches(center, 2 * layout.ringRadius, menu));
+            const auto isCovered = [&](const gui::NodePlace& place) {
+                return gui::discTouches(place.centre, layout.ringRadius, menu);
+            };
+            QCOMPARE_LE(std::ranges::count_if(layout.places, isCovered), 1);
             QCOMPARE(rows, 5);
             QTest::keyClick(user.window(), Qt::Key_Escape);
             AWAIT(user.control("More") == nullptr);
+        }
+    }
+
+    void anOpenPanelKeepsTheBoard() {
+        MouseUser user;
+        QVERIFY(startFast(user, {"--nodes", "5"}));
+        QVERIFY(user.click("barWrite"));
+        AWAIT_CARD("Alice", "done");
+        const qreal wide = user.stage().width();
+        for (const char* button : {"faultsButton", "inspectButton"}) {
+            QVERIFY(user.click(button));
+            AWAIT(user.stage().width() < wide);
+            VERIFY_LAYOUT(button);
+            const gui::BoardLayout* board = user.stage().scene().frame().board;
+            QVERIFY(board != nullptr);
+            QCOMPARE_GE(smallestPixels(user, "x = 1", board->logs), 15);
+            QVERIFY(user.click(button));
+            AWAIT(user.stage().width() == wide);
         }
     }
 
@@ -103,6 +128,7 @@ private slots:
         MouseUser user;
         QVERIFY(startFast(user, {"--nodes", "3"}));
         QVERIFY(user.click("inspectButton"));
+        QVERIFY(user.click("faultsButton"));
         AWAIT(user.stage().scene().frame().board == nullptr && user.stage().layout().columns > 0);
         VERIFY_LAYOUT("narrow");
     }

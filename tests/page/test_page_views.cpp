@@ -159,6 +159,27 @@ private slots:
         }
     }
 
+    void aClickedMessageHasItsCard() {
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
+        const auto isAppend = [this](const Event& event) {
+            const auto* sent = std::get_if<MessageSent>(&event.kind);
+            return sent != nullptr && sent->message.entryCount > 0 && event.atNs > m_beginNs + 4 * kSecondNs;
+        };
+        const auto sent = std::ranges::find_if(m_events, isAppend);
+        QVERIFY(sent != m_events.end());
+        const QString clickAndDraw =
+            "(r => { const draw = () => r.draw(document.createElement('canvas'), %1, {width: 1400, height: 800, "
+            "corner: {width: 0, height: 0}, sharpness: 1, speed: 0.01, playing: false, dark: false, still: false, "
+            "values: false}); r.chooseView({view: 'ring'}); draw(); "
+            "for (let y = 0; y < 800; y += 10) for (let x = 0; x < 1400; x += 10) "
+            "if (r.tooltipAt(x, y).startsWith('append n')) { r.clickAt(x, y); draw(); "
+            "return r.drawnTexts().map(t => t.text).join('|') } })(raftarium.recording)";
+        const QJsonObject response = test::browse(pagePath(), {clickAndDraw.arg(sent->atNs - m_beginNs + 100'000)});
+        QCOMPARE(response["problems"].toArray(), QJsonArray());
+        const QString texts = response["results"].toArray().at(0).toString();
+        QVERIFY2(texts.contains("Follows entry") && texts.contains("If it arrived now: "), qPrintable(texts));
+    }
+
     void captionsSwitchViewsUntilTheReaderChooses() {
         RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
         const QString chosenAt = "raftarium.go(%1e9), raftarium.recording.chosenView";

@@ -145,7 +145,7 @@ Item {
         visible: !root.bare && !root.second && !ring.sheet
         x: Theme.gapLarge
         y: Theme.gapLarge
-        maxWidth: 0.62 * root.width
+        maxWidth: ring.teaching ? 0.62 * root.width : 0.5 * root.width - x  // free play has the logs on the right
         current: root.current
         onChosen: index => root.current = index
     }

@@ -102,6 +102,14 @@ void drawCross(ShapeList& shapes, QPointF center, qreal radius, const QColor& co
     shapes.line(center + QPointF(-radius, radius), center + QPointF(radius, -radius), radius * 0.4, color);
 }
 
+void drawCountdown(ShapeList& shapes, QPointF center, qreal radius, qreal share, const QColor& color,
+                   const Palette& palette) {
+    shapes.ring(center, radius, radius / 2.5, palette.ringTrack);
+    // Whole steps keep most frames identical, which makes them free to render.
+    const qreal sweep = 3 * std::ceil(120 * std::clamp(share, 0.0, 1.0));
+    if (sweep > 0) shapes.arc(center, radius, radius / 2.5, 0, sweep, color);
+}
+
 void drawStepNumber(ShapeList& shapes, QPointF center, int number, int pixels, const QColor& fill, const QColor& ink) {
     const qreal radius = 0.7 * pixels;
     shapes.disc(center, radius, fill);

@@ -37,6 +37,9 @@ QPointF drawArrow(ShapeList& shapes, std::span<const QPointF> path, qreal width,
 // Diagonal lines, which mark compacted revisions.
 void drawHatching(ShapeList& shapes, const QRectF& rect, qreal spacing, const QColor& color);
 void drawCross(ShapeList& shapes, QPointF center, qreal radius, const QColor& color);
+// A ring that is filled clockwise to `share`.
+void drawCountdown(ShapeList& shapes, QPointF center, qreal radius, qreal share, const QColor& color,
+                   const Palette& palette);
 // A numbered disc, 1.4 times `pixels` across.
 void drawStepNumber(ShapeList& shapes, QPointF center, int number, int pixels, const QColor& fill, const QColor& ink);
 

@@ -18,7 +18,7 @@ T.MenuItem {
     property bool offered: true  // otherwise it is left out
     property bool isData: false  // see TextLabel
 
-    implicitWidth: Math.max(224 * Theme.u, textMetrics.width + (keys.length > 0 ? keyMetrics.width + 2 * Theme.gap : 0) + 3 * Theme.gap)
+    implicitWidth: !offered ? 0 : textMetrics.width + (keys.length > 0 ? keyMetrics.width + 2 * Theme.gap : 0) + 3 * Theme.gap
     implicitHeight: visible ? Theme.controlHeight : 0
     visible: offered
     enabled: offered

@@ -9,9 +9,10 @@ T.Menu {
 
     property string heading
     property bool offered: true  // as a submenu; otherwise it is left out
+    property real minWidth: 224 * Theme.u
 
     implicitWidth: {
-        let wanted = 224 * Theme.u
+        let wanted = minWidth
         for (let i = 0; i < count; ++i)
             wanted = Math.max(wanted, itemAt(i).implicitWidth)
         return wanted + leftPadding + rightPadding

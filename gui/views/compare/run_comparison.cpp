@@ -102,8 +102,8 @@ bool hasSameRequest(const ClientComparison& client) {
 RunMatch compareClients(const ShownClient& a, const ShownClient& b) {
     if (a.request != b.request || a.outcome.text != b.outcome.text) return RunMatch::different;
     const auto isOpen = [](const ShownClient& client) {
-        return client.outcome.tone == ClientTone::waiting ||
-               (client.status.isUnanswered() && client.outcome.tone == ClientTone::doubtful);
+        return client.outcome.tone == Tone::neutral ||
+               (client.status.isUnanswered() && client.outcome.tone == Tone::doubtful);
     };
     if (isOpen(a) || isOpen(b)) return RunMatch::unknown;
     // Until its first event, a watch has the revision at which it began. That is not part of its outcome.

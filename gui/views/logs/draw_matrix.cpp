@@ -18,7 +18,7 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr float kDownRowStrength = 0.55F, kFaintStrength = 0.2F;
+constexpr float kDownRowStrength = 0.42F, kFaintStrength = 0.2F;
 
 bool isSelectedEntry(const MatrixFrame& frame, const observe::LogEntry* entry) {
     return entry && entry->index == frame.selected.index && entry->term == frame.selected.term;

@@ -19,7 +19,7 @@ PopupMenu {
     property bool faulty  // at least one of its links has a fault
     property bool hasLinkFaults: true
     property bool hasDiskFaults: true
-    property bool inLesson: false  // lessons tell students to choose Pause from this menu, not from More
+    property bool inLesson: false  // lessons tell students to choose Freeze from this menu, not from More
     readonly property bool acts: session.controllable && node.length > 0
     readonly property bool runs: process === NodeProcess.Running
     readonly property bool leads: runs && role === "leader"
@@ -36,6 +36,7 @@ PopupMenu {
     }
     function send(kind: int) { session.clients.send(kind, node) }
 
+    minWidth: 144 * Theme.u  // so that it fits beside its node
     heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""
 
     MenuEntry {
@@ -72,7 +73,7 @@ PopupMenu {
     }
     MenuEntry {
         offered: root.inLesson && root.can(Actions.Pause)
-        text: qsTr("Pause (SIGSTOP)")
+        text: qsTr("Freeze (SIGSTOP)")
         hint: root.commandOf(Actions.Pause)
         onChosen: root.act(Actions.Pause)
     }
@@ -111,7 +112,7 @@ PopupMenu {
         MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
         MenuEntry {
             offered: !root.inLesson && root.can(Actions.Pause)
-            text: qsTr("Pause (SIGSTOP)")
+            text: qsTr("Freeze (SIGSTOP)")
             hint: root.commandOf(Actions.Pause)
             onChosen: root.act(Actions.Pause)
         }

@@ -110,14 +110,7 @@ SmoothRectangle {
             }
             onWallClicked: (x, y) => root.openBeside(wallMenu, x, y, Theme.gapLarge)
         }
-        MessageCard {
-            card: stage.card
-            canAct: root.session.controllable && !root.bare
-            x: card.x ?? 0
-            y: card.y ?? 0
-            width: card.width ?? 0
-            onResolved: how => stage.resolve(how)
-        }
+        CardButtons { scene: stage }
     }
 
     TextLabel {

@@ -4,6 +4,7 @@
 // These functions draw the board's logs (ring_board.h): the Logs view's cells, with names, notes and the quorum meter.
 
 #include "cluster/observe/availability.h"
+#include "cluster/observe/leadership.h"
 #include "cluster/observe/rules/election_chance.h"
 #include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"
@@ -157,19 +158,42 @@ void drawIndexes(ShapeList& shapes, const MatrixFrame& matrix, const QRectF& are
                          look.pixels);
 }
 
-// Returns the candidate that has come furthest. One that is cut off from a working majority does not count.
-const NodeState* leadingCandidate(const observe::ClusterState& state) {
-    const NodeState* best = nullptr;
-    const auto rank = [](const NodeState& node) {
-        return std::tuple(node.tally->term, !node.tally->preVote, node.tally->granted.size());
-    };
+// Returns the candidates of the latest round, those with the most votes first. One that is cut off from a working
+// majority does not count.
+std::vector<const NodeState*> leadingCandidates(const observe::ClusterState& state) {
+    const bool hasLeader = canCommit(state, observe::leadershipOf(state).leader);
+    std::vector<const NodeState*> candidates;
     for (const auto& [id, node] : state.nodes) {
         if (isDown(&node) || !node.tally || (node.role != Role::candidate && node.role != Role::preCandidate)) continue;
-        if (canCommit(state, state.leader) && !observe::isQuorum(state.configuration, votersInReach(state, id)))
-            continue;
-        if (best == nullptr || rank(node) > rank(*best)) best = &node;
+        if (!hasLeader || observe::isQuorum(state.configuration, votersInReach(state, id))) candidates.push_back(&node);
     }
-    return best;
+    const auto round = [](const NodeState* node) { return std::pair(node->tally->term, !node->tally->preVote); };
+    std::ranges::stable_sort(candidates, std::greater(), [&](const NodeState* node) {
+        return std::pair(round(node), node->tally->granted.size());
+    });
+    if (!candidates.empty())
+        std::erase_if(candidates,
+                      [&, latest = round(candidates.front())](auto* node) { return round(node) != latest; });
+    return candidates;
+}
+
+// Returns false if there is no candidate. The row has room for two.
+bool drawTallies(ShapeList& shapes, const StageFrame& frame, const QRectF& row) {
+    std::vector<const NodeState*> candidates = leadingCandidates(*frame.state);
+    candidates.resize(std::min<std::size_t>(candidates.size(), 2));
+    std::ranges::sort(candidates, {}, &NodeState::name);
+    QRectF part = row;
+    if (candidates.size() > 1) part.setWidth(row.width() / 2);
+    bool hasAny = false;
+    for (const NodeState* const candidate : candidates) {
+        const auto votes = quorumOf(*candidate, *frame.state);
+        if (!votes) continue;
+        drawBoardMeter(shapes, frame, part, *votes, QString::fromStdString(frame.state->nameOf(candidate->id)),
+                       part.left());
+        part.translate(part.width(), 0);
+        hasAny = true;
+    }
+    return hasAny;
 }
 
 void drawMeterRow(ShapeList& shapes, const StageFrame& frame) {
@@ -177,13 +201,10 @@ void drawMeterRow(ShapeList& shapes, const StageFrame& frame) {
     const BoardLayout& board = *frame.board;
     const QRectF row(board.logs.left(), matrix.layout.bottom(), board.logs.width(), board.meterHeight());
     const observe::LogEntry* const waiting = waitingEntry(matrix);
-    const NodeState* const candidate = leadingCandidate(*frame.state);
+    if (drawTallies(shapes, frame, row)) return;
     qreal meterLeft = row.right();
-    if (const auto votes = candidate == nullptr ? std::nullopt : quorumOf(*candidate, *frame.state)) {
-        meterLeft = drawBoardMeter(shapes, frame, row, *votes,
-                                   QString::fromStdString(frame.state->nameOf(candidate->id)), row.left());
-    } else if (const auto acks =
-                   waiting == nullptr ? std::nullopt : quorumOf(*matrix.view.leader, *frame.state, waiting->index)) {
+    if (const auto acks =
+            waiting == nullptr ? std::nullopt : quorumOf(*matrix.view.leader, *frame.state, waiting->index)) {
         meterLeft =
             drawBoardMeter(shapes, frame, row, *acks, {}, matrix.column(waiting->index)->left + matrix.layout.gap);
     }
@@ -223,9 +244,10 @@ void drawBoard(ShapeList& shapes, const StageFrame& frame) {
                 1, frame.palette->line);
     drawBoardLogs(shapes, *frame.matrix, board);
     draw_board::drawNotes(shapes, frame);
-    draw_board::drawMeterRow(shapes, frame);
+    const QRectF& card = frame.selectionCard;
+    if (card.isNull() || card.top() >= board.clients.top()) draw_board::drawMeterRow(shapes, frame);
+    if (!card.isNull()) return;
     shapes.beginPart();
-    if (frame.cardCoversClients) return;
     drawClientRows(shapes, frame.clients, clientRowsOf(board, frame.clients.size()), *frame.palette);
 }
 

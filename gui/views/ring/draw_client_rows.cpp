@@ -32,7 +32,7 @@ void fillRows(ClientRows& rows, const QRectF& area, std::size_t count, std::size
 // Draws the outcome at the right end of `box`, with its detail beside or below it if there is room. Returns its width.
 qreal drawOutcome(ShapeList& shapes, const ClientOutcome& outcome, const QRectF& box, int pixels, int smallPixels,
                   const Palette& palette) {
-    const bool waits = outcome.tone == ClientTone::waiting;
+    const bool waits = outcome.tone == Tone::neutral;
     const Lettering look{.color = waits ? palette.text : toneColor(outcome.tone, palette),
                          .pixels = pixels,
                          .weight = QFont::Bold,
@@ -46,13 +46,20 @@ qreal drawOutcome(ShapeList& shapes, const ClientOutcome& outcome, const QRectF&
         shapes.text(box.adjusted(0, 0, -detailWidth - gap / 2, 0), text, look);
         return width + gap + detailWidth;
     }
-    if (outcome.detail.isEmpty() || box.height() < 1.08 * (pixels + smallPixels)) {
+    // Two lines are smaller than one if they would otherwise touch the row's border.
+    constexpr qreal kTightLine = 1.1, kBorderRoom = 0.2;
+    const qreal room = (box.height() - kBorderRoom * smallPixels) / kTightLine;
+    if (outcome.detail.isEmpty() || room < 2 * smallPixels) {
         shapes.text(box, text, look);
         return width;
     }
-    const qreal firstLine = box.height() * pixels / (pixels + smallPixels);
-    shapes.text({box.left(), box.top(), box.width(), firstLine}, text, look);
-    shapes.text(box.adjusted(0, firstLine, 0, 0), elidedLabel(outcome.detail.toStdString(), small, box.width()), small);
+    Lettering upper = look;
+    upper.pixels = std::min(pixels, static_cast<int>(room) - smallPixels);
+    const qreal top = box.center().y() - kTightLine * (upper.pixels + smallPixels) / 2;
+    const QRectF first(box.left(), top, box.width(), kTightLine * upper.pixels);
+    shapes.text(first, text, upper);
+    shapes.text({box.left(), first.bottom(), box.width(), kTightLine * smallPixels},
+                elidedLabel(outcome.detail.toStdString(), small, box.width()), small);
     return std::max(width, std::min(detailWidth, box.width()));
 }
 
@@ -61,10 +68,10 @@ void drawRow(ShapeList& shapes, const ShownClient& client, const QRectF& row, co
     const int pixels = std::min(rows.text, std::max(rows.smallText, static_cast<int>(row.height() / kLineHeight)));
     const qreal em = pixels;
     const QColor ink = toneColor(client.outcome.tone, palette);
-    const bool isQuiet = client.outcome.tone == ClientTone::good;
+    const bool isQuiet = client.outcome.tone == Tone::good;
     drawBox(shapes, row,
             {Qt::transparent, isQuiet ? palette.strongLine : ink, (isQuiet ? 0.06 : 0.1) * em, 0.35 * em,
-             client.outcome.tone == ClientTone::waiting});
+             client.outcome.tone == Tone::neutral});
     if (client.leaseShare > 0)
         shapes.roundRect(
             {row.left() + em / 2, row.bottom() - 0.12 * em, (row.width() - em) * client.leaseShare, 0.2 * em},
@@ -73,7 +80,8 @@ void drawRow(ShapeList& shapes, const ShownClient& client, const QRectF& row, co
     const QRectF inner = row.adjusted(0.5 * em, 0, -0.6 * em, 0);
     QRectF first = inner;
     if (rows.stacked) first.setHeight(0.48 * inner.height());
-    drawClientIcon(shapes, client, {first.left() + 0.5 * em, first.center().y()}, 0.5 * em, palette);
+    drawCardIcon(shapes, clientCard(client, CardDetail::icon), {first.left() + 0.5 * em, first.center().y()}, 0.5 * em,
+                 ink, palette);
     first.setLeft(first.left() + 1.4 * em);
     const Lettering name{.color = palette.text, .pixels = pixels, .weight = QFont::Bold, .across = Qt::AlignLeft};
     const qreal nameWidth = std::min(std::max(textWidth(client.name, name), 2.9 * em), 0.4 * first.width());

@@ -9,13 +9,10 @@
 
 namespace raftarium::gui {
 
+Card clientCard(const ShownClient& client, CardDetail detail);
 // Sets only the widths. The usual outcomes all need the same width, so a card stays in place as its request proceeds.
 ClientNeeds measureClient(const ShownClient& client);
 
 void drawClients(ShapeList& shapes, const StageFrame& frame);
-
-QColor toneColor(ClientTone tone, const Palette& palette);
-void drawClientIcon(ShapeList& shapes, const ShownClient& client, QPointF center, qreal radius, const Palette& palette);
-void drawPerson(ShapeList& shapes, QPointF center, qreal radius, const QColor& ink);
 
 }  // namespace raftarium::gui

@@ -6,7 +6,6 @@
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_shapes.h"
 #include "gui/kit/glyphs/node_disc.h"
-#include "gui/views/ring/draw_clients.h"
 
 #include <QCoreApplication>
 
@@ -35,8 +34,8 @@ ConnectionDiagram::Column ConnectionDiagram::columnOf(const observe::Target& tar
     return target.node.empty() ? middle : node;
 }
 
-ConnectionDiagram::ConnectionDiagram(const ViewInput& input, const TargetObject& connection,
-                                     std::span<const TargetObject> others, const QRectF& area, int pixels)
+ConnectionDiagram::ConnectionDiagram(const ViewInput& input, const IndexedCard& connection,
+                                     std::span<const IndexedCard> others, const QRectF& area, int pixels)
     : m_connection(connection), m_pixels(pixels), m_band(area) {
     if (!others.empty()) m_band.setHeight(connection_diagram::kBandShare * area.height());
     const QRectF below(QPointF(area.left(), m_band.bottom() + pixels / 2.0), area.bottomRight());
@@ -45,14 +44,14 @@ ConnectionDiagram::ConnectionDiagram(const ViewInput& input, const TargetObject&
     m_radius = std::min(0.3 * m_band.height(), 0.075 * m_band.width());
 }
 
-bool ConnectionDiagram::placeInColumns(const ViewInput& input, std::span<const TargetObject> others,
+bool ConnectionDiagram::placeInColumns(const ViewInput& input, std::span<const IndexedCard> others,
                                        const QRectF& area) {
     const std::vector<observe::Target>& targets = input.options.targets;
-    std::array<std::vector<TargetObject>, 3> columns;
-    for (TargetObject one : others) {
+    std::array<std::vector<IndexedCard>, 3> columns;
+    for (IndexedCard one : others) {
         // An arrow from the CA replaces the line that names the signer.
-        if (targets[one.target].kind == "certificate" && one.object.found) one.object.lines.resize(1);
-        columns[columnOf(targets[one.target])].push_back(std::move(one));
+        if (targets[one.index].kind == "certificate" && one.card.found) one.card.lines.resize(1);
+        columns[columnOf(targets[one.index])].push_back(std::move(one));
     }
     const qreal gap = (std::ranges::any_of(targets, connection_diagram::isAuthority) ? 5.0 : 0.6) * m_pixels;
     // A column takes the room of an empty neighbor.
@@ -79,7 +78,7 @@ void ConnectionDiagram::drawChannel(const ViewInput& input, const observe::Clien
                                     ShapeList& shapes) const {
     using connection_diagram::writeCentered;
     const Palette& palette = *input.palette;
-    const ShownObject& object = m_connection.object;
+    const Card& object = m_connection.card;
     const ClientOutcome outcome = clientOutcome(status, *input.state);
     const bool connected = status.phase != observe::ClientPhase::notSent;
     const qreal row = std::min(m_band.height() / 4.2, 3.2 * m_pixels);
@@ -98,11 +97,11 @@ void ConnectionDiagram::drawChannel(const ViewInput& input, const observe::Clien
         look.weight = QFont::Normal;
         return writeCentered(shapes, {left, pipe.bottom() + 0.1 * row, width, row}, outcome.detail, look, m_pixels);
     }
-    const bool encrypted = object.tone == ClientTone::good;
+    const bool encrypted = object.tone == Tone::good;
     const QColor ink = toneColor(object.tone, palette);
     drawBox(shapes, pipe, {encrypted ? ink : palette.stage, ink, 2 * input.unit, 0.5 * row, !encrypted});
     look.color = encrypted ? palette.stage : ink;
-    drawObjectIcon(shapes, object.icon, {pipe.left() + 0.9 * row, pipe.center().y()}, 0.55 * row, look.color);
+    drawCardIcon(shapes, object, {pipe.left() + 0.9 * row, pipe.center().y()}, 0.55 * row, look.color, palette);
     writeCentered(shapes, pipe.adjusted(1.7 * row, 0.3 * row, -0.4 * row, -0.3 * row), object.title, look, m_pixels);
     if (!object.found) return;
     look = {.color = palette.text, .pixels = m_pixels * 3 / 2};
@@ -120,16 +119,16 @@ void ConnectionDiagram::drawCardLinks(const ViewInput& input, ShapeList& shapes)
     const std::vector<observe::Target>& targets = input.options.targets;
     const QColor ink = input.palette->text;
     const auto authority = std::ranges::find_if(
-        m_cards, [&](const PlacedCard& card) { return connection_diagram::isAuthority(targets[card.target]); });
+        m_cards, [&](const PlacedCard& card) { return connection_diagram::isAuthority(targets[card.index]); });
     for (const PlacedCard& card : m_cards) {
-        const observe::Target& target = targets[card.target];
+        const observe::Target& target = targets[card.index];
         const Column column = columnOf(target);
         if (column == middle) continue;
         const QPointF owner = centerOf(column);
         const qreal top = column == client ? m_band.bottom() : owner.y();
         shapes.line({owner.x(), top}, {owner.x(), card.rect.center().y()}, 2.5 * input.unit, ink);
         if (authority == m_cards.end() || target.kind != "certificate" || target.facts.size() < 2) continue;
-        const std::vector<std::string>& signer = targets[authority->target].facts;
+        const std::vector<std::string>& signer = targets[authority->index].facts;
         if (signer.empty() || signer.front() != target.facts[1]) continue;
         const qreal y = card.rect.center().y();
         const QPointF from(column == node ? authority->rect.right() : authority->rect.left(), y);
@@ -142,7 +141,7 @@ void ConnectionDiagram::drawCardLinks(const ViewInput& input, ShapeList& shapes)
 }
 
 bool ConnectionDiagram::draw(const ViewInput& input, ShapeList& shapes) const {
-    const observe::Target& target = input.options.targets[m_connection.target];
+    const observe::Target& target = input.options.targets[m_connection.index];
     const auto status = std::ranges::find(input.state->clients, target.name, &observe::ClientStatus::name);
     const auto shown = std::ranges::find(input.nodes, QString::fromStdString(target.node), &ViewNode::name);
     if (status == input.state->clients.end() || shown == input.nodes.end()) return false;
@@ -164,7 +163,7 @@ bool ConnectionDiagram::draw(const ViewInput& input, ShapeList& shapes) const {
     connection_diagram::writeCentered(shapes, centeredRect(disc, 1.8 * m_radius, std::max(m_radius, 1.25 * m_pixels)),
                                       shown->name, onDisc, m_pixels);
     drawChannel(input, *status, shapes);
-    return m_connection.object.found;
+    return m_connection.card.found;
 }
 
 }  // namespace raftarium::gui

@@ -5,14 +5,15 @@
 // It takes the place of the view while a caption points at a connection.
 #pragma once
 
-#include "gui/views/ring/layout_cards.h"
+#include "gui/kit/canvas/card_placement.h"
+#include "gui/views/ring/shown_objects.h"
 
 namespace raftarium::gui {
 
 class ConnectionDiagram {
 public:
     // `others` are the caption's other cards. `pixels` is the smallest text size.
-    ConnectionDiagram(const ViewInput& input, const TargetObject& connection, std::span<const TargetObject> others,
+    ConnectionDiagram(const ViewInput& input, const IndexedCard& connection, std::span<const IndexedCard> others,
                       const QRectF& area, int pixels);
 
     const std::vector<PlacedCard>& cards() const { return m_cards; }  // the caller draws them
@@ -23,12 +24,12 @@ private:
     enum Column : std::uint8_t { client, middle, node };
 
     static Column columnOf(const observe::Target& target);
-    bool placeInColumns(const ViewInput& input, std::span<const TargetObject> others, const QRectF& area);
+    bool placeInColumns(const ViewInput& input, std::span<const IndexedCard> others, const QRectF& area);
     QPointF centerOf(Column column) const;
     void drawChannel(const ViewInput& input, const observe::ClientStatus& status, ShapeList& shapes) const;
     void drawCardLinks(const ViewInput& input, ShapeList& shapes) const;
 
-    TargetObject m_connection;
+    IndexedCard m_connection;
     int m_pixels;
     QRectF m_band;  // holds the client, the channel and the node
     qreal m_radius = 0;

@@ -165,7 +165,9 @@ void drawTransfer(ShapeList& shapes, const StageFrame& frame, const observe::Tra
     // On the side of its lane, away from the other direction's.
     const QPointF way = (b - a) / std::max(1.0, std::hypot(b.x() - a.x(), b.y() - a.y()));
     const QPointF aside = QPointF(-way.y(), way.x()) * (r * 1.6 + box.width() * 0.45);
-    const QPointF corner = at + aside - QPointF(box.width(), box.height()) / 2;
+    QPointF corner = at + aside - QPointF(box.width(), box.height()) / 2;
+    if (std::ranges::any_of(layout.places, [&](const NodePlace& node) { return node.words.intersects({corner, box}); }))
+        corner -= 2 * aside;
     shapes.roundRect({corner, box}, 5 * u, p.stage);
     shapes.text({corner, box}, QStringLiteral("%1 %").arg(percent),
                 {.color = p.text, .pixels = frame.bodySize, .weight = QFont::DemiBold});

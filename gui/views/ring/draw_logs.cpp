@@ -137,7 +137,14 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
         Lettering text = valueCellLettering(*frame.layout);
         text.color = isFilled(look.state) && !down ? p.termText(look.term) : p.text;
         const QString label = cell.folded || !entry ? QString() : valueCellLabel(*entry, *frame.layout);
-        const QRectF padded = rect.adjusted(0.14 * rect.height(), 0, -0.14 * rect.height(), 0);
+        QRectF padded = rect.adjusted(0.14 * rect.height(), 0, -0.14 * rect.height(), 0);
+        if (const qreal width = label.isEmpty() ? 0 : valueCellTermWidth(*entry, *frame.layout); width > 0) {
+            const qreal x = padded.left() + width - 0.15 * rect.height(), inset = 0.25 * rect.height();
+            shapes.text({padded.left(), rect.top(), x - padded.left(), rect.height()}, cellTermText(entry->term),
+                        {.color = text.color, .pixels = frame.bodySize});
+            shapes.line({x, rect.top() + inset}, {x, rect.bottom() - inset}, 1, text.color);
+            padded.setLeft(padded.left() + width);
+        }
         const QString brief = label.isEmpty() ? QStringLiteral("…") : QString::number(entry->term);
         if (label.isEmpty() || drawFirstFittingText(shapes, padded, {label}, text, frame.bodySize) == 0)
             shapes.text(rect, brief, text);

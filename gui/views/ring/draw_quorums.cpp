@@ -118,6 +118,8 @@ qreal drawBoardMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& r
     const Lettering look{
         .color = frame.palette->text, .pixels = frame.board->smallText, .across = Qt::AlignLeft, .isData = false};
     const qreal pitch = look.pixels, boxes = (quorum.voters + 0.8) * pitch;
+    if (!candidate.isEmpty() && boxes + textWidth(label, look) > row.width())
+        label = QStringLiteral("%1: %2/%3").arg(candidate).arg(quorum.agreed).arg(quorum.needed);
     left = std::max(row.left(), std::min(left, row.right() - boxes - textWidth(label, look)));
     draw_quorums::drawBoxes(shapes, frame, {left, row.center().y()}, pitch, quorum, frame.palette->accent);
     shapes.text({left + boxes, row.top(), row.right() - left - boxes, row.height()}, label, look);

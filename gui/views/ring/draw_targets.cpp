@@ -37,7 +37,7 @@ TargetOverlay::TargetOverlay(const ViewInput& input, Host host, qreal footer)
             if (auto object = shownObject(input, targets[i])) m_objects.push_back({i, std::move(*object)});
     const qreal margin = 0.5 * m_pixels;
     const QRectF area(margin, margin, input.size.width() - 2 * margin, input.size.height() - footer - 1.5 * margin);
-    const auto isSubject = [this] { return !m_objects.empty() && m_objects.front().target == 0; };
+    const auto isSubject = [this] { return !m_objects.empty() && m_objects.front().index == 0; };
     if (isSubject() && targets.front().kind == "connection") {
         m_diagram.emplace(input, m_objects.front(), std::span(m_objects).subspan(1),
                           area.adjusted(margin, input.corner.height(), -margin, 0), m_pixels);
@@ -45,7 +45,7 @@ TargetOverlay::TargetOverlay(const ViewInput& input, Host host, qreal footer)
         return;
     }
     if (m_objects.empty() || placeBeside(input, area, isSubject())) return;
-    if (std::erase_if(m_objects, [&](const TargetObject& one) { return hasLandmark(targets[one.target]); }) > 0 &&
+    if (std::erase_if(m_objects, [&](const IndexedCard& one) { return hasLandmark(targets[one.index]); }) > 0 &&
         (m_objects.empty() || placeBeside(input, area, false)))
         return;
     placeBelow(input, area, isSubject());
@@ -63,7 +63,7 @@ bool TargetOverlay::placeBeside(const ViewInput& input, const QRectF& area, bool
     const qreal viewWidth = m_host == Host::logs ? kLogsWidth * input.unit : ringWidth;
     const qreal width = std::floor(std::min(kMaxColumnShare * area.width(), area.width() - viewWidth));
     // A narrow column squeezes both the view and the cards, so it is only for cards that would be too high below.
-    const bool isTall = std::ranges::any_of(m_objects, [](const auto& one) { return one.object.lines.size() > 2; });
+    const bool isTall = std::ranges::any_of(m_objects, [](const auto& one) { return one.card.lines.size() > 2; });
     if (width < (isTall ? kMinColumnWidth : kWideColumnWidth) * m_pixels) return false;
     QRectF column(area.right() - width, area.top(), width, area.height());
     if (column.left() < input.corner.width()) column.setTop(input.corner.height());
@@ -91,13 +91,13 @@ void TargetOverlay::draw(const ViewInput& input, qreal drop, ViewOutput& output,
     shapes.beginPart();
     const bool hasDiagram = m_diagram && m_diagram->draw(input, shapes);
     for (std::size_t i = 0; i < targets.size(); ++i) {
-        const auto object = std::ranges::find(m_objects, i, &TargetObject::target);
-        const auto card = std::ranges::find(m_cards, i, &PlacedCard::target);
+        const auto object = std::ranges::find(m_objects, i, &IndexedCard::index);
+        const auto card = std::ranges::find(m_cards, i, &PlacedCard::index);
         const bool hasCard = card != m_cards.end(), isDiagram = i == 0 && hasDiagram;
-        if (hasCard) card->card.draw(input, card->rect.translated(0, m_height > 0 ? drop : 0), shapes);
-        if (hasCard || isDiagram) output.description += QStringLiteral("\n") + object->object.description();
+        if (hasCard) card->layout.draw(*input.palette, card->rect.translated(0, m_height > 0 ? drop : 0), shapes);
+        if (hasCard || isDiagram) output.description += QStringLiteral("\n") + object->card.description();
         const bool isMarked = (!hasCard || hasLandmark(targets[i])) && markTarget(input, targets[i], output, shapes);
-        if (!isMarked && !isDiagram && !(hasCard && object->object.found)) output.missingTargets.push_back(targets[i]);
+        if (!isMarked && !isDiagram && !(hasCard && object->card.found)) output.missingTargets.push_back(targets[i]);
     }
 }
 

@@ -33,7 +33,7 @@ private:
 
     Host m_host = Host::ring;
     int m_pixels = 0;  // the smallest text size
-    std::vector<TargetObject> m_objects;
+    std::vector<IndexedCard> m_objects;
     std::vector<PlacedCard> m_cards;
     std::optional<ConnectionDiagram> m_diagram;
     qreal m_width = 0, m_height = 0;

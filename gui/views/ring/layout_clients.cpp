@@ -3,6 +3,7 @@
 
 #include "gui/views/ring/layout_clients.h"
 
+#include "gui/kit/canvas/card_placement.h"
 #include "gui/kit/theme/distance.h"
 #include "gui/kit/theme/shape_list.h"
 #include "gui/views/ring/layout_plan.h"
@@ -22,10 +23,6 @@ constexpr qreal kThroughRingCost = 60;  // there, a line would seem to cross a p
 constexpr qreal kNoPlaceCost = 5000;
 
 qreal lengthOf(QPointF way) { return std::hypot(way.x(), way.y()); }
-
-QPointF nearestIn(const QRectF& rect, QPointF point) {
-    return {std::clamp(point.x(), rect.left(), rect.right()), std::clamp(point.y(), rect.top(), rect.bottom())};
-}
 
 QSizeF cardSize(const ClientNeeds& client, CardDetail detail) {
     if (detail == CardDetail::icon) return {kCardIcon + 2 * kCardPadding, kCardIcon + 2 * kCardPadding};
@@ -58,40 +55,29 @@ public:
     // Returns the cost of the best place, or kNoPlaceCost.
     qreal find(const QSizeF& size, ClientPlace& best) const {
         qreal bestCost = kNoPlaceCost;
-        for (const auto& [distance, card] : freeCards(size)) {
-            if (distance >= bestCost) break;
+        const qreal edge = 0.4 * m_em;
+        const QRectF area = QRectF({0, 0}, m_layout.size).adjusted(edge, edge, -edge, -edge);
+        cheapestPlace(area, size, 0.5 * m_em, m_node, [&](const QRectF& card, qreal) {
+            if (!isFree(card)) return kUnusablePlace;
             const QRectF inner = card.adjusted(m_em / 3, m_em / 3, -m_em / 3, -m_em / 3);
-            const auto consider = [&, area = card](QPointF bend, qreal restCost) {
-                const QPointF start = nearestIn(inner, bend);
+            const auto consider = [&](QPointF bend, qreal restCost) {
+                const QPointF start = nearestPointIn(inner, bend);
                 if (restCost + lengthOf(bend - start) / m_em >= bestCost) return;
                 if (bend != m_node && distanceToLine(m_node, start, bend) < m_layout.ringRadius + m_em / 3) return;
                 const qreal cost = restCost + lineCost(start, bend);
                 if (cost >= bestCost) return;
                 bestCost = cost;
-                best.card = area;
+                best.card = card;
                 best.line = bend == m_node ? std::vector{start, m_node} : std::vector{start, bend, m_node};
             };
             consider(m_node, 0);
             for (const auto& [bend, cost] : m_bends) consider(bend, cost);
-        }
+            return best.card == card ? bestCost * m_em : kUnusablePlace;
+        });
         return bestCost;
     }
 
 private:
-    // Returns the free places with their distance from the node, the nearest first.
-    std::vector<std::pair<qreal, QRectF>> freeCards(const QSizeF& size) const {
-        const qreal edge = 0.4 * m_em, step = 0.5 * m_em;
-        const QSizeF room = m_layout.size - size - QSizeF(2 * edge, 2 * edge);
-        std::vector<std::pair<qreal, QRectF>> cards;
-        for (int row = 0; row * step <= room.height(); ++row)
-            for (int column = 0; column * step <= room.width(); ++column) {
-                const QRectF card({std::round(edge + column * step), std::round(edge + row * step)}, size);
-                if (isFree(card)) cards.emplace_back(lengthOf(nearestIn(card, m_node) - m_node) / m_em, card);
-            }
-        std::stable_sort(cards.begin(), cards.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-        return cards;
-    }
-
     bool isFree(const QRectF& card) const {
         const qreal gap = 0.25 * m_em, lane = m_layout.laneOffset + m_layout.messageRadius;
         const QRectF roomy = card.adjusted(-gap, -gap, gap, gap);

@@ -13,13 +13,10 @@
 
 namespace raftarium::gui {
 
-// The dimensions of a card are multiples of StageLayout::text.
-inline constexpr qreal kCardLine = 1.25, kCardPadding = 0.35, kCardIcon = 1.2;
-
 struct ClientNeeds {
-    std::size_t place = 0;  // of its node
-    qreal fullWidth = 0, briefWidth = 0, tokenWidth = 0;
-    CardDetail detail = CardDetail::full;  // the most that it has to show
+    std::size_t place = 0;                                // of its node
+    qreal fullWidth = 0, briefWidth = 0, tokenWidth = 0;  // in multiples of StageLayout::text
+    CardDetail detail = CardDetail::full;                 // the most that it has to show
     bool mayShrinkRing = false, isNewest = false;
     bool isSubject = false;  // of the caption, so its card is enlarged if there is room
     friend bool operator==(const ClientNeeds&, const ClientNeeds&) = default;

@@ -232,14 +232,15 @@ std::optional<PlannedLayout> tryPlan(const LayoutPlan& plan, const QSizeF& size,
     const qreal top = m.above + (plan.underSwitches || phone ? layout.corner.height() : edge * 0.75),
                 bottom = size.height() - m.bottom - m.below - edge * 0.75;
     const QSizeF block = blockSize(layout, m);
+    // Beside the board, a label starts at the middle of its disc, unless the ring needs that width.
+    const qreal inset = (!m.withoutLogs ? 0.35 : isNarrow(size) ? 0.7 : 0) * reach;
     std::vector<QRectF> blocks;
     std::vector<Span> across, down;
     blocks.reserve(nodes);
     across.reserve(nodes);
     down.reserve(nodes);
     for (const NodeDirection& way : ways) {
-        const QRectF own = blockAt(plan.sides[way.group], way.x >= -1e-6 ? 1 : -1, block, reach, crown,
-                                   m.withoutLogs ? 0 : 0.35 * reach);
+        const QRectF own = blockAt(plan.sides[way.group], way.x >= -1e-6 ? 1 : -1, block, reach, crown, inset);
         const qreal ring = layout.ringRadius + 7 * u;
         const QRectF disc(-ring, -ring - crown, 2 * ring, 2 * ring + crown);
         const QRectF whole = plan.detail == NodeDetail::discOnly ? disc : disc.united(own);

@@ -3,6 +3,7 @@
 
 #include "gui/views/ring/layout_search.h"
 
+#include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/ring/layout_plan.h"
 
 #include <algorithm>
@@ -39,14 +40,14 @@ const std::vector<Side> kPhoneSides[] = {
     kSides[0], kSides[1], {Side::above, Side::aboveOut, Side::belowOut, Side::beside}, kSides[3]};
 
 // All ways to put the blocks that differ for these nodes.
-std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirection>& ways, bool phone) {
+std::vector<LayoutPlan> plansFor(NodeDetail detail, const std::vector<NodeDirection>& ways, bool phone, bool narrow) {
     std::vector<LayoutPlan> plans(1);
     plans.front().detail = detail;
     for (std::size_t group = 0; group < std::size(kSides); ++group) {
         if (std::none_of(ways.begin(), ways.end(), [&](const auto& way) { return way.group == group; })) continue;
         std::vector<LayoutPlan> more;
         for (LayoutPlan plan : plans)
-            for (const Side side : (phone ? kPhoneSides : kSides)[group]) {
+            for (const Side side : (narrow ? kPhoneSides : kSides)[group]) {
                 plan.sides[group] = side;
                 more.push_back(plan);
             }
@@ -86,7 +87,8 @@ std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const Q
     for (int less = 0; most - less * m.unit > discLeast; less += 4) discs.push_back(most - less * m.unit);
     discs.push_back(discLeast);
     std::optional<PlannedLayout> found;
-    std::vector<LayoutPlan> plans = plansFor(limits.detail, ways, isPhoneStage(size, m));
+    std::vector<LayoutPlan> plans = plansFor(limits.detail, ways, isPhoneStage(size, m),
+                                             isPhoneStage(size, m) || (m.withoutLogs && isNarrow(size)));
     // If there is height to spare, no block comes between the top node and the clients above it.
     if (m.above > 0 && size.height() > 1.4 * size.width())
         std::erase_if(plans, [](const LayoutPlan& plan) { return plan.sides[0] == Side::above; });
@@ -132,7 +134,8 @@ StageLayout search(const QSizeF& size, int nodes, const StageMetrics& m, qreal d
             return std::move(found->layout);
     LayoutPlan plan;
     plan.detail = NodeDetail::discOnly;
-    for (plan.disc = std::max(discLeast, 40 * m.unit); plan.disc > 8; plan.disc *= 0.96)
+    for (plan.disc = std::max({discLeast, 40 * m.unit, m.withoutLogs ? 2 * m.text + 1 : 0}); plan.disc > 8;
+         plan.disc *= 0.96)
         for (const bool under : {false, true}) {
             plan.underSwitches = under;
             if (auto found = tryPlan(plan, size, ways, m)) return std::move(found->layout);

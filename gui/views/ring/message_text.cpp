@@ -7,6 +7,7 @@
 #include "gui/views/ring/value_cells.h"
 
 #include <QCoreApplication>
+#include <QStringList>
 
 namespace raftarium::gui {
 
@@ -22,23 +23,23 @@ QString carriedEntriesText(const observe::ClusterState& state, const observe::Me
         .arg(QString::number(message.firstEntry), QString::number(last), summary);
 }
 
-QStringList messageFieldTexts(const observe::Message& message) {
+QString messageFieldsText(const observe::Message& message) {
     using Kind = observe::MessageKind;
     QStringList fields;
-    if (message.term != 0) fields << QCoreApplication::translate("StageCard", "Term %1").arg(message.term);
+    if (message.term != 0) fields.append(QCoreApplication::translate("StageCard", "Term %1").arg(message.term));
     const QString index = QString::number(message.index), logTerm = QString::number(message.logTerm);
     if (message.kind == Kind::append)
-        fields << QCoreApplication::translate("StageCard", "Follows entry %1 of term %2").arg(index, logTerm);
+        fields.append(QCoreApplication::translate("StageCard", "Follows entry %1 of term %2").arg(index, logTerm));
     else if (message.kind == Kind::voteRequest || message.kind == Kind::preVoteRequest)
-        fields << QCoreApplication::translate("StageCard", "Log ends at entry %1 of term %2").arg(index, logTerm);
+        fields.append(QCoreApplication::translate("StageCard", "Log ends at entry %1 of term %2").arg(index, logTerm));
     else if (message.kind == Kind::appendAck && message.index != 0)
-        fields << QCoreApplication::translate("StageCard", "Log matches up to entry %1").arg(index);
+        fields.append(QCoreApplication::translate("StageCard", "Log matches up to entry %1").arg(index));
     else if (message.kind == Kind::appendReject)
-        fields << QCoreApplication::translate("StageCard", "No match at entry %1; try %2 or earlier")
-                      .arg(index, QString::number(message.rejectHint));
+        fields.append(QCoreApplication::translate("StageCard", "No match at entry %1; try %2 or earlier")
+                          .arg(index, QString::number(message.rejectHint)));
     if (message.kind == Kind::append || message.kind == Kind::heartbeat)
-        fields << QCoreApplication::translate("StageCard", "Commit index %1").arg(message.commit);
-    return fields;
+        fields.append(QCoreApplication::translate("StageCard", "Commit index %1").arg(message.commit));
+    return fields.join(QStringLiteral(" · "));
 }
 
 QString verdictText(observe::MessageVerdict verdict, observe::MessageKind kind, const QString& receiver,

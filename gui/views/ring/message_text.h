@@ -6,14 +6,13 @@
 
 #include "cluster/observe/rules/message_decision.h"
 
-#include <QStringList>
+#include <QString>
 
 namespace raftarium::gui {
 
 // Returns the index and the contents of an append's entries, or an empty string if the message has none.
 QString carriedEntriesText(const observe::ClusterState& state, const observe::Message& message);
-// The term comes first, and the field that matters most comes second.
-QStringList messageFieldTexts(const observe::Message& message);
+QString messageFieldsText(const observe::Message& message);
 // Returns an empty string if the verdict is unknown.
 QString verdictText(observe::MessageVerdict verdict, observe::MessageKind kind, const QString& receiver,
                     bool hasArrived);

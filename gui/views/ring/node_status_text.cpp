@@ -81,7 +81,7 @@ StatusTexts nodeStatusTexts(const NodeState& node, const observe::ClusterState& 
     if (node.process == ProcessState::stopped) return {exitTitle(node.exitSignal)};
     if (node.process == ProcessState::starting) return {QCoreApplication::translate("StageModel", "Starting")};
     if (awaitsFirstReport(node, state)) return {QCoreApplication::translate("StageModel", "Connecting")};
-    if (node.process == ProcessState::paused) return {QCoreApplication::translate("StageModel", "Paused")};
+    if (node.process == ProcessState::paused) return {QCoreApplication::translate("StageModel", "Frozen")};
     if (isUnreachable(&node)) {
         const QString unreachable = QCoreApplication::translate("StageModel", "Unreachable");
         if (state.leader != node.id) return {unreachable};

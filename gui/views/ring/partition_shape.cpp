@@ -148,15 +148,29 @@ std::vector<std::vector<std::size_t>> split(std::span<const QPointF> stroke, con
 }
 
 std::vector<std::vector<std::size_t>> refine(const std::vector<std::vector<std::size_t>>& first,
-                                             const std::vector<std::vector<std::size_t>>& second) {
+                                             const std::vector<std::vector<std::size_t>>& second,
+                                             std::span<const QPointF> stroke, const StageLayout& layout) {
+    const auto isCrossed = [&](const std::vector<std::size_t>& group) {
+        std::vector<Wall> links;
+        for (const std::size_t a : group)
+            for (const std::size_t b : group)
+                if (a < b) links.push_back({layout.places[a].centre, layout.places[b].centre});
+        return crossing(stroke, links, -1) >= 0;
+    };
+    const bool isAnyCrossed = std::ranges::any_of(first, isCrossed);
     std::vector<std::vector<std::size_t>> refined;
-    for (const auto& group : first)
+    for (const auto& group : first) {
+        if (isAnyCrossed && !isCrossed(group)) {
+            refined.push_back(group);
+            continue;
+        }
         for (const auto& other : second) {
             std::vector<std::size_t> both;
             std::copy_if(group.begin(), group.end(), std::back_inserter(both),
                          [&](std::size_t i) { return std::find(other.begin(), other.end(), i) != other.end(); });
             if (!both.empty()) refined.push_back(std::move(both));
         }
+    }
     return refined;
 }
 

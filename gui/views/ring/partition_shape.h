@@ -31,9 +31,11 @@ std::vector<std::vector<QPointF>> wallsFor(const std::vector<std::vector<std::si
 // The stroke, lengthened at both ends until it leaves the stage, splits the places in two; empty if one side is empty.
 std::vector<std::vector<std::size_t>> split(std::span<const QPointF> stroke, const StageLayout& layout,
                                             const QSizeF& size);
-// Each group of `first` split by `second`.
+// Divides the groups of `first` by `second`, the halves of `stroke`. If the stroke itself crosses a link within some
+// groups, only those are divided, because its extension may run through another side by accident.
 std::vector<std::vector<std::size_t>> refine(const std::vector<std::vector<std::size_t>>& first,
-                                             const std::vector<std::vector<std::size_t>>& second);
+                                             const std::vector<std::vector<std::size_t>>& second,
+                                             std::span<const QPointF> stroke, const StageLayout& layout);
 
 // Share of the way along `path` where it meets a wall first; `none` if it does not.
 qreal crossing(std::span<const QPointF> path, const std::vector<std::vector<QPointF>>& walls, qreal none);

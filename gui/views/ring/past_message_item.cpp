@@ -7,7 +7,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/time_text.h"
 #include "gui/views/ring/flight_path.h"
-#include "gui/views/ring/free_place.h"
+#include "gui/views/ring/note_place.h"
 #include "gui/views/ring/shown_flight.h"
 
 #include <QFontMetricsF>
@@ -77,8 +77,8 @@ void PastMessageItem::frame() {
         const qreal r = layout->messageRadius * 2;
         std::vector<QRectF> taken = m_scene->notePlaces();
         taken.emplace_back(middle.x() - r, middle.y() - r, 2 * r, 2 * r);
-        const auto place = freePlace(*layout, size, middle, taken);
-        m_textPlace = place ? QRectF(*place, size) : QRectF();
+        const auto place = notePlace(*layout, size, middle, taken);
+        m_textPlace = place.value_or(QRectF());
         if (!place) m_text.clear();
     }
     redraw();

@@ -15,8 +15,7 @@ namespace ring_board {
 namespace {
 
 constexpr qreal kReferenceWidth = 1300, kReferenceHeight = 490;  // of the stage at scale 1
-constexpr qreal kRingShare = 0.52;
-constexpr qreal kCellShare = 0.86;  // of a row's height
+constexpr qreal kCellShare = 0.86;                               // of a row's height
 
 MatrixLayout matrixLayout(const BoardLayout& board, const std::vector<ViewNode>& nodes, bool showsWrites, int minText) {
     MatrixLayout layout;

@@ -14,6 +14,10 @@
 
 namespace raftarium::gui {
 
+// In free play, a stage has the board from this width on, which leaves room for an open panel beside it.
+inline constexpr qreal kMinBoardWidth = 800;
+inline constexpr qreal kRingShare = 0.52;  // of the stage's width
+
 struct BoardLayout {
     QRectF logs;     // the indexes, the rows and the quorum meter
     QRectF clients;  // the heading and the rows
@@ -22,7 +26,7 @@ struct BoardLayout {
     int text = 20, smallText = 16;  // pixels
     qreal logRowHeight = 0;
     std::size_t reservedClientRows = 4;  // these always have room
-    qreal notesWidthInEm = 7.4;          // to the right of the columns
+    qreal notesWidthInEm = 8.4;          // to the right of the columns
 
     qreal headingHeight() const { return 1.5 * smallText; }
     qreal meterHeight() const { return 1.6 * smallText; }

@@ -81,7 +81,7 @@ QString processProblem(const ClusterState& state, observe::NodeId id) {
         case observe::ProcessState::starting:
             return QCoreApplication::translate("Ring", "%1 is starting").arg(nodeName(state, id));
         case observe::ProcessState::paused:
-            return QCoreApplication::translate("Ring", "%1 is paused").arg(nodeName(state, id));
+            return QCoreApplication::translate("Ring", "%1 is frozen").arg(nodeName(state, id));
         case observe::ProcessState::unreachable:
             return QCoreApplication::translate("Ring", "%1 is unreachable").arg(nodeName(state, id));
         case observe::ProcessState::running:
@@ -138,22 +138,26 @@ ClientOutcome readResult(const ClientStatus& client) {
                                                  : resultText(client.results.front());
     if (!client.isStale())
         return {value, revisionDetail(client.operation.revision > 0 ? client.operation.revision : client.revision),
-                ClientTone::good};
+                Tone::good};
     return {QCoreApplication::translate("Ring", "%1 (stale)").arg(value),
             QCoreApplication::translate("Ring", "revision %1, missed revision %2")
                 .arg(client.revision)
                 .arg(client.findings.keyRevision),
-            ClientTone::doubtful};
+            Tone::doubtful};
 }
 
 ClientOutcome watchResult(const ClientStatus& client) {
     constexpr qsizetype kMaxListLength = 22;
-    if (client.results.empty()) return {QCoreApplication::translate("Ring", "no events yet"), {}, ClientTone::good};
+    if (client.results.empty() && client.operation.revision > 1)  // such as a watcher that has moved to another node
+        return {QCoreApplication::translate("Ring", "no new events"),
+                QCoreApplication::translate("Ring", "after revision %1").arg(client.operation.revision - 1),
+                Tone::good};
+    if (client.results.empty()) return {QCoreApplication::translate("Ring", "no events yet"), {}, Tone::good};
     std::vector<observe::BasicOperation> newest = client.results;
     while (newest.size() > 1 && listText(newest).size() > kMaxListLength) newest.erase(newest.begin());
     return {listText(newest),
             QCoreApplication::translate("Ring", "event %1, revision %2").arg(client.count).arg(client.revision),
-            ClientTone::good};
+            Tone::good};
 }
 
 ClientOutcome response(const ClientStatus& client) {
@@ -162,10 +166,10 @@ ClientOutcome response(const ClientStatus& client) {
     if (client.verb == ClientVerb::renew)
         return {QCoreApplication::translate("Ring", "renewed"),
                 client.count > 0 ? QCoreApplication::translate("Ring", "for %1 s").arg(client.count) : QString(),
-                ClientTone::good};
+                Tone::good};
     if (client.error == telemetry::kCompareFailed)
-        return {QCoreApplication::translate("Ring", "compare failed"), {}, ClientTone::bad};
-    return {QCoreApplication::translate("Ring", "done"), revisionDetail(client.revision), ClientTone::good};
+        return {QCoreApplication::translate("Ring", "compare failed"), {}, Tone::bad};
+    return {QCoreApplication::translate("Ring", "done"), revisionDetail(client.revision), Tone::good};
 }
 
 ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) {
@@ -174,18 +178,18 @@ ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) 
                               : QCoreApplication::translate("Ring", "connection lost");
     if (client.verb == ClientVerb::watch)
         return {cause, QCoreApplication::translate("Ring", "retrying %1").arg(nodeName(state, client.node)),
-                ClientTone::doubtful};
+                Tone::doubtful};
     if (client.verb == ClientVerb::read || client.verb == ClientVerb::backup)
-        return {QCoreApplication::translate("Ring", "no response"), cause, ClientTone::bad};
+        return {QCoreApplication::translate("Ring", "no response"), cause, Tone::bad};
     if (client.findings.fate == observe::EntryFate::committed)
-        return {QCoreApplication::translate("Ring", "committed after all"), cause, ClientTone::good};
+        return {QCoreApplication::translate("Ring", "committed after all"), cause, Tone::good};
     // A dead leader keeps the entry on its disk, where nothing can overwrite it yet.
     if (const observe::NodeState* node = state.node(client.findings.appendedBy);
         client.findings.fate == observe::EntryFate::superseded && node != nullptr &&
         node->process == observe::ProcessState::stopped)
         return {QCoreApplication::translate("Ring", "lost"), QCoreApplication::translate("Ring", "never acknowledged"),
-                ClientTone::bad};
-    return {QCoreApplication::translate("Ring", "outcome unknown"), cause, ClientTone::doubtful};
+                Tone::bad};
+    return {QCoreApplication::translate("Ring", "outcome unknown"), cause, Tone::doubtful};
 }
 
 }  // namespace client_text
@@ -223,7 +227,7 @@ ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::
     // The stream stays open on a node that is cut off, but no events come.
     if (client.verb == observe::ClientVerb::watch && client.phase == ClientPhase::answered)
         if (const QString problem = client_text::quorumProblem(state, client.node); !problem.isEmpty())
-            return {client_text::watchResult(client).text, problem, ClientTone::doubtful};
+            return {client_text::watchResult(client).text, problem, Tone::doubtful};
     if (client.phase == ClientPhase::answered) {
         ClientOutcome outcome = client_text::response(client);
         if (const observe::NodeState* node = state.node(client.node);
@@ -239,14 +243,15 @@ ClientOutcome clientOutcome(const observe::ClientStatus& client, const observe::
                              node->overwritten.term == client.findings.entryTerm;
         return {
             wasLost ? QCoreApplication::translate("Ring", "lost") : QCoreApplication::translate("Ring", "overwritten"),
-            QCoreApplication::translate("Ring", "never acknowledged"), ClientTone::bad};
+            QCoreApplication::translate("Ring", "never acknowledged"), Tone::bad};
     }
     if (client.phase == ClientPhase::rejected)
-        return {QCoreApplication::translate("Ring", "rejected"), client_text::serverError(client.error),
-                ClientTone::bad};
+        return {client.verb == observe::ClientVerb::watch ? QCoreApplication::translate("Ring", "canceled")
+                                                          : QCoreApplication::translate("Ring", "rejected"),
+                client_text::serverError(client.error), Tone::bad};
     if (client.phase == ClientPhase::notSent)
         return {QCoreApplication::translate("Ring", "could not connect"),
-                QCoreApplication::translate("Ring", "nothing was sent"), ClientTone::bad};
+                QCoreApplication::translate("Ring", "nothing was sent"), Tone::bad};
     if (client.isUnanswered()) return client_text::noResponse(client, state);
     return {QCoreApplication::translate("Ring", "waiting"), client_text::waitReason(client, state)};
 }
@@ -262,17 +267,16 @@ ClientOutcome lockOutcome(const observe::ClientStatus& client, const observe::Cl
             reason = QCoreApplication::translate("Ring", "for %1").arg(QString::fromStdString(holder->name));
         return {QCoreApplication::translate("Ring", "waiting"), reason};
     }
-    if (!client.actsAsLockHolder())
-        return {QCoreApplication::translate("Ring", "lost the lock"), expired, ClientTone::bad};
+    if (!client.actsAsLockHolder()) return {QCoreApplication::translate("Ring", "lost the lock"), expired, Tone::bad};
     const QString believes = QCoreApplication::translate("Ring", "still acts as holder");
-    if (hasLostLock(state, client)) return {believes, expired, ClientTone::bad};
+    if (hasLostLock(state, client)) return {believes, expired, Tone::bad};
     QString left;
     if (const auto deadline = leaseDeadline(state, client))
         left = QCoreApplication::translate("Ring", "lease: %1 s")
                    .arg(std::max<observe::TimeNs>(*deadline - now + 999'999'999, 0) / 1'000'000'000);
     if (client.phase == ClientPhase::answered)
-        return {QCoreApplication::translate("Ring", "holds the lock"), left, ClientTone::good};
-    return {QCoreApplication::translate("Ring", "cannot renew"), left, ClientTone::doubtful};
+        return {QCoreApplication::translate("Ring", "holds the lock"), left, Tone::good};
+    return {QCoreApplication::translate("Ring", "cannot renew"), left, Tone::doubtful};
 }
 
 }  // namespace raftarium::gui

@@ -5,16 +5,15 @@
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
+#include "gui/kit/canvas/card.h"
 
 #include <QString>
 
 namespace raftarium::gui {
 
-enum class ClientTone : std::uint8_t { waiting, good, doubtful, bad };
-
 struct ClientOutcome {
     QString text, detail;
-    ClientTone tone = ClientTone::waiting;
+    Tone tone = Tone::neutral;  // while the client waits
 };
 
 QString clientRequestText(const observe::ClientStatus& client);

@@ -24,7 +24,8 @@ QString entryTooltip(const observe::NodeState& node, std::uint64_t index, const 
     const QString number = QString::number(index);
     if (index > log.lastIndex)
         return QCoreApplication::translate("Ring", "index %1: not on %2 yet").arg(number, nodeName);
-    if (index < log.firstIndex) return QCoreApplication::translate("Ring", "index %1: compacted").arg(number);
+    if (index < log.firstIndex)
+        return QCoreApplication::translate("Ring", "index %1: trimmed, because a snapshot covers it").arg(number);
     const observe::LogEntry* entry = log.find(index);
     if (!entry) return QCoreApplication::translate("Ring", "index %1").arg(number);
     QString pattern;
@@ -112,7 +113,7 @@ void addRingClientAreas(const StageFrame& frame, ViewOutput& output) {
     for (std::size_t i = 0; i < frame.layout->clients.size(); ++i)
         output.hitAreas.push_back(
             {.rect = frame.layout->clients[i].card, .tooltip = frame.clients[i].description(*frame.state)});
-    if (frame.board == nullptr) return;
+    if (frame.board == nullptr || !frame.selectionCard.isNull()) return;
     const std::vector<QRectF> rows = clientRowsOf(*frame.board, frame.clients.size()).rows;
     for (std::size_t i = 0; i < rows.size(); ++i)
         output.hitAreas.push_back({.rect = rows[i], .tooltip = frame.clients[i].description(*frame.state)});

@@ -109,11 +109,16 @@ void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
         // A small disc, as on a phone, has no room for the term, so the term follows the role.
         const bool movesTerm = !frame.looks.discValue && !discHasSecondLine(frame) && !label.dim && !label.alarmed &&
                                !isUnreachable(frame.node(place)) && !isLeaderless(frame.node(place));
-        if (movesTerm && !label.termText.isEmpty() && !label.status.isEmpty())
-            label.status =
-                fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText,
-                                   label.status + QStringLiteral(" · T%1").arg(frame.node(place)->term), label.status},
-                                  *frame.layout);
+        if (movesTerm && !label.termText.isEmpty() && !label.status.isEmpty()) {
+            const observe::NodeState& node = *frame.node(place);
+            const QString term = QStringLiteral(" · T%1").arg(node.term);
+            const QString shortStatus = node.role == observe::Role::preCandidate
+                                            ? QCoreApplication::translate("Ring", "Pre-vote")
+                                            : label.status;
+            label.status = fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText,
+                                              label.status + term, shortStatus + term, label.status},
+                                             *frame.layout);
+        }
         const QRectF box = nodeLabelRect(frame, place);
         if (box.width() <= 0) continue;
         Lettering look = ringStatusLettering(*frame.layout);

@@ -39,8 +39,9 @@ std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input)
 }
 
 bool hasRoomForBoard(const ViewInput& input, const RingStyle& style) {
-    constexpr qreal kMinHeightShare = 0.38;  // of the minimum width
+    constexpr qreal kMinHeightShare = 0.48;  // of the minimum width
     return style.minBoardWidth > 0 && input.size.width() >= style.minBoardWidth &&
+           input.corner.width() <= kRingShare * input.size.width() &&
            input.size.height() >= kMinHeightShare * style.minBoardWidth && input.options.targets.empty() &&
            !isPolledCluster(*input.state) && !enlargesWatchers(input);
 }
@@ -115,19 +116,22 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     const StageLooks& looks = style.looks;
     m_overlay =
         TargetOverlay(input, looks.sheet ? TargetOverlay::Host::sheet : TargetOverlay::Host::ring, style.bottomReserve);
+    m_board.reset();
+    if (ring_scene::hasRoomForBoard(input, style)) m_board = layOutBoard(input, style.bottomReserve);
+    const QSizeF cards = updateSelection(input, style);
     // A sheet is read from the back row, so it is larger.
-    LayoutKey key{m_overlay.hidesView() ? QSizeF(0, 0) : input.size - QSizeF(m_overlay.width(), 0),
+    LayoutKey key{m_overlay.hidesView() ? QSizeF(0, 0) : input.size - QSizeF(cards.width(), 0),
                   input.nodes.size(),
                   {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
-                   style.bottomReserve + m_overlay.height(), looks.values && !isPolledCluster(*input.state),
+                   style.bottomReserve + cards.height(), looks.values && !isPolledCluster(*input.state),
                    looks.scripted ? 1.3 : 2, looks.sheet}};
     if (enlargesWatchers(input)) key.metrics.right = (1 - ring_scene::kWidthBesideWatchers) * key.size.width();
-    m_board.reset();
-    if (ring_scene::hasRoomForBoard(input, style)) {
-        m_board = layOutBoard(input, style.bottomReserve);
-        if (style.showsChances) m_board->notesWidthInEm = 10.5;
+    if (m_board) {
+        if (style.showsChances)
+            m_board->notesWidthInEm =
+                std::clamp(0.35 * m_board->logs.width() / m_board->smallText, m_board->notesWidthInEm, 12.0);
         key.size = {m_board->ringWidth, input.size.height()};
-        key.metrics = {.unit = m_board->scale,
+        key.metrics = {.unit = std::max(m_board->scale, 0.9 * input.unit),
                        .text = qreal(std::max(input.textPixels, m_board->smallText)),
                        .corner = input.corner,
                        .bottom = style.bottomReserve,
@@ -135,7 +139,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
                        .withoutLogs = true};
     }
     const bool isNew = m_layoutKey != key;
-    const bool cardsMoved = m_layoutKey && std::exchange(m_cardsWidth, m_overlay.width()) != m_overlay.width();
+    const bool cardsMoved = m_layoutKey && std::exchange(m_cardsWidth, cards.width()) != cards.width();
     if (isNew || !m_clientLayout) m_clientLayout.emplace(key.size, static_cast<int>(key.nodes), key.metrics);
     m_layoutKey = key;
     orderNodes(input);
@@ -146,6 +150,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     m_watchSlotCounts = std::move(counts);
     const bool watchersFirst = enlargesWatchers(input);
     m_layout = m_clientLayout->arrange(watchersFirst ? std::span<const ClientNeeds>() : m_clientNeeds);
+    m_layout.showsTerms = !looks.lesson && !looks.sheet && !looks.scripted;
     placeWatchSlots(m_layout, m_watchSlotCounts, watchersFirst);
     if (watchersFirst) addClientCards(m_layout, m_clientNeeds);
     return isNew && !cardsMoved ? LayoutChange::all : LayoutChange::clients;
@@ -160,7 +165,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_frame.looks = style.looks;
     m_frame.looks.phone = isNarrow(input);
     if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
-    m_frame.hasEntryCard = m_overlay.width() > 0 && input.options.targets.front().kind == "entry";
+    m_frame.selectionCard = m_card ? m_card->rect : QRectF();
     m_frame.focus = style.focus;
     m_frame.showsChances = style.showsChances;
     m_frame.state = input.state;
@@ -252,6 +257,7 @@ ViewOutput RingScene::drawForeground(ShapeList& shapes) const {
     drawAlarms(shapes, m_frame);
     drawTargets(output, shapes);
     drawFlights(shapes, m_frame);
+    drawSelection(output, shapes);
     return output;
 }
 

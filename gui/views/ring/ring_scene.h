@@ -9,6 +9,7 @@
 #include "gui/views/ring/draw_targets.h"
 #include "gui/views/ring/layout_clients.h"
 #include "gui/views/ring/shown_calls.h"
+#include "gui/views/ring/shown_selection.h"
 #include "gui/views/ring/stage_frame.h"
 
 #include <optional>
@@ -25,6 +26,8 @@ struct RingStyle {
     bool showsChances = false;  // the board says which nodes could win an election
     qreal bottomReserve = 0;    // kept free for the legend
     qreal minBoardWidth = 0;    // a stage at least this wide has the board (ring_board.h); 0 if it never has
+    qreal buttonHeight = 0;     // of the buttons on a message's card; 0 if the user cannot act
+    bool isPaused = false;      // a message that is not held can be delivered or dropped too
 };
 
 class RingScene {
@@ -41,8 +44,12 @@ public:
     StageFrame& frame() { return m_frame; }  // for the fields that only the app sets, such as `hovered`
     const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }  // the sides of a partition
 
+    // These describe the selected message or entry. Both are set, or neither.
+    const std::optional<ShownSelection>& selection() const { return m_selection; }
+    const std::optional<PlacedCard>& selectionCard() const { return m_card; }
+
     void drawLinksAndWalls(ShapeList& shapes) const;
-    // The result has only what concerns the caption's targets.
+    // The result has only what concerns the caption's targets and the selection's card.
     ViewOutput drawForeground(ShapeList& shapes) const;
 
 private:
@@ -53,6 +60,8 @@ private:
         friend bool operator==(const LayoutKey&, const LayoutKey&) = default;
     };
     void drawTargets(ViewOutput& output, ShapeList& shapes) const;
+    QSizeF updateSelection(const ViewInput& input, const RingStyle& style);
+    void drawSelection(ViewOutput& output, ShapeList& shapes) const;
     void orderNodes(const ViewInput& input);
     std::vector<ClientNeeds> updateClients(const ViewInput& input, const StageLooks& looks);
     void updateElection(const ViewInput& input, const RingStyle& style);
@@ -69,6 +78,9 @@ private:
     StageFrame m_frame;
     ViewInput m_input;  // of the frame
     TargetOverlay m_overlay;
+    SelectionDescriber m_describer;
+    std::optional<ShownSelection> m_selection;
+    std::optional<PlacedCard> m_card;
     qreal m_cardsWidth = 0;  // at the last layout
     std::vector<observe::Message> m_targetMessages;
     std::vector<std::vector<std::size_t>> m_groups;

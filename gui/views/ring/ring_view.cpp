@@ -37,6 +37,8 @@ public:
         addRingWatcherAreas(frame, output);
         addRingNodeAreas(frame, output);
         addRingMessageAreas(frame, output);
+        if (!frame.selectionCard.isNull())
+            output.hitAreas.push_back({.rect = frame.selectionCard, .subject = input.selection.front()});
         output.moving =
             input.playing && (frame.hasMovingWatchEvents() || frame.hasMovingRequests() || hasMovingMessages(frame));
         output.description = describe(frame) + output.description;
@@ -48,7 +50,6 @@ private:
     static RingStyle styleOf(const ViewInput& input) {
         RingStyle style;
         if (input.options.freePlay) {
-            constexpr qreal kMinBoardWidth = 1000;  // a page's stage is narrower than its window
             style.looks.values = input.options.values;
             style.minBoardWidth = kMinBoardWidth;
             return style;

@@ -133,9 +133,9 @@ ShownClient combined(const ShownCalls& calls) {
     client.nodes.assign(nodes.begin(), nodes.end());
     client.name = QCoreApplication::translate("Ring", "Other clients");
     client.outcome = {counts.value(0), counts.value(1),
-                      unknown + rejected > 0 ? ClientTone::bad
-                      : done > 0             ? ClientTone::good
-                                             : ClientTone::waiting};
+                      unknown + rejected > 0 ? Tone::bad
+                      : done > 0             ? Tone::good
+                                             : Tone::neutral};
     return client;
 }
 
@@ -157,7 +157,7 @@ std::vector<ShownClient> shownClients(const ViewInput& input, const observe::Cli
         if (status.verb == observe::ClientVerb::watch && enlargesWatchers(input)) continue;
         ClientOutcome& outcome = clients.emplace_back(shown_clients::single(input, status)).outcome;
         if (watcher == nullptr || watcher->group == observe::WatcherGroup::synced) continue;
-        outcome.tone = ClientTone::doubtful;
+        outcome.tone = Tone::doubtful;
         outcome.detail = watcher->group == observe::WatcherGroup::victim
                              ? QCoreApplication::translate("Ring", "victim")
                              : QCoreApplication::translate("Ring", "unsynced");

@@ -15,7 +15,7 @@ namespace raftarium::gui {
 namespace shown_facts {
 namespace {
 
-using Icon = ShownObject::Icon;
+using Icon = Card::Icon;
 using Mark = CardLine::Mark;
 using observe::Target;
 
@@ -24,7 +24,7 @@ QString fact(const Target& target, std::size_t index) {
     return index < target.facts.size() ? text(target.facts[index]) : QString();
 }
 
-ShownObject file(const Target& target) {
+Card file(const Target& target) {
     const auto number = [&](std::size_t index) {
         return std::strtoll(fact(target, index).toStdString().c_str(), nullptr, 10);
     };
@@ -37,19 +37,18 @@ ShownObject file(const Target& target) {
         {{QCoreApplication::translate("Ring", "Keys (%1): %2").arg(fact(target, 1), keys.join(QStringLiteral(", ")))}}};
 }
 
-ShownObject certificate(const Target& target) {
+Card certificate(const Target& target) {
     const QString title = target.name == "client"
                               ? QCoreApplication::translate("Ring", "Client certificate")
                               : QCoreApplication::translate("Ring", "%1 certificate").arg(text(target.name));
-    ShownObject object{
-        Icon::certificate, title, {{QCoreApplication::translate("Ring", "Name: %1").arg(fact(target, 0))}}};
+    Card object{Icon::certificate, title, {{QCoreApplication::translate("Ring", "Name: %1").arg(fact(target, 0))}}};
     if (fact(target, 1) != fact(target, 0))
         object.lines.push_back({QCoreApplication::translate("Ring", "Signed by: %1").arg(fact(target, 1))});
     return object;
 }
 
-ShownObject user(const Target& target) {
-    ShownObject object{Icon::person, QCoreApplication::translate("Ring", "User %1").arg(text(target.name))};
+Card user(const Target& target) {
+    Card object{Icon::person, QCoreApplication::translate("Ring", "User %1").arg(text(target.name))};
     if (!target.facts.front().empty())
         object.title += QStringLiteral(" · ") + QCoreApplication::translate("Ring", "role %1").arg(fact(target, 0));
     for (std::size_t i = 1; i < target.facts.size(); ++i) {
@@ -64,17 +63,17 @@ ShownObject user(const Target& target) {
     return object;
 }
 
-ShownObject flags(const Target& target) {
-    ShownObject object{Icon::settings, target.node.empty()
-                                           ? QCoreApplication::translate("Ring", "Flags of every node")
-                                           : QCoreApplication::translate("Ring", "Flags of %1").arg(text(target.node))};
+Card flags(const Target& target) {
+    Card object{Icon::settings, target.node.empty()
+                                    ? QCoreApplication::translate("Ring", "Flags of every node")
+                                    : QCoreApplication::translate("Ring", "Flags of %1").arg(text(target.node))};
     for (const std::string& flag : target.facts) object.lines.push_back({text(flag)});
     return object;
 }
 
 // A failed check is explained. Otherwise the card lists Raft's five guarantees.
-ShownObject checks(const Target& target) {
-    ShownObject object{Icon::lock, QCoreApplication::translate("Ring", "Safety checks")};
+Card checks(const Target& target) {
+    Card object{Icon::lock, QCoreApplication::translate("Ring", "Safety checks")};
     for (std::size_t i = 0; i < std::min(target.facts.size(), observe::kPropertyCount); ++i) {
         const auto property = static_cast<observe::Property>(i);
         const QString name = say(observe::propertyTitle(property));
@@ -82,31 +81,31 @@ ShownObject checks(const Target& target) {
             return {Icon::lock,
                     QCoreApplication::translate("Ring", "Violated: %1").arg(name),
                     {{say(observe::propertyMeaning(property))}},
-                    ClientTone::bad};
+                    Tone::bad};
         if (property != observe::Property::linearizability)
             object.lines.push_back({name, target.facts[i] == "passed" ? Mark::check : Mark::unknown});
     }
     return object;
 }
 
-ShownObject connection(const Target& target) {
+Card connection(const Target& target) {
     if (target.facts.front() == "none")
-        return {Icon::message, QCoreApplication::translate("Ring", "Not encrypted"), {}, ClientTone::doubtful};
+        return {Icon::message, QCoreApplication::translate("Ring", "Not encrypted"), {}, Tone::doubtful};
     return {Icon::lock,
             QCoreApplication::translate("Ring", "Encrypted with %1").arg(fact(target, 0)),
             {{fact(target, 1)}},
-            ClientTone::good};
+            Tone::good};
 }
 
 }  // namespace
 }  // namespace shown_facts
 
-ShownObject objectFromFacts(const observe::Target& target) {
+Card objectFromFacts(const observe::Target& target) {
     if (target.facts.empty())
-        return {ShownObject::Icon::file,
+        return {Card::Icon::file,
                 QString::fromStdString(target.text()),
                 {{QCoreApplication::translate("Ring", "could not be read")}},
-                ClientTone::doubtful,
+                Tone::doubtful,
                 false};
     const std::string& first = target.facts.front();
     if (target.kind == "file") return shown_facts::file(target);
@@ -115,19 +114,19 @@ ShownObject objectFromFacts(const observe::Target& target) {
     if (target.kind == "checks") return shown_facts::checks(target);
     if (target.kind == "connection") return shown_facts::connection(target);
     if (target.kind == "auth")
-        return {first == "on" ? ShownObject::Icon::lock : ShownObject::Icon::settings,
+        return {first == "on" ? Card::Icon::lock : Card::Icon::settings,
                 QCoreApplication::translate("Ring", "Authentication"),
                 {{first == "on" ? QCoreApplication::translate("Ring", "enabled")
                                 : QCoreApplication::translate("Ring", "disabled")}}};
     if (target.kind == "private-key")
-        return {ShownObject::Icon::lock,
+        return {Card::Icon::lock,
                 QCoreApplication::translate("Ring", "Client’s private key"),
                 {{shown_facts::fact(target, 0)},
                  {target.facts.back().ends_with("------")
                       ? QCoreApplication::translate("Ring", "Only its owner can read it")
                       : shown_facts::fact(target, 1)}}};
     if (target.kind == "stored")
-        return {ShownObject::Icon::file,
+        return {Card::Icon::file,
                 QCoreApplication::translate("Ring", "Database of %1").arg(QString::fromStdString(target.node)),
                 {{first.empty()
                       ? QCoreApplication::translate("Ring", "has no key %1").arg(QString::fromStdString(target.name))

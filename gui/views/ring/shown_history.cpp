@@ -16,7 +16,7 @@ namespace raftarium::gui {
 namespace shown_history {
 namespace {
 
-using Icon = ShownObject::Icon;
+using Icon = Card::Icon;
 using Mark = CardLine::Mark;
 using observe::Target;
 
@@ -36,7 +36,7 @@ const observe::Event* newest(const ViewInput& input, const Predicate& matches) {
 
 QString nameOf(const ViewInput& input, observe::NodeId id) { return QString::fromStdString(input.state->nameOf(id)); }
 
-std::optional<ShownObject> message(const ViewInput& input, const Target& target) {
+std::optional<Card> message(const ViewInput& input, const Target& target) {
     const auto sent = targetMessage(input, target);
     if (!sent) return std::nullopt;
     // A pre-vote carries a term that has not begun.
@@ -49,29 +49,28 @@ std::optional<ShownObject> message(const ViewInput& input, const Target& target)
                      .arg(rangeText(sent->firstEntry, sent->firstEntry + sent->entryCount - 1));
     else if (sent->confirmsRead)
         detail = QCoreApplication::translate("Ring", "with a ReadIndex request");
-    ShownObject object{Icon::message, QString::fromStdString(target.node + " → ") + nameOf(input, sent->to) +
-                                          QStringLiteral(" · ") + messageTitle(sent->kind)};
+    Card object{Icon::message, QString::fromStdString(target.node + " → ") + nameOf(input, sent->to) +
+                                   QStringLiteral(" · ") + messageTitle(sent->kind)};
     if (sent->term != 0) object.title += QStringLiteral(" · ") + detail;
     return object;
 }
 
-std::optional<ShownObject> election(const ViewInput& input, const Target& target) {
+std::optional<Card> election(const ViewInput& input, const Target& target) {
     const auto* event = newest<observe::VoteTally>(input, [&](const observe::Event& one, const auto& tally) {
         return !tally.preVote && tally.result == observe::TallyResult::won &&
                (target.node.empty() || input.state->nameOf(one.node) == target.node);
     });
     if (event == nullptr) return std::nullopt;
     const auto& tally = std::get<observe::VoteTally>(event->kind);
-    return ShownObject{
-        Icon::person,
-        QCoreApplication::translate("Ring", "%1 won term %2")
-            .arg(nameOf(input, event->node), QString::number(tally.term)),
-        {{QCoreApplication::translate("Ring", "votes: %1").arg(nodeList(input, tally.granted)), Mark::check}}};
+    return Card{Icon::person,
+                QCoreApplication::translate("Ring", "%1 won term %2")
+                    .arg(nameOf(input, event->node), QString::number(tally.term)),
+                {{QCoreApplication::translate("Ring", "votes: %1").arg(nodeList(input, tally.granted)), Mark::check}}};
 }
 
 // Lists each candidate's votes, or else the votes of the latest winner.
-std::optional<ShownObject> tally(const ViewInput& input, const Target& target) {
-    ShownObject object{Icon::person, {}};
+std::optional<Card> tally(const ViewInput& input, const Target& target) {
+    Card object{Icon::person, {}};
     for (const ViewNode& shown : input.nodes) {
         const observe::NodeState* node = input.state->node(shown.id);
         if (isDown(node) || !node->tally || node->role == observe::Role::leader) continue;
@@ -85,7 +84,7 @@ std::optional<ShownObject> tally(const ViewInput& input, const Target& target) {
     return object.lines.empty() ? election(input, target) : object;
 }
 
-std::optional<ShownObject> comparison(const ViewInput& input, const Target& target) {
+std::optional<Card> comparison(const ViewInput& input, const Target& target) {
     const auto* event = newest<observe::VoteCast>(input, [&](const observe::Event& one, const auto& vote) {
         return !vote.preVote && vote.candidate != one.node && input.state->nameOf(one.node) == target.node &&
                (vote.result == observe::VoteResult::granted || vote.result == observe::VoteResult::logBehind);
@@ -97,27 +96,26 @@ std::optional<ShownObject> comparison(const ViewInput& input, const Target& targ
         return CardLine{QCoreApplication::translate("Ring", "%1’s last entry · term %2, index %3")
                             .arg(name, QString::number(term), QString::number(index))};
     };
-    return ShownObject{
-        Icon::person,
-        (vote.result == observe::VoteResult::granted ? QCoreApplication::translate("Ring", "%1 voted for %2")
-                                                     : QCoreApplication::translate("Ring", "%1 rejected %2"))
-            .arg(voter, candidate),
-        {lastEntry(candidate, vote.candidateLastTerm, vote.candidateLastIndex),
-         lastEntry(voter, vote.ownLastTerm, vote.ownLastIndex)}};
+    return Card{Icon::person,
+                (vote.result == observe::VoteResult::granted ? QCoreApplication::translate("Ring", "%1 voted for %2")
+                                                             : QCoreApplication::translate("Ring", "%1 rejected %2"))
+                    .arg(voter, candidate),
+                {lastEntry(candidate, vote.candidateLastTerm, vote.candidateLastIndex),
+                 lastEntry(voter, vote.ownLastTerm, vote.ownLastIndex)}};
 }
 
-std::optional<ShownObject> action(const ViewInput& input, const Target& target) {
+std::optional<Card> action(const ViewInput& input, const Target& target) {
     const auto* event = newest<observe::ActionTaken>(input, [&](const observe::Event&, const auto& taken) {
         return (" " + taken.line + " ").find(" " + target.name + " ") != std::string::npos;
     });
     if (event == nullptr) return std::nullopt;
     const bool failed = std::get<observe::ActionTaken>(event->kind).outcome == observe::ActionOutcome::failed;
     // The rest of the command line may contain a path on the teacher's computer.
-    return ShownObject{Icon::settings,
-                       QString::fromStdString(target.name),
-                       {failed ? CardLine{QCoreApplication::translate("Ring", "failed"), Mark::cross}
-                               : CardLine{QCoreApplication::translate("Ring", "done"), Mark::check}},
-                       failed ? ClientTone::bad : ClientTone::waiting};
+    return Card{Icon::settings,
+                QString::fromStdString(target.name),
+                {failed ? CardLine{QCoreApplication::translate("Ring", "failed"), Mark::cross}
+                        : CardLine{QCoreApplication::translate("Ring", "done"), Mark::check}},
+                failed ? Tone::bad : Tone::neutral};
 }
 
 bool hasTimedOut(const ViewInput& input, const observe::NodeState& node) {
@@ -128,8 +126,8 @@ bool hasTimedOut(const ViewInput& input, const observe::NodeState& node) {
     return event && std::get<observe::RoleChanged>(event->kind).cause == observe::RoleCause::electionTimeout;
 }
 
-std::optional<ShownObject> timers(const ViewInput& input) {
-    ShownObject object{Icon::clock, QCoreApplication::translate("Ring", "Election timers")};
+std::optional<Card> timers(const ViewInput& input) {
+    Card object{Icon::clock, QCoreApplication::translate("Ring", "Election timers")};
     for (const ViewNode& shown : input.nodes) {
         const observe::NodeState* node = input.state->node(shown.id);
         if (!hasDeadline(node) || node->deadline.deadlineNs == 0 || node->deadline.timeoutNs <= 0) continue;
@@ -161,12 +159,12 @@ QString stagePattern(observe::PutStep step) {
     }
 }
 
-std::optional<ShownObject> trail(const ViewInput& input, const Target& target) {
+std::optional<Card> trail(const ViewInput& input, const Target& target) {
     const observe::LogEntry* entry = targetEntry(input, target);
     if (entry == nullptr) return std::nullopt;
     const auto found = observe::putTrail(*input.history, observe::EntryRef{entry->index, entry->term}, input.now);
     if (!found) return std::nullopt;
-    ShownObject object{Icon::entry, QString::fromStdString(entryName(*input.state, *entry->operation))};
+    Card object{Icon::entry, QString::fromStdString(entryName(*input.state, *entry->operation))};
     for (const observe::TrailInstant& instant : found->instants)
         if (const QString pattern = stagePattern(static_cast<observe::PutStep>(instant.step));
             !pattern.isEmpty() && instant.atNs() <= input.now)
@@ -204,7 +202,7 @@ std::optional<observe::Message> targetMessage(const ViewInput& input, const obse
     return found;
 }
 
-std::optional<ShownObject> objectFromHistory(const ViewInput& input, const observe::Target& target) {
+std::optional<Card> objectFromHistory(const ViewInput& input, const observe::Target& target) {
     if (target.kind == "message") return shown_history::message(input, target);
     if (target.kind == "votes") return shown_history::election(input, target);
     if (target.kind == "tally") return shown_history::tally(input, target);

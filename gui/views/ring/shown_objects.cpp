@@ -16,27 +16,27 @@ namespace raftarium::gui {
 namespace shown_objects {
 namespace {
 
-using Icon = ShownObject::Icon;
+using Icon = Card::Icon;
 using Mark = CardLine::Mark;
 
-std::optional<ShownObject> client(const observe::ClusterState& state, const std::string& name) {
+std::optional<Card> client(const observe::ClusterState& state, const std::string& name) {
     const auto found = std::ranges::find(state.clients, name, &observe::ClientStatus::name);
     if (found == state.clients.end()) return std::nullopt;
     const ClientOutcome outcome = clientOutcome(*found, state);
     const std::string node = found->node == 0 ? "" : " → " + state.nameOf(found->node);
     const QString detail = outcome.detail.isEmpty() ? QString() : QStringLiteral(" · ") + outcome.detail;
-    return ShownObject{Icon::person,
-                       QString::fromStdString(name + node + " · ") + clientRequestText(*found),
-                       {{outcome.text + detail}},
-                       outcome.tone};
+    return Card{Icon::person,
+                QString::fromStdString(name + node + " · ") + clientRequestText(*found),
+                {{.text = outcome.text + detail, .style = CardLine::Style::strong}},
+                outcome.tone};
 }
 
-std::optional<ShownObject> members(const ViewInput& input) {
+std::optional<Card> members(const ViewInput& input) {
     const observe::Configuration& configuration = input.state->configuration;
     const std::size_t voters = configuration.voters.size();
     if (voters == 0) return std::nullopt;
     const QString names = QCoreApplication::translate("Ring", "Voters: %1").arg(nodeList(input, configuration.voters));
-    ShownObject object{Icon::settings, names};
+    Card object{Icon::settings, names};
     if (configuration.votersOutgoing.empty()) {
         object.title = QCoreApplication::translate("Ring", "A quorum is %1 of %2").arg(voters / 2 + 1).arg(voters);
         object.lines.push_back({names});
@@ -66,23 +66,22 @@ std::optional<ShownObject> members(const ViewInput& input) {
     return object;
 }
 
-ShownObject terms(const ViewInput& input) {
+Card terms(const ViewInput& input) {
     std::map<std::uint64_t, std::vector<observe::NodeId>, std::greater<>> nodesByTerm;
     for (const auto& [id, node] : input.state->nodes)
         if (!isDown(&node) && !node.left && node.has(observe::Facet::role)) nodesByTerm[node.term].push_back(id);
-    ShownObject object{Icon::clock, QCoreApplication::translate("Ring", "Current terms")};
+    Card object{Icon::clock, QCoreApplication::translate("Ring", "Current terms")};
     for (const auto& [term, ids] : nodesByTerm)
         object.lines.push_back(
             {QCoreApplication::translate("Ring", "term %1: %2").arg(QString::number(term), nodeList(input, ids))});
     return object;
 }
 
-std::optional<ShownObject> matchIndexes(const ViewInput& input) {
+std::optional<Card> matchIndexes(const ViewInput& input) {
     const observe::NodeState* leader = input.state->node(input.state->leader);
     if (isDown(leader) || !leader->has(observe::Facet::progress)) return std::nullopt;
-    ShownObject object{
-        Icon::entry,
-        QCoreApplication::translate("Ring", "Match indexes on %1").arg(QString::fromStdString(leader->name))};
+    Card object{Icon::entry,
+                QCoreApplication::translate("Ring", "Match indexes on %1").arg(QString::fromStdString(leader->name))};
     for (const ViewNode& node : input.nodes)
         if (const auto progress = std::ranges::find(leader->progress, node.id, &observe::Progress::peer);
             progress != leader->progress.end() && node.id != leader->id)
@@ -90,29 +89,29 @@ std::optional<ShownObject> matchIndexes(const ViewInput& input) {
     return object;
 }
 
-std::optional<ShownObject> links(const ViewInput& input, const std::string& name) {
+std::optional<Card> links(const ViewInput& input, const std::string& name) {
     const auto from = std::ranges::find(input.nodes, QString::fromStdString(name), &ViewNode::name);
     if (from == input.nodes.end() || !observe::areFaultsKnown(*input.state)) return std::nullopt;
     std::vector<observe::NodeId> open, cut;
     for (const ViewNode& to : input.nodes)
         if (to.id != from->id) (isCut(*input.state, from->id, to.id) ? cut : open).push_back(to.id);
-    ShownObject object{Icon::message, QCoreApplication::translate("Ring", "Links from %1").arg(from->name)};
+    Card object{Icon::message, QCoreApplication::translate("Ring", "Links from %1").arg(from->name)};
     if (!open.empty()) object.lines.push_back({nodeList(input, open), Mark::check});
     if (!cut.empty()) object.lines.push_back({nodeList(input, cut), Mark::cross});
     return object;
 }
 
-std::optional<ShownObject> alarms(const observe::ClusterState& state) {
+std::optional<Card> alarms(const observe::ClusterState& state) {
     const observe::NodeState* leader = state.node(state.leader);
     if (isDown(leader) || !leader->has(observe::Facet::internals)) return std::nullopt;
     if (leader->alarms.empty())
-        return ShownObject{Icon::lock, QCoreApplication::translate("Ring", "No alarm is active"), {}, ClientTone::good};
+        return Card{Icon::lock, QCoreApplication::translate("Ring", "No alarm is active"), {}, Tone::good};
     const bool corrupt = std::ranges::count(leader->alarms, observe::AlarmType::corrupt, &observe::Alarm::type) > 0;
-    return ShownObject{Icon::lock,
-                       QCoreApplication::translate("Ring", "The %1 alarm is active")
-                           .arg(QString::fromStdString(corrupt ? "CORRUPT" : "NOSPACE")),
-                       {},
-                       ClientTone::bad};
+    return Card{Icon::lock,
+                QCoreApplication::translate("Ring", "The %1 alarm is active")
+                    .arg(QString::fromStdString(corrupt ? "CORRUPT" : "NOSPACE")),
+                {},
+                Tone::bad};
 }
 
 // The nodes are grouped by what they have of one entry.
@@ -146,7 +145,7 @@ EntryHolders holdersOf(const ViewInput& input, const observe::LogEntry& entry) {
     return holders;
 }
 
-std::optional<ShownObject> entry(const ViewInput& input, const observe::Target& target) {
+std::optional<Card> entry(const ViewInput& input, const observe::Target& target) {
     const observe::LogEntry* found = targetEntry(input, target);
     if (found == nullptr) return std::nullopt;
     const EntryHolders holders = holdersOf(input, *found);
@@ -155,9 +154,9 @@ std::optional<ShownObject> entry(const ViewInput& input, const observe::Target& 
     // A lease's ID and a member's URL are long, and say nothing in a lesson.
     if (found->operation->kind == observe::OperationKind::leaseRevoke) name.erase(name.rfind(' '));
     if (name.starts_with("add ")) name.resize(std::min(name.size(), name.find(" http")));
-    ShownObject object{Icon::entry, (holders.committed ? QCoreApplication::translate("Ring", "%1 · committed")
-                                                       : QCoreApplication::translate("Ring", "%1 · not committed"))
-                                        .arg(QString::fromStdString(name))};
+    Card object{Icon::entry, (holders.committed ? QCoreApplication::translate("Ring", "%1 · committed")
+                                                : QCoreApplication::translate("Ring", "%1 · not committed"))
+                                 .arg(QString::fromStdString(name))};
     object.lines.push_back(
         {QCoreApplication::translate("Ring", "index %1, term %2").arg(found->index).arg(found->term)});
     const auto add = [&](const std::vector<observe::NodeId>& ids, const QString& pattern, Mark mark) {
@@ -175,12 +174,6 @@ std::optional<ShownObject> entry(const ViewInput& input, const observe::Target& 
 }  // namespace
 }  // namespace shown_objects
 
-QString ShownObject::description() const {
-    QStringList texts;
-    for (const CardLine& line : lines) texts.append(line.text);
-    return title + QStringLiteral(" ") + texts.join(QStringLiteral(", "));
-}
-
 QString nodeList(const ViewInput& input, const std::vector<observe::NodeId>& ids) {
     QStringList names;
     for (const ViewNode& node : input.nodes)
@@ -188,7 +181,7 @@ QString nodeList(const ViewInput& input, const std::vector<observe::NodeId>& ids
     return names.join(QStringLiteral(", "));
 }
 
-std::optional<ShownObject> shownObject(const ViewInput& input, const observe::Target& target) {
+std::optional<Card> shownObject(const ViewInput& input, const observe::Target& target) {
     if (target.kind == "client") return shown_objects::client(*input.state, target.name);
     if (target.kind == "members") return shown_objects::members(input);
     if (target.kind == "alarms") return shown_objects::alarms(*input.state);

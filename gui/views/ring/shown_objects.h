@@ -10,30 +10,12 @@
 
 namespace raftarium::gui {
 
-struct CardLine {
-    enum class Mark : std::uint8_t { none, check, cross, unknown, number, timer };
-    QString text;
-    Mark mark = Mark::none;
-    qreal share = 0;  // of a timer, the part that is left
-};
-
-struct ShownObject {
-    enum class Icon : std::uint8_t { person, file, certificate, lock, message, settings, entry, clock };
-    Icon icon = Icon::file;
-    QString title;
-    std::vector<CardLine> lines{};
-    ClientTone tone = ClientTone::waiting;
-    bool found = true;  // otherwise the card says that it could not be read
-
-    QString description() const;
-};
-
 // Returns nothing for a node, a log, a key or a layer, and for anything that does not exist.
-std::optional<ShownObject> shownObject(const ViewInput& input, const observe::Target& target);
+std::optional<Card> shownObject(const ViewInput& input, const observe::Target& target);
 
 // These return the cards that shownObject() takes from the caption itself, and from the history.
-ShownObject objectFromFacts(const observe::Target& target);
-std::optional<ShownObject> objectFromHistory(const ViewInput& input, const observe::Target& target);
+Card objectFromFacts(const observe::Target& target);
+std::optional<Card> objectFromHistory(const ViewInput& input, const observe::Target& target);
 
 // Returns the newest message that matches a "message" target. An append counts only if it carries entries.
 std::optional<observe::Message> targetMessage(const ViewInput& input, const observe::Target& target);

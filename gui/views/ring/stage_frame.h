@@ -77,12 +77,11 @@ struct StageFrame {
     const StageLayout* layout = nullptr;
     const BoardLayout* board = nullptr;         // null unless the stage is wide
     std::shared_ptr<const MatrixFrame> matrix;  // the board's logs
+    QRectF selectionCard;                       // null if there is none; on the board, it has the clients' place
     const Palette* palette = nullptr;
     observe::TimeNs typicalFlightNs = 1'000'000;
-    bool crowded = false;            // so many writes are in flight that their labels would pile up
-    bool hasEntryCard = false;       // the caption's own card describes an entry
-    bool showsChances = false;       // see RingStyle
-    bool cardCoversClients = false;  // a selected message's card has their place on the board
+    bool crowded = false;       // so many writes are in flight that their labels would pile up
+    bool showsChances = false;  // see RingStyle
     bool reducedMotion = false;
     bool canAct = true;  // on the cluster; not on a recording
     bool clusterPaused = false;

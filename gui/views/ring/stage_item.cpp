@@ -7,6 +7,7 @@
 #include "gui/kit/glyphs/node_knowledge.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/view_input.h"
+#include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/ring_labels.h"
 
 #include <algorithm>
@@ -17,7 +18,6 @@ namespace raftarium::gui {
 StageItem::StageItem(QQuickItem* parent) : SessionItem(parent) {
     connect(Theme::instance(), &Theme::changed, this, [this] {
         m_notes.forget();
-        m_card.forget();
         requestFrame();
     });
     connect(this, &StageItem::roomChanged, this, &StageItem::requestFrame);
@@ -62,7 +62,6 @@ void StageItem::setLooks(Looks looks) {
                      .lesson = has(look::Lesson)};
     m_style.showsHolds = !m_style.looks.sheet && !m_style.looks.scripted;
     m_notes.forget();
-    m_card.forget();
     emit looksChanged();
     frame();
 }
@@ -104,7 +103,6 @@ void StageItem::updateScene(const ViewInput& input) {
             m_glide.stop();
         m_shown = layout();
         m_notes.forget();
-        m_card.forget();
     }
     if (m_glide.moving()) {
         m_shown = m_glide.advance(layout(), ids, 1 / 60.0);
@@ -129,11 +127,12 @@ void StageItem::frame() {
     input.options = session()->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
     m_style.showsChances = m_showsChances;
-    constexpr qreal kMinBoardWidth = 1100;
     const bool isGuided = m_style.looks.lesson || m_style.looks.scripted || m_style.looks.sheet;
     m_style.minBoardWidth = isGuided ? 0 : kMinBoardWidth * input.unit;
     const bool wasDivided = divided();
     m_scene.frame().canAct = session()->controllable() && !m_bare;
+    m_style.buttonHeight = m_scene.frame().canAct ? Theme::instance()->controlHeight() : 0;
+    m_style.isPaused = session()->time()->showsPausedCluster() || session()->rewind()->continuesFromHere();
     m_scene.frame().clusterPaused = session()->time()->showsPausedCluster();
     if (m_scene.frame().clusterPaused || (!isGuided && session()->player()->showsStoppedClock()))
         m_scene.frame().pausedAtNs = session()->player()->atNs();
@@ -144,20 +143,26 @@ void StageItem::frame() {
     if (m_notes.refresh(current, m_scene.groups(), current.names)) emit notesChanged();
     if (divided() != wasDivided) emit sceneChanged();
     describeNodes();
-    if (m_card.refresh(current, *session(), m_notes.places())) emit cardChanged();
-    m_scene.frame().cardCoversClients = m_card.isDocked();
-    const bool canClear =
-        current.board != nullptr && current.canAct && !input.state->clients.empty() && !m_card.isDocked();
-    const QRectF heading = canClear ? clientRowsOf(*current.board, 0).heading : QRectF();
-    if (std::exchange(m_clientsHeading, heading) != heading) emit clientsHeadingChanged();
-    const QRectF notes = current.board != nullptr ? current.board->notesHeading() : QRectF();
-    if (std::exchange(m_notesHeading, notes) != notes) emit notesHeadingChanged();
+    updateControlPlaces();
     if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
     redraw();
     if (const bool polled = isPolledCluster(*input.state); polled != m_polled) {
         m_polled = polled;
         emit polledChanged();
     }
+}
+
+void StageItem::updateControlPlaces() {
+    const StageFrame& current = m_scene.frame();
+    const std::optional<PlacedCard>& card = m_scene.selectionCard();
+    const QRectF footer = card ? card->layout.footer(card->rect) : QRectF();
+    const bool hasMoved = std::exchange(m_cardRect, current.selectionCard) != current.selectionCard;
+    if (std::exchange(m_cardFooter, footer) != footer || hasMoved) emit cardChanged();
+    const bool canClear = current.board != nullptr && current.canAct && !current.state->clients.empty() && !card;
+    const QRectF heading = canClear ? clientRowsOf(*current.board, 0).heading : QRectF();
+    if (std::exchange(m_clientsHeading, heading) != heading) emit clientsHeadingChanged();
+    const QRectF notes = current.board != nullptr ? current.board->notesHeading() : QRectF();
+    if (std::exchange(m_notesHeading, notes) != notes) emit notesHeadingChanged();
 }
 
 void StageItem::describeNodes() {
@@ -179,6 +184,8 @@ void StageItem::describeNodes() {
                  tr("%1, %2").arg(
                      client.name,
                      QStringList{client.request, client.outcome.text, client.outcome.detail}.join(tr(", ")))});
+    if (const auto& card = m_scene.selectionCard())
+        areas.push_back({card->rect, tr("Selected: %1").arg(card->layout.card().description())});
     m_nodeAreas.show(std::move(areas));
 }
 
@@ -202,22 +209,10 @@ void StageItem::draw(ShapeList& shapes) {
     if (!hasFrame()) return;
     const Palette& palette = *m_scene.frame().palette;
     m_scene.drawLinksAndWalls(shapes);
-    if (const QVariantMap& card = m_card.shown(); card.contains(QStringLiteral("anchor"))) {
-        const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
-        const QRectF place = m_card.place();
-        // It ends under the card, which may be less high than its place.
-        const qreal inset = 14 * m_shown.unit;
-        const QPointF nearest(std::clamp(from.x(), place.left() + inset, place.right() - inset),
-                              std::clamp(from.y(), place.top() + inset, place.top() + 0.55 * place.height()));
-        shapes.line(from, nearest, 1.4 * m_shown.unit, palette.warning);
-    }
     for (const QLineF& pointer : m_notes.pointers())
         shapes.line(pointer.p1(), pointer.p2(), 1.4 * m_shown.unit, palette.danger);
     m_missingTargets = m_scene.drawForeground(shapes).missingTargets;
     drawRingLabels(shapes, m_scene.frame());
-    if (m_card.isDocked())
-        for (const observe::ComparedEntry& entry : m_card.decision().compared)
-            drawComparedEntry(shapes, *m_scene.frame().matrix, entry);
     if (m_stroke.size() > 1) {
         shapes.polyline(m_stroke, 10 * m_shown.unit, withAlpha(palette.danger, 0.25F));
         // It divides the whole stage: that shows while it is drawn.

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // StageItem shows the ring in the app. RingScene builds and draws the picture. This class adds the interactive parts:
-// nodes that glide into place, hovering, drawing a partition, cards and notes.
+// nodes that glide into place, hovering, drawing a partition, buttons and notes.
 #pragma once
 
 #include "gui/kit/theme/shape_item.h"
@@ -12,7 +12,6 @@
 #include "gui/views/ring/glide.h"
 #include "gui/views/ring/ring_scene.h"
 #include "gui/views/ring/seen_signs.h"
-#include "gui/views/ring/stage_card.h"
 #include "gui/views/ring/stage_notes.h"
 
 #include <QStringList>
@@ -45,8 +44,10 @@ class StageItem : public raftarium::gui::SessionItem {
     // The cluster is only polled, so neither messages nor log entries are visible.
     Q_PROPERTY(bool polled READ polled NOTIFY polledChanged)
     Q_PROPERTY(QVariantList notes READ notes NOTIFY notesChanged)  // see stage_notes.h
-    Q_PROPERTY(QVariantMap card READ card NOTIFY cardChanged)      // see stage_card.h
-    Q_PROPERTY(QStringList kinds READ kinds NOTIFY kindsChanged)   // what the legend explains
+    // The card of the selected message or entry, and the room for its buttons. Each is empty if there is none.
+    Q_PROPERTY(QRectF cardRect MEMBER m_cardRect NOTIFY cardChanged)
+    Q_PROPERTY(QRectF cardFooter MEMBER m_cardFooter NOTIFY cardChanged)
+    Q_PROPERTY(QStringList kinds READ kinds NOTIFY kindsChanged)  // what the legend explains
     // How slow it must be for messages to be seen; 0 if they can be.
     Q_PROPERTY(qreal slowMotion READ slowMotion NOTIFY slowMotionChanged)
 
@@ -67,7 +68,6 @@ public:
     bool divided() const { return !m_scene.frame().walls.empty(); }
     bool polled() const { return m_polled; }
     QVariantList notes() const { return m_notes.list(); }
-    QVariantMap card() const { return m_card.shown(); }
     QStringList kinds() const { return m_signs.names(); }
     qreal slowMotion() const { return m_slowMotion; }
     const std::vector<QRectF>& notePlaces() const { return m_notes.places(); }
@@ -78,10 +78,10 @@ public:
     // Under the pointer: {kind: "node"|"message"|"cell"|"client"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
     Q_INVOKABLE QVariantMap at(qreal x, qreal y);
     Q_INVOKABLE void hover(qreal x, qreal y);
-    Q_INVOKABLE void select(qreal x, qreal y);  // the message or entry there; nothing there: nothing is selected
-    Q_INVOKABLE void resolve(const QString& how) { m_card.resolve(how, *session()); }  // deliver, drop, duplicate
-    Q_INVOKABLE void stroke(qreal x, qreal y);  // one more point of the wall being drawn
-    Q_INVOKABLE QVariantList endStroke();       // groups of names; empty if it separates nothing
+    Q_INVOKABLE void select(qreal x, qreal y);     // the message or entry there; nothing there: nothing is selected
+    Q_INVOKABLE void resolve(const QString& how);  // delivers, drops or duplicates the selected message
+    Q_INVOKABLE void stroke(qreal x, qreal y);     // one more point of the wall being drawn
+    Q_INVOKABLE QVariantList endStroke();          // groups of names; empty if it separates nothing
     Q_INVOKABLE QPointF centreOf(const QString& name);
     // Returns the top left corner for a menu of this size: near the node, and over no node if that is possible.
     Q_INVOKABLE QPointF menuPosition(const QString& name, QSizeF menu);
@@ -116,6 +116,7 @@ private:
     void frame();
     void requestFrame();
     void updateScene(const ViewInput& input);
+    void updateControlPlaces();
     void updateSlowMotion();
     void describeNodes();
     bool hasFrame() const;
@@ -134,11 +135,10 @@ private:
     StageLayout m_shown;  // the scene's layout, with gliding nodes at their current positions
     Glide m_glide;
     StageNotes m_notes;
-    StageCard m_card;
     std::vector<QPointF> m_stroke;
     Looks m_looks = 0;
     QSizeF m_corner{0, 0}, m_laidOutSize;
-    QRectF m_clientsHeading, m_notesHeading;
+    QRectF m_clientsHeading, m_notesHeading, m_cardRect, m_cardFooter;
     qreal m_bottomReserve = 0, m_slowMotion = 0;
     bool m_bare = false, m_showsChances = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;

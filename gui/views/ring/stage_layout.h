@@ -80,7 +80,8 @@ struct StageLayout {
     qreal discRadius = 0;
     qreal ringRadius = 0;  // of the election ring
     qreal cell = 0, cellGap = 0;
-    int columns = 0;  // 0: no log
+    int columns = 0;          // 0: no log
+    bool showsTerms = false;  // a cell with a value also shows its term, if there is room
     qreal rulerHeight = 0;
     qreal messageRadius = 0;
     qreal laneOffset = 0;  // of each direction's lane from the line between two nodes

@@ -5,8 +5,8 @@
 
 #include "gui/kit/theme/distance.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/views/ring/free_place.h"
 #include "gui/views/ring/layout_plan.h"
+#include "gui/views/ring/note_place.h"
 #include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/shown_flight.h"
 
@@ -130,7 +130,7 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
     for (const Note& note : notes) {
         const qreal wide = std::max(letters.horizontalAdvance(note.text), letters.horizontalAdvance(note.more)) + 4;
         const QSizeF size(std::ceil(wide), std::ceil(letters.height() * (note.more.isEmpty() ? 1 : 2)));
-        const auto place = freePlace(*frame.layout, size, note.near, taken, [&](const QRectF& rect) {
+        const auto place = notePlace(*frame.layout, size, note.near, taken, [&](const QRectF& rect) {
             // A note far from its subject is confusing, so it then appears only under the pointer.
             const QPointF away = rect.center() - note.near;
             if (std::hypot(away.x(), away.y()) > kReach * frame.layout->unit + size.width() / 2) return false;
@@ -138,7 +138,7 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
                                   (note.spot || !standsAtAnother(frame, rect, *note.link)));
         });
         if (!place) continue;
-        m_places.emplace_back(*place, size);
+        m_places.push_back(*place);
         if (note.spot) m_pointers.emplace_back(m_places.back().center(), note.near);
         taken.push_back(m_places.back());
         m_list.append(

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The part of StageItem that answers the pointer: what is under it, what it selects, the wall it draws.
+#include "gui/kit/canvas/card_placement.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/kit/glyphs/node_knowledge.h"
 #include "gui/kit/theme/distance.h"
@@ -18,7 +19,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 
 namespace raftarium::gui {
 
@@ -71,7 +71,7 @@ QVariantMap StageItem::at(qreal x, qreal y) {
     if (!hasFrame()) return {};
     const QPointF point(x, y);
     const StageFrame& current = m_scene.frame();
-    const auto rows = current.board == nullptr || current.cardCoversClients
+    const auto rows = current.board == nullptr || !current.selectionCard.isNull()
                           ? std::vector<QRectF>()
                           : clientRowsOf(*current.board, current.clients.size()).rows;
     for (std::size_t i = 0; i < m_shown.clients.size(); ++i)
@@ -121,6 +121,17 @@ void StageItem::select(qreal x, qreal y) {
         session()->selection()->clear();
 }
 
+void StageItem::resolve(const QString& how) {
+    const std::optional<ShownSelection>& selection = m_scene.selection();
+    if (!selection || !selection->flight) return;
+    const observe::Message& message = selection->flight->message;
+    const std::string sender = session()->roster()->nameOf(message.from).toStdString();
+    const control::HeldAction action = how == QLatin1String("drop")        ? control::HeldAction::drop
+                                       : how == QLatin1String("duplicate") ? control::HeldAction::duplicate
+                                                                           : control::HeldAction::deliver;
+    session()->actions()->act(control::ResolveHeld{{sender, message.key.counter, message.key.incarnation}, action});
+}
+
 void StageItem::stroke(qreal x, qreal y) {
     const QPointF point(x, y);
     if (!m_stroke.empty() && std::hypot(point.x() - m_stroke.back().x(), point.y() - m_stroke.back().y()) < 6) return;
@@ -132,7 +143,8 @@ QVariantList StageItem::endStroke() {
     const auto halves = split(m_stroke, m_shown, size());
     QVariantList named;
     if (!halves.empty() && m_scene.frame().state)
-        for (const auto& group : refine(groupsOf(*m_scene.frame().state, m_scene.frame().ids), halves)) {
+        for (const auto& group :
+             refine(groupsOf(*m_scene.frame().state, m_scene.frame().ids), halves, m_stroke, m_shown)) {
             QStringList names;
             for (const std::size_t place : group) names.append(nameAt(place));
             names.sort();
@@ -187,19 +199,16 @@ bool StageItem::canPartition() const {
 QPointF StageItem::menuPosition(const QString& name, QSizeF menu) {
     const QPointF node = centreOf(name);
     const qreal step = 8 * m_shown.unit, reach = m_shown.ringRadius + step;
-    QPointF best = node + QPointF(reach, -reach);
-    qreal bestCost = std::numeric_limits<qreal>::max();
-    constexpr int kFirstRow = -6;  // the menu may reach into the caption, to stay close to the top node
-    for (int row = kFirstRow; row * step <= height() - menu.height(); ++row)
-        for (int column = 0; column * step <= width() - menu.width(); ++column) {
-            const QRectF place(QPointF(column * step, row * step), menu);
-            const qreal cost = QLineF(place.center(), node).length();
-            const auto isCovered = [&](const NodePlace& other) { return discTouches(other.centre, reach, place); };
-            if (cost >= bestCost || std::ranges::any_of(m_shown.places, isCovered)) continue;
-            bestCost = cost;
-            best = place.topLeft();
-        }
-    return best;
+    // The menu may reach into the caption and the controls, to stay close to its node.
+    const QRectF area = boundingRect().adjusted(0, -6 * step, 0, 10 * step);
+    const auto place = cheapestPlace(area, menu, step, node, [&](const QRectF& rect, qreal) {
+        if (discTouches(node, reach, rect)) return kUnusablePlace;
+        // A menu that is far from its node seems to belong to another one, which is worse than covering one.
+        const auto isCovered = [&](const NodePlace& other) { return discTouches(other.centre, reach, rect); };
+        return QLineF(nearestPointIn(rect, node), node).length() + 0.1 * QLineF(rect.center(), node).length() +
+               reach * static_cast<qreal>(std::ranges::count_if(m_shown.places, isCovered));
+    });
+    return place ? place->topLeft() : node + QPointF(reach, -reach);
 }
 
 QPointF StageItem::centreOf(const QString& name) {

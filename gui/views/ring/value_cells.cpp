@@ -4,6 +4,7 @@
 #include "gui/views/ring/value_cells.h"
 
 #include "cluster/telemetry/operation_text.h"
+#include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"
 
 #include <QCoreApplication>
@@ -43,7 +44,8 @@ qreal writeCellWidth(const observe::ClusterState& state, const StageLayout& layo
     qreal width = 0;
     for (const auto& [id, node] : state.nodes)
         if (const observe::LogEntry* entry = node.left ? nullptr : node.log.find(index))
-            width = std::max(width, labelCellWidth(valueCellLabel(*entry, layout), layout));
+            width = std::max(
+                width, labelCellWidth(valueCellLabel(*entry, layout), layout) + valueCellTermWidth(*entry, layout));
     return width;
 }
 
@@ -68,6 +70,13 @@ QString valueCellLabel(const observe::LogEntry& entry, const StageLayout& layout
         if (QString key = QString::fromStdString(keyRangeText(*entry.operation)); fits(key)) return key;
     if (changesKeys(entry.operation->kind)) return QCoreApplication::translate("Ring", "write");
     return QCoreApplication::translate("StageModel", "term %1").arg(entry.term);
+}
+
+qreal valueCellTermWidth(const observe::LogEntry& entry, const StageLayout& layout) {
+    if (!layout.showsTerms || !changesKeys(entry.operation->kind)) return 0;
+    const qreal width = textWidth(cellTermText(entry.term), {.color = {}, .pixels = layout.text}) + 0.3 * layout.cell;
+    const qreal room = stripWidth(layout) - foldedCellWidth(layout) - layout.cellGap;
+    return labelCellWidth(valueCellLabel(entry, layout), layout) + width <= room ? width : 0;
 }
 
 Lettering valueCellLettering(const StageLayout& layout) {

@@ -45,6 +45,8 @@ QString valueOf(const observe::ClusterState& state, const observe::Message& mess
 
 // What a cell says: the write, or less of it if that is too long. Any other entry shows its term.
 QString valueCellLabel(const observe::LogEntry& entry, const StageLayout& layout);
+// Returns the width of the term before the label, or 0 if the term is not shown there.
+qreal valueCellTermWidth(const observe::LogEntry& entry, const StageLayout& layout);
 Lettering valueCellLettering(const StageLayout& layout);
 
 }  // namespace raftarium::gui

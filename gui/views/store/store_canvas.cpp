@@ -3,8 +3,6 @@
 
 #include "gui/views/store/store_canvas.h"
 
-#include <cmath>
-
 namespace raftarium::gui::storeview {
 
 Lettering Canvas::label(const QColor& color, qreal size, int weight) const {
@@ -46,13 +44,6 @@ void Canvas::panel(const QRectF& rect, bool accented) const {
 void Canvas::heading(const QRectF& box, const QString& title, const QString& note) const {
     const qreal used = text(box, {title}, leftAligned(label(palette.text, 1.25, QFont::Bold)));
     text(box.adjusted(used + 0.5 * em, 0, 0, 0), {note}, leftAligned(label(palette.dim)));
-}
-
-void Canvas::countdown(QPointF center, qreal radius, qreal share, const QColor& color) const {
-    shapes.ring(center, radius, radius / 2.5, palette.ringTrack);
-    // Whole steps keep most frames identical, which makes them free to render.
-    const qreal sweep = 3 * std::ceil(120 * std::clamp(share, 0.0, 1.0));
-    if (sweep > 0) shapes.arc(center, radius, radius / 2.5, 0, sweep, color);
 }
 
 Lettering leftAligned(Lettering look) {

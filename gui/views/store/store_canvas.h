@@ -34,8 +34,6 @@ struct Canvas : ViewCanvas {
     // Draws the background of the key index or the backend.
     void panel(const QRectF& rect, bool accented) const;
     void heading(const QRectF& box, const QString& title, const QString& note) const;
-    // Draws a ring that is filled clockwise to `share`.
-    void countdown(QPointF center, qreal radius, qreal share, const QColor& color) const;
 };
 
 Lettering leftAligned(Lettering look);

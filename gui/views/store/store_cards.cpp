@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/telemetry/compare_failed.h"
+#include "gui/kit/canvas/card_layout.h"
 #include "gui/views/store/store_text.h"
 
 #include <array>
@@ -12,8 +13,18 @@
 namespace raftarium::gui::storeview {
 namespace {
 
-constexpr qreal kCardInset = 3.6;  // the icon's column, in em
-constexpr qreal kCardGap = 0.6;
+constexpr qreal kCardGap = 0.6, kMinCardWidth = 16, kMaxCardWidth = 32;  // in em
+
+Card prominentCard(Card::Icon icon, const QString& title) {
+    return {.icon = icon,
+            .title = title,
+            .tone = icon == Card::Icon::cross ? Tone::bad : Tone::neutral,
+            .isProminent = true};
+}
+
+CardLine lineOf(const QString& text, bool isDim, bool isCode = false) {
+    return {.text = text, .style = isDim ? CardLine::Style::dim : CardLine::Style::plain, .isCode = isCode};
+}
 
 QString operationText(const observe::BasicOperation& operation) {
     const QString key = keyText(operation.key);
@@ -45,29 +56,26 @@ void addTransactionLine(Card& card, const char* word, const std::vector<Item>& i
     QStringList parts;
     for (std::size_t i = 0; i < std::min<std::size_t>(items.size(), 2); ++i) parts.append(textOf(items[i]));
     if (count > 2) parts.append(QStringLiteral("…"));
-    card.lines.push_back({QString::fromLatin1(word) + parts.join(QStringLiteral(", ")), dimmed, true});
+    card.lines.push_back(lineOf(QString::fromLatin1(word) + parts.join(QStringLiteral(", ")), dimmed, true));
 }
 
-Card transactionCard(const observe::StoreRequest& request) {
+StoreCard transactionCard(const observe::StoreRequest& request) {
     const observe::Transaction& transaction = *request.operation->transaction;
     const bool failed = request.error == observe::kCompareFailed;
     const auto writes = [](const observe::BasicOperation& each) { return each.kind != observe::OperationKind::range; };
     const bool unchanged = request.operation->transaction->compareCount > 0 &&
                            transaction.failureCount == transaction.failure.size() &&
                            std::none_of(transaction.failure.begin(), transaction.failure.end(), writes);
-    Card card{.icon = failed ? Card::Icon::cross : Card::Icon::check,
-              .headline = failed ? QCoreApplication::translate("StoreView", "Compare failed")
-                                 : QCoreApplication::translate("StoreView", "Transaction succeeded"),
-              .lines = {},
-              .layer = "transactions",
-              .subject = observe::RequestRef{request.id},
-              .changedNs = request.atNs};
+    Card card =
+        failed ? prominentCard(Card::Icon::cross, QCoreApplication::translate("StoreView", "Compare failed"))
+               : prominentCard(Card::Icon::check, QCoreApplication::translate("StoreView", "Transaction succeeded"));
     addTransactionLine(card, "if   ", transaction.compares, transaction.compareCount, compareText, false);
     addTransactionLine(card, transaction.compares.empty() ? "" : "then ", transaction.success, transaction.successCount,
                        operationText, failed);
     addTransactionLine(card, "else ", transaction.failure, transaction.failureCount, operationText, !failed);
     if (failed && unchanged) card.lines.push_back({QCoreApplication::translate("StoreView", "nothing changed")});
-    return card;
+    return {
+        .card = card, .layer = "transactions", .subject = observe::RequestRef{request.id}, .changedNs = request.atNs};
 }
 
 // A long countdown hardly changes with a renewal, so this says where it was.
@@ -87,14 +95,11 @@ QString renewalText(const ViewInput& input, const Scene& scene, const observe::L
         .arg(renewal.change.lease.ttlSeconds);
 }
 
-Card leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease& lease) {
+StoreCard leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease& lease) {
     const LeaseTime time = leaseTime(input, scene.node, lease);
-    Card card{.icon = Card::Icon::countdown,
-              .headline = time.text,
-              .lines = {},
-              .layer = "leases",
-              .share = time.share,
-              .counting = time.counting};
+    Card card = prominentCard(Card::Icon::countdown, time.text);
+    card.share = time.share;
+    observe::TimeNs changedNs = 0;
     card.lines.push_back({time.counting ? QCoreApplication::translate("StoreView", "%1 · TTL %2 s")
                                               .arg(leaseName(lease.id), QString::number(lease.ttlSeconds))
                                         : leaseName(lease.id)});
@@ -109,7 +114,7 @@ Card leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease&
     bool sawGrant = false;
     for (const observe::LeaseUpdate& update : scene.model.leaseUpdates) {
         if (update.change.lease.id != lease.id) continue;
-        card.changedNs = update.atNs;
+        changedNs = update.atNs;
         sawGrant = update.change.kind == observe::LeaseChange::granted &&
                    update.revision + 1 >= scene.model.store.completeFrom;
         if (note.isEmpty() && update.change.kind == observe::LeaseChange::renewed)
@@ -121,27 +126,24 @@ Card leaseCard(const ViewInput& input, const Scene& scene, const observe::Lease&
         {!keys.isEmpty() ? QCoreApplication::translate("StoreView", "keys: %1").arg(keys.join(QStringLiteral(", ")))
          : complete || sawGrant ? QCoreApplication::translate("StoreView", "no keys attached")
                                 : QCoreApplication::translate("StoreView", "keys not recorded")});
-    if (!note.isEmpty()) card.lines.push_back({note, scene.node.role != observe::Role::leader});
-    return card;
+    if (!note.isEmpty()) card.lines.push_back(lineOf(note, scene.node.role != observe::Role::leader));
+    return {.card = card, .layer = "leases", .counting = time.counting, .changedNs = changedNs};
 }
 
-Card endedLeaseCard(const observe::LeaseUpdate& update) {
+StoreCard endedLeaseCard(const observe::LeaseUpdate& update) {
     const bool expired = update.change.kind == observe::LeaseChange::expired;
-    Card card{.icon = Card::Icon::cross,
-              .headline = expired ? QCoreApplication::translate("StoreView", "Lease expired")
-                                  : QCoreApplication::translate("StoreView", "Lease revoked"),
-              .lines = {{leaseName(update.change.lease.id)}},
-              .layer = "leases",
-              .changedNs = update.atNs};
+    Card card = prominentCard(Card::Icon::cross, expired ? QCoreApplication::translate("StoreView", "Lease expired")
+                                                         : QCoreApplication::translate("StoreView", "Lease revoked"));
+    card.lines.push_back({leaseName(update.change.lease.id)});
     if (const std::uint32_t keys = update.change.lease.keys; keys > 0)
         card.lines.push_back({(keys == 1 ? QCoreApplication::translate("StoreView", "%1 key deleted at revision %2")
                                          : QCoreApplication::translate("StoreView", "%1 keys deleted at revision %2"))
                                   .arg(countText(keys))
                                   .arg(update.revision)});
-    return card;
+    return {.card = card, .layer = "leases", .changedNs = update.atNs};
 }
 
-void addLeaseCards(const ViewInput& input, const Scene& scene, std::size_t maxCards, std::vector<Card>& cards) {
+void addLeaseCards(const ViewInput& input, const Scene& scene, std::size_t maxCards, std::vector<StoreCard>& cards) {
     const auto& updates = scene.model.leaseUpdates;
     if (!updates.empty() && updates.back().revision == scene.revision &&
         !scene.node.leases.contains(updates.back().change.lease.id) &&
@@ -154,41 +156,26 @@ void addLeaseCards(const ViewInput& input, const Scene& scene, std::size_t maxCa
     for (auto lease = leases.rbegin(); lease != leases.rend() && cards.size() < maxCards; ++lease, ++shown)
         cards.push_back(leaseCard(input, scene, lease->second));
     if (shown > 0 && shown < leases.size()) {
-        cards.back().lines.resize(2);
-        cards.back().lines.push_back(
-            {QCoreApplication::translate("StoreView", "other leases: %1").arg(leases.size() - shown), true});
+        cards.back().card.lines.resize(2);
+        cards.back().card.lines.push_back(
+            lineOf(QCoreApplication::translate("StoreView", "other leases: %1").arg(leases.size() - shown), true));
     }
 }
 
-void drawCardIcon(const Canvas& canvas, const Card& card, QPointF center, const QColor& color) {
-    const qreal em = canvas.em;
-    if (card.icon == Card::Icon::countdown) {
-        canvas.countdown(center, 1.05 * em, card.share, card.counting ? color : canvas.palette.dim);
-        canvas.output.moving |= card.counting && canvas.input.playing;
-        return;
-    }
-    canvas.shapes.disc(center, 1.1 * em, color);
-    if (card.icon == Card::Icon::cross)
-        drawCross(canvas.shapes, center, 0.45 * em, canvas.palette.onDanger);
-    else
-        canvas.shapes.polyline(std::array{center + QPointF(-0.55, 0) * em, center + QPointF(-0.15, 0.42) * em,
-                                          center + QPointF(0.55, -0.4) * em},
-                               0.2 * em, canvas.palette.stage);
+StoreCard rejectedWriteCard(const observe::StoreRequest& write) {
+    Card card = prominentCard(
+        Card::Icon::cross, QCoreApplication::translate("StoreView", "%1 failed").arg(operationText(*write.operation)));
+    card.lines.push_back(lineOf(QString::fromStdString(write.error), false, true));
+    return {.card = card, .layer = "read", .subject = observe::RequestRef{write.id}, .changedNs = write.atNs};
 }
 
 }  // namespace
 
-std::vector<Card> cardsOf(const ViewInput& input, const Scene& scene, std::size_t maxCards) {
-    std::vector<Card> cards;
+std::vector<StoreCard> cardsOf(const ViewInput& input, const Scene& scene, std::size_t maxCards) {
+    std::vector<StoreCard> cards;
     const observe::StoreModel& model = scene.model;
     if (model.rejectedWrite && (input.options.names("read") || input.options.layers.empty()))
-        cards.push_back({.icon = Card::Icon::cross,
-                         .headline = QCoreApplication::translate("StoreView", "%1 failed")
-                                         .arg(operationText(*model.rejectedWrite->operation)),
-                         .lines = {{QString::fromStdString(model.rejectedWrite->error), false, true}},
-                         .layer = "read",
-                         .subject = observe::RequestRef{model.rejectedWrite->id},
-                         .changedNs = model.rejectedWrite->atNs});
+        cards.push_back(rejectedWriteCard(*model.rejectedWrite));
     if (scene.layers.transactions)
         for (const observe::StoreRequest& request : model.transactions)
             if (request.revision == scene.revision) cards.push_back(transactionCard(request));
@@ -197,46 +184,33 @@ std::vector<Card> cardsOf(const ViewInput& input, const Scene& scene, std::size_
     return cards;
 }
 
-QSizeF cardsSize(const std::vector<Card>& cards) {
+QSizeF cardsSize(const std::vector<StoreCard>& cards) {
     if (cards.empty()) return {0, 0};
-    qreal width = 0;
-    std::size_t lines = 0;
-    for (const Card& card : cards) {
-        width = std::max({width, 12.0, widthInEm(card.headline, kLarge)});
-        for (const Card::Line& line : card.lines) width = std::max(width, widthInEm(line.text, 1, line.isCode));
-        lines = std::max(lines, card.lines.size());
+    qreal width = kMinCardWidth, height = 0;
+    for (const StoreCard& one : cards) {
+        const QSizeF size = CardLayout::sizeInEm(one.card);
+        width = std::max(width, size.width() + 0.2);
+        height = std::max(height, size.height() + 0.2);
     }
-    return {static_cast<qreal>(cards.size()) * (std::min(width, 28.0) + kCardInset + 0.8 + kCardGap) - kCardGap,
-            std::max(3.0, 2.6 + 1.35 * static_cast<qreal>(lines))};
+    return {static_cast<qreal>(cards.size()) * (std::min(width, kMaxCardWidth) + kCardGap) - kCardGap, height};
 }
 
-void drawCards(const Canvas& canvas, const std::vector<Card>& cards, const QRectF& area) {
+void drawCards(const Canvas& canvas, const std::vector<StoreCard>& cards, const QRectF& area) {
     const qreal em = canvas.em;
     const Palette& palette = canvas.palette;
     const qreal total = std::min(area.width(), cardsSize(cards).width() * em);
     const qreal pitch = (total + kCardGap * em) / static_cast<qreal>(std::max<std::size_t>(cards.size(), 1));
     QRectF rect(area.center().x() - total / 2, area.top(), pitch - kCardGap * em, area.height());
-    for (const Card& card : cards) {
-        const bool accented = canvas.accents(card.layer);
-        const QColor color = card.icon == Card::Icon::cross ? palette.danger : accented ? palette.accent : palette.text;
-        const BoxStyle style{palette.sunken, accented ? color : palette.line, 0.1 * em, 0.5 * em};
-        drawBox(canvas.shapes, rect, style);
-        if (const qreal flash = 1 - canvas.animate(card.changedNs, 600); flash > 0)
-            canvas.shapes.roundRect(rect, style.radius, withAlpha(color, 0.3F * static_cast<float>(flash)));
-        drawCardIcon(canvas, card, {rect.left() + 0.52 * kCardInset * em, rect.center().y()}, color);
-        const qreal height = (1.8 + 1.35 * static_cast<qreal>(card.lines.size())) * em;
-        QRectF line(rect.left() + kCardInset * em, rect.center().y() - height / 2,
-                    rect.width() - (kCardInset + 0.4) * em, 1.8 * em);
-        canvas.elidedText(line, card.headline, leftAligned(canvas.label(color, kLarge, QFont::Bold)));
-        for (const Card::Line& each : card.lines) {
-            line = {line.left(), line.bottom(), line.width(), 1.35 * em};
-            const QColor ink = each.dimmed ? palette.dim : palette.text;
-            Lettering look = leftAligned(each.isCode ? canvas.code(ink) : canvas.label(ink));
-            if (each.dimmed) look.weight = QFont::Normal;
-            canvas.elidedText(line, each.text, look);
-        }
-        canvas.addLayerLandmark(card.layer, rect);
-        canvas.addHitArea({.rect = rect, .subject = card.subject, .tooltip = card.headline});
+    for (const StoreCard& one : cards) {
+        Card card = one.card;
+        if (card.tone == Tone::neutral && canvas.accents(one.layer)) card.tone = Tone::good;
+        const QColor color = card.tone == Tone::neutral ? palette.text : toneColor(card.tone, palette);
+        CardLayout::fitted(card, canvas.label(color).pixels, rect.size()).draw(palette, rect, canvas.shapes);
+        if (const qreal flash = 1 - canvas.animate(one.changedNs, 600); flash > 0)
+            canvas.shapes.roundRect(rect, 0.45 * em, withAlpha(color, 0.3F * static_cast<float>(flash)));
+        canvas.output.moving |= one.counting && canvas.input.playing;
+        canvas.addLayerLandmark(one.layer, rect);
+        canvas.addHitArea({.rect = rect, .subject = one.subject, .tooltip = card.title});
         rect.translate(pitch, 0);
     }
 }

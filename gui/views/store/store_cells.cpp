@@ -35,8 +35,8 @@ void drawLeaseTag(const Canvas& canvas, const Scene& scene, const observe::Lease
     const LeaseTime time = leaseTime(canvas.input, scene.node, lease);
     canvas.output.moving |= time.counting && canvas.input.playing;
     drawBox(canvas.shapes, rect, {.fill = canvas.palette.sunken, .radius = rect.height() / 2});
-    canvas.countdown({rect.left() + 0.95 * canvas.em, rect.center().y()}, 0.48 * canvas.em, time.share,
-                     time.counting ? canvas.palette.text : canvas.palette.dim);
+    drawCountdown(canvas.shapes, {rect.left() + 0.95 * canvas.em, rect.center().y()}, 0.48 * canvas.em, time.share,
+                  time.counting ? canvas.palette.text : canvas.palette.dim, canvas.palette);
     if (rect.width() < 3 * canvas.em) return;
     canvas.text(rect.adjusted(1.7 * canvas.em, 0, -0.4 * canvas.em, 0), {time.text},
                 canvas.label(canvas.palette.text, 1, QFont::Bold));

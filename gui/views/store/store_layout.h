@@ -20,7 +20,7 @@ struct Layout {
     Layers layers;  // those that fit
     Rows rows;
     std::vector<Column> columns;
-    std::vector<Card> cards;
+    std::vector<StoreCard> cards;
     bool twoLines = false;  // cells have a second line
     bool spacious = false;  // there is room for labels between the rows
 

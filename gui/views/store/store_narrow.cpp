@@ -76,7 +76,7 @@ void drawNarrow(const Canvas& smallest, const Scene& scene, const QRectF& body) 
     const Canvas canvas = smallest.scaled(layers.chart && (layers.index || layers.backend) ? 1 : 1.25);
     const qreal em = canvas.em;
     const Rows rows = chooseRows(canvas.input, scene, 1);
-    const std::vector<Card> cards = cardsOf(canvas.input, scene, 1);
+    const std::vector<StoreCard> cards = cardsOf(canvas.input, scene, 1);
     const bool showsChart = layers.chart || (cards.empty() && !layers.size && !layers.index && !layers.backend);
     // Under the key's history, which keeps room for at least one cell, the panels are stacked from the bottom up.
     QRectF rest = body;

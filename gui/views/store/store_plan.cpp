@@ -59,7 +59,7 @@ qreal* accentedScale(const Canvas& canvas, Layout& layout) {
     if (canvas.accents("size") && layout.layers.size) return &layout.sizeScale;
     if (canvas.accents("read") && layout.layers.read && !layout.hasReadCircuit()) return &layout.readScale;
     if (canvas.accents("backend") && layout.layers.backend) return &layout.backendScale;
-    const auto isAccented = [&](const Card& card) { return canvas.accents(card.layer); };
+    const auto isAccented = [&](const StoreCard& card) { return canvas.accents(card.layer); };
     return std::any_of(layout.cards.begin(), layout.cards.end(), isAccented) ? &layout.cardScale : nullptr;
 }
 

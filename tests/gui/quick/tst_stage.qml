@@ -61,7 +61,7 @@ Item {
         function test_nodeMenu_data() {
             return [
                 {tag: "kill", entry: "Kill (SIGKILL)", does: "kill"}, {tag: "stop", entry: "Stop (SIGTERM)", does: "stop"},
-                {tag: "pause", entry: "Pause (SIGSTOP)", does: "pause"}, {tag: "restart", entry: "Restart", does: "restart"}
+                {tag: "pause", entry: "Freeze (SIGSTOP)", does: "pause"}, {tag: "restart", entry: "Restart", does: "restart"}
             ]
         }
         function test_nodeMenu(data) {
@@ -95,10 +95,10 @@ Item {
             compare(bench.done()[0], "start --node " + stopped)
         }
 
-        function test_aLessonOffersPauseDirectly() {
+        function test_aLessonOffersFreezeDirectly() {
             stage.teaching = true
             clickNode("n2")
-            choose("Pause (SIGSTOP)")
+            choose("Freeze (SIGSTOP)")
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "pause n2")
         }
@@ -122,6 +122,15 @@ Item {
         }
         function test_heldMessage(data) {
             bench.holdMessage("n1", "n3")
+            const from = drawing.centreOf("n1"), to = drawing.centreOf("n3")
+            let held = null
+            for (let share = 0; share < 1 && !held; share += 0.01) {
+                const at = Qt.point(from.x + share * (to.x - from.x), from.y + share * (to.y - from.y))
+                if (drawing.at(at.x, at.y).text === "append n1 → n3")
+                    held = at
+            }
+            verify(held !== null)
+            mouseClick(drawing, held.x, held.y)
             tryVerify(() => Find.button(stage, data.button) !== null)
             mouseClick(Find.button(stage, data.button))
             tryVerify(() => bench.done().length === 1)
@@ -137,7 +146,7 @@ Item {
             verify(cell !== null)
             mouseClick(drawing, cell.x, cell.y)
             verify(bench.session.selection.any)
-            tryVerify(() => Find.beginning(stage, "Entry ") !== null)
+            tryVerify(() => Find.first(stage, item => item.Accessible.name.startsWith("Selected: Entry ")) !== null)
         }
 
         function test_linkMenu_data() {

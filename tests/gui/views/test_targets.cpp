@@ -129,7 +129,7 @@ private slots:
         const auto card = [](std::vector<std::string> facts) {
             return gui::objectFromFacts({"checks", "", "", std::move(facts)});
         };
-        const gui::ShownObject open = card({"passed", "unknown", "passed", "passed", "passed", "passed"});
+        const gui::Card open = card({"passed", "unknown", "passed", "passed", "passed", "passed"});
         QCOMPARE(open.lines.size(), 5U);
         QVERIFY(open.lines[0].mark == gui::CardLine::Mark::check && open.lines[1].mark == gui::CardLine::Mark::unknown);
         QCOMPARE(card({"failed", "passed"}).description(), "Violated: Election safety A term has at most one leader.");

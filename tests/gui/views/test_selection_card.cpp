@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check the card of a selected message or entry in the ring view, which the app and handouts share.
+#include "gui/views/ring/layout_plan.h"
+#include "gui/views/ring/ring_scene.h"
+#include "gui/views/ring/ring_view.h"
+#include "tests/gui/views/synthetic_scene.h"
+#include "tests/runner/test_class.h"
+
+#include <QTest>
+
+namespace selection_card_test {
+
+using namespace raftarium;
+
+// Selects an append with entries that is in flight, and moves the playhead to it.
+gui::ViewInput withAppendSelected(test::SyntheticScene& scene, QSizeF size) {
+    for (int tenths = 20; tenths < 300; ++tenths) {
+        gui::ViewInput input = scene.inputAt(tenths / 10.0, size);
+        for (const observe::Flight& flight : input.history->flights(input.now, input.now + 100'000'000)) {
+            if (flight.message.entryCount == 0 || flight.end != observe::FlightEnd::received) continue;
+            input.now = flight.sentNs;
+            input.state = &input.history->show(input.now);
+            input.selection = {flight.message.key};
+            return input;
+        }
+    }
+    return scene.inputAt(0, size);
+}
+
+class TestSelectionCard : public QObject {
+    Q_OBJECT
+
+private slots:
+    void itCoversNoNodeAndNoLog_data() {
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<QSizeF>("size");
+        QTest::addColumn<bool>("allowsBoard");
+        for (const int nodes : {3, 5, 9})
+            for (const auto& [name, size] : test::kNamedStages)
+                for (const bool allowsBoard : {false, true})
+                    QTest::addRow("%d-%s-%d", nodes, name, int{allowsBoard}) << nodes << size << allowsBoard;
+    }
+    void itCoversNoNodeAndNoLog() {
+        QFETCH(int, nodes);
+        QFETCH(QSizeF, size);
+        QFETCH(bool, allowsBoard);
+        test::SyntheticScene synthetic({.nodes = nodes});
+        gui::ViewInput input = withAppendSelected(synthetic, size);
+        QVERIFY(!input.selection.empty());
+        const gui::RingStyle style{.looks = {.values = true},
+                                   .minBoardWidth = allowsBoard ? gui::kMinBoardWidth : 0,
+                                   .buttonHeight = 32,
+                                   .isPaused = true};
+        gui::RingScene scene;
+        scene.updateLayout(input, style);
+        scene.updateFrame(input, style, scene.layout());
+        const gui::PlacedCard card = scene.selectionCard().value_or(gui::PlacedCard{0, {{}, 1, 1}, {}});
+        QVERIFY(QRectF({0, 0}, size).contains(card.rect));
+        QCOMPARE_LE(card.layout.size().height(), card.rect.height() + 1);
+        QCOMPARE(card.layout.footer(card.rect).height(), 32.0);
+        QCOMPARE(std::ssize(scene.layout().places), nodes);
+        for (const gui::NodePlace& place : scene.layout().places)
+            QVERIFY(!place.block.intersects(card.rect) &&
+                    !gui::discTouches(place.centre, scene.layout().ringRadius, card.rect));
+        if (const auto& matrix = scene.frame().matrix) QCOMPARE_LE(matrix->layout.bottom(), card.rect.top() + 0.5);
+
+        input.options.freePlay = allowsBoard;
+        const test::DrawnView drawn(*gui::makeRingView(), input);
+        drawn.saveIfRequested(QString("selection-") + QTest::currentDataTag());
+        QVERIFY2(drawn.texts().contains(card.layout.card().title), qPrintable(drawn.texts().join('|')));
+    }
+
+    void itFollowsThePlayheadAroundItsFlight() {
+        test::SyntheticScene synthetic;
+        gui::ViewInput input = withAppendSelected(synthetic, test::kProjectorStage);
+        gui::SelectionDescriber describer;
+        const auto describedAt = [&](observe::TimeNs nowNs) {
+            input.now = nowNs;
+            input.state = &input.history->show(nowNs);
+            return describer.describe(input).value_or(gui::ShownSelection());
+        };
+        const observe::TimeNs sentNs = input.now;
+        QVERIFY(describedAt(sentNs).isDelayed);
+        QVERIFY(describedAt(sentNs - 1).card.description().contains("It has not been sent yet."));
+        const gui::ShownSelection later = describedAt(sentNs + 5'000'000'000);
+        QVERIFY(later.flight && !later.isDelayed && !later.card.verdict.startsWith("If"));
+    }
+
+    void aCrowdedCardKeepsTheCheckThatDecides() {
+        const gui::Card card{.title = "title",
+                             .lines = {{.text = "contents", .dropRank = 1},
+                                       {.text = "first check", .dropRank = 2},
+                                       {.text = "second check", .dropRank = 2},
+                                       {.text = "last check"}}};
+        const auto keptIn = [&card](int rows) {
+            const qreal height = 20 * (rows * gui::kCardLine + 2 * gui::kCardPadding);
+            return gui::CardLayout::fitted(card, 20, {400, height}).card().description();
+        };
+        QCOMPARE(keptIn(5), "title contents, first check, second check, last check");
+        QCOMPARE(keptIn(4), "title contents, second check, last check");
+        QCOMPARE(keptIn(1), "title last check");
+    }
+};
+
+}  // namespace selection_card_test
+
+using selection_card_test::TestSelectionCard;
+RAFTARIUM_TEST_CLASS(TestSelectionCard)
+#include "test_selection_card.moc"
