@@ -45,8 +45,8 @@ constexpr ActionRule kActionRules[] = {
     {"start", RAFTARIUM_TEXT("Course", "A node was started"), "restart add wipe update force-new", 1},
     {"stop", RAFTARIUM_TEXT("Course", "A node was stopped"), "restart update force-new remove wipe", 6},
     {"kill", RAFTARIUM_TEXT("Course", "A node was killed"), "stop restart update force-new remove wipe", 1},
-    {"pause", RAFTARIUM_TEXT("Course", "A node was paused"), "checkpoint", 3},
-    {"resume", RAFTARIUM_TEXT("Course", "A paused node was resumed"), "checkpoint stop restart remove wipe", 6},
+    {"pause", RAFTARIUM_TEXT("Course", "A node was frozen"), "checkpoint", 3},
+    {"resume", RAFTARIUM_TEXT("Course", "A frozen node was resumed"), "checkpoint stop restart remove wipe", 6},
     {"wipe", RAFTARIUM_TEXT("Course", "A node's data was deleted"), "force-new", 1},
     {"restore", RAFTARIUM_TEXT("Course", "A node's data was replaced"), "force-new", 1},
 };

@@ -221,7 +221,7 @@ lessons:
       icon client 20 48 9; arrow 56 48 33 48; node L1 76 48 13; icon clock 46 24 10; wall 108 6 108 84;
       node L3 135 32 9; node F3 135 68 9; link 2 3
   - name: three-deaths
-    summary: {en: "Killed, paused or isolated: spot the difference", zh_CN: "杀死、暂停、断网：区别在哪里？"}
+    summary: {en: "Killed, frozen or isolated: spot the difference", zh_CN: "杀死、冻结、断网：区别在哪里？"}
     keywords: {en: "failure modes, SIGKILL, SIGSTOP, crash, hang, failure detector", zh_CN: "故障类型, 宕机, 假死, 断网, 故障检测"}
     thumbnail: "node X 28 45 16; node P2 74 45 16; wall 103 14 103 76; node F2 132 45 16"
 

@@ -218,8 +218,8 @@
   name: {en: "failure detector", zh_CN: "故障检测器"}
   also: ["silent", "无音讯"]
   says:
-    en: "A mechanism for deciding whether a node has failed. Raft uses timeouts, which can only detect silence, so crashed, paused and isolated nodes all look the same."
-    zh_CN: "用来判断对方是否还在工作的机制，这里就是超时。它只知道没有回音：宕机、暂停和断网看起来都一样。"
+    en: "A mechanism for deciding whether a node has failed. Raft uses timeouts, which can only detect silence, so crashed, frozen and isolated nodes all look the same."
+    zh_CN: "用来判断对方是否还在工作的机制，这里就是超时。它只知道没有回音：宕机、冻结和断网看起来都一样。"
   see: [election-timeout, partition]
   lesson: follower-returns
 
@@ -458,10 +458,10 @@
   lesson: slow-disk
 - id: snapshot
   name: {en: "snapshot", zh_CN: "快照"}
-  also: ["snapshots"]
+  also: ["snapshots", "trimmed", "已裁剪"]
   says:
-    en: "A copy of the whole store at a given log index. If a follower needs entries that have already been discarded, the leader sends it a snapshot instead."
-    zh_CN: "到日志某个索引为止的整个存储。节点缺少的条目，领导者已经不再保留时，就把快照发给它。"
+    en: "A copy of the whole store at a given log index. A node can trim the entries that it covers from its log. If a follower needs such entries, the leader sends it a snapshot instead."
+    zh_CN: "到日志某个索引为止的整个存储。快照已包含的条目可以从日志中裁剪掉。节点缺少的条目，领导者已经不再保留时，就把快照发给它。"
   see: [log, compaction, backup]
   lesson: snapshot
 - id: backup

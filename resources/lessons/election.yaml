@@ -15,7 +15,7 @@ steps:
     term: {en: "election timeout", zh_CN: "选举超时"}
     point: ["timers", "at {leader} message heartbeat"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", old: "term"}
-    ask: {en: "We pause {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
+    ask: {en: "We freeze {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
     choices:
       - {en: "They keep waiting for {boss} to resume.", zh_CN: "一直等到 {boss} 恢复运行。", right: "leader == ''"}
       - {en: "The first to time out starts an election.", zh_CN: "先超时的那个发起选举。", right: "leader != ''", expected: true}
@@ -50,10 +50,10 @@ steps:
       en: "Your turn: get a node other than {now} elected, any way you like."
       zh_CN: "轮到你了：用任何办法，让 {now} 以外的节点当上领导者。"
     hints:
-      - {when: "in_touch < majority", en: "A node can’t get two votes on its own. Start or resume a node, or press H to heal the links.", zh_CN: "一个节点单独凑不齐两票。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "A node can’t get two votes on its own. Start or resume a node, or press H to heal the links.", zh_CN: "一个节点单独凑不齐两票。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "leader == now and running < 3", en: "Losing a follower doesn’t start an election, because {now} still sends heartbeats. Bring the follower back, and try {now}.", zh_CN: "少一个跟随者不会引起选举，因为 {now} 还在发心跳。让跟随者回来，再对 {now} 试试。"}
       - {en: "What triggered the last election? Click {now}.", zh_CN: "刚才是什么让其他节点行动起来的？点击 {now}。"}
-      - {en: "Choose “Kill” or “Pause” from {now}’s menu, or “More” → “Transfer leadership” from another node’s menu.", zh_CN: "在 {now} 的菜单里选择“杀死”或“暂停”；或者在另一个节点的菜单里选择“更多”→“把领导权移交给它”。"}
+      - {en: "Choose “Kill” or “Freeze” from {now}’s menu, or “More” → “Transfer leadership” from another node’s menu.", zh_CN: "在 {now} 的菜单里选择“杀死”或“冻结”；或者在另一个节点的菜单里选择“更多”→“把领导权移交给它”。"}
     solution: ["kill {now}"]
     mistakes:
       - ["kill {other}"]
@@ -93,4 +93,4 @@ misconceptions:
   - wrong: {en: "The old leader appoints the new one.", zh_CN: "新领导者由旧领导者指定。"}
     right: {en: "Leaders are always elected. Even a leadership transfer just tells a follower to start an election right away.", zh_CN: "由选票产生。即使是移交，也只是让某个跟随者立即请求投票。"}
   - wrong: {en: "A timeout proves that a node has crashed.", zh_CN: "超时证明节点已经宕机。"}
-    right: {en: "A timeout only proves that no response arrived in time. The node may be paused or unreachable, and may come back as if nothing had happened.", zh_CN: "它只证明没有及时应答。节点可能被暂停或断了网，回来时还以为什么也没发生。"}
+    right: {en: "A timeout only proves that no response arrived in time. The node may be frozen or unreachable, and may come back as if nothing had happened.", zh_CN: "它只证明没有及时应答。节点可能被冻结或断了网，回来时还以为什么也没发生。"}

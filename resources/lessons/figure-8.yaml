@@ -14,8 +14,8 @@ steps:
   # another.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
     first:
-      en: "We partition and pause {b}, {c} and {d}. Then a client writes x = old, followed by two large values."
-      zh_CN: "{b}、{c} 和 {d} 被隔开，并且暂停。然后一个客户端写入 x = old，再写两个很大的值。"
+      en: "We partition and freeze {b}, {c} and {d}. Then a client writes x = old, followed by two large values."
+      zh_CN: "{b}、{c} 和 {d} 被隔开，并且冻结。然后一个客户端写入 x = old，再写两个很大的值。"
     do: ["hold '*' timers", "partition {boss},{a} {b},{c},{d}", "hold {b} {d}", "hold {c} {d}", {until: "in_touch(d) == 1"}, "pause {b}", "pause {c}", "pause {d}", {background: "at {boss} put x old"}, {until: "entry(a, 'put x = old') > 0"}, {background: "at {boss} fill large/ 2 1000000"}]
     wait: "durable(boss) >= entry(boss, 'put x = old') and durable(a) >= entry(a, 'put x = old') and entry(a, 'put x = old') > 0 and last(a) > entry(a, 'put x = old') + 1"
     hold: timers
@@ -77,9 +77,9 @@ steps:
       zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"
     hints:
       - {when: "in_touch < majority", en: "The cluster needs three of its five nodes to make progress. Bring back the ones that are down.", zh_CN: "五个里要有三个在运行才能继续。让缺席的节点回来。"}
-      - {when: "process(boss) == 'running' and process(a) == 'paused'", en: "{a} is still paused. Select it, click “Actions ▾” and choose “Resume”.", zh_CN: "{a} 还暂停着。选中它，点击“操作 ▾”，再选择“继续”。"}
+      - {when: "process(boss) == 'running' and process(a) == 'paused'", en: "{a} is still frozen. Select it, click “Actions ▾” and choose “Resume”.", zh_CN: "{a} 还冻结着。选中它，点击“操作 ▾”，再选择“解冻”。"}
       - {when: "process(boss) == 'stopped' and process(a) == 'running'", en: "{boss} is still down. Select it, click “Actions ▾” and choose “Start”.", zh_CN: "{boss} 还没有启动。选中它，点击“操作 ▾”，再选择“启动”。"}
-      - {en: "Select {boss}, click “Actions ▾” and choose “Start”. For {a}, choose “Resume”.", zh_CN: "选中 {boss}，点击“操作 ▾”，再选择“启动”。对 {a} 则选择“继续”。"}
+      - {en: "Select {boss}, click “Actions ▾” and choose “Start”. For {a}, choose “Resume”.", zh_CN: "选中 {boss}，点击“操作 ▾”，再选择“启动”。对 {a} 则选择“解冻”。"}
     solution: ["start --node {boss}", "resume {a}"]
     mistakes:
       - ["start --node {boss}"]

@@ -51,10 +51,10 @@ steps:
       zh_CN: "让一个跟随者错过至少两次写入，但不要杀死它。"
     hints:
       - {when: "stopped > 0", en: "Killing a node doesn’t count. Choose “Start” to bring it back, then try something less drastic.", zh_CN: "宕机的不算。先“启动”它，再想一个温和些的办法。"}
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要留下两个，否则什么也写不进去。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要留下两个，否则什么也写不进去。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "in_touch(n1) + in_touch(n2) + in_touch(n3) < 9", en: "Now press C to open the Faults panel, and write a key twice.", zh_CN: "现在按 C 打开故障面板，写两次键。"}
-      - {when: "revision > mark", en: "Every follower received that write. Pause or isolate a follower first, then write twice.", zh_CN: "每个跟随者都收到了这次写入。先暂停或隔离一个跟随者，再写两次。"}
-      - {en: "Try cutting a link or pausing a node. Then write a key twice.", zh_CN: "可以切断链路，也可以暂停节点。然后写两次键。"}
+      - {when: "revision > mark", en: "Every follower received that write. Freeze or isolate a follower first, then write twice.", zh_CN: "每个跟随者都收到了这次写入。先冻结或隔离一个跟随者，再写两次。"}
+      - {en: "Try cutting a link or freezing a node. Then write a key twice.", zh_CN: "可以切断链路，也可以冻结节点。然后写两次键。"}
     solution: ["pause {slow}", "put a 5", "put a 6"]
     mistakes:
       - ["pause {slow}", "put a 5"]
@@ -62,8 +62,8 @@ steps:
       - ["transfer {slow}", "put a 5", "put a 6"]
     wait: "running + paused == 3 and revision > mark + 1 and ((in_touch(n1) < 3 and revision(n1) + 1 < revision) or (in_touch(n2) < 3 and revision(n2) + 1 < revision) or (in_touch(n3) < 3 and revision(n3) + 1 < revision))"
     say:
-      en: "To the leader, slow, paused, isolated and crashed nodes all look the same: silent. A failure detector can only guess."
-      zh_CN: "变慢、暂停、断网、宕机：在领导者看来都是没有回音。故障检测器只能靠猜。"
+      en: "To the leader, slow, frozen, isolated and crashed nodes all look the same: silent. A failure detector can only guess."
+      zh_CN: "变慢、冻结、断网、宕机：在领导者看来都是没有回音。故障检测器只能靠猜。"
     header: [leader]
     term: {en: "failure detector", zh_CN: "故障检测器"}
     point: ["log"]

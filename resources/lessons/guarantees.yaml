@@ -80,10 +80,10 @@ steps:
     point: ["client Alice", "client Bob", "client Carol"]
   - remember: {steady: "leader", other: "follower"}
     task:
-      en: "Try to break a guarantee. Kill, pause or isolate nodes until {steady} is replaced as leader."
-      zh_CN: "试着破坏一条保证：随意杀死、暂停或隔离节点，直到 {steady} 以外的节点当上领导者。"
+      en: "Try to break a guarantee. Kill, freeze or isolate nodes until {steady} is replaced as leader."
+      zh_CN: "试着破坏一条保证：随意杀死、冻结或隔离节点，直到 {steady} 以外的节点当上领导者。"
     hints:
-      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but the cluster can’t make progress. Start or resume a node, or press H to heal the links.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but the cluster can’t make progress. Start or resume a node, or press H to heal the links.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "leader == steady and in_touch(steady) == 2", en: "{steady} still has a majority, so it stays the leader. Undo that, and try something on {steady} itself.", zh_CN: "{steady} 仍有多数派，所以还是领导者。先恢复原状，再对 {steady} 本身试试。"}
       - {en: "Click {steady}. Everything you need is in its menu.", zh_CN: "点击 {steady}：需要的都在它的菜单里。"}
     solution: ["kill {steady}"]

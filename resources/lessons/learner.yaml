@@ -65,7 +65,7 @@ steps:
       en: "Write a key in the “Keys” tab to check that the cluster still works after these changes."
       zh_CN: "在“键”标签页里写一个键，看看变更后的集群能否服务。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three voters to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个投票成员里要有两个在运行才能写入。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three voters to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个投票成员里要有两个在运行才能写入。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "revision > mark", en: "That was a delete. Choose “New key…” to write a key.", zh_CN: "刚才是删除。请选择“新建键…”写入一个键。"}
       - {en: "Choose “New key…”, enter a key and a value, and save it.", zh_CN: "选择“新建键…”，输入键和值，然后保存。"}
     solution: ["put x 2"]

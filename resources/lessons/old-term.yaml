@@ -78,7 +78,7 @@ steps:
       en: "In the “Node” tab, use “Actions ▾” to make another node the leader. Watch the logs for its empty entry."
       zh_CN: "用“节点”标签页里的“操作 ▾”让另一个节点当上领导者，并在日志里留意它的空条目。"
     hints:
-      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个才能选出领导者。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个才能选出领导者。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {en: "Select {heir}, click “Actions ▾” and choose “More” → “Transfer leadership”.", zh_CN: "选中 {heir}，点击“操作 ▾”，再选择“更多”→“把领导权移交给它”。"}
     solution: ["transfer {heir}"]
     mistakes:

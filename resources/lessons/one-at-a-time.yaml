@@ -57,7 +57,7 @@ steps:
       en: "Now remove a member. Choose “More” → “Remove from the cluster…” from its menu."
       zh_CN: "再移出一个成员：在它的菜单里选择“更多”→“移出集群…”。"
     hints:
-      - {when: "in_touch < majority", en: "Removing a member requires three of the five members to be up. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个在运行才能作决定。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "Removing a member requires three of the five members to be up. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个在运行才能作决定。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "running < members", en: "A node that is down is still a member. Choose “More” → “Remove from the cluster…” from its menu.", zh_CN: "宕机的节点仍是成员。请在它的菜单里选择“更多”→“移出集群…”。"}
       - {en: "Click a node to open its menu.", zh_CN: "点击一个节点会打开它的菜单。"}
     solution: ["remove {follower}"]

@@ -71,7 +71,7 @@ steps:
       zh_CN: "让 {boss} 回来：点击它，选择“启动”。"
     hints:
       - {when: "stopped > 1", en: "One node can’t win an election on its own. Start the crossed-out nodes.", zh_CN: "一个节点单独当不了领导者。把画着叉的都启动。"}
-      - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a paused node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对暂停的节点选择“继续”，再按 H 修复链路。"}
+      - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a frozen node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对冻结的节点选择“解冻”，再按 H 修复链路。"}
       - {en: "The stopped node is crossed out. Click it to open its menu.", zh_CN: "停止的节点画着叉。点击它会打开菜单。"}
     solution: ["start --node {boss}"]
     mistakes:

@@ -102,7 +102,7 @@ steps:
       en: "PreVote and CheckQuorum are on again. Partition the network so that no side can write."
       zh_CN: "PreVote 和 CheckQuorum 已重新开启。划出一个网络分区，让任何一边都不能写入。"
     hints:
-      - {when: "running < 5", en: "Use only partitions, and keep all five nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "五个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
+      - {when: "running < 5", en: "Use only partitions, and keep all five nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "五个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“解冻”。"}
       - {when: "in_touch >= majority and in_touch < running", en: "One side still has three nodes, so it can write. Split that side too.", zh_CN: "有一边仍有三个节点，还能写入。把这一边也分开。"}
       - {en: "Every side must have fewer than three nodes.", zh_CN: "任何一边都不能有三个节点。"}
       - {en: "Aim for groups of two, two and one. Choose “Partition” (P), and draw a second line.", zh_CN: "二、二、一：选择“分区”（P），再划一条线。"}

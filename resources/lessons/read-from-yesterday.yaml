@@ -67,8 +67,8 @@ review:
       - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够，它察觉之前别人可能已经当选。", right: true}
       - {en: "Yes, as long as the clocks show the same time.", zh_CN: "够，各节点的时钟是一致的。"}
     say:
-      en: "A paused leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
-      zh_CN: "暂停过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"
+      en: "A frozen leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
+      zh_CN: "冻结过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"
     replay: 2
   - ask: {en: "Can an etcd client opt out of this rule?", zh_CN: "etcd 的客户端可以不要这条规则吗？"}
     choices:

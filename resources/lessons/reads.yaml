@@ -69,7 +69,7 @@ steps:
       en: "Create another stale leader by isolating {lead} from the other nodes."
       zh_CN: "再造一个过时的领导者：把 {lead} 与其他所有节点断开。"
     hints:
-      - {when: "running < 3", en: "Use only partitions, and keep all three nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
+      - {when: "running < 3", en: "Use only partitions, and keep all three nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“解冻”。"}
       - {when: "in_touch < majority or (in_touch(lead) == 2)", en: "{lead} must be on its own, and the other two must stay connected. Press H to heal the links, and try again.", zh_CN: "{lead} 要单独在一边，另外两个要保持连通。按 H 修复链路，再试一次。"}
       - {when: "role(lead) != 'leader'", en: "{lead} is no longer the leader. Isolate the node with the crown instead.", zh_CN: "{lead} 已经不是领导者了。请改为隔离戴王冠的节点。"}
       - {en: "Choose “Isolate” from {lead}’s menu, or use “Partition” (P).", zh_CN: "在 {lead} 的菜单里选择“隔离”，或者用“分区”（P）。"}

@@ -12,7 +12,7 @@ steps:
   - do: ["put x 0"]
     wait: "calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    first: {en: "We pause {a} and {b}. Then Alice writes x = 1.", zh_CN: "{a} 和 {b} 被暂停。然后 Alice 写入 x = 1。"}
+    first: {en: "We freeze {a} and {b}. Then Alice writes x = 1.", zh_CN: "{a} 和 {b} 被冻结。然后 Alice 写入 x = 1。"}
     do: ["pause {a}", "pause {b}", {refused: "at {boss} put x 1"}]
     wait: "entry(boss, 'put x = 1') > 0 and durable(boss) >= entry(boss, 'put x = 1') and paused == 2"
     say:
@@ -61,7 +61,7 @@ steps:
       en: "Write x again in the “Keys” tab, and look at its new revision. The next conditional write would check that revision."
       zh_CN: "在“键”标签页里再写一次 x，看看它的新修订版本：下一次条件写入要检查的就是它。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "deleted(leader, 'x') > 0", en: "You deleted x. Choose “New key…” and write it again.", zh_CN: "x 被删除了。请选择“新建键…”重新写入它。"}
       - {when: "revision > mark", en: "That was a different key. Select x and choose “Edit”.", zh_CN: "刚才写的是别的键。请选中 x，再选择“编辑”。"}
       - {en: "In the “Keys” tab, select x and choose “Edit”.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}

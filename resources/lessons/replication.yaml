@@ -86,7 +86,7 @@ steps:
       - {when: "in_touch < majority", en: "Too few nodes are left to commit anything. Now press C to open the Faults panel, and write a key.", zh_CN: "剩下的节点已经提交不了任何内容。现在写一个键：按 C 打开故障面板。"}
       - {when: "revision > mark", en: "That write was committed, because three nodes could still store it. Take out another follower, then write again.", zh_CN: "这次写入提交了，因为仍有三个节点能存下它。再去掉一个跟随者，然后重新写入。"}
       - {en: "Three of the five nodes must store a write before it is committed.", zh_CN: "五个里要有三个存下它。"}
-      - {en: "Choose “Pause” from the menus of three followers, then write a key.", zh_CN: "在三个跟随者的菜单里选择“暂停”，然后写一个键。"}
+      - {en: "Choose “Freeze” from the menus of three followers, then write a key.", zh_CN: "在三个跟随者的菜单里选择“冻结”，然后写一个键。"}
     solution: ["pause {a}", "pause {b}", "pause {c}", {background: "put y 7"}]
     mistakes:
       - ["pause {a}", "pause {b}", "put y 7"]

@@ -48,7 +48,7 @@ steps:
       en: "Get x = 2 committed. One more healthy disk is all it takes."
       zh_CN: "让 x = 2 提交。再有一块正常的磁盘就够了。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {en: "{b}’s disk is fine. Select {a} or {boss}. In the “Node” tab, click “Actions ▾” and choose “More” → “Clear disk faults”.", zh_CN: "{b} 的磁盘是好的。选中 {a} 或 {boss}，在“节点”标签页里点击“操作 ▾”，再选择“更多”→“修复它的磁盘”。"}
     solution: ["disk heal {a}"]
     mistakes:

@@ -2,8 +2,8 @@ place: 2.10
 number: 25
 title: {en: "Three ways to fail", zh_CN: "三种故障"}
 about:
-  en: "To the rest of the cluster, killed, paused and isolated nodes all look the same. The difference shows when they come back."
-  zh_CN: "被杀死、被暂停、断网：在其他节点看来都一样。区别在回来的时候。"
+  en: "To the rest of the cluster, killed, frozen and isolated nodes all look the same. The difference shows when they come back."
+  zh_CN: "被杀死、被冻结、断网：在其他节点看来都一样。区别在回来的时候。"
 minutes: 7
 looks: cells
 cluster: {nodes: 5}
@@ -11,7 +11,7 @@ steps:
   - wait: "calm"
     show: {disc: term}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    ask: {en: "We kill {a} but only pause {b}. What can {boss} tell from Raft’s messages?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 从 Raft 的消息里能看出什么？"}
+    ask: {en: "We kill {a} but only freeze {b}. What can {boss} tell from Raft’s messages?", zh_CN: "{a} 被杀死，{b} 只是被冻结。{boss} 从 Raft 的消息里能看出什么？"}
     choices:
       - {en: "That {a} is dead and {b} is still alive.", zh_CN: "{a} 宕机了，{b} 还活着。"}
       - {en: "That neither {a} nor {b} is responding.", zh_CN: "{a} 没有应答，{b} 也没有。", right: "match(a) < last(boss) and match(b) < last(boss)"}
@@ -26,13 +26,13 @@ steps:
   - ask: {en: "Both nodes come back. Which one has to read its log from disk?", zh_CN: "两个都回来了。哪一个必须从磁盘读取日志？"}
     choices:
       - {en: "The killed node {a}", zh_CN: "被杀死的 {a}", right: true}
-      - {en: "The paused node {b}", zh_CN: "被暂停的 {b}"}
+      - {en: "The frozen node {b}", zh_CN: "被冻结的 {b}"}
       - {en: "Both {a} and {b}", zh_CN: "{a} 和 {b} 都要"}
     do: ["start --node {a}", "resume {b}"]
     wait: "running == 5 and calm"
     say:
-      en: "{b} picked up exactly where it left off, unaware that time had passed. That makes a pause the most dangerous failure."
-      zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：所以暂停是最危险的故障。"
+      en: "{b} picked up exactly where it left off, unaware that time had passed. That makes a freeze the most dangerous failure."
+      zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：所以冻结是最危险的故障。"
     point: ["action resume {b}", "node {b}"]
   - remember: {steady: "leader", c: "follower(3)"}
     first: {en: "Now the third kind of failure: we isolate {c} from the network.", zh_CN: "再看第三种故障：让 {c} 断网。"}
@@ -54,29 +54,29 @@ steps:
     show: {picture: logs}
   - remember: {lead: "leader"}
     task:
-      en: "These failures can happen to a leader too. Try the most dangerous one: pause the leader."
-      zh_CN: "这些故障也会发生在领导者身上。试试最危险的一种：暂停领导者。"
+      en: "These failures can happen to a leader too. Try the most dangerous one: freeze the leader."
+      zh_CN: "这些故障也会发生在领导者身上。试试最危险的一种：冻结领导者。"
     hints:
-      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个在运行才能选举。请启动或继续一个节点，或者按 H 修复链路。"}
-      - {when: "paused + stopped > 0 and leader != ''", en: "That didn’t pause a leader. Click {leader}, which wears the crown, and choose “Pause”.", zh_CN: "还没有领导者被暂停。请点击戴王冠的 {leader}，选择“暂停”。"}
-      - {en: "Click the leader and choose “Pause”.", zh_CN: "点击领导者，选择“暂停”。"}
+      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个在运行才能选举。请启动或解冻一个节点，或者按 H 修复链路。"}
+      - {when: "paused + stopped > 0 and leader != ''", en: "That didn’t freeze a leader. Click {leader}, which wears the crown, and choose “Freeze”.", zh_CN: "还没有领导者被冻结。请点击戴王冠的 {leader}，选择“冻结”。"}
+      - {en: "Click the leader and choose “Freeze”.", zh_CN: "点击领导者，选择“冻结”。"}
     solution: ["pause {lead}"]
     mistakes:
       - ["kill {lead}"]
       - ["pause {follower}"]
     wait: "leader != '' and ((process(n1) == 'paused' and role(n1) == 'leader') or (process(n2) == 'paused' and role(n2) == 'leader') or (process(n3) == 'paused' and role(n3) == 'leader') or (process(n4) == 'paused' and role(n4) == 'leader') or (process(n5) == 'paused' and role(n5) == 'leader'))"
     say:
-      en: "{leader} is the new leader. When the paused node resumes, it will think it is still leader until it sees the higher term."
-      zh_CN: "现在 {leader} 是领导者。被暂停的那个醒来时仍以为自己是领导者，直到有消息告诉它更高的任期。"
+      en: "{leader} is the new leader. When the frozen node resumes, it will think it is still leader until it sees the higher term."
+      zh_CN: "现在 {leader} 是领导者。被冻结的那个醒来时仍以为自己是领导者，直到有消息告诉它更高的任期。"
     header: [term, leader]
     point: ["node {leader}"]
 review:
   - ask: {en: "A process hasn’t responded for 10 s. Has it crashed?", zh_CN: "一个进程 10 秒没有回应。它宕机了吗？"}
     choices:
-      - {en: "It has, because no pause lasts that long.", zh_CN: "宕机了，因为暂停不会这么久。"}
+      - {en: "It has, because no freeze lasts that long.", zh_CN: "宕机了，因为冻结不会这么久。"}
       - {en: "We can’t tell, because a slow one is silent too.", zh_CN: "无法断定，因为很慢的进程也没有回音。", right: true}
       - {en: "It hasn’t, if its connection is still open.", zh_CN: "没有宕机，只要连接还开着。", position: 1}
-    say: {en: "It could be slow, paused or unreachable, and it could come back at any time.", zh_CN: "它可能很慢、被暂停或断开，随时可能回来。"}
+    say: {en: "It could be slow, frozen or unreachable, and it could come back at any time.", zh_CN: "它可能很慢、被冻结或断开，随时可能回来。"}
     replay: 2
   - ask: {en: "Which of these can pause a process in production?", zh_CN: "在生产环境中，下面哪种情况会让进程停顿？"}
     choices:

@@ -31,14 +31,14 @@ steps:
     header: [term]
     term: {en: "campaign", zh_CN: "竞选"}
     point: ["node {next}", "at {boss} message campaign-now to {next}"]
-  - first: {en: "We pause {boss} for its upgrade, and a client writes x = 2.", zh_CN: "{boss} 停下来升级，一个客户端写入 x = 2。"}
+  - first: {en: "We freeze {boss} for its upgrade, and a client writes x = 2.", zh_CN: "{boss} 停下来升级，一个客户端写入 x = 2。"}
     do: ["pause {boss}", "at {next} put x 2"]
     wait: "process(boss) == 'paused' and disks_with('put x = 2') == 2 and commit(next) >= entry(next, 'put x = 2')"
     say:
       en: "Writes continue without interruption while {boss} is offline."
       zh_CN: "{boss} 现在可以休息了：写入没有停顿。"
     point: ["client Alice", "node {boss}"]
-  - ask: {en: "{boss} is still paused. Can {next} transfer leadership back to it?", zh_CN: "{boss} 停住不动。{next} 能把领导权交还给它吗？"}
+  - ask: {en: "{boss} is still frozen. Can {next} transfer leadership back to it?", zh_CN: "{boss} 停住不动。{next} 能把领导权交还给它吗？"}
     choices:
       - {en: "Yes, {boss} is still a voting member.", zh_CN: "能，{boss} 仍然是投票成员。", right: "leader == boss"}
       - {en: "No, the successor has to respond.", zh_CN: "不能，继任者要能应答。", right: "leader != boss", expected: true}
@@ -55,7 +55,7 @@ steps:
     hints:
       - {when: "stopped > 0", en: "A node has been killed. Choose “Start” from its menu, then continue.", zh_CN: "有节点被杀死了：在它的菜单里选择“启动”，再继续。"}
       - {when: "process(boss) == 'running' and leader != boss", en: "{boss} is back as a follower. Now choose “More” → “Transfer leadership” from its menu.", zh_CN: "{boss} 回来了，现在是跟随者。接着在它的菜单里选择“更多”→“把领导权移交给它”。"}
-      - {en: "In {boss}’s menu, choose “Resume” and then “More” → “Transfer leadership”.", zh_CN: "先“继续”，再“更多”→“把领导权移交给它”，都在 {boss} 的菜单里。"}
+      - {en: "In {boss}’s menu, choose “Resume” and then “More” → “Transfer leadership”.", zh_CN: "先“解冻”，再“更多”→“把领导权移交给它”，都在 {boss} 的菜单里。"}
     solution: ["resume {boss}", "transfer {boss}"]
     mistakes:
       - ["resume {boss}", {until: "running == 3 and calm"}]

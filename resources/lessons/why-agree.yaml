@@ -89,7 +89,7 @@ steps:
       zh_CN: "让 {third} 回来：点击它，选择“启动”。"
     hints:
       - {when: "stopped > 1", en: "One node out of three is not a majority. Start all the crossed-out nodes.", zh_CN: "三个里只剩一个，不是多数派。把画着叉的都启动。"}
-      - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a paused node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对暂停的节点选择“继续”，再按 H 修复链路。"}
+      - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a frozen node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对冻结的节点选择“解冻”，再按 H 修复链路。"}
       - {en: "The stopped node is the one that’s crossed out.", zh_CN: "停止的节点画着叉。"}
     solution: ["start --node {third}"]
     mistakes:

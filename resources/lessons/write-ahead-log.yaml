@@ -142,7 +142,7 @@ steps:
       en: "Press C to open the Faults panel, and write k = 9. Then look for your key and value among the bytes of the new record."
       zh_CN: "按 C 打开故障面板，写入 k = 9。然后在新记录的字节里找出你的键和值。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node in the “Ring” view, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请在“环形”视图里启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node in the “Ring” view, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请在“环形”视图里启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "revision > last_one and logs_with('put k = 9') == 0", en: "That was a different write. Use the key k and the value 9.", zh_CN: "刚才写入的不是它。键要填 k，值要填 9。"}
       - {en: "In the Faults panel, enter the key k and the value 9, and click “Put”.", zh_CN: "在故障面板里输入键 k 和值 9，然后点击“写入”。"}
     solution: ["put k 9"]

@@ -1325,10 +1325,6 @@
         <translation>已请求集群移除 {0}</translation>
     </message>
     <message>
-        <source>The cluster was asked to wipe {0}, which removes it and adds it again as a new member</source>
-        <translation>已请求集群清空 {0}：先将其移除，再作为新成员重新加入</translation>
-    </message>
-    <message>
         <source>{1} cancels {0}&apos;s watch, because the events that it needs were compacted. {0} must read the key again</source>
         <translation>{0} 需要的事件已被压缩，所以 {1} 取消了这个 watch。{0} 必须重新读取该键</translation>
     </message>
@@ -1425,10 +1421,6 @@
         <translation>发给 {0} 的请求没有被接受（{1}）</translation>
     </message>
     <message>
-        <source>{0}&apos;s fsyncs take {1} ms longer, but it keeps leading. In etcd, its heartbeats would wait for the disk, and a follower could take over</source>
-        <translation>{0} 的每次 fsync 多花 {1} 毫秒，但它仍是领导者。在 etcd 中，心跳要等磁盘，跟随者可能取而代之</translation>
-    </message>
-    <message>
         <source>{0} trims its log, because a snapshot now covers the entries up to {1}</source>
         <translation>快照已包含到条目 {1} 为止的内容，所以 {0} 裁剪日志</translation>
     </message>
@@ -1439,6 +1431,30 @@
     <message>
         <source>{0} rejects {1}&apos;s append, because the previous entry {2} has term {4} in {0}&apos;s log instead of term {3}</source>
         <translation>{0} 拒绝 {1} 的追加，因为前一个条目 {2} 在 {0} 的日志中属于任期&#xa0;{4}，而不是任期&#xa0;{3}</translation>
+    </message>
+    <message>
+        <source>The store is compacted, so revisions before {0} can no longer be read or watched</source>
+        <translation>存储已压缩，修订版本 {0} 之前的历史不能再读取或监听</translation>
+    </message>
+    <message>
+        <source>{0} times out, but cannot reach a majority, so it gets too few pre-votes and stays in term {1}</source>
+        <translation>{0} 选举超时，但联系不上多数派，预投票不够，所以仍停留在任期&#xa0;{1}</translation>
+    </message>
+    <message>
+        <source>{0}. In etcd, its heartbeats would wait for the disk, and a follower could take over</source>
+        <translation>{0}。在 etcd 中，心跳要等磁盘，跟随者可能取而代之</translation>
+    </message>
+    <message>
+        <source>{0}. It transfers leadership first, while etcd would wait for an election</source>
+        <translation>{0}。它会先移交领导权，而 etcd 会等待一次选举</translation>
+    </message>
+    <message>
+        <source>Wiping {0} removes it and adds it again as a new member, because it would forget its votes and its log</source>
+        <translation>清空 {0} 会丢掉它的投票和日志，所以先将其移除，再作为新成员重新加入</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s fsyncs take {1} ms longer, but it keeps leading</source>
+        <translation>{0} 的每次 fsync 多花 {1} 毫秒，但它仍是领导者</translation>
     </message>
 </context>
 <context>
@@ -1461,6 +1477,21 @@
     <message>
         <source>Drag a line between nodes to partition them.</source>
         <translation>在节点之间拖出一条线，即可制造网络分区。</translation>
+    </message>
+</context>
+<context>
+    <name>CardButtons</name>
+    <message>
+        <source>Deliver</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>复制一份</translation>
     </message>
 </context>
 <context>
@@ -2759,11 +2790,11 @@
     </message>
     <message>
         <source>{0} is not paused</source>
-        <translation>{0} 没有暂停</translation>
+        <translation>{0} 没有冻结</translation>
     </message>
     <message>
         <source>{0} is paused: resume it first</source>
-        <translation>{0} 已暂停：请先恢复运行</translation>
+        <translation>{0} 已冻结：请先解冻</translation>
     </message>
     <message>
         <source>{0} is still starting: try again</source>
@@ -3103,7 +3134,7 @@
     </message>
     <message>
         <source>{0} exited while it was being paused</source>
-        <translation>{0} 在暂停过程中退出了</translation>
+        <translation>{0} 在冻结过程中退出了</translation>
     </message>
     <message>
         <source>{0} rejected the setting: {1}</source>
@@ -3135,7 +3166,7 @@
     </message>
     <message>
         <source>{0} is already paused</source>
-        <translation>{0} 已经暂停</translation>
+        <translation>{0} 已经冻结</translation>
     </message>
     <message>
         <source>{0} is already running</source>
@@ -3203,7 +3234,7 @@
     </message>
     <message>
         <source>{0} is paused: resume it instead</source>
-        <translation>{0} 已暂停：请改用“继续”</translation>
+        <translation>{0} 已冻结：请改用“解冻”</translation>
     </message>
     <message>
         <source>only &quot;raftariumctl cluster&quot; commands can be used as actions, but this line starts with {0}</source>
@@ -3769,6 +3800,10 @@
         <source>the cluster was rewound or stopped before the membership change finished</source>
         <translation>成员变更尚未完成，集群就已回退或停止</translation>
     </message>
+    <message>
+        <source>the store is already compacted up to its current revision {0}</source>
+        <translation>存储已经压缩到当前的修订版本 {0}</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -3926,14 +3961,6 @@
     <message>
         <source>A node was killed</source>
         <translation>检测到节点被强制终止</translation>
-    </message>
-    <message>
-        <source>A node was paused</source>
-        <translation>检测到节点被暂停</translation>
-    </message>
-    <message>
-        <source>A paused node was resumed</source>
-        <translation>检测到暂停的节点被恢复</translation>
     </message>
     <message>
         <source>A node&apos;s data was deleted</source>
@@ -4158,6 +4185,14 @@
     <message>
         <source>This file is not a Raftarium recording. It is {0}; {1}.</source>
         <translation>此文件不是 Raftarium 录像，而是 {0}；{1}。</translation>
+    </message>
+    <message>
+        <source>A node was frozen</source>
+        <translation>检测到节点被冻结</translation>
+    </message>
+    <message>
+        <source>A frozen node was resumed</source>
+        <translation>检测到冻结的节点被解冻</translation>
     </message>
 </context>
 <context>
@@ -4593,7 +4628,7 @@
     </message>
     <message>
         <source>not running</source>
-        <translation>未运行</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>last fsync: %1 ms</source>
@@ -5595,10 +5630,6 @@
         <translation>{0} 已退出，退出码 {1}：{2}</translation>
     </message>
     <message>
-        <source>{0} resumes after a pause</source>
-        <translation>{0} 在暂停之后继续运行</translation>
-    </message>
-    <message>
         <source>{0} is serving clients</source>
         <translation>{0} 开始为客户端服务</translation>
     </message>
@@ -5773,10 +5804,6 @@
     <message>
         <source>{0} joins as a learner, so it receives the log but cannot vote</source>
         <translation>{0} 作为学习者加入：它接收日志，但没有投票权</translation>
-    </message>
-    <message>
-        <source>{0} is paused, so its process is frozen</source>
-        <translation>{0} 已暂停，进程被冻结</translation>
     </message>
     <message>
         <source>{0} is sending telemetry again. It is in term {1}, and its log ends at entry {2}</source>
@@ -5973,6 +6000,14 @@
     <message>
         <source>its election timer was expired manually</source>
         <translation>它的选举定时器被手动触发</translation>
+    </message>
+    <message>
+        <source>{0} is frozen, so it neither sends nor receives anything</source>
+        <translation>{0} 已冻结，不再收发任何消息</translation>
+    </message>
+    <message>
+        <source>{0} resumes after being frozen</source>
+        <translation>{0} 已解冻，继续运行</translation>
     </message>
 </context>
 <context>
@@ -8608,10 +8643,6 @@
         <translation>候选人</translation>
     </message>
     <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
         <source>campaign now</source>
         <translation>立即竞选</translation>
     </message>
@@ -8626,10 +8657,6 @@
     <message>
         <source>client</source>
         <translation>客户端</translation>
-    </message>
-    <message>
-        <source>compacted</source>
-        <translation>已压缩</translation>
     </message>
     <message>
         <source>Legend</source>
@@ -8730,6 +8757,14 @@
     <message>
         <source>append rejected</source>
         <translation>拒绝追加</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>trimmed</source>
+        <translation>已裁剪</translation>
     </message>
 </context>
 <context>
@@ -10198,29 +10233,6 @@
     </message>
 </context>
 <context>
-    <name>MessageCard</name>
-    <message>
-        <source>Deliver</source>
-        <translation>送达</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>复制一份</translation>
-    </message>
-    <message>
-        <source>%1 more held</source>
-        <translation>还有 %1 条被暂扣</translation>
-    </message>
-    <message>
-        <source>Inspect</source>
-        <translation>查看内容</translation>
-    </message>
-</context>
-<context>
     <name>MissingRule</name>
     <message>
         <source>A new leader writes an empty entry</source>
@@ -10639,10 +10651,6 @@
         <translation>正在启动</translation>
     </message>
     <message>
-        <source>Paused in term %1</source>
-        <translation>在任期&#xa0;%1 暂停</translation>
-    </message>
-    <message>
         <source>Follower in term %1</source>
         <translation>任期&#xa0;%1 的跟随者</translation>
     </message>
@@ -10739,10 +10747,6 @@
         <translation>无法连接</translation>
     </message>
     <message>
-        <source>Paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
         <source>Role unknown</source>
         <translation>角色未知</translation>
     </message>
@@ -10769,6 +10773,14 @@
     <message>
         <source>This node’s role and indexes are unknown.</source>
         <translation>此节点的角色和索引未知。</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>Frozen in term %1</source>
+        <translation>在任期&#xa0;%1 冻结</translation>
     </message>
 </context>
 <context>
@@ -10801,12 +10813,8 @@
         <translation>停止（SIGTERM）</translation>
     </message>
     <message>
-        <source>Pause (SIGSTOP)</source>
-        <translation>暂停（SIGSTOP）</translation>
-    </message>
-    <message>
         <source>Resume (SIGCONT)</source>
-        <translation>继续（SIGCONT）</translation>
+        <translation>解冻（SIGCONT）</translation>
     </message>
     <message>
         <source>Start</source>
@@ -10919,6 +10927,10 @@
     <message>
         <source>All nodes delete the old revisions of all keys. A watcher that still needs them is canceled.</source>
         <translation>所有节点删除全部键的旧修订版本。仍需要这些修订版本的 watcher 会被取消。</translation>
+    </message>
+    <message>
+        <source>Freeze (SIGSTOP)</source>
+        <translation>冻结（SIGSTOP）</translation>
     </message>
 </context>
 <context>
@@ -12669,8 +12681,8 @@
         <translation>%1：%2，match %3，next %4</translation>
     </message>
     <message>
-        <source>%1 is paused, so it cannot send or receive messages.</source>
-        <translation>%1 已暂停，无法收发消息。</translation>
+        <source>%1 is frozen, so it cannot send or receive messages.</source>
+        <translation>%1 已冻结，无法收发消息。</translation>
     </message>
 </context>
 <context>
@@ -13934,7 +13946,7 @@
     </message>
     <message>
         <source>not running</source>
-        <translation>未运行</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>version</source>
@@ -14789,10 +14801,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>索引 %1：%2 上还没有</translation>
     </message>
     <message>
-        <source>index %1: compacted</source>
-        <translation>索引&#xa0;%1：已被压缩</translation>
-    </message>
-    <message>
         <source>index %1</source>
         <translation>索引 %1</translation>
     </message>
@@ -14898,7 +14906,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>Killed</source>
-        <translation>已杀死</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -14927,10 +14935,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1 is starting</source>
         <translation>%1 正在启动</translation>
-    </message>
-    <message>
-        <source>%1 is paused</source>
-        <translation>%1 已暂停</translation>
     </message>
     <message>
         <source>%1 is unreachable</source>
@@ -15439,6 +15443,30 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>edit keys</source>
         <translation>编辑键</translation>
+    </message>
+    <message>
+        <source>%1 is frozen</source>
+        <translation>%1 已冻结</translation>
+    </message>
+    <message>
+        <source>no new events</source>
+        <translation>没有新事件</translation>
+    </message>
+    <message>
+        <source>after revision %1</source>
+        <translation>修订版本 %1 之后</translation>
+    </message>
+    <message>
+        <source>canceled</source>
+        <translation>已取消</translation>
+    </message>
+    <message>
+        <source>index %1: trimmed, because a snapshot covers it</source>
+        <translation>索引 %1：已包含在快照中，所以被裁剪</translation>
+    </message>
+    <message>
+        <source>Pre-vote</source>
+        <translation>预投票</translation>
     </message>
 </context>
 <context>
@@ -16967,10 +16995,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>缺少它的节点：%1</translation>
     </message>
     <message>
-        <source>Written before recording started</source>
-        <translation>写于录制开始之前</translation>
-    </message>
-    <message>
         <source>Known to be committed on: %1</source>
         <translation>已得知提交：%1</translation>
     </message>
@@ -17046,6 +17070,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>If it arrived now: acted on</source>
         <translation>若现在到达：处理</translation>
     </message>
+    <message>
+        <source>It has not been sent yet.</source>
+        <translation>这条消息还没有发出。</translation>
+    </message>
+    <message>
+        <source>No visible log has this entry</source>
+        <translation>可见的日志中都没有这个条目</translation>
+    </message>
 </context>
 <context>
     <name>StageLabel</name>
@@ -17086,10 +17118,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Starting</source>
         <translation>正在启动</translation>
-    </message>
-    <message>
-        <source>Paused</source>
-        <translation>已暂停</translation>
     </message>
     <message>
         <source>%1 · timeout %2</source>
@@ -17263,6 +17291,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Connecting</source>
         <translation>正在连接</translation>
     </message>
+    <message>
+        <source>Frozen</source>
+        <translation>已冻结</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>
@@ -17326,14 +17358,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>{0} are down</source>
         <translation>{0} 已宕机</translation>
-    </message>
-    <message>
-        <source>{0} is paused</source>
-        <translation>{0} 已暂停</translation>
-    </message>
-    <message>
-        <source>{0} are paused</source>
-        <translation>{0} 已暂停</translation>
     </message>
     <message>
         <source>{0} is starting</source>
@@ -17426,6 +17450,18 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>{0} {1}</source>
         <translation>{0}{1}</translation>
+    </message>
+    <message>
+        <source>{0} is frozen</source>
+        <translation>{0} 已冻结</translation>
+    </message>
+    <message>
+        <source>{0} are frozen</source>
+        <translation>{0} 已冻结</translation>
+    </message>
+    <message>
+        <source>A majority can still communicate, but there is no working leader: {0}.</source>
+        <translation>多数派之间仍能通信，但没有可用的领导者：{0}。</translation>
     </message>
 </context>
 <context>
@@ -20736,7 +20772,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>{0} is down</source>
-        <translation>{0} 没有运行</translation>
+        <translation>{0} 已宕机</translation>
     </message>
     <message>
         <source>{0} and {1} cannot reach each other</source>
@@ -21492,12 +21528,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>启动 %1</translation>
     </message>
     <message>
-        <source>Pause %1 (SIGSTOP)</source>
-        <translation>暂停 %1（SIGSTOP）</translation>
-    </message>
-    <message>
         <source>Resume %1 (SIGCONT)</source>
-        <translation>继续 %1（SIGCONT）</translation>
+        <translation>解冻 %1（SIGCONT）</translation>
     </message>
     <message>
         <source>Stop %1 (SIGTERM)</source>
@@ -21614,6 +21646,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Compact the store</source>
         <translation>压缩存储</translation>
+    </message>
+    <message>
+        <source>Freeze %1 (SIGSTOP)</source>
+        <translation>冻结 %1（SIGSTOP）</translation>
     </message>
 </context>
 <context>
@@ -22534,16 +22570,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>尚不知道</translation>
     </message>
     <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>compacted</source>
-        <translation>已压缩</translation>
     </message>
     <message>
         <source>not reported</source>
@@ -22605,13 +22633,17 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>down</source>
         <translation>已宕机</translation>
     </message>
+    <message>
+        <source>trimmed</source>
+        <translation>已裁剪</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::MembersView</name>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
     <message>
         <source>unknown</source>
         <translation>未知</translation>
@@ -22643,6 +22675,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>reachable</source>
         <translation>可连接</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
     </message>
 </context>
 <context>
@@ -23224,6 +23260,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>Selected: %1</source>
+        <translation>已选中：%1</translation>
     </message>
 </context>
 <context>

@@ -87,7 +87,9 @@ std::vector<Rule> logRules() {
         {"The cluster was asked to add a node", [](In c) { return !c.state.configuration.voters.empty(); }},
         {"The cluster was asked to promote N to a voter",
          [](In c) { return std::ranges::count(c.state.configuration.learners, c.node(1).id) == 1; }},
-        {"The cluster was asked to (?:remove|wipe) N(?:, which removes it and adds it again as a new member)?",
+        {R"(The cluster was asked to remove N\. It transfers leadership first, .*)",
+         [](In c) { return leads(c.node(1)); }},
+        {"(?:The cluster was asked to remove|Wiping) N(?: removes it and adds it again as a new member, because .*)?",
          [](In c) {
              return std::ranges::any_of(c.state.configuration.members, [&c](const auto& member) {
                  return c.state.nameOf(member.id) == c.text(1).toStdString();
@@ -102,6 +104,8 @@ std::vector<Rule> electionRules() {
     return {
         {"N(?:'s election timer expires, so it)? requests pre-votes for term #",
          [](In c) { return campaigns(c.node(1), true, c.number(2)); }},
+        {"N times out, but cannot reach a majority, so it gets too few pre-votes and stays in term #",
+         [](In c) { return campaigns(c.node(1), true, c.number(2) + 1) && !reachesMajority(c, c.node(1), false); }},
         {"N grants N a pre-vote for term #",
          [](In c) { return runs(c.node(1)) && campaigns(c.node(2), true, c.number(3)); }},
         {"N votes for N in term #",
@@ -143,8 +147,8 @@ std::vector<Rule> faultRules() {
         {"N (?:is killed|is stopped|loses power|exited with code .*|is down: .*)",
          [](In c) { return isDown(c.node(1)); }},
         {"N starts", [](In c) { return runs(c.node(1)) || c.node(1).process == ProcessState::starting; }},
-        {"N is paused, .*", [](In c) { return c.node(1).process == ProcessState::paused; }},
-        {"N resumes after a pause", [](In c) { return runs(c.node(1)); }},
+        {"N is frozen, .*", [](In c) { return c.node(1).process == ProcessState::paused; }},
+        {"N resumes after being frozen", [](In c) { return runs(c.node(1)); }},
         {"N stopped sending telemetry, .*", [](In c) { return !c.node(1).known; }},
         {R"((?:All nodes lose power, but .*|The power is off, so all nodes are down\.))",
          [](In c) { return c.voters(std::not_fn(isDown)) == 0; }},
@@ -282,7 +286,7 @@ std::vector<Rule> clientRules() {
                  return !node.leases.contains(c.text(1).toLongLong(nullptr, 16));
              }) > 0;
          }},
-        {"Compaction: revisions before # will be removed",
+        {"The store is compacted, so revisions before # can no longer be read or watched",
          [](In c) {
              return c.voters([&c](const NodeState& node) { return node.compactRevision >= c.text(1).toLongLong(); }) >
                     0;
@@ -308,6 +312,8 @@ std::vector<Rule> stateRules() {
          [](In c) { return !anyReachesMajority(c) && areClausesTrue(c, 1); }},
         {R"(L form a majority, but have no working leader: W\.)",
          [](In c) { return c.nodesIn(c.text(1)).size() >= c.majority() && c.all(1, runs) && areClausesTrue(c, 2); }},
+        {R"(A majority can still communicate, but there is no working leader: W\.)",
+         [](In c) { return anyReachesMajority(c) && areClausesTrue(c, 1); }},
         {R"(All voters are connected, but they have no leader yet\.)",
          [](In c) {
              return c.voters([&c](const NodeState& node) {
@@ -326,9 +332,9 @@ std::vector<Rule> stateRules() {
 bool areClausesTrue(In c, int part) {
     static const std::vector<Rule> kClauses{
         {"L (?:is|are) down", [](In clause) { return clause.all(1, isDown); }},
-        {"L (?:is|are) (paused|starting)",
+        {"L (?:is|are) (frozen|starting)",
          [](In clause) {
-             const ProcessState process = clause.text(2) == "paused" ? ProcessState::paused : ProcessState::starting;
+             const ProcessState process = clause.text(2) == "frozen" ? ProcessState::paused : ProcessState::starting;
              return clause.all(1, [process](const NodeState& node) { return node.process == process; });
          }},
         {"L (?:has a slow disk|have slow disks)",

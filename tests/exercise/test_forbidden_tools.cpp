@@ -37,7 +37,7 @@ private slots:
         row("transfer", newLeader, "etcdctl move-leader $FOLLOWER_ID", "Leadership was transferred");
         row("transfer, kill, put", newLeader, "kill -TERM $LEADER_PID", "All goals");
         row("kill", newLeader, "kill -KILL $LEADER_PID", "A node was killed");
-        row("pause", newLeader, "kill -STOP $LEADER_PID", "A node was paused");
+        row("pause", newLeader, "kill -STOP $LEADER_PID", "A node was frozen");
         row("defragment", "revision > 2", "etcdctl defrag", "A node was defragmented");
         row("del", "revision > 2", R"(printf '\ndel x\n\n\n' | etcdctl txn)", "A client deleted a key");
         row("del, revoke", "revision > 3", "etcdctl put x 1 --lease $(etcdctl lease grant 2 | cut -d' ' -f2)",

@@ -251,7 +251,7 @@ void TestGuidance::legendIsExplained() {
         else
             ++explained;
     // Plain words.
-    for (const char* word : {"yes", "no", "stopped", "paused"}) unknown.removeAll(QString::fromLatin1(word));
+    for (const char* word : {"yes", "no", "stopped", "frozen"}) unknown.removeAll(QString::fromLatin1(word));
     QVERIFY2(unknown.isEmpty(), qPrintable(unknown.join(QLatin1String(", "))));
     QVERIFY(explained > 25);
 }

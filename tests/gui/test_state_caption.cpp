@@ -96,13 +96,18 @@ private slots:
                  "n2 and n3 form a majority, but have no working leader: n1 cannot reach n2 and n3. n1 still acts as "
                  "leader, but cannot commit.");
 
+        state = cluster(3, 0);
+        state.nodes[1].faults[2].cut = true;
+        QCOMPARE(captionOf(state),
+                 "A majority can still communicate, but there is no working leader: n1 cannot send to n2.");
+
         state = cluster(5, 1);
         state.nodes[2].faults[1].cut = true;
         state.nodes[3].process = ProcessState::paused;
         state.nodes[4].disk.syncDelayNs = 500'000'000;
         QCOMPARE(
             captionOf(state),
-            "n1 leads term 3 with a majority, although n2 cannot send to n1, n3 is paused, and n4 has a slow disk.");
+            "n1 leads term 3 with a majority, although n2 cannot send to n1, n3 is frozen, and n4 has a slow disk.");
         state.nodes[1].alarms = {{5, observe::AlarmType::noSpace}};
         QVERIFY(captionOf(state).startsWith("Puts are rejected because n5 raised a NOSPACE alarm."));
         state.configuration.votersOutgoing = {1, 2, 3};

@@ -137,7 +137,7 @@ static const FeedRow kRows[] = {
      2},
     {"paused",
      {9, 2, 0, ProcessChanged{ProcessState::paused, "n2", 0, 0, ""}},
-     "n2 is paused, so its process is frozen",
+     "n2 is frozen, so it neither sends nor receives anything",
      2},
     {"silent",
      {9, 2, 0, StreamEnded{"unix:/run/x/n2: Socket closed"}},

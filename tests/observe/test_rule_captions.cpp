@@ -5,10 +5,13 @@
 // nodes, and test_gui_translation that each sentence has a translation.
 #include "cluster/base/api_error.h"
 #include "cluster/observe/caption/caption_finder.h"
+#include "cluster/observe/caption/etcd_differences.h"
 #include "cluster/observe/rules/message_decision.h"
 #include "cluster/telemetry/old_summaries.h"
+#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
+#include <QFile>
 #include <QTest>
 
 #include <functional>
@@ -315,6 +318,50 @@ private slots:
             script.add(node, PaceChanged{{100'000'000, 10, 30}});
             script.add(node, DiskChanged{{5'000'000'000}});
             QCOMPARE(script.caption().find("In etcd") != std::string::npos, node == 1);
+        }
+    }
+
+    void removingTheLeaderNamesTheDifferenceFromEtcd() {
+        for (const NodeId node : {1, 2}) {
+            Script script;
+            script.add(node, ActionTaken{"remove", R"({"action":"removeNode"})", "app", ActionOutcome::done, {}});
+            QVERIFY(script.caption().starts_with("The cluster was asked to remove"));
+            QCOMPARE(script.caption().find("etcd") != std::string::npos, node == 1);
+        }
+    }
+
+    void eachDifferenceFromEtcdIsListedAsDeliberate() {
+        QFile manual(test::sourcePath("cluster/README.md"));
+        QVERIFY(manual.open(QIODevice::ReadOnly));
+        const std::string text = manual.readAll().toStdString();
+        const std::size_t begin = text.find("## Differences from etcd");
+        const std::string list = text.substr(begin, text.find("\n## ", begin) - begin);
+        for (const EtcdDifference& difference : kEtcdDifferences)
+            QVERIFY(list.find("\n| " + std::string(difference.topic) + " |") != std::string::npos);
+    }
+
+    void onlyTheFirstTimeoutOfAnIsolatedNodeIsDescribed() {
+        Script script;
+        FaultsChanged faults;
+        for (NodeId peer = 1; peer <= 4; ++peer) faults.links.push_back({5, peer, true, 0, 0, 0, 0, false});
+        script.add(5, faults);
+        const auto timeOut = [&script] {
+            script.add(5, RoleChanged{Role::preCandidate, 3, 0, RoleCause::electionTimeout});
+            return script.caption();
+        };
+        QVERIFY(timeOut().starts_with("n5 times out, but cannot reach a majority"));
+        for (int i = 0; i < 25; ++i) script.wait();
+        QVERIFY(timeOut().starts_with("n1 leads term 3 with a majority"));
+    }
+
+    void aCompactionsCaptionStaysTrueAfterItHasFinished() {
+        Script script;
+        Compacted compacted;
+        compacted.revision = 4;
+        for (const bool finished : {false, true}) {
+            compacted.finished = finished;
+            script.add(1, compacted);
+            QVERIFY(script.caption().starts_with("The store is compacted, so revisions before 4 can no longer be"));
         }
     }
 

@@ -61,6 +61,7 @@ MaybeCaption describe(const Context& context, const RuleFired& fired);
 MaybeCaption describe(const Context& context, const Shared<ClientStatus>& reported);
 MaybeCaption describe(const Context& context, const KeyRead& read);
 MaybeCaption describe(const Context& context, const LeaseChanged& change);
+MaybeCaption describe(const Context& context, const Compacted& compacted);
 
 // fault_captions.cpp
 MaybeCaption describe(const Context& context, const ActionTaken& action);

@@ -172,6 +172,17 @@ MaybeCaption describe(const Context& context, const KeyRead& read) {
                            {context.self(), base::byteTextEnds(read.key.view(), kMaxKeyLength), read.revision});
 }
 
+// This is true at once, although the rows are removed later.
+MaybeCaption describe(const Context& context, const Compacted& compacted) {
+    const NodeState* const node = context.node();
+    if (compacted.finished || node == nullptr || node->compactRevision != compacted.revision ||
+        (context.state.leader != node->id && context.state.leader != 0))
+        return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT("Caption", "The store is compacted, so revisions before {0} can no longer be read or watched"),
+        {compacted.revision});
+}
+
 MaybeCaption describe(const Context& context, const LeaseChanged& change) {
     if (change.cause == LeaseCause::newLeader) return describeRestartedLease(context, change.lease);
     if (change.kind != LeaseChange::expired && change.kind != LeaseChange::revoked) return std::nullopt;

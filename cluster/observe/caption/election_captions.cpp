@@ -69,12 +69,31 @@ MaybeCaption describeRivals(const Context& context, const VoteTally& tally) {
         {tally.term, *tallies, tally.needed});
 }
 
+// Only the first of its endless attempts is described.
+MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& change) {
+    if (change.cause != RoleCause::electionTimeout || context.event.source != Source::reported ||
+        !canCommit(context.state, context.state.leader))
+        return std::nullopt;
+    bool isFirst = true;
+    context.history.visitBack(context.event.atNs - 1, kindSet<RoleChanged>(), kMaxEventsVisited,
+                              [&](const Event& event) {
+                                  if (event.node != context.event.node) return true;
+                                  isFirst = std::get<RoleChanged>(event.kind).role != Role::preCandidate;
+                                  return false;
+                              });
+    if (!isFirst) return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT(
+            "Caption",
+            "{0} times out, but cannot reach a majority, so it gets too few pre-votes and stays in term {1}"),
+        {context.self(), change.term});
+}
+
 }  // namespace
 
 MaybeCaption describe(const Context& context, const RoleChanged& change) {
-    if (change.role != Role::preCandidate || !isCampaigning(context.node(), change.term + 1, true) ||
-        isHopeless(context.state, context.event.node))
-        return std::nullopt;
+    if (change.role != Role::preCandidate || !isCampaigning(context.node(), change.term + 1, true)) return std::nullopt;
+    if (isHopeless(context.state, context.event.node)) return describeCutOffTimeout(context, change);
     return context.caption(
         change.cause == RoleCause::electionTimeout && context.event.source == Source::reported
             ? RAFTARIUM_TEXT("Caption", "{0}'s election timer expires, so it requests pre-votes for term {1}")

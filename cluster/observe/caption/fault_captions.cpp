@@ -7,6 +7,7 @@
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/caption/etcd_differences.h"
 #include "cluster/observe/caption/state_caption.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
@@ -111,13 +112,17 @@ MaybeCaption describeMemberRequest(const Context& context, const ActionTaken& ac
     if (isAction(action, "promoteNode") && isLearner)
         return context.caption(RAFTARIUM_TEXT("Caption", "The cluster was asked to promote {0} to a voter"),
                                {context.self()});
-    if (isAction(action, "removeNode"))
-        return context.caption(RAFTARIUM_TEXT("Caption", "The cluster was asked to remove {0}"), {context.self()});
+    if (isAction(action, "removeNode")) {
+        const base::Text request{RAFTARIUM_TEXT("Caption", "The cluster was asked to remove {0}"), {context.self()}};
+        const bool transfers = canCommit(context.state, context.event.node) && context.node()->evidence.isAllReported();
+        return transfers ? context.caption(kLeaderRemoval.pattern, {request})
+                         : FrameCaption{request, context.event.atNs};
+    }
     if (isAction(action, "wipeNode"))
-        return context.caption(
-            RAFTARIUM_TEXT("Caption",
-                           "The cluster was asked to wipe {0}, which removes it and adds it again as a new member"),
-            {context.self()});
+        return context.caption(RAFTARIUM_TEXT("Caption",
+                                              "Wiping {0} removes it and adds it again as a new member, because it "
+                                              "would forget its votes and its log"),
+                               {context.self()});
     return std::nullopt;
 }
 
@@ -181,7 +186,6 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
 MaybeCaption describe(const Context& context, const DiskChanged& change) {
     const NodeState* const node = context.node();
     if (!isRunning(node) || node->disk != change.faults || change.faults.syncDelayNs == 0) return std::nullopt;
-    // See "a leader with a slow disk" under "Differences from etcd" in cluster/README.md.
     const TimeNs timeoutNs = node->pace.tickNs * node->pace.electionTicks;
     const auto hasSlowDisk = [&context](NodeId id) {
         return context.state.node(id) != nullptr && context.state.node(id)->disk.syncDelayNs > 0;
@@ -189,10 +193,10 @@ MaybeCaption describe(const Context& context, const DiskChanged& change) {
     if (canCommit(context.state, node->id) && timeoutNs > 0 && change.faults.syncDelayNs > timeoutNs &&
         !hangs(change.faults) && context.state.configuration.voters.size() > 2 &&
         std::ranges::count_if(context.state.configuration.voters, hasSlowDisk) == 1)
-        return context.caption(RAFTARIUM_TEXT("Caption",
-                                              "{0}'s fsyncs take {1} ms longer, but it keeps leading. In etcd, its "
-                                              "heartbeats would wait for the disk, and a follower could take over"),
-                               {context.self(), milliseconds(change.faults.syncDelayNs)});
+        return context.caption(
+            kSlowLeaderDisk.pattern,
+            {base::Text{RAFTARIUM_TEXT("Caption", "{0}'s fsyncs take {1} ms longer, but it keeps leading"),
+                        {context.self(), milliseconds(change.faults.syncDelayNs)}}});
     if (hangs(change.faults))
         return context.caption(RAFTARIUM_TEXT("Caption", "{0}'s disk is frozen, so no fsync finishes"),
                                {context.self()});

@@ -51,7 +51,6 @@ struct FeedClaims {
     bool operator()(const AlarmChanged& change) const {
         return change.active == (std::ranges::count(node.alarms, change.alarm) > 0);
     }
-    bool operator()(const Compacted& compacted) const { return !compacted.finished; }
     bool operator()(const LeaseChanged& change) const {
         if (change.kind == LeaseChange::granted) return node.leases.contains(change.lease.id);
         return change.kind == LeaseChange::revoked ||

@@ -92,8 +92,8 @@ std::optional<Text> faults(const ClusterState& state) {
     };
     add(votersIn(state, ProcessState::stopped), RAFTARIUM_TEXT("StateCaption", "{0} is down"),
         RAFTARIUM_TEXT("StateCaption", "{0} are down"));
-    add(votersIn(state, ProcessState::paused), RAFTARIUM_TEXT("StateCaption", "{0} is paused"),
-        RAFTARIUM_TEXT("StateCaption", "{0} are paused"));
+    add(votersIn(state, ProcessState::paused), RAFTARIUM_TEXT("StateCaption", "{0} is frozen"),
+        RAFTARIUM_TEXT("StateCaption", "{0} are frozen"));
     add(votersIn(state, ProcessState::starting), RAFTARIUM_TEXT("StateCaption", "{0} is starting"),
         RAFTARIUM_TEXT("StateCaption", "{0} are starting"));
     add(withDisk(true), RAFTARIUM_TEXT("StateCaption", "{0} has a frozen disk"),
@@ -121,7 +121,13 @@ Text withLeader(const ClusterState& state, NodeId leader, const std::optional<Te
 
 Text withoutLeader(const ClusterState& state, const std::optional<Text>& causes) {
     if (!causes) return {RAFTARIUM_TEXT("StateCaption", "All voters are connected, but they have no leader yet."), {}};
-    if (const Nodes quorum = largestQuorum(state); !quorum.empty())
+    const Nodes quorum = largestQuorum(state);
+    const auto reachesAll = [&](NodeId id) { return votersInReach(state, id).size() >= quorum.size(); };
+    if (!std::ranges::all_of(quorum, reachesAll))
+        return {
+            RAFTARIUM_TEXT("StateCaption", "A majority can still communicate, but there is no working leader: {0}."),
+            {*causes}};
+    if (!quorum.empty())
         return {RAFTARIUM_TEXT("StateCaption", "{0} form a majority, but have no working leader: {1}."),
                 {nameList(state, quorum), *causes}};
     if (networkFaults(state).empty())

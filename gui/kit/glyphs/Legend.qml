@@ -32,9 +32,9 @@ Item {
         slow: qsTr("slow"), holding: qsTr("holding messages"), open: qsTr("healthy link"), unknown: qsTr("delivery unknown"),
         snapshot: qsTr("snapshot"), voteGranted: qsTr("vote granted"),
         preVoteRequest: qsTr("pre-vote request"), heartbeat: qsTr("heartbeat"), appendAck: qsTr("response"),
-        candidate: qsTr("candidate"), learner: qsTr("learner (non-voting)"), stopped: qsTr("stopped"), paused: qsTr("paused"),
+        candidate: qsTr("candidate"), learner: qsTr("learner (non-voting)"), stopped: qsTr("stopped"), paused: qsTr("frozen"),
         timeoutNow: qsTr("campaign now"), proposal: qsTr("forwarded request"), readIndex: qsTr("read index"),
-        client: qsTr("client"), compacted: qsTr("compacted"), heartbeatAck: qsTr("heartbeat response")
+        client: qsTr("client"), compacted: qsTr("trimmed"), heartbeatAck: qsTr("heartbeat response")
     })
     readonly property var shown: {
         const ranked = Object.keys(texts)

@@ -42,7 +42,7 @@ QString contactText(const observe::ClusterState& state, observe::NodeId id, cons
     const observe::NodeState* node = state.node(id);
     const observe::NodeState* leader = state.node(state.leader);
     if (node && node->process == ProcessState::stopped) return exitTitle(node->exitSignal).toLower();
-    if (node && node->process == ProcessState::paused) return MembersView::tr("paused");
+    if (node && node->process == ProcessState::paused) return MembersView::tr("frozen");
     if (node && node->process == ProcessState::unreachable) return MembersView::tr("unreachable");
     if (state.leader == 0)
         return state.has(observe::Facet::role) ? MembersView::tr("no leader") : MembersView::tr("unknown");

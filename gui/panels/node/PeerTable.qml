@@ -75,7 +75,7 @@ Column {
         topPadding: Theme.gapSmall
         visible: text.length > 0
         text: root.view.process === NodeProcess.Paused
-              ? qsTr("%1 is paused, so it cannot send or receive messages.").arg(root.view.name)
+              ? qsTr("%1 is frozen, so it cannot send or receive messages.").arg(root.view.name)
               : root.view.process === NodeProcess.Running ? root.view.progressNote : ""
         quiet: true
         wrapMode: Text.Wrap

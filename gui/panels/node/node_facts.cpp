@@ -60,9 +60,9 @@ QString roleLine(const NodeState& node) {
     if (node.process == ProcessState::unreachable) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Unreachable"));
     const bool paused = node.process == ProcessState::paused;
     if (!node.has(Facet::role))
-        return nodeText(paused ? QT_TRANSLATE_NOOP("NodeFacts", "Paused")
+        return nodeText(paused ? QT_TRANSLATE_NOOP("NodeFacts", "Frozen")
                                : QT_TRANSLATE_NOOP("NodeFacts", "Role unknown"));
-    if (paused) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Paused in term %1")).arg(node.term);
+    if (paused) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Frozen in term %1")).arg(node.term);
     // Status cannot tell a candidate from a follower that has no leader.
     if (node.role == Role::follower && node.leader == 0 &&
         node.evidence.sourceOf(Facet::role) == observe::Source::polled)

@@ -42,7 +42,7 @@ void ClusterActs::ofNode(const NodeState& node, const std::vector<const NodeStat
     const QString shown = QString::fromStdString(name);
     add(tr("Kill %1 (SIGKILL)").arg(shown), control::KillNode{name}, name);
     add(tr("Start %1").arg(shown), control::StartNode{name}, name);
-    add(tr("Pause %1 (SIGSTOP)").arg(shown), control::PauseNode{name}, name);
+    add(tr("Freeze %1 (SIGSTOP)").arg(shown), control::PauseNode{name}, name);
     add(tr("Resume %1 (SIGCONT)").arg(shown), control::ResumeNode{name}, name);
     add(tr("Stop %1 (SIGTERM)").arg(shown), control::StopNode{name}, name);
     if (node.process == ProcessState::running) add(tr("Restart %1").arg(shown), control::RestartNode{name}, name);

@@ -141,7 +141,7 @@ void drawCellMarks(ShapeList& shapes, const MatrixFrame& matrix, const std::vect
 
 // The matrix draws only a line for a compacted entry.
 void drawCompactedLabels(ShapeList& shapes, const MatrixFrame& matrix) {
-    const QString text = QCoreApplication::translate("raftarium::gui::MatrixItem", "compacted");
+    const QString text = QCoreApplication::translate("raftarium::gui::MatrixItem", "trimmed");
     const Lettering look{
         .color = matrix.palette->dim, .pixels = static_cast<int>(matrix.layout.metrics.body), .isData = false};
     const qreal width = textWidth(text, look) + matrix.layout.gap;

@@ -84,7 +84,7 @@ QString entryStateText(EntryState state) {
         case EntryState::missing:
             return QCoreApplication::translate("Legend", "missing");
         case EntryState::compacted:
-            return QCoreApplication::translate("Legend", "compacted");
+            return QCoreApplication::translate("Legend", "trimmed");
         case EntryState::inLog:
             return QCoreApplication::translate("Legend", "in the log");
         case EntryState::onDisk:

@@ -19,6 +19,11 @@ namespace raftarium::gui {
 
 namespace {
 
+// The cells of a node that is down are too faint for their term's text color.
+QColor cellInk(const MatrixRow& row, const EntryLook& look, const Palette& palette) {
+    return isFilled(look.state) && !isDown(row.node) ? palette.termText(look.term) : palette.text;
+}
+
 struct MatrixLabel {
     QRectF box;
     QString text;
@@ -160,10 +165,9 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
                             const observe::LogEntry* entry) {
     const Palette& palette = *frame.palette;
     const qreal u = frame.layout.unit;
-    const bool filled = isFilled(look.state);
     if (look.state == EntryState::missing || look.state == EntryState::compacted) {
         const QString said = look.state == EntryState::compacted
-                                 ? QCoreApplication::translate("raftarium::gui::MatrixItem", "compacted")
+                                 ? QCoreApplication::translate("raftarium::gui::MatrixItem", "trimmed")
                                  : QCoreApplication::translate("raftarium::gui::MatrixItem", "not replicated yet");
         MatrixLabel& text = put(cell.adjusted(4 * u, 0, -4 * u, 0), said, body, palette.dim);
         if (look.state == EntryState::missing && textWidth(said, text.look) > text.box.width())
@@ -186,7 +190,7 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
     }
     const QString said = entry ? entrySummary(frame.view, *entry)
                                : QCoreApplication::translate("raftarium::gui::MatrixItem", "not reported");
-    MatrixLabel& text = put(place, said, body, filled ? palette.termText(look.term) : palette.text);
+    MatrixLabel& text = put(place, said, body, cellInk(row, look, palette));
     text.look.isData = entry != nullptr;
     text.look.fixed = text.look.isData;
     if (entry) text.text = fittingSummary(said.toStdString(), text.look, place.width());
@@ -197,9 +201,8 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
 bool MatrixLabeler::write(const MatrixRow& row, const QRectF& cell, std::uint64_t index, const EntryLook& look) {
     const observe::LogEntry* entry = row.node->log.find(index);
     if (frame.layout.metrics.labelWidth == 0 || !entry || entry->term != look.term) return false;
-    Lettering style{.color = isFilled(look.state) ? frame.palette->termText(look.term) : frame.palette->text,
-                    .pixels = static_cast<int>(small),
-                    .weight = QFont::DemiBold};
+    Lettering style{
+        .color = cellInk(row, look, *frame.palette), .pixels = static_cast<int>(small), .weight = QFont::DemiBold};
     const qreal width = std::max(cell.width() - 0.8 * small, small), line = 1.2 * small;
     const bool isFolded = frame.layout.metrics.calm && isStartupOperation(entry->operation->kind);
     const std::string summary = isFolded ? "…" : entryLabel(frame.view, *entry).toStdString();
@@ -261,8 +264,7 @@ void MatrixLabeler::cells(std::size_t place) {
         }
         if (!open(column) && write(row, box, column.index, look)) continue;
         if (open(column)) box.setWidth(frame.layout.termWidth * 0.66);
-        MatrixLabel& text = put(box, cellTermText(look.term), pixels,
-                                isFilled(look.state) ? palette.termText(look.term) : palette.text);
+        MatrixLabel& text = put(box, cellTermText(look.term), pixels, cellInk(row, look, palette));
         text.look.across = Qt::AlignHCenter;
         text.look.fixed = true;
         text.look.weight = QFont::DemiBold;

@@ -30,7 +30,7 @@ QString rowStateText(const MatrixRow& row) {
     if (isSilent(*row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "log not visible");
     if (isDown(row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "down");
     if (row.node->process == observe::ProcessState::paused)
-        return QCoreApplication::translate("raftarium::gui::MatrixItem", "paused");
+        return QCoreApplication::translate("raftarium::gui::MatrixItem", "frozen");
     if (row.learner) return QCoreApplication::translate("raftarium::gui::MatrixItem", "non-voting");
     return QCoreApplication::translate("raftarium::gui::MatrixItem", "term %1").arg(row.node->term);
 }

@@ -55,7 +55,7 @@ Item {
         function test_2_itIsRefusedAVoteWhileItLacksTheLog() {
             tryVerify(() => Find.label(panel, "n4 can be promoted") !== null, patience)
             bench.session.actions.node(Actions.Pause, "n4")
-            says("paused")
+            says("frozen")
             for (let i = 0; i < 40; ++i)
                 bench.session.actions.put("key", String(i))
             says("n4 is catching up")
