@@ -115,6 +115,7 @@ struct ClockFile {
     alignas(kCacheLine) std::atomic<std::uint32_t> supervisorWakeUps;  // a futex
     std::atomic<bool> supervisorWaits;                                 // for the nodes to become idle
     alignas(kCacheLine) std::atomic<Nanoseconds> lastStampNs;
+    std::array<std::atomic<Nanoseconds>, 7> alarmsNs;  // see alarm.h; they fill this cache line
     std::array<Slot, kSlots> nodeSlots;
 };
 

@@ -5,6 +5,7 @@
 
 #include "cluster/base/api_error.h"
 #include "cluster/client/key_writer.h"
+#include "cluster/clock/alarm.h"
 #include "cluster/control/requests/request_status.h"
 #include "cluster/telemetry/app_watch.h"
 
@@ -38,6 +39,7 @@ public:
     bool acquire(const std::function<void()>& onSettled) {
         if (m_holdsLock) return true;
         while (!m_options.stop.stop_requested()) {
+            m_alarm.set(m_options.clock->monotonicNow());  // so that no long step falls between two requests
             base::Status status = m_isCreatingKey ? base::Status() : awaitRelease(onSettled);
             if (status) status = createKey();
             if (status) return true;
@@ -72,9 +74,11 @@ private:
     }
     void report(const std::function<void(ClientStatus&)>& change) { m_reporter.update(m_ticket, change); }
     // The intervals count from the client's first request, so a rewind does not shift them.
-    bool sleep(base::Nanoseconds intervalNs) const {
+    bool sleep(base::Nanoseconds intervalNs) {
         const base::Nanoseconds nowNs = m_options.clock->monotonicNow();
-        return m_options.clock->sleepUntil(nowNs + intervalNs - (nowNs - m_ticket.sentNs) % intervalNs, m_options.stop);
+        const base::Nanoseconds dueNs = nowNs + intervalNs - (nowNs - m_ticket.sentNs) % intervalNs;
+        m_alarm.set(dueNs);
+        return m_options.clock->sleepUntil(dueNs, m_options.stop);
     }
 
     // Returns once the key does not exist, or belongs to an earlier try whose response was lost.
@@ -94,6 +98,7 @@ private:
                                .value = telemetry::valuePreview(found->kvs.front().value)}};
         });
         onSettled();
+        m_alarm.clear();
         awaitChange(found->header.revision + 1);
         return base::Error{base::Errc::aborted, "the lock's key has changed"};
     }
@@ -155,6 +160,7 @@ private:
     const std::unique_ptr<client::EtcdClient> m_client;
     ClientReporter& m_reporter;
     const ClientReporter::Ticket m_ticket;
+    clock::Alarm m_alarm{m_options.clock};
     std::int64_t m_lease = 0, m_ttlSeconds = kLockTtlSeconds;
     std::int64_t m_ownRevision = 0;                     // at which this client created the key
     bool m_holdsLock = false, m_isCreatingKey = false;  // when it was resumed

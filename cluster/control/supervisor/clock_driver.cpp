@@ -3,6 +3,7 @@
 
 #include "cluster/control/supervisor/clock_driver.h"
 
+#include "cluster/clock/alarm.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
@@ -138,13 +139,15 @@ base::Result<bool> ClockDriver::step(bool anyMessage) {
         if (!before) return before.error();
         const base::Nanoseconds realLimitNs = clock.realNow() + kMaxRealStepNs;
         bool found = false;
-        const auto stopped = advanceUntil(clock.monotonicNow() + kMaxStepNs, [&](const clock::Settled& now) {
-            found = now.visibleEvents != before->visibleEvents ||
-                    (anyMessage && now.messageEvents != before->messageEvents);
-            return found || clock.realNow() > realLimitNs;
-        });
+        const base::Nanoseconds alarmNs = clock::Alarm::stepLimit(clock);
+        const auto stopped =
+            advanceUntil(std::min(clock.monotonicNow() + kMaxStepNs, alarmNs), [&](const clock::Settled& now) {
+                found = now.visibleEvents != before->visibleEvents ||
+                        (anyMessage && now.messageEvents != before->messageEvents);
+                return found || clock.realNow() > realLimitNs;
+            });
         if (!stopped) return stopped.error();
-        if (!found) return false;
+        if (!found) return clock.timerNow() >= alarmNs;
         const base::Nanoseconds endNs =
             clock.monotonicNow() + m_table.spec().timing.linkDelayMs * base::kMillisecond / kSimultaneousDivisor;
         const auto rest = advanceUntil(endNs, [endNs](const clock::Settled& now) { return now.nextDueNs > endNs; });
