@@ -97,6 +97,7 @@ void TestGuidance::fewLettersAreEnough() {
     QFETCH(QString, text);
     QFETCH(bool, fits);
     QCOMPARE(fuzzyFit(query, text) > 0, fits);
+    QCOMPARE_GT(fuzzyFit("cut n2 n1", "Cut n2 → n1"), fuzzyFit("cut n2 n1", "Cut n1 → n2"));
 }
 
 void TestGuidance::theBestComesFirst() {

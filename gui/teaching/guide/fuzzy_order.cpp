@@ -63,12 +63,15 @@ bool hasWords(const QString& query, const QString& text) {
 
 int fuzzyFit(const QString& query, const QString& text) {
     int sum = 0;
+    qsizetype position = 0;  // after the words so far, or -1 if the text does not have them in this order
     for (const QString& word : query.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
         const int fit = fitOfWord(word, text);
         if (fit <= 0) return 0;
         sum += fit;
+        if (position >= 0) position = text.indexOf(word, position, Qt::CaseInsensitive);
+        if (position >= 0) position += word.size();
     }
-    return sum;
+    return sum + (sum > 0 && position >= 0 ? 1 : 0);  // "cut n2 n1" means n2 → n1
 }
 
 FuzzyOrder::FuzzyOrder(QObject* parent) : QObject(parent) {
