@@ -34,6 +34,8 @@ private slots:
         }));
 
         VERIFY_OK(cluster.apply(control::Compact{}));
+        const auto again = cluster.apply(control::Compact{});
+        QVERIFY(!again && again.error().text.starts_with("the store is already compacted"));
         // Whoever was asked has removed the old versions then, the others soon after. One value of 200 kB is left.
         QVERIFY(e2e::waitUntil([&] {
             for (const char* node : {"n1", "n2", "n3"})

@@ -34,6 +34,12 @@ StoreActions::Outcome StoreActions::perform(const Compact& action) const {
         return base::sayError(
             compacted.error().code,
             {RAFTARIUM_TEXT("Control", "the store is already compacted up to its current revision {0}"), {revision}});
+    if (!compacted &&
+        (compacted.error().code == base::Errc::unavailable || compacted.error().code == base::Errc::timeout))
+        return base::sayError(
+            compacted.error().code,
+            {RAFTARIUM_TEXT("Control", "the compaction got no response, and may still be committed ({0})"),
+             {compacted.error().text}});
     return outcomeAt(compacted);
 }
 
