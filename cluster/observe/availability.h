@@ -23,10 +23,12 @@ bool linkDelivers(const ClusterState& state, NodeId from, NodeId to);
 // False if a voter's process or links cannot be seen, as in a remote cluster. The functions below then prove nothing.
 bool areFaultsKnown(const ClusterState& state);
 
-// Returns false if the client's node reports its requests, and has not reported this one.
+// Returns false if the client's node reports its requests, and has not reported this one. A read shows only in the
+// ReadIndex round that it begins.
 inline bool hasReachedNode(const ClusterState& state, const ClientStatus& client) {
     const NodeState* node = state.node(client.node);
-    return client.findings.requestId != 0 || node == nullptr || !node->has(Facet::requests);
+    return client.findings.requestId != 0 || node == nullptr || !node->has(Facet::requests) ||
+           (client.verb == ClientVerb::read && node->readIndexNs >= client.sentNs && node->readIndexNs != 0);
 }
 
 // Returns the voters that can acknowledge this node's messages, including the node itself.

@@ -33,6 +33,8 @@ struct LogView {
     const LogEntry* find(std::uint64_t index) const;
     // Returns 0 if the log has no such entry, and nothing if it has one that is not known here.
     std::optional<std::uint64_t> termAt(std::uint64_t index) const;
+    // Returns whether this log has committed another entry at that index, or one of a later term before it.
+    bool rulesOut(std::uint64_t index, std::uint64_t term) const;
     friend bool operator==(const LogView&, const LogView&) = default;
 };
 
@@ -85,7 +87,8 @@ struct NodeState {
     StorageState storage;
     SharedMap<Rule, FiredRule> rules;
     std::uint64_t lostEvents = 0;
-    bool ranUnseen = false;  // it has started since its last report, so its log may have changed
+    bool ranUnseen = false;  // it has started or acknowledged entries since its last report, so its log may differ
+    TimeNs readIndexNs = 0;  // when it last asked the leader or the followers to confirm a read
     bool lacksRule = false;  // one of Raft's rules is disabled, so `rules` may not say what it did
     bool ready = false;
     bool left = false;  // was a member, and the newest configuration known has it no more

@@ -31,6 +31,10 @@ struct Flight {
     friend bool operator==(const Flight&, const Flight&) = default;
 };
 
+inline bool isHeldAt(const Flight& flight, TimeNs timeNs) {
+    return flight.heldNs > 0 && flight.heldNs <= timeNs && (flight.end == FlightEnd::flying || flight.endNs > timeNs);
+}
+
 // What messages do in a stretch of time, to the eye.
 enum class Motion : std::uint8_t { none, losses, flights };
 

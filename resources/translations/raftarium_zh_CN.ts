@@ -1117,10 +1117,6 @@
         <translation>{0} 向 {2} 发送对 {1} 的可串行化读</translation>
     </message>
     <message>
-        <source>{0}&apos;s read of {1} waits until {2} is sure that its data is current</source>
-        <translation>{0} 对 {1} 的读取要等 {2} 确认自己的数据是最新的</translation>
-    </message>
-    <message>
         <source>{0} gets no response from {2} to the read of {1}</source>
         <translation>{0} 读取 {1}，但没有收到 {2} 的响应</translation>
     </message>
@@ -1337,10 +1333,6 @@
         <translation>新领导者不知道上次续约的时间，所以 {0} 让 {1} 的租约重新计时</translation>
     </message>
     <message>
-        <source>{0} restarts all leases, because a new leader does not know when they were last renewed</source>
-        <translation>新领导者不知道上次续约的时间，所以 {0} 让所有租约重新计时</translation>
-    </message>
-    <message>
         <source>{0} has {1}</source>
         <translation>{0} 得 {1} 票</translation>
     </message>
@@ -1437,24 +1429,48 @@
         <translation>存储已压缩，修订版本 {0} 之前的历史不能再读取或监听</translation>
     </message>
     <message>
-        <source>{0} times out, but cannot reach a majority, so it gets too few pre-votes and stays in term {1}</source>
-        <translation>{0} 选举超时，但联系不上多数派，预投票不够，所以仍停留在任期&#xa0;{1}</translation>
-    </message>
-    <message>
-        <source>{0}. In etcd, its heartbeats would wait for the disk, and a follower could take over</source>
-        <translation>{0}。在 etcd 中，心跳要等磁盘，跟随者可能取而代之</translation>
-    </message>
-    <message>
-        <source>{0}. It transfers leadership first, while etcd would wait for an election</source>
-        <translation>{0}。它会先移交领导权，而 etcd 会等待一次选举</translation>
-    </message>
-    <message>
         <source>Wiping {0} removes it and adds it again as a new member, because it would forget its votes and its log</source>
         <translation>清空 {0} 会丢掉它的投票和日志，所以先将其移除，再作为新成员重新加入</translation>
     </message>
     <message>
-        <source>{0}&apos;s fsyncs take {1} ms longer, but it keeps leading</source>
-        <translation>{0} 的每次 fsync 多花 {1} 毫秒，但它仍是领导者</translation>
+        <source>{0}&apos;s read of {1} is linearizable, so {2} waits until a majority confirms the leader</source>
+        <translation>{0} 对 {1} 的读取是线性一致读，所以 {2} 要等多数派确认领导者</translation>
+    </message>
+    <message>
+        <source>{0} gets no response from {2} to the read of {1}, because {2} could not confirm that its data is current</source>
+        <translation>{0} 读取 {1} 没有得到 {2} 的应答，因为 {2} 无法确认自己的数据是最新的</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}&apos;s pre-vote request, because term {2} has already begun</source>
+        <translation>任期&#xa0;{2} 已经开始，所以 {0} 拒绝 {1} 的预投票请求</translation>
+    </message>
+    <message>
+        <source>{0} was wiped, so it rejoins as a new member. Under its old ID, it could vote twice in a term, and would lack entries that it had acknowledged</source>
+        <translation>{0} 的数据已清空，所以作为新成员重新加入。若沿用旧 ID，它可能在一个任期投两次票，也会缺少自己确认过的条目</translation>
+    </message>
+    <message>
+        <source>The cluster was asked to add a learner, which gets the log but does not vote</source>
+        <translation>已请求集群添加一个学习者（learner），它接收日志，但不投票</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}&apos;s append, because {0} is a new member, and its log is empty</source>
+        <translation>{0} 拒绝 {1} 的追加，因为 {0} 是新成员，日志还是空的</translation>
+    </message>
+    <message>
+        <source>In etcd, its heartbeats would wait for the disk, and a follower could take over.</source>
+        <translation>在 etcd 中，心跳要等磁盘，跟随者可能取而代之。</translation>
+    </message>
+    <message>
+        <source>It transfers leadership first, while etcd would wait for an election.</source>
+        <translation>它会先移交领导权，而 etcd 会等待一次选举。</translation>
+    </message>
+    <message>
+        <source>{0} times out, but a majority cannot respond, so it gets too few pre-votes and stays in term {1}</source>
+        <translation>{0} 选举超时，但收不到多数派的应答，预投票不够，所以仍停留在任期&#xa0;{1}</translation>
+    </message>
+    <message>
+        <source>{0} joins as a learner, so it gets the log, but does not vote or count toward a majority</source>
+        <translation>{0} 作为学习者（learner）加入：它接收日志，但不投票，也不计入多数派</translation>
     </message>
 </context>
 <context>
@@ -2058,7 +2074,7 @@
     </message>
     <message>
         <source>Is the message&apos;s term current?</source>
-        <translation>消息的任期没有过期？</translation>
+        <translation>消息的任期是否够新？</translation>
     </message>
     <message>
         <source>term {0} ≥ {1}</source>
@@ -2070,7 +2086,7 @@
     </message>
     <message>
         <source>Is {0} without an active leader?</source>
-        <translation>{0} 目前没有活跃的领导者？</translation>
+        <translation>{0} 是否已收不到领导者的消息？</translation>
     </message>
     <message>
         <source>no recent heartbeat</source>
@@ -2213,10 +2229,6 @@
         <translation>针对的是 {0} 当前的这次追加？</translation>
     </message>
     <message>
-        <source>{0} backs up and retries</source>
-        <translation>{0} 退回并重试</translation>
-    </message>
-    <message>
         <source>{0} has retried since</source>
         <translation>{0} 已经重试过</translation>
     </message>
@@ -2235,6 +2247,10 @@
     <message>
         <source>{0} of the {1} needed</source>
         <translation>已有 {0} 个，需要 {1} 个</translation>
+    </message>
+    <message>
+        <source>yes, so {0} backs up</source>
+        <translation>是，所以 {0} 回退</translation>
     </message>
 </context>
 <context>
@@ -3803,6 +3819,10 @@
     <message>
         <source>the store is already compacted up to its current revision {0}</source>
         <translation>存储已经压缩到当前的修订版本 {0}</translation>
+    </message>
+    <message>
+        <source>the compaction got no response, and may still be committed ({0})</source>
+        <translation>压缩请求没有得到应答，但仍可能被提交（{0}）</translation>
     </message>
 </context>
 <context>
@@ -5599,7 +5619,7 @@
     </message>
     <message>
         <source>{0} becomes leader of term {1} as soon as it has {2} of {3} votes</source>
-        <translation>{0} 刚得到 {3}&#xa0;票中的 {2}&#xa0;票，就成为任期&#xa0;{1} 的领导者</translation>
+        <translation>{0} 获得 {3} 票中的 {2} 票，当选任期&#xa0;{1} 的领导者</translation>
     </message>
     <message>
         <source>{0} becomes leader of term {1}</source>
@@ -5735,7 +5755,7 @@
     </message>
     <message>
         <source>{0} has already voted for {3} in term {2}, so it rejects {1}</source>
-        <translation>{0} 在任期&#xa0;{2} 拒绝 {1}：它已经投票给 {3}</translation>
+        <translation>{0} 在任期&#xa0;{2} 的选票已经投给 {3}，所以拒绝 {1}</translation>
     </message>
     <message>
         <source>{0} rejects {1} because {1}&apos;s log ends at term {2}, index {3}, while {0}&apos;s log ends at term {4}, index {5}</source>
@@ -5751,7 +5771,7 @@
     </message>
     <message>
         <source>{0} heard from its leader within the election timeout, so it ignores {1}</source>
-        <translation>{0} 忽略了 {1}：它在选举超时之内收到过领导者的消息</translation>
+        <translation>{0} 在选举超时之内收到过领导者的消息，所以忽略 {1}</translation>
     </message>
     <message>
         <source>{0} rejects {1} because term {2} is out of date</source>
@@ -5788,10 +5808,6 @@
     <message>
         <source>{0} compacts its log, which now starts at entry {1}</source>
         <translation>{0} 压缩了日志，日志现在从条目 {1} 开始</translation>
-    </message>
-    <message>
-        <source>{0} sends {1} a snapshot taken at entry {2} because the entries that {1} needs have been compacted</source>
-        <translation>{0} 向 {1} 发送截至条目&#xa0;{2} 的快照，因为 {1} 需要的条目已被压缩</translation>
     </message>
     <message>
         <source>The snapshot transfer from {0} to {1} failed after {2} of {3} bytes</source>
@@ -6008,6 +6024,18 @@
     <message>
         <source>{0} resumes after being frozen</source>
         <translation>{0} 已解冻，继续运行</translation>
+    </message>
+    <message>
+        <source>{0} sends {1} a snapshot taken at entry {2} because the entries that {1} needs have been trimmed</source>
+        <translation>{0} 向 {1} 发送截至条目 {2} 的快照，因为 {1} 需要的条目已被裁剪</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s fsyncs take {1} ms longer, but it keeps leading. {2}</source>
+        <translation>{0} 的每次 fsync 多花 {1} 毫秒，但它仍是领导者。{2}</translation>
+    </message>
+    <message>
+        <source>{0} restarts all leases, because a new leader does not know when they were last renewed</source>
+        <translation>新领导者不知道上次续约的时间，所以 {0} 让所有租约重新计时</translation>
     </message>
 </context>
 <context>
@@ -10212,10 +10240,6 @@
         <translation>丢失：链路正在丢包。</translation>
     </message>
     <message>
-        <source>Lost because %1 is unreachable.</source>
-        <translation>丢失：%1 不可达。</translation>
-    </message>
-    <message>
         <source>Lost because the queue was full.</source>
         <translation>丢失：队列已满。</translation>
     </message>
@@ -10230,6 +10254,10 @@
     <message>
         <source>pre-vote rejection</source>
         <translation>预投票拒绝</translation>
+    </message>
+    <message>
+        <source>Lost because %1 was unreachable.</source>
+        <translation>丢失：%1 当时不可达。</translation>
     </message>
 </context>
 <context>
@@ -15889,10 +15917,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>被拒绝：尝试更早的条目</translation>
     </message>
     <message>
-        <source>Send a snapshot if the entries were compacted</source>
-        <translation>条目已压缩：发送快照</translation>
-    </message>
-    <message>
         <source>A learner does not count toward the quorum</source>
         <translation>学习者不计入多数派</translation>
     </message>
@@ -16039,6 +16063,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>old voters with entry {0}</source>
         <translation>存有条目&#xa0;{0}&#xa0;的旧投票成员</translation>
+    </message>
+    <message>
+        <source>Send a snapshot if the entries were trimmed</source>
+        <translation>条目已裁剪：发送快照</translation>
     </message>
 </context>
 <context>
@@ -17020,7 +17048,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>Log matches up to entry %1</source>
-        <translation>日志一致到条目 %1</translation>
+        <translation>截至条目 %1，日志一致</translation>
     </message>
     <message>
         <source>No match at entry %1; try %2 or earlier</source>
@@ -17063,20 +17091,44 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>仍可能丢失：%1 没有它也可能当选</translation>
     </message>
     <message>
-        <source>%1 acted on it</source>
-        <translation>%1 已处理</translation>
-    </message>
-    <message>
-        <source>If it arrived now: acted on</source>
-        <translation>若现在到达：处理</translation>
-    </message>
-    <message>
         <source>It has not been sent yet.</source>
         <translation>这条消息还没有发出。</translation>
     </message>
     <message>
         <source>No visible log has this entry</source>
         <translation>可见的日志中都没有这个条目</translation>
+    </message>
+    <message>
+        <source>Confirms the leader for a read</source>
+        <translation>为读请求确认领导者</translation>
+    </message>
+    <message>
+        <source>%1 retried</source>
+        <translation>%1 已重试</translation>
+    </message>
+    <message>
+        <source>If it arrived now: %1 retries</source>
+        <translation>若现在到达：%1 会重试</translation>
+    </message>
+    <message>
+        <source>%1 counted it</source>
+        <translation>%1 已计入</translation>
+    </message>
+    <message>
+        <source>If it arrived now: counted</source>
+        <translation>若现在到达：计入</translation>
+    </message>
+    <message>
+        <source>%1 is frozen, so it reads this only after it resumes.</source>
+        <translation>%1 已冻结，解冻后才会读到这条消息。</translation>
+    </message>
+    <message>
+        <source>Click it again for the next one held on this link.</source>
+        <translation>再点击一次，查看这条链路上暂扣的下一条消息。</translation>
+    </message>
+    <message>
+        <source>Lost: the cluster has committed a log without it</source>
+        <translation>已丢失：集群提交的日志中没有它</translation>
     </message>
 </context>
 <context>
@@ -17463,6 +17515,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>A majority can still communicate, but there is no working leader: {0}.</source>
         <translation>多数派之间仍能通信，但没有可用的领导者：{0}。</translation>
     </message>
+    <message>
+        <source>{0} cannot commit, but its heartbeats prevent an election.</source>
+        <translation>{0} 无法提交，但它的心跳让其他节点不会发起选举。</translation>
+    </message>
 </context>
 <context>
     <name>StateScreen</name>
@@ -17768,7 +17824,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>only the leader counts down</source>
-        <translation>只有领导者倒计时</translation>
+        <translation>只有领导者负责倒计时</translation>
     </message>
     <message>
         <source>renewed by a keepalive</source>
@@ -22732,7 +22788,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>in %1 (timeout %2)</source>
-        <translation>%1 后（超时时间 %2）</translation>
+        <translation>还剩 %1（超时时间 %2）</translation>
     </message>
 </context>
 <context>

@@ -84,11 +84,11 @@ std::vector<Rule> logRules() {
                         return std::ranges::count(c.state.configuration.voters, node.id) == 1;
                     });
          }},
-        {"The cluster was asked to add a node", [](In c) { return !c.state.configuration.voters.empty(); }},
+        {"The cluster was asked to add a (?:node|learner, .*)",
+         [](In c) { return !c.state.configuration.voters.empty(); }},
         {"The cluster was asked to promote N to a voter",
          [](In c) { return std::ranges::count(c.state.configuration.learners, c.node(1).id) == 1; }},
-        {R"(The cluster was asked to remove N\. It transfers leadership first, .*)",
-         [](In c) { return leads(c.node(1)); }},
+        {R"(The cluster was asked to remove N\.)", [](In c) { return leads(c.node(1)); }},
         {"(?:The cluster was asked to remove|Wiping) N(?: removes it and adds it again as a new member, because .*)?",
          [](In c) {
              return std::ranges::any_of(c.state.configuration.members, [&c](const auto& member) {
@@ -104,8 +104,10 @@ std::vector<Rule> electionRules() {
     return {
         {"N(?:'s election timer expires, so it)? requests pre-votes for term #",
          [](In c) { return campaigns(c.node(1), true, c.number(2)); }},
-        {"N times out, but cannot reach a majority, so it gets too few pre-votes and stays in term #",
+        {"N times out, but a majority cannot respond, so it gets too few pre-votes and stays in term #",
          [](In c) { return campaigns(c.node(1), true, c.number(2) + 1) && !reachesMajority(c, c.node(1), false); }},
+        {"N rejects N's pre-vote request, because term # has already begun",
+         [](In c) { return c.node(1).term >= c.number(3) && c.node(2).leader == 0; }},
         {"N grants N a pre-vote for term #",
          [](In c) { return runs(c.node(1)) && campaigns(c.node(2), true, c.number(3)); }},
         {"N votes for N in term #",
@@ -146,6 +148,13 @@ std::vector<Rule> faultRules() {
     return {
         {"N (?:is killed|is stopped|loses power|exited with code .*|is down: .*)",
          [](In c) { return isDown(c.node(1)); }},
+        {"N was wiped, so it rejoins as a new member.*",
+         [](In c) {
+             const auto isNamed = [&c](const auto& one) { return one.second.name == c.text(1).toStdString(); };
+             return std::ranges::count_if(c.state.nodes, isNamed) > 1;
+         }},
+        {"N joins as a learner, .*",
+         [](In c) { return std::ranges::count(c.state.configuration.learners, c.node(1).id) > 0; }},
         {"N starts", [](In c) { return runs(c.node(1)) || c.node(1).process == ProcessState::starting; }},
         {"N is frozen, .*", [](In c) { return c.node(1).process == ProcessState::paused; }},
         {"N resumes after being frozen", [](In c) { return runs(c.node(1)); }},
@@ -246,7 +255,7 @@ std::vector<Rule> clientRules() {
         {"C could not connect to N, so nothing was sent",
          [is](In c) { return is(c, 1, ClientPhase::notSent) && c.isAt(1, 2); }},
         {"N rejects C's request", [is](In c) { return is(c, 2, ClientPhase::rejected) && c.isAt(2, 1); }},
-        {"C's read of W waits until N is sure .*",
+        {"C's read of W is linearizable, so N waits until .*",
          [is](In c) { return is(c, 1, ClientPhase::waiting) && c.isAt(1, 3) && !isDown(c.node(3)); }},
         {R"(C reads W from N(?:, which does not check .*|, which is stale because n\d+ had missed revision #)?)",
          [is](In c) {
@@ -322,6 +331,13 @@ std::vector<Rule> stateRules() {
          }},
         {R"(N still acts as leader, but cannot commit\.)",
          [](In c) { return leads(c.node(1)) && !reachesMajority(c, c.node(1), true); }},
+        {R"(N cannot commit, but its heartbeats prevent an election\.)",
+         [](In c) {
+             const auto isDeaf = [&c](const NodeState& node) {
+                 return runs(node) && &node != &c.node(1) && isBlocked(c.node(1), node);
+             };
+             return leads(c.node(1)) && !reachesMajority(c, c.node(1), true) && c.voters(isDeaf) == 0;
+         }},
         {R"(No leader is known\.)",
          [](In c) {
              return c.voters([&c](const NodeState& node) { return leads(node) && node.term == c.state.term; }) == 0;

@@ -64,8 +64,21 @@ std::vector<Rule> decisionRules() {
                     (c.text(2).isEmpty() || c.node(2).log.lastIndex < c.number(3));
          }},
         {"The snapshot transfer from N to N failed.*", [](In c) { return c.node(1).id != c.node(2).id; }},
-        {R"(N's fsyncs take # ms longer, but it keeps leading\. In etcd, .*)",
+        {R"(N's fsyncs take # ms longer, but it keeps leading\.)",
          [](In c) { return leads(c.node(1)) && c.node(1).disk.syncDelayNs / 1'000'000 == c.text(2).toInt(); }},
+        {R"(In etcd, its heartbeats would wait for the disk, .*)",
+         [](In c) {
+             return c.voters([](const NodeState& node) {
+                 return leads(node) && node.disk.syncDelayNs > node.pace.tickNs * node.pace.electionTicks;
+             }) == 1;
+         }},
+        {R"(It transfers leadership first, .*)", [](In c) { return c.voters(leads) > 0; }},
+        {"N rejects N's append, because N is a new member, and its log is empty",
+         [](In c) {
+             return std::ranges::any_of(c.state.nodes, [&c](const auto& one) {
+                 return one.second.name == c.text(1).toStdString() && one.second.log.lastIndex == 0;
+             });
+         }},
         {"N postpones a read, .* its own term #",
          [](In c) { return leads(c.node(1)) && termAt(c.node(1), c.node(1).log.commitIndex) < c.number(2); }},
         {"N rejects a membership change, because it has not applied entry # yet",

@@ -190,7 +190,8 @@ public:
             std::string logs;
             for (const auto& [each, one] : cluster.state.nodes)
                 logs += "; " + one.name + " has " + std::to_string(one.log.firstIndex) + " to " +
-                        std::to_string(one.log.lastIndex) + " and commit index " + std::to_string(one.log.commitIndex);
+                        std::to_string(one.log.lastIndex) + " and commit index " + std::to_string(one.log.commitIndex) +
+                        (one.process == observe::ProcessState::running ? "" : " (not running)");
             return cluster.state.nameOf(winners.front()) + " lacks entry " + std::to_string(entry->index) + logs;
         }
         return {};

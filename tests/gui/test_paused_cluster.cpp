@@ -145,6 +145,43 @@ private slots:
         VERIFY_LAYOUT("rejected-append");
     }
 
+    void stepsLetALocksHolderRenewItsLease() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user) && user.click("barLock"));
+        AWAIT(!inFlight(user, MessageKind::proposal).isEmpty());
+        const double end = clockOf(user).seconds() + 25;
+        for (double before = 0; (before = clockOf(user).seconds()) < end;) {
+            QVERIFY(user.click("stepButton"));
+            AWAIT(clockOf(user).seconds() > before && user.session().player()->atNs() >= clockOf(user).latest());
+        }
+        AWAIT_CARD("Alice", "holds the lock");
+        AWAIT_CARD("Bob", "waiting | for Alice");
+    }
+
+    void aReadSaysWhatItWaitsFor() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user) && user.click("barRead"));
+        AWAIT_CARD("Alice", "waiting | for ReadIndex");
+        AWAIT_CAPTION("waits until a majority confirms the leader");
+    }
+
+    void aVoteRequestHasAVerdictRightAfterTimeOutNow() {
+        MouseUser user;
+        QVERIFY(exploreAndPause(user));
+        const QStringList followers = followersOf(user, workingLeader(user));
+        user.session().actions()->act(control::SetProtocol{false, std::nullopt});
+        AWAIT(!nodeOf(user, followers[0]).pace.preVote);
+        QVERIFY(user.click("barKillLeader"));
+        AWAIT(workingLeader(user).isEmpty());
+        QVERIFY(user.choose(followers[0], "Time out now"));
+        AWAIT(inFlight(user, MessageKind::voteRequest).size() >= 3);
+        for (const QString& voter : followers.mid(1)) {
+            user.clickAt(inFlight(user, MessageKind::voteRequest).value(voter));
+            AWAIT(user.selectionCard().title.endsWith(voter));
+            QCOMPARE(user.selectionCard().verdict, "If it arrived now: accepted");
+        }
+    }
+
     void theBoardSaysWhoCouldWin() {
         MouseUser user;
         QVERIFY(exploreAndPause(user));

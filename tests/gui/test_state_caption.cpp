@@ -96,6 +96,13 @@ private slots:
                  "n2 and n3 form a majority, but have no working leader: n1 cannot reach n2 and n3. n1 still acts as "
                  "leader, but cannot commit.");
 
+        state = cluster(5, 1);
+        for (observe::NodeId id = 1; id <= 5; ++id) state.nodes[id].leader = 1;
+        for (observe::NodeId id = 2; id <= 5; ++id) state.nodes[id].faults[1].cut = true;
+        QCOMPARE(captionOf(state),
+                 "n2, n3, n4 and n5 form a majority, but have no working leader: n2, n3, n4 and n5 cannot send to n1. "
+                 "n1 cannot commit, but its heartbeats prevent an election.");
+
         state = cluster(3, 0);
         state.nodes[1].faults[2].cut = true;
         QCOMPARE(captionOf(state),

@@ -67,11 +67,33 @@ private slots:
         QCOMPARE(electionChanceOf(state, 3).result, Result::cannotWin);
     }
 
+    void aCommittedLogRulesOutOtherEntries() {
+        ClusterState state = clusterWith({{1, 3}, {1, 2, 2}, {1}});
+        const LogView& log = state.nodes[1].log;
+        QVERIFY(!log.rulesOut(2, 2));
+        reduce(state, {2, 1, 2, CommitAdvanced{2, 3}});
+        QVERIFY(log.rulesOut(2, 2) && log.rulesOut(3, 2));
+        QVERIFY(!log.rulesOut(1, 1) && !log.rulesOut(2, 3) && !log.rulesOut(3, 3));
+    }
+
     void aNodeThatRanWithoutReportingMayHaveAnotherLog() {
         ClusterState state = clusterWith({{1, 2}, {1}, {1}});
         for (const ProcessState process : {ProcessState::starting, ProcessState::running, ProcessState::stopped}) {
             reduce(state, {2, 3, 0, ProcessChanged{process, "n3", 0, 0, {}}});
             QCOMPARE(electionChanceOf(state, 2).result, Result::unknown);
+        }
+    }
+
+    void aFrozenNodeMayHaveAcknowledgedMoreThanItReported() {
+        const EventKind freeze = ProcessChanged{ProcessState::paused, "n2", 0, 0, {}};
+        const EventKind acknowledgment = ProgressChanged{{2, ProgressState::replicate, 2, 3}};
+        for (const bool freezesFirst : {false, true}) {
+            ClusterState state = clusterWith({{1, 2}, {1}, {1}});
+            reduce(state, {2, freezesFirst ? 2U : 1U, 0, freezesFirst ? freeze : acknowledgment});
+            reduce(state, {3, freezesFirst ? 1U : 2U, 0, freezesFirst ? acknowledgment : freeze});
+            QCOMPARE(electionChanceOf(state, 3).result, Result::unknown);
+            reduce(state, {4, 2, 2, LogAppended{{{2, 2, 0, Operation()}}, 2, 2, 2}});
+            QCOMPARE(electionChanceOf(state, 3).result, Result::cannotWin);
         }
     }
 

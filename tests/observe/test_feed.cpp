@@ -179,7 +179,7 @@ static const FeedRow kRows[] = {
      ""},
     {"snapshot sent",
      {9, 1, 1, SnapshotProgress{SnapshotPhase::sending, 90, 3, 3, 0, 0}},
-     "n1 sends n3 a snapshot taken at entry 90 because the entries that n3 needs have been compacted",
+     "n1 sends n3 a snapshot taken at entry 90 because the entries that n3 needs have been trimmed",
      1},
     {"snapshot goes on", {9, 1, 1, SnapshotProgress{SnapshotPhase::sending, 90, 3, 3, 0, 1000}}, ""},
     {"lease expired",

@@ -5,7 +5,8 @@
 // nodes, and test_gui_translation that each sentence has a translation.
 #include "cluster/base/api_error.h"
 #include "cluster/observe/caption/caption_finder.h"
-#include "cluster/observe/caption/etcd_differences.h"
+#include "cluster/observe/etcd_differences.h"
+#include "cluster/observe/feed/feed.h"
 #include "cluster/observe/rules/message_decision.h"
 #include "cluster/telemetry/old_summaries.h"
 #include "tests/runner/paths.h"
@@ -91,6 +92,12 @@ public:
     MessageDecision reportSince(TimeNs receivedNs) const { return reportedDecision(m_history, m_message, receivedNs); }
     TimeNs nowNs() const { return m_nowNs; }
     std::string caption() { return CaptionFinder().at(m_history, m_history.live(), m_nowNs).text.english(); }
+    std::string feed() const {
+        std::string lines;
+        for (std::size_t i = 0; i < m_history.size(); ++i)
+            if (const auto line = describe(m_history.at(i), m_history.stateBefore(i))) lines += line->plain() + '\n';
+        return lines;
+    }
 
 private:
     History m_history;
@@ -241,7 +248,7 @@ std::vector<Example> examples() {
             1, Rule::readNeedsOwnTerm, {10, 2, 3},
             "n1 postpones a read, because it knows what is committed only after it commits an entry of its own term 3"),
         {Rule::readIndexConfirmed, [](Script& s) { s.report(ClientVerb::read, ClientPhase::waiting); },
-         "Bob's read of x waits until n1 is sure that its data is current"},
+         "Bob's read of x is linearizable, so n1 waits until a majority confirms the leader"},
         byRuleAlone(1, Rule::oneChangeAtATime, {11, 10},
                     "n1 rejects a membership change, because it has not applied entry 11 yet"),
         byRuleAlone(1, Rule::successorHasAll, {2, 10, 11},
@@ -318,6 +325,10 @@ private slots:
             script.add(node, PaceChanged{{100'000'000, 10, 30}});
             script.add(node, DiskChanged{{5'000'000'000}});
             QCOMPARE(script.caption().find("In etcd") != std::string::npos, node == 1);
+            QCOMPARE(script.feed().find("In etcd") != std::string::npos, node == 1);
+            for (int i = 0; i < 25; ++i) script.wait();
+            QVERIFY(script.caption().starts_with("n1 leads term 3 with a majority"));
+            QCOMPARE(script.caption().find("In etcd") != std::string::npos, node == 1);
         }
     }
 
@@ -349,7 +360,7 @@ private slots:
             script.add(5, RoleChanged{Role::preCandidate, 3, 0, RoleCause::electionTimeout});
             return script.caption();
         };
-        QVERIFY(timeOut().starts_with("n5 times out, but cannot reach a majority"));
+        QVERIFY(timeOut().starts_with("n5 times out, but a majority cannot respond"));
         for (int i = 0; i < 25; ++i) script.wait();
         QVERIFY(timeOut().starts_with("n1 leads term 3 with a majority"));
     }
@@ -395,8 +406,10 @@ private slots:
 
     void aNewLeaderRestartsLeases() {
         Script script;
-        script.add(1, LeaseChanged{LeaseChange::granted, {7, 10}, LeaseCause::grant});
-        script.add(1, LeaseChanged{LeaseChange::deadlineMoved, {7, 10, 5}, LeaseCause::newLeader});
+        for (const int id : {7, 8}) script.add(1, LeaseChanged{LeaseChange::granted, {id, 10}, LeaseCause::grant});
+        for (const int id : {7, 8})
+            script.add(1, LeaseChanged{LeaseChange::deadlineMoved, {id, 10, 5}, LeaseCause::newLeader});
+        QCOMPARE(QString::fromStdString(script.feed()).count("n1 restarts all leases, because"), 1);
         QVERIFY(script.caption().starts_with("n1 restarts all leases, because"));
     }
 

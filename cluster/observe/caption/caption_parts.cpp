@@ -9,14 +9,21 @@
 
 namespace raftarium::observe::captions {
 
+base::TextValue listOf(const std::vector<base::TextValue>& items) {
+    base::TextValue list = items.empty() ? base::TextValue(std::string()) : items.front();
+    for (std::size_t i = 1; i < items.size(); ++i)
+        list = base::Text{
+            i + 1 < items.size() ? RAFTARIUM_TEXT("NameList", "{0}, {1}") : RAFTARIUM_TEXT("NameList", "{0} and {1}"),
+            {list, items[i]}};
+    return list;
+}
+
 base::TextValue nameList(const ClusterState& state, std::vector<NodeId> ids) {
     std::ranges::sort(ids, {}, [&state](NodeId id) { return state.nameOf(id); });
-    base::TextValue list = ids.empty() ? std::string() : state.nameOf(ids.front());
-    for (std::size_t i = 1; i < ids.size(); ++i)
-        list = base::Text{
-            i + 1 < ids.size() ? RAFTARIUM_TEXT("NameList", "{0}, {1}") : RAFTARIUM_TEXT("NameList", "{0} and {1}"),
-            {list, state.nameOf(ids[i])}};
-    return list;
+    std::vector<base::TextValue> names;
+    names.reserve(ids.size());
+    for (const NodeId id : ids) names.emplace_back(state.nameOf(id));
+    return listOf(names);
 }
 
 base::TextValue writeText(const Operation& operation) {

@@ -36,7 +36,8 @@ struct Context {
 
 inline bool isRunning(const NodeState* node) { return node != nullptr && node->process == ProcessState::running; }
 
-// Returns "n1, n2 and n3".
+// These return "n1, n2 and n3".
+base::TextValue listOf(const std::vector<base::TextValue>& items);
 base::TextValue nameList(const ClusterState& state, std::vector<NodeId> ids);
 // Returns "x = 5" for a put, and the summary of any other operation.
 base::TextValue writeText(const Operation& operation);

@@ -7,6 +7,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/feed/sentences.h"
 #include "cluster/observe/lock_holders.h"
 #include "cluster/telemetry/operation_text.h"
 
@@ -46,8 +47,15 @@ MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
         return context.caption(
             client.serializable
                 ? RAFTARIUM_TEXT("Caption", "{0} sends a serializable read of {1} to {2}")
-                : RAFTARIUM_TEXT("Caption", "{0}'s read of {1} waits until {2} is sure that its data is current"),
+                : RAFTARIUM_TEXT(
+                      "Caption",
+                      "{0}'s read of {1} is linearizable, so {2} waits until a majority confirms the leader"),
             {client.name, key, node});
+    if (client.phase == ClientPhase::timedOut && !client.serializable && isRunning(context.state.node(client.node)))
+        return context.caption(RAFTARIUM_TEXT("Caption",
+                                              "{0} gets no response from {2} to the read of {1}, because {2} could not "
+                                              "confirm that its data is current"),
+                               {client.name, key, node});
     if (client.isUnanswered())
         return context.caption(RAFTARIUM_TEXT("Caption", "{0} gets no response from {2} to the read of {1}"),
                                {client.name, key, node});
@@ -104,10 +112,7 @@ MaybeCaption describeRestartedLease(const Context& context, const Lease& lease) 
                            "{0} restarts {1}'s lease, because a new leader does not know when it was last renewed"),
             {context.self(), holder->name});
     if (lockHolder(context.state) != nullptr) return std::nullopt;  // the holder's lease matters more
-    return context.caption(
-        RAFTARIUM_TEXT("Caption",
-                       "{0} restarts all leases, because a new leader does not know when they were last renewed"),
-        {context.self()});
+    return context.caption(templateOf(Say::leasesRestarted), {context.self()});
 }
 
 MaybeCaption describeLock(const Context& context, const ClientStatus& client) {

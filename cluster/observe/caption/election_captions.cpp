@@ -69,6 +69,16 @@ MaybeCaption describeRivals(const Context& context, const VoteTally& tally) {
         {tally.term, *tallies, tally.needed});
 }
 
+// The rejection ends the campaign, so its reason stays until the candidate has a leader.
+MaybeCaption describeLatePreVote(const Context& context, const NodeState& candidate, const VoteCast& vote) {
+    const bool hasGivenUp = isRunning(&candidate) && candidate.role == Role::follower && candidate.leader == 0;
+    const bool hasRival = !candidatesOf(context.state, vote.term).empty();  // whose election matters more
+    if (hasRival || (!hasGivenUp && !isCampaigning(&candidate, vote.term, true))) return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT("Caption", "{0} rejects {1}'s pre-vote request, because term {2} has already begun"),
+        {context.self(), candidate.name, vote.term});
+}
+
 // Only the first of its endless attempts is described.
 MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& change) {
     if (change.cause != RoleCause::electionTimeout || context.event.source != Source::reported ||
@@ -85,7 +95,7 @@ MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& ch
     return context.caption(
         RAFTARIUM_TEXT(
             "Caption",
-            "{0} times out, but cannot reach a majority, so it gets too few pre-votes and stays in term {1}"),
+            "{0} times out, but a majority cannot respond, so it gets too few pre-votes and stays in term {1}"),
         {context.self(), change.term});
 }
 
@@ -106,6 +116,9 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
     const NodeState* const voter = context.node();
     const NodeState* const candidate = state.node(vote.candidate);
     if (!isRunning(voter) || candidate == nullptr || voter == candidate) return std::nullopt;
+    if (vote.preVote && voter->term >= vote.term && vote.result != VoteResult::granted &&
+        vote.result != VoteResult::logBehind && vote.result != VoteResult::leaderLease)
+        return describeLatePreVote(context, *candidate, vote);
     // The reason for ignoring a candidate stays on screen after the candidate has given up at the next heartbeat.
     if (vote.result == VoteResult::leaderLease) {
         if (voter->leader == 0 || (voter->role == Role::leader && state.configuration.voters.size() > 2))

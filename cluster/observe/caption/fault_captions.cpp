@@ -7,8 +7,8 @@
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
-#include "cluster/observe/caption/etcd_differences.h"
 #include "cluster/observe/caption/state_caption.h"
+#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/link_faults.h"
@@ -102,10 +102,36 @@ MaybeCaption describeDuplicate(const Context& context, const ActionTaken& action
                            {state.nameOf(message->from), state.nameOf(message->to), nameOf(*message)});
 }
 
+// This lasts until the node has committed something. Only a wiped node has the name of a removed member.
+MaybeCaption describeNewMember(const Context& context) {
+    const NodeState* const node = context.node();
+    if (node == nullptr || node->left || node->process == ProcessState::stopped || node->log.commitIndex > 0)
+        return std::nullopt;
+    const auto isFormerSelf = [node](const auto& other) {
+        return other.second.left && other.second.name == node->name;
+    };
+    if (std::ranges::none_of(context.state.nodes, isFormerSelf)) {
+        if (std::ranges::count(context.state.configuration.learners, node->id) == 0) return std::nullopt;
+        return context.caption(
+            RAFTARIUM_TEXT("Caption",
+                           "{0} joins as a learner, so it gets the log, but does not vote or count toward a majority"),
+            {context.self()});
+    }
+    return context.caption(RAFTARIUM_TEXT("Caption",
+                                          "{0} was wiped, so it rejoins as a new member. Under its old ID, it could "
+                                          "vote twice in a term, and would lack entries that it had acknowledged"),
+                           {context.self()});
+}
+
 // A change may wait for the clock or for an earlier change, and until then only its request can be described.
 MaybeCaption describeMemberRequest(const Context& context, const ActionTaken& action) {
     if (isAction(action, "addNode"))
-        return context.caption(RAFTARIUM_TEXT("Caption", "The cluster was asked to add a node"), {});
+        return context.caption(
+            action.line.ends_with("--learner")
+                ? RAFTARIUM_TEXT("Caption",
+                                 "The cluster was asked to add a learner, which gets the log but does not vote")
+                : RAFTARIUM_TEXT("Caption", "The cluster was asked to add a node"),
+            {});
     const Configuration& configuration = context.state.configuration;
     const bool isLearner = std::ranges::count(configuration.learners, context.event.node) > 0;
     if (!isLearner && std::ranges::count(configuration.voters, context.event.node) == 0) return std::nullopt;
@@ -115,7 +141,8 @@ MaybeCaption describeMemberRequest(const Context& context, const ActionTaken& ac
     if (isAction(action, "removeNode")) {
         const base::Text request{RAFTARIUM_TEXT("Caption", "The cluster was asked to remove {0}"), {context.self()}};
         const bool transfers = canCommit(context.state, context.event.node) && context.node()->evidence.isAllReported();
-        return transfers ? context.caption(kLeaderRemoval.pattern, {request})
+        return transfers ? context.caption(RAFTARIUM_TEXT("Stores", "{0}. {1}"),
+                                           {request, base::Text{kLeaderRemoval.sentence, {}}})
                          : FrameCaption{request, context.event.atNs};
     }
     if (isAction(action, "wipeNode"))
@@ -163,6 +190,8 @@ MaybeCaption describe(const Context& context, const ActionTaken& action) {
 
 MaybeCaption describe(const Context& context, const ProcessChanged& process) {
     const auto& nodes = context.state.nodes;
+    if (process.state == ProcessState::starting || process.state == ProcessState::running)
+        return describeNewMember(context);
     const auto isUp = [](const auto& entry) {
         return !entry.second.left && entry.second.process != ProcessState::stopped;
     };
@@ -186,26 +215,19 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
 MaybeCaption describe(const Context& context, const DiskChanged& change) {
     const NodeState* const node = context.node();
     if (!isRunning(node) || node->disk != change.faults || change.faults.syncDelayNs == 0) return std::nullopt;
-    const TimeNs timeoutNs = node->pace.tickNs * node->pace.electionTicks;
-    const auto hasSlowDisk = [&context](NodeId id) {
-        return context.state.node(id) != nullptr && context.state.node(id)->disk.syncDelayNs > 0;
-    };
-    if (canCommit(context.state, node->id) && timeoutNs > 0 && change.faults.syncDelayNs > timeoutNs &&
-        !hangs(change.faults) && context.state.configuration.voters.size() > 2 &&
-        std::ranges::count_if(context.state.configuration.voters, hasSlowDisk) == 1)
-        return context.caption(
-            kSlowLeaderDisk.pattern,
-            {base::Text{RAFTARIUM_TEXT("Caption", "{0}'s fsyncs take {1} ms longer, but it keeps leading"),
-                        {context.self(), milliseconds(change.faults.syncDelayNs)}}});
+    const std::string delay = milliseconds(change.faults.syncDelayNs);
+    if (leadsDespiteSlowDisk(context.state, node->id, change.faults))
+        return context.caption(templateOf(Say::leadersDiskSlow),
+                               {context.self(), delay, base::Text{kSlowLeaderDisk.sentence, {}}});
     if (hangs(change.faults))
         return context.caption(RAFTARIUM_TEXT("Caption", "{0}'s disk is frozen, so no fsync finishes"),
                                {context.self()});
     const std::vector<NodeId> ids = memberIds(context.state);
     if (ids.size() < 2 ||
         std::ranges::any_of(ids, [&](NodeId id) { return context.state.node(id)->disk != change.faults; }))
-        return std::nullopt;
-    return context.caption(RAFTARIUM_TEXT("Caption", "All disks are slow: each fsync takes {0} ms longer"),
-                           {milliseconds(change.faults.syncDelayNs)});
+        return change.faults.failNext ? MaybeCaption()
+                                      : context.caption(templateOf(Say::diskSlow), {context.self(), delay});
+    return context.caption(RAFTARIUM_TEXT("Caption", "All disks are slow: each fsync takes {0} ms longer"), {delay});
 }
 
 }  // namespace raftarium::observe::captions

@@ -14,8 +14,12 @@ namespace {
 struct FeedClaims {
     const ClusterState& state;
     const NodeState& node;
+    TimeNs atNs;
 
     bool operator()(const ProcessChanged& process) const {
+        // After a campaign, the node's start is old news.
+        const auto campaign = node.rules.find(Rule::preVoteFirst);
+        if (isRunning(&node) && campaign != node.rules.end() && campaign->second.atNs > atNs) return false;
         return node.process == process.state || (process.state == ProcessState::starting && isRunning(&node));
     }
     bool operator()(const StreamEnded&) const { return !node.known && isRunning(&node); }
@@ -62,7 +66,12 @@ struct FeedClaims {
                moved.watcher.group != WatcherGroup::synced;
     }
     bool operator()(const MessageDropped& dropped) const { return dropped.reason == DropReason::byHand; }
-    bool operator()(const ActionTaken& action) const { return isAction(action, "timeOut") && isRunning(&node); }
+    bool operator()(const ActionTaken& action) const {
+        // A timer that has started again since has not expired.
+        const bool hasRestarted =
+            node.role == Role::follower && node.deadline.deadlineNs - node.deadline.timeoutNs > atNs;
+        return isAction(action, "timeOut") && isRunning(&node) && !hasRestarted;
+    }
     template <typename Kind>
     bool operator()(const Kind&) const {
         return false;
@@ -75,7 +84,7 @@ bool isFeedLineTrue(const ClusterState& state, const Event& event) {
     const NodeState* const node = state.node(event.node);
     // That a removed member's process exits is part of its removal.
     if (node == nullptr || (node->left && !std::holds_alternative<ConfigurationChanged>(event.kind))) return false;
-    return std::visit(FeedClaims{state, *node}, event.kind);
+    return std::visit(FeedClaims{state, *node, event.atNs}, event.kind);
 }
 
 }  // namespace raftarium::observe::captions

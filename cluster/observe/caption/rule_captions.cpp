@@ -59,6 +59,11 @@ MaybeCaption describeMatch(const Context& context, const NodeState& node, const 
     }
     if (v[0] > v[3]) {
         if (node.log.lastIndex != v[3]) return std::nullopt;
+        if (v[3] == 0)
+            return context.caption(
+                RAFTARIUM_TEXT("Caption",
+                               "{0} rejects {1}'s append, because {0} is a new member, and its log is empty"),
+                {context.self(), leader}, v[0]);
         return context.caption(
             RAFTARIUM_TEXT(
                 "Caption",
@@ -76,7 +81,9 @@ MaybeCaption describeMatch(const Context& context, const NodeState& node, const 
 
 MaybeCaption describeOldAppend(const Context& context, const NodeState& node, const RuleValues& v) {
     const std::vector<Message> arrivals = arrivalsOfCause(context);
-    if (node.log.commitIndex < v[1] || arrivals.empty() || arrivals.front().entryCount == 0) return std::nullopt;
+    // A new member gets its first entries twice, and that it catches up matters more.
+    if (v[0] == 0 || node.log.commitIndex < v[1] || arrivals.empty() || arrivals.front().entryCount == 0)
+        return std::nullopt;
     return context.caption(
         RAFTARIUM_TEXT("Caption",
                        "{0} ignores {1}'s late append of entry {2}, because {0} has already committed that entry"),

@@ -5,6 +5,7 @@
 
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/lock_holders.h"
 #include "cluster/telemetry/hanging_disk.h"
@@ -19,6 +20,8 @@ using base::Text;
 using captions::nameList;
 using Nodes = std::vector<NodeId>;
 using Texts = std::vector<Text>;
+
+constexpr base::TextTemplate kCannotSend = RAFTARIUM_TEXT("StateCaption", "{0} cannot send to {1}");
 
 // `parts` must not be empty.
 Text joined(const Texts& parts, base::TextTemplate pair, base::TextTemplate lastPair) {
@@ -56,9 +59,21 @@ void addFaultsWithinSide(const ClusterState& state, const Nodes& side, Texts& cl
             if (!targets.empty()) clauses.push_back({pattern, {state.nameOf(*from), nameList(state, targets)}});
         };
         add(bothWays, RAFTARIUM_TEXT("StateCaption", "{0} cannot reach {1}"));
-        add(oneWay, RAFTARIUM_TEXT("StateCaption", "{0} cannot send to {1}"));
+        add(oneWay, kCannotSend);
         add(held, RAFTARIUM_TEXT("StateCaption", "{0}’s messages to {1} are held"));
     }
+}
+
+Text summaryOf(const Texts& blockedLinks) {
+    const Text& first = blockedLinks.front();
+    const auto hasSameTarget = [&first](const Text& link) {
+        return link.pattern == kCannotSend && link.values.back() == first.values.back();
+    };
+    if (!std::ranges::all_of(blockedLinks, hasSameTarget))
+        return {RAFTARIUM_TEXT("StateCaption", "several links are blocked"), {}};
+    std::vector<base::TextValue> senders;
+    for (const Text& link : blockedLinks) senders.push_back(link.values.front());
+    return {kCannotSend, {captions::listOf(senders), first.values.back()}};
 }
 
 Texts networkFaults(const ClusterState& state) {
@@ -71,7 +86,7 @@ Texts networkFaults(const ClusterState& state) {
         sides.push_back(nameList(state, side));
         addFaultsWithinSide(state, side, clauses);
     }
-    if (clauses.size() > 2) clauses = {{RAFTARIUM_TEXT("StateCaption", "several links are blocked"), {}}};
+    if (clauses.size() > 2) clauses = {summaryOf(clauses)};
     if (sides.size() == 2)
         clauses.insert(clauses.begin(), {RAFTARIUM_TEXT("StateCaption", "{0} cannot reach {1}"), sides});
     if (sides.size() > 2)
@@ -141,9 +156,19 @@ void addVerdict(const ClusterState& state, Texts& sentences) {
         if (!node.left && node.process == ProcessState::running && node.role == Role::leader)
             (canCommit(state, id) ? leader : stranded) = id;
     sentences.push_back(leader != 0 ? withLeader(state, leader, faults(state)) : withoutLeader(state, faults(state)));
-    if (stranded != 0)
-        sentences.push_back(
-            {RAFTARIUM_TEXT("StateCaption", "{0} still acts as leader, but cannot commit."), {state.nameOf(stranded)}});
+    if (leader != 0 && leadsDespiteSlowDisk(state, leader, state.node(leader)->disk))
+        sentences.push_back({kSlowLeaderDisk.sentence, {}});
+    if (stranded == 0) return;
+    const auto hearsIt = [&](const NodeState& node) {
+        return node.process == ProcessState::running && node.leader == stranded &&
+               (node.id == stranded || linkDelivers(state, stranded, node.id));
+    };
+    const bool blocksElection = leader == 0 && !largestQuorum(state).empty() &&
+                                votersWhere(state, hearsIt) == votersIn(state, ProcessState::running);
+    sentences.push_back(
+        {blocksElection ? RAFTARIUM_TEXT("StateCaption", "{0} cannot commit, but its heartbeats prevent an election.")
+                        : RAFTARIUM_TEXT("StateCaption", "{0} still acts as leader, but cannot commit."),
+         {state.nameOf(stranded)}});
 }
 
 void addAlarm(const ClusterState& state, Texts& sentences) {

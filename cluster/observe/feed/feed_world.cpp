@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/base/lease_id.h"
 #include "cluster/observe/action_names.h"
+#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed_links.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
@@ -171,6 +172,9 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const PaceChan
 MaybeLine sayPart(const Event& event, const ClusterState& before, const DiskChanged& change) {
     const std::string self = before.nameOf(event.node);
     if (change.faults.failNext) return feedLine(event, Say::diskFails, {self}, 2);
+    if (leadsDespiteSlowDisk(before, event.node, change.faults))
+        return feedLine(event, Say::leadersDiskSlow,
+                        {self, milliseconds(change.faults.syncDelayNs), base::Text{kSlowLeaderDisk.sentence, {}}}, 1);
     if (change.faults.syncDelayNs > 0)
         return feedLine(event, Say::diskSlow, {self, milliseconds(change.faults.syncDelayNs)}, 1);
     return feedLine(event, Say::diskHealed, {self}, 1);
@@ -225,6 +229,12 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const MessageD
 }
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const LeaseChanged& change) {
+    if (change.cause == LeaseCause::newLeader) {  // this is reported for each lease, and the first speaks for all
+        const NodeState* const node = before.node(event.node);
+        if (node == nullptr || node->leases.empty() || node->leases.begin()->first != change.lease.id)
+            return std::nullopt;
+        return feedLine(event, Say::leasesRestarted, {before.nameOf(event.node)}, 1);
+    }
     if (!speaksForAll(event, before)) return std::nullopt;
     const std::string lease = base::leaseIdText(change.lease.id);
     if (change.kind == LeaseChange::granted)

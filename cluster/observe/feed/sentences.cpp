@@ -95,11 +95,11 @@ constexpr std::array kSentences = {
     Sentence{Say::slowSync, RAFTARIUM_TEXT("Feed", "{0} waited {1} ms for its disk"), 2, Tone::aside},
 
     Sentence{Say::snapshotTaken, RAFTARIUM_TEXT("Feed", "{0} took a snapshot at entry {1}"), 2, Tone::quiet},
-    Sentence{Say::snapshotSending,
-             RAFTARIUM_TEXT(
-                 "Feed",
-                 "{0} sends {1} a snapshot taken at entry {2} because the entries that {1} needs have been compacted"),
-             3},
+    Sentence{
+        Say::snapshotSending,
+        RAFTARIUM_TEXT(
+            "Feed", "{0} sends {1} a snapshot taken at entry {2} because the entries that {1} needs have been trimmed"),
+        3},
     Sentence{Say::snapshotFailed,
              RAFTARIUM_TEXT("Feed", "The snapshot transfer from {0} to {1} failed after {2} of {3} bytes"), 4},
     Sentence{Say::snapshotInstalled, RAFTARIUM_TEXT("Feed", "{0} installed a snapshot taken at entry {1}"), 2},
@@ -151,6 +151,8 @@ constexpr std::array kSentences = {
              3},
     Sentence{Say::protocolSet, RAFTARIUM_TEXT("Feed", "PreVote is now {0}, and CheckQuorum is {1}"), 2},
     Sentence{Say::diskSlow, RAFTARIUM_TEXT("Feed", "{0}'s disk is slow: each fsync takes {1} ms longer"), 2},
+    Sentence{Say::leadersDiskSlow, RAFTARIUM_TEXT("Feed", "{0}'s fsyncs take {1} ms longer, but it keeps leading. {2}"),
+             3},
     Sentence{Say::diskFails, RAFTARIUM_TEXT("Feed", "The next fsync on {0}'s disk will fail"), 1},
     Sentence{Say::diskHealed, RAFTARIUM_TEXT("Feed", "{0}'s disk is healthy again"), 1},
     Sentence{Say::backendStalled,
@@ -180,6 +182,10 @@ constexpr std::array kSentences = {
     Sentence{Say::leaseRevokedWithKeys, RAFTARIUM_TEXT("Feed", "Lease {0} is revoked, so its {1} keys are deleted"), 2},
     Sentence{Say::leaseExpired,
              RAFTARIUM_TEXT("Feed", "Lease {0} expired without being renewed, so {1} proposes to revoke it"), 2},
+    Sentence{Say::leasesRestarted,
+             RAFTARIUM_TEXT("Feed",
+                            "{0} restarts all leases, because a new leader does not know when they were last renewed"),
+             1},
     Sentence{Say::compactionScheduled, RAFTARIUM_TEXT("Feed", "Compaction: revisions before {0} will be removed"), 1},
     Sentence{Say::compactionDone, RAFTARIUM_TEXT("Feed", "Compaction up to revision {0} removed {1} rows"), 2,
              Tone::quiet},

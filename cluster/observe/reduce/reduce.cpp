@@ -33,6 +33,10 @@ void forgetData(ClusterState& state) {
     state = std::move(fresh);
 }
 
+bool asksToConfirmRead(const Message& message) {
+    return message.kind == MessageKind::readIndex || (message.kind == MessageKind::heartbeat && message.confirmsRead);
+}
+
 // Returns the leader of the highest term according to the reachable nodes, or 0 if they name none.
 NodeId reportedLeader(const ClusterState& state) {
     NodeId named = 0;
@@ -61,6 +65,12 @@ std::optional<std::uint64_t> LogView::termAt(std::uint64_t index) const {
     if (index == 0 || index > lastIndex) return 0;
     const LogEntry* const entry = find(index);
     return entry != nullptr ? std::optional(entry->term) : std::nullopt;
+}
+
+// Terms never decrease along a log.
+bool LogView::rulesOut(std::uint64_t index, std::uint64_t term) const {
+    const LogEntry* const committed = find(std::min(commitIndex, index));
+    return committed != nullptr && (committed->index == index ? committed->term != term : committed->term > term);
 }
 
 const NodeState* ClusterState::node(NodeId id) const {
@@ -117,6 +127,8 @@ void reduce(ClusterState& state, const Event& event) {
         node.known = true;
     std::visit([&](const auto& kind) { reducePart(state, node, event, kind); }, event.kind);
     reduceStorage(node, event);
+    if (const auto* sent = std::get_if<MessageSent>(&event.kind); sent != nullptr && asksToConfirmRead(sent->message))
+        node.readIndexNs = event.atNs;
     followClients(state, node, event);
     if (state.nowNs - state.sweptNs >= kSweepPeriod) {
         state.sweptNs = state.nowNs;

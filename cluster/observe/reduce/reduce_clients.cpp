@@ -64,13 +64,9 @@ bool isEntryOf(const ClusterState& state, const ClientStatus& client, NodeId app
 }
 
 EntryFate fateOf(const ClusterState& state, const ClientFindings& write, const LogView& log) {
-    bool superseded = write.fate == EntryFate::superseded;
-    if (const LogEntry* committed = log.find(std::min(log.commitIndex, write.entryIndex))) {
-        if (committed->index == write.entryIndex && committed->term == write.entryTerm) return EntryFate::committed;
-        // Terms never decrease along a log, so a newer term at a lower index also rules the entry out.
-        superseded |= committed->index == write.entryIndex || committed->term > write.entryTerm;
-    }
-    if (!superseded) return EntryFate::open;
+    const LogEntry* const own = log.find(write.entryIndex);
+    if (own != nullptr && own->term == write.entryTerm && own->index <= log.commitIndex) return EntryFate::committed;
+    if (write.fate != EntryFate::superseded && !log.rulesOut(write.entryIndex, write.entryTerm)) return EntryFate::open;
     const NodeState* author = state.node(write.appendedBy);
     const LogEntry* kept = author == nullptr ? nullptr : author->log.find(write.entryIndex);
     return kept != nullptr && kept->term == write.entryTerm ? EntryFate::superseded : EntryFate::overwritten;

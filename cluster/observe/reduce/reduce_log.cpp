@@ -58,6 +58,7 @@ void restoreLog(LogView& log, const FullState& full) {
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const LogAppended& appended) {
+    if (node.known) node.ranUnseen = false;  // its late reports are arriving
     LogView& log = node.log;
     // Appending at or below the last index replaces from there on.
     if (appended.firstIndex <= log.lastIndex) {

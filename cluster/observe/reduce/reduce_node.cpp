@@ -46,6 +46,16 @@ void takeNewest(ClusterState& state, const Configuration& configuration, std::ui
     findLeader(state);
 }
 
+// A node that is frozen or killed just after an acknowledgment may not have reported those entries.
+void noteUnreportedEntries(const ClusterState& state, NodeState& node) {
+    if (node.process == ProcessState::running) return;
+    for (const auto& [id, leader] : state.nodes) {
+        const auto progress = std::ranges::find(leader.progress, node.id, &Progress::peer);
+        if (leader.term >= node.term && progress != leader.progress.end() && progress->match > node.log.lastIndex)
+            node.ranUnseen = true;
+    }
+}
+
 void setConfiguration(ClusterState& state, NodeState& node, const Configuration& configuration, std::uint64_t index) {
     takeNewest(state, configuration, index);
     node.configuration = configuration;
@@ -60,9 +70,10 @@ void setConfiguration(ClusterState& state, NodeState& node, const Configuration&
 
 void reducePart(ClusterState& state, NodeState& node, const Event& event, const FullState& full) {
     if (!full.name.empty()) node.name = full.name;
-    // An inferred state is published again whenever its evidence changes, which can be in the middle of an election.
-    const bool keepsTally = node.known && !full.evidence.isAllReported() && node.incarnation == full.incarnation &&
-                            node.term == full.term && node.role == full.role;
+    // A full state can come in the middle of an election: after a rewind, or when the evidence of an inferred one
+    // changes.
+    const bool keepsTally =
+        node.known && node.incarnation == full.incarnation && node.term == full.term && node.role == full.role;
     if (!keepsTally) node.tally.reset();
     node.incarnation = full.incarnation;
     node.pid = full.pid;
@@ -115,6 +126,7 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     }
     node.process = process.state;
     if (process.state == ProcessState::starting) node.ranUnseen = true;
+    noteUnreportedEntries(state, node);
     node.processText = process.text;
     node.exitSignal = process.signal;
     node.powerFailure = process.powerFailure;
@@ -191,13 +203,15 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     });
 }
 
-void reducePart(ClusterState&, NodeState& node, const Event&, const ProgressChanged& change) {
+void reducePart(ClusterState& state, NodeState& node, const Event&, const ProgressChanged& change) {
     const auto it = std::find_if(node.progress.begin(), node.progress.end(),
                                  [&](const Progress& p) { return p.peer == change.progress.peer; });
     if (it != node.progress.end())
         *it = change.progress;
     else
         node.progress.push_back(change.progress);
+    if (const auto peer = state.nodes.find(change.progress.peer); peer != state.nodes.end())
+        noteUnreportedEntries(state, peer->second);
 }
 
 void reducePart(ClusterState& state, NodeState& node, const Event&, const Lifecycle& step) {

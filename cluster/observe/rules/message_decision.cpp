@@ -214,10 +214,10 @@ Verdict Checklist::onFollowersResponse() {
     if (m_message.kind == MessageKind::appendAck) return onAcknowledgment();
     const bool isNews = static_cast<bool>(valuesOf(Rule::refusalMovesNext));
     if (!isNews && !valuesOf(Rule::staleAnswerIgnored)) return Verdict::unknown;
-    check(isNews, {RAFTARIUM_TEXT("Checks", "Is it about {0}'s current attempt?"), {m_self}},
-          {isNews ? RAFTARIUM_TEXT("Checks", "{0} backs up and retries")
-                  : RAFTARIUM_TEXT("Checks", "{0} has retried since"),
-           {m_self}});
+    check(
+        isNews, {RAFTARIUM_TEXT("Checks", "Is it about {0}'s current attempt?"), {m_self}},
+        {isNews ? RAFTARIUM_TEXT("Checks", "yes, so {0} backs up") : RAFTARIUM_TEXT("Checks", "{0} has retried since"),
+         {m_self}});
     return isNews ? Verdict::accepted : Verdict::ignored;
 }
 

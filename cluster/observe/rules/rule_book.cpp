@@ -50,7 +50,7 @@ constexpr std::array kBook = {
     RuleEntry{Rule::refusalMovesNext, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "After a rejection, retry with earlier entries")},
     RuleEntry{Rule::snapshotInstead, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Send a snapshot if the entries were compacted")},
+              RAFTARIUM_TEXT("Rules", "Send a snapshot if the entries were trimmed")},
     RuleEntry{Rule::learnerNotCounted, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "A learner does not count toward the quorum")},
     RuleEntry{Rule::majorityCommits, RuleGroup::leader, RuleSwitch::always,

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/rules/rule_prediction.h"
 
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/rules/rule_book.h"
 
 #include <algorithm>
@@ -15,32 +16,55 @@ namespace {
 using Rules = std::vector<RuleFired>;
 
 // As in the core, the term is 0 where the log has no entry.
+constexpr std::size_t kMaxEventsVisited = 20'000;
+
 bool isFromLeader(const Message& message) {
     using enum MessageKind;
     return message.kind == append || message.kind == heartbeat || message.kind == snapshot;
 }
 
+bool hasTimedOutManually(const History& history, TimeNs sinceNs, TimeNs nowNs) {
+    bool found = false;
+    history.visitBack(nowNs, kindSet<ActionTaken>(), kMaxEventsVisited, [&](const Event& event) {
+        const auto& action = std::get<ActionTaken>(event.kind);
+        found = event.atNs >= sinceNs && isAction(action, "timeOut") && action.outcome == ActionOutcome::done;
+        return !found && event.atNs >= sinceNs;
+    });
+    return found;
+}
+
 // The election timer cannot tell this, because Time out now lets time pass while it holds all timers.
 std::optional<std::uint64_t> ticksSinceLeader(const History& history, const NodeState& node, TimeNs nowNs) {
-    constexpr std::size_t kMaxEventsVisited = 20'000;
     if (node.leader == 0 || node.leader == node.id) return 0;
     if (node.deadline.deadlineNs < 0 || node.pace.tickNs <= 0) return std::nullopt;  // the timer is held
     const TimeNs lease = node.pace.electionTicks;
-    std::optional<std::uint64_t> ticks;
+    std::optional<TimeNs> heardNs;  // the last message from the leader, or else an event before its lease
+    bool isIrregular = false;       // since then, the node was frozen, or its ticks may have had another length
     const KindSet kinds = kindSet<MessageReceived, ProcessChanged, PaceChanged>();
     history.visitBack(nowNs, kinds, kMaxEventsVisited, [&](const Event& event) {
-        const TimeNs age = (nowNs - event.atNs) / node.pace.tickNs;
-        if (age <= lease) {
+        if ((nowNs - event.atNs) / node.pace.tickNs <= lease) {
             if (event.node != node.id) return true;
             const auto* const received = std::get_if<MessageReceived>(&event.kind);
-            if (received == nullptr) return false;  // the node was frozen, or its ticks had another length
-            if (!isFromLeader(received->message) || received->message.term != node.term) return true;
-            if (age >= lease - 1) return false;  // this depends on the exact time of the node's ticks
+            isIrregular = isIrregular || received == nullptr;
+            if (received == nullptr || !isFromLeader(received->message) || received->message.term != node.term)
+                return true;
         }
-        ticks = age;
+        heardNs = event.atNs;
         return false;
     });
-    return ticks;
+    if (!heardNs) return std::nullopt;
+    const TimeNs age = (nowNs - *heardNs) / node.pace.tickNs;
+    // Near the end of the lease, the result depends on the exact time of the node's ticks.
+    if (!isIrregular && (age < lease - 1 || age > lease)) return age;
+    const bool hasWaited = age >= lease - 1 && hasTimedOutManually(history, *heardNs, nowNs);
+    return hasWaited ? std::optional<std::uint64_t>(lease) : std::nullopt;
+}
+
+// Raft has accepted a snapshot, but the node reports its new log only once the store is installed.
+bool isInstallingSnapshot(const NodeState& node) {
+    const auto last = node.rules.find(Rule::snapshotIfNewer);
+    return last != node.rules.end() && outcomeOf(last->first, last->second.values) == RuleOutcome::passed &&
+           !last->second.values.empty() && last->second.values.front() > node.log.commitIndex;
 }
 
 Rules onVoteRequest(const History& history, const NodeState& node, const Message& request, TimeNs nowNs) {
@@ -171,7 +195,7 @@ std::vector<RuleFired> predictRules(const History& history, const ClusterState& 
             // A granted pre-vote carries the term that its receiver hopes to lead.
             return isNewer && (!message.preVote || message.reject) ? Rules() : onVote(receiver, message);
         case MessageKind::append:
-            return onAppend(state, receiver.log, message);
+            return isInstallingSnapshot(receiver) ? Rules() : onAppend(state, receiver.log, message);
         case MessageKind::heartbeat:
             if (message.commit <= receiver.log.commitIndex) return {};
             return {{Rule::followLeadersCommit, {message.commit, receiver.log.lastIndex, receiver.log.commitIndex}}};

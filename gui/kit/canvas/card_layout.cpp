@@ -135,6 +135,7 @@ qreal CardLayout::addRows(Row row, qreal maxWidth, Overflow overflow) {
     if (note.isEmpty()) return padding + width;
     qreal last = textWidth(row.line.text, look) + kNoteGap * m_pixels + textWidth(note, look);
     if (last > room || text.isEmpty()) {
+        m_isWrapped = true;
         row.line.text = {};
         m_rows.push_back(row);
         last = textWidth(note, look);

@@ -24,7 +24,7 @@ public:
 
     const Card& card() const { return m_card; }
     QSizeF size() const { return m_size; }
-    bool isWrapped() const { return m_isWrapped; }  // a line breaks in the middle of a phrase
+    bool isWrapped() const { return m_isWrapped; }  // a line breaks in the middle of a phrase, or before its note
     bool isCut() const { return m_isCut; }          // a word is wider than the card, so it loses its end
     // `rect` may be larger than size(). The rows are centered in it, unless the card has a footer.
     void draw(const Palette& palette, const QRectF& rect, ShapeList& shapes) const;

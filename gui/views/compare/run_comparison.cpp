@@ -100,6 +100,12 @@ bool hasSameRequest(const ClientComparison& client) {
 }
 
 RunMatch compareClients(const ShownClient& a, const ShownClient& b) {
+    const auto isDiscarded = [](const ShownClient& client) {  // as "lost" or "overwritten"
+        const observe::EntryFate fate = client.status.findings.fate;
+        return client.outcome.tone == Tone::bad &&
+               (fate == observe::EntryFate::superseded || fate == observe::EntryFate::overwritten);
+    };
+    if (a.request == b.request && isDiscarded(a) && isDiscarded(b)) return RunMatch::same;
     if (a.request != b.request || a.outcome.text != b.outcome.text) return RunMatch::different;
     const auto isOpen = [](const ShownClient& client) {
         return client.outcome.tone == Tone::neutral ||

@@ -96,7 +96,10 @@ Note noteOf(const StageFrame& frame, const MatrixRow& row, const observe::LogEnt
     }
     if (isDown(&node)) return {QCoreApplication::translate("Board", "down"), {}};
     if (waiting != nullptr && (!frame.looks.ballots || changesKeys(waiting->operation->kind)))
-        if (QString note = replicationNote(frame, row, *waiting); !note.isEmpty()) return {note, {}};
+        if (QString note = replicationNote(frame, row, *waiting); !note.isEmpty()) {
+            const bool isLastColumn = waiting->index == frame.matrix->columns.back().index;
+            return {isLastColumn ? note : QStringLiteral("#%1: %2").arg(waiting->index).arg(note), note};
+        }
     if (frame.looks.ballots)
         if (const auto [text, shortText] = ballotTexts(frame, node); !text.isEmpty()) return {text, shortText};
     const std::uint64_t commitIndex = frame.matrix->view.commitIndex;

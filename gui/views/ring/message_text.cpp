@@ -39,16 +39,22 @@ QString messageFieldsText(const observe::Message& message) {
                           .arg(index, QString::number(message.rejectHint)));
     if (message.kind == Kind::append || message.kind == Kind::heartbeat)
         fields.append(QCoreApplication::translate("StageCard", "Commit index %1").arg(message.commit));
+    if (message.confirmsRead) fields.append(QCoreApplication::translate("StageCard", "Confirms the leader for a read"));
     return fields.join(QStringLiteral(" · "));
 }
 
 QString verdictText(observe::MessageVerdict verdict, observe::MessageKind kind, const QString& receiver,
                     bool hasArrived) {
-    // To say that a rejection was accepted would sound like the opposite.
-    const bool isRejection = kind == observe::MessageKind::voteRefused || kind == observe::MessageKind::appendReject;
-    if (isRejection && verdict == observe::MessageVerdict::accepted)
-        return hasArrived ? QCoreApplication::translate("StageCard", "%1 acted on it").arg(receiver)
-                          : QCoreApplication::translate("StageCard", "If it arrived now: acted on");
+    // A response is itself called accepted or rejected, so these say what its receiver does with it.
+    using Kind = observe::MessageKind;
+    if (verdict == observe::MessageVerdict::accepted && kind == Kind::appendReject)
+        return (hasArrived ? QCoreApplication::translate("StageCard", "%1 retried")
+                           : QCoreApplication::translate("StageCard", "If it arrived now: %1 retries"))
+            .arg(receiver);
+    if (verdict == observe::MessageVerdict::accepted &&
+        (kind == Kind::appendAck || kind == Kind::voteGranted || kind == Kind::voteRefused))
+        return hasArrived ? QCoreApplication::translate("StageCard", "%1 counted it").arg(receiver)
+                          : QCoreApplication::translate("StageCard", "If it arrived now: counted");
     switch (verdict) {
         case observe::MessageVerdict::accepted:
             return hasArrived ? QCoreApplication::translate("StageCard", "%1 accepted it").arg(receiver)

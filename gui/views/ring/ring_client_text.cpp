@@ -186,7 +186,7 @@ ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) 
     // A dead leader keeps the entry on its disk, where nothing can overwrite it yet.
     if (const observe::NodeState* node = state.node(client.findings.appendedBy);
         client.findings.fate == observe::EntryFate::superseded && node != nullptr &&
-        node->process == observe::ProcessState::stopped)
+        (node->process == observe::ProcessState::stopped || client.phase == ClientPhase::disconnected))
         return {QCoreApplication::translate("Ring", "lost"), QCoreApplication::translate("Ring", "never acknowledged"),
                 Tone::bad};
     return {QCoreApplication::translate("Ring", "outcome unknown"), cause, Tone::doubtful};

@@ -14,7 +14,7 @@ namespace raftarium::gui {
 
 namespace ring_held_messages {
 
-constexpr int kMaxPerLink = 3;  // the others are counted on the card
+constexpr int kMaxPerLink = 3;  // another one appears when it is selected
 
 using Places = std::map<telemetry::MessageKey, HeldPlace>;
 
@@ -67,6 +67,20 @@ std::optional<HeldPlace> placeOne(const StageFrame& frame, const Places& places,
     return place || !isFirst ? place : findPlace(layout, places, *path, {side / 2, side / 2}, true);
 }
 
+// A selected message that found no place takes that of the first one on its link.
+void revealSelected(const StageFrame& frame, Places& places) {
+    const auto selected = std::ranges::find(frame.flights, frame.selectedMessage, [](const observe::Flight& flight) {
+        return std::optional(flight.message.key);
+    });
+    if (selected == frame.flights.end()) return;
+    const observe::Message& message = selected->message;
+    if (!frame.held.contains(message.key) || places.contains(message.key) || !isShown(frame, message)) return;
+    for (const observe::Flight& other : frame.flights)
+        if (other.message.from == message.from && other.message.to == message.to && places.erase(other.message.key) > 0)
+            break;
+    if (const auto place = placeOne(frame, places, message, true)) places.emplace(message.key, *place);
+}
+
 }  // namespace ring_held_messages
 
 std::map<telemetry::MessageKey, HeldPlace> placeHeldMessages(const StageFrame& frame) {
@@ -79,7 +93,21 @@ std::map<telemetry::MessageKey, HeldPlace> placeHeldMessages(const StageFrame& f
             if (const auto place = ring_held_messages::placeOne(frame, places, flight.message, rank == 0))
                 places.emplace(flight.message.key, *place);
         }
+    ring_held_messages::revealSelected(frame, places);
     return places;
+}
+
+std::vector<observe::MessageKey> heldOnSameLink(const observe::History& history, const observe::Message& message,
+                                                observe::TimeNs nowNs) {
+    std::vector<observe::MessageKey> keys;
+    for (const observe::Flight& flight : history.flights(nowNs, nowNs)) {
+        const observe::Message& other = flight.message;
+        if (isHeldAt(flight, nowNs) && other.from == message.from && other.to == message.to &&
+            (changesSomething(other) || !changesSomething(message)))
+            keys.push_back(other.key);
+    }
+    std::ranges::sort(keys);
+    return keys;
 }
 
 bool coversHeldMessage(const StageFrame& frame, std::span<const QRectF> rects) {

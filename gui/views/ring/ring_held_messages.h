@@ -12,5 +12,8 @@ namespace raftarium::gui {
 std::map<telemetry::MessageKey, HeldPlace> placeHeldMessages(const StageFrame& frame);
 
 bool coversHeldMessage(const StageFrame& frame, std::span<const QRectF> rects);
+// Returns the messages that are held on this message's link, without heartbeats unless it is one itself.
+std::vector<observe::MessageKey> heldOnSameLink(const observe::History& history, const observe::Message& message,
+                                                observe::TimeNs nowNs);
 
 }  // namespace raftarium::gui

@@ -39,9 +39,9 @@ std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input)
 }
 
 bool hasRoomForBoard(const ViewInput& input, const RingStyle& style) {
-    constexpr qreal kMinHeightShare = 0.48;  // of the minimum width
-    return style.minBoardWidth > 0 && input.size.width() >= style.minBoardWidth &&
-           input.corner.width() <= kRingShare * input.size.width() &&
+    constexpr qreal kMinHeightShare = 0.48;                                            // of the minimum width
+    const qreal minWidth = (input.nodes.size() > 7 ? 1.25 : 1) * style.minBoardWidth;  // a large ring needs more room
+    return minWidth > 0 && input.size.width() >= minWidth && input.corner.width() <= kRingShare * input.size.width() &&
            input.size.height() >= kMinHeightShare * style.minBoardWidth && input.options.targets.empty() &&
            !isPolledCluster(*input.state) && !enlargesWatchers(input);
 }

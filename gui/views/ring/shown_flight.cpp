@@ -170,7 +170,7 @@ QString endText(const Flight& flight, const QString& receiver) {
         case DropReason::loss:
             return QCoreApplication::translate("Message", "Lost because the link is dropping messages.");
         case DropReason::unreachable:
-            return QCoreApplication::translate("Message", "Lost because %1 is unreachable.").arg(receiver);
+            return QCoreApplication::translate("Message", "Lost because %1 was unreachable.").arg(receiver);
         case DropReason::queueFull:
             return QCoreApplication::translate("Message", "Lost because the queue was full.");
         case DropReason::byHand:

@@ -8,6 +8,7 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/session/models/text/say.h"
 #include "gui/views/ring/message_text.h"
+#include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/shown_flight.h"
 #include "gui/views/ring/shown_objects.h"
 
@@ -49,7 +50,7 @@ void addChecks(Card& card, const observe::MessageDecision& decision) {
         const bool passed = check.outcome == observe::RuleOutcome::passed;
         card.lines.push_back({.text = say(check.question),
                               .mark = passed ? CardLine::Mark::check : CardLine::Mark::cross,
-                              .style = passed ? Style::plain : Style::strong,
+                              .style = check.outcome == observe::RuleOutcome::refused ? Style::strong : Style::plain,
                               .note = say(check.detail),
                               .dropRank = &check == &decision.checks.back() ? 0 : kPassedCheck});
     }
@@ -73,9 +74,20 @@ Card messageCard(const ViewInput& input, Flight flight, const observe::MessageDe
     if (!hasEnded(flight, input.now)) flight.end = FlightEnd::flying;
     if (flight.sentNs > input.now)
         card.lines.push_back({QCoreApplication::translate("StageCard", "It has not been sent yet.")});
+    else if (const observe::NodeState* receiver = input.state->node(message.to);
+             flight.end == FlightEnd::flying && receiver != nullptr &&
+             receiver->process == observe::ProcessState::paused)
+        card.lines.push_back(
+            {QCoreApplication::translate("StageCard", "%1 is frozen, so it reads this only after it resumes.")
+                 .arg(to)});
     else if (card.verdict.isEmpty())
         card.lines.push_back({endText(flight, to)});
     addChecks(card, decision);
+    if (flight.held && heldOnSameLink(*input.history, message, input.now).size() > 1)
+        card.lines.push_back(
+            {.text = QCoreApplication::translate("StageCard", "Click it again for the next one held on this link."),
+             .style = Style::dim,
+             .dropRank = kContents});
     return card;
 }
 
@@ -108,6 +120,14 @@ Card entryCard(const ViewInput& input, const observe::EntryRef& ref) {
     add(QCoreApplication::translate("StageCard", "Missing on: %1"), missing);
     add(QCoreApplication::translate("StageCard", "On disk: %1"), durable);
     add(QCoreApplication::translate("StageCard", "Known to be committed on: %1"), committed);
+    if (std::ranges::any_of(input.state->nodes,
+                            [&](const auto& node) { return node.second.log.rulesOut(ref.index, ref.term); })) {
+        card.tone = Tone::bad;
+        card.lines.push_back(
+            {.text = QCoreApplication::translate("StageCard", "Lost: the cluster has committed a log without it"),
+             .style = Style::strong});
+        return card;
+    }
     const std::vector<observe::NodeId> winners = observe::winnersWithout(*input.state, ref.index, ref.term);
     if (summary.isEmpty() || winners.empty()) return card;
     card.tone = Tone::doubtful;
@@ -166,7 +186,7 @@ std::optional<ShownSelection> SelectionDescriber::describe(const ViewInput& inpu
     const auto* const key = std::get_if<observe::MessageKey>(&input.selection.front());
     std::optional<Flight> flight = key != nullptr ? findFlight(input, *key) : std::nullopt;
     if (!flight) return std::nullopt;
-    flight->held = flight->heldNs > 0 && flight->heldNs <= input.now && !hasEnded(*flight, input.now);
+    flight->held = isHeldAt(*flight, input.now);
     const observe::MessageDecision decision = decisionAbout(input, *flight);
     return ShownSelection{messageCard(input, *flight, decision), flight, isDelayed(input, *flight), decision.compared};
 }

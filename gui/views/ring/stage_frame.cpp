@@ -112,9 +112,7 @@ void StageFrame::lineUpHeld() {
     std::map<std::pair<observe::NodeId, observe::NodeId>, int> rows;
     for (const bool matters : {true, false})
         for (const observe::Flight& flight : flights) {
-            const bool waits = flight.heldNs > 0 && flight.heldNs <= now &&
-                               (flight.end == observe::FlightEnd::flying || flight.endNs > now);
-            if (waits && changesSomething(flight.message) == matters)
+            if (isHeldAt(flight, now) && changesSomething(flight.message) == matters)
                 held[flight.message.key] = rows[{flight.message.from, flight.message.to}]++;
         }
 }

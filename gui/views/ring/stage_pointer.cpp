@@ -11,6 +11,7 @@
 #include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/layout_plan.h"
 #include "gui/views/ring/partition_shape.h"
+#include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/ring_hit_areas.h"
 #include "gui/views/ring/ring_labels.h"
 #include "gui/views/ring/stage_item.h"
@@ -114,7 +115,15 @@ void StageItem::hover(qreal x, qreal y) {
 }
 
 void StageItem::select(qreal x, qreal y) {
-    const observe::Subject subject = hasFrame() ? hitAt({x, y}).area.subject : observe::Subject();
+    observe::Subject subject = hasFrame() ? hitAt({x, y}).area.subject : observe::Subject();
+    // A link has room for only a few held messages, so a second click selects the next one.
+    const std::optional<ShownSelection>& shown = m_scene.selection();
+    if (shown && shown->flight && subject == observe::Subject(shown->flight->message.key)) {
+        const observe::Message& message = shown->flight->message;
+        const auto held = heldOnSameLink(session()->history(), message, m_scene.frame().now);
+        const auto next = std::ranges::upper_bound(held, message.key);
+        if (shown->flight->held && !held.empty()) subject = next == held.end() ? held.front() : *next;
+    }
     if (!std::holds_alternative<std::monostate>(subject))
         session()->selection()->select(subject);
     else

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These are the deliberate differences from etcd that can be seen on the stage. Captions and the feed point them out.
+#pragma once
+
+#include "cluster/base/text.h"
+#include "cluster/observe/cluster_state.h"
+
+#include <array>
+#include <string_view>
+
+namespace raftarium::observe {
+
+struct EtcdDifference {
+    std::string_view topic;       // its row under "Differences from etcd" in cluster/README.md
+    base::TextTemplate sentence;  // follows a sentence about the Raftarium node
+};
+
+inline constexpr EtcdDifference kSlowLeaderDisk{
+    "a leader with a slow disk",
+    RAFTARIUM_TEXT("Caption", "In etcd, its heartbeats would wait for the disk, and a follower could take over.")};
+inline constexpr EtcdDifference kLeaderRemoval{
+    "removing the leader",
+    RAFTARIUM_TEXT("Caption", "It transfers leadership first, while etcd would wait for an election.")};
+
+inline constexpr std::array kEtcdDifferences{kSlowLeaderDisk, kLeaderRemoval};
+
+// The node is a working leader, and with `disk`, each of its fsyncs outlasts an election timeout. No other voter's disk
+// is slow.
+bool leadsDespiteSlowDisk(const ClusterState& state, NodeId id, const DiskFaults& disk);
+
+}  // namespace raftarium::observe
