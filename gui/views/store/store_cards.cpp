@@ -162,6 +162,15 @@ void addLeaseCards(const ViewInput& input, const Scene& scene, std::size_t maxCa
     }
 }
 
+// Text shrinks before a line loses its end.
+CardLayout largestLayout(const Canvas& canvas, const Card& card, const QSizeF& room) {
+    const int minPixels = minTextPixels(canvas.input);
+    for (auto pixels = static_cast<int>(canvas.em); pixels > minPixels; --pixels)
+        if (CardLayout layout(card, pixels, room.width()); layout.size().height() <= room.height() && !layout.isCut())
+            return layout;
+    return CardLayout::fitted(card, minPixels, room);
+}
+
 StoreCard rejectedWriteCard(const observe::StoreRequest& write) {
     Card card = prominentCard(
         Card::Icon::cross, QCoreApplication::translate("StoreView", "%1 failed").arg(operationText(*write.operation)));
@@ -205,7 +214,7 @@ void drawCards(const Canvas& canvas, const std::vector<StoreCard>& cards, const 
         Card card = one.card;
         if (card.tone == Tone::neutral && canvas.accents(one.layer)) card.tone = Tone::good;
         const QColor color = card.tone == Tone::neutral ? palette.text : toneColor(card.tone, palette);
-        CardLayout::fitted(card, canvas.label(color).pixels, rect.size()).draw(palette, rect, canvas.shapes);
+        largestLayout(canvas, card, rect.size()).draw(palette, rect, canvas.shapes);
         if (const qreal flash = 1 - canvas.animate(one.changedNs, 600); flash > 0)
             canvas.shapes.roundRect(rect, 0.45 * em, withAlpha(color, 0.3F * static_cast<float>(flash)));
         canvas.output.moving |= one.counting && canvas.input.playing;
