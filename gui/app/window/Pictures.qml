@@ -145,7 +145,8 @@ Item {
         visible: !root.bare && !root.second && !ring.sheet
         x: Theme.gapLarge
         y: Theme.gapLarge
-        maxWidth: ring.teaching ? 0.62 * root.width : 0.5 * root.width - x  // free play has the logs on the right
+        // In free play, the ring has the logs on its right.
+        maxWidth: root.name === "ring" && !root.teaching ? 0.5 * root.width - x : 0.62 * root.width
         current: root.current
         onChosen: index => root.current = index
     }
