@@ -4,6 +4,7 @@
 #include "cluster/observe/rules/rule_prediction.h"
 
 #include "cluster/observe/action_names.h"
+#include "cluster/observe/link_faults.h"
 #include "cluster/observe/rules/rule_book.h"
 
 #include <algorithm>
@@ -23,18 +24,25 @@ bool isFromLeader(const Message& message) {
     return message.kind == append || message.kind == heartbeat || message.kind == snapshot;
 }
 
-bool hasTimedOutManually(const History& history, TimeNs sinceNs, TimeNs nowNs) {
+// Time out now waits out the lease of each running node whose leader is down or cut off. It must be the latest action
+// that changed a fault, or the fault may have come after it.
+bool hasWaitedOutLeader(const History& history, const ClusterState& state, const NodeState& node, TimeNs heardNs,
+                        TimeNs nowNs) {
+    const NodeState* const leader = state.node(node.leader);
+    if (leader == nullptr || (leader->process != ProcessState::stopped && !faultsOf(state, leader->id, node.id).cut))
+        return false;
     bool found = false;
     history.visitBack(nowNs, kindSet<ActionTaken>(), kMaxEventsVisited, [&](const Event& event) {
         const auto& action = std::get<ActionTaken>(event.kind);
-        found = event.atNs >= sinceNs && isAction(action, "timeOut") && action.outcome == ActionOutcome::done;
-        return !found && event.atNs >= sinceNs;
+        found = event.atNs >= heardNs && isAction(action, "timeOut") && action.outcome == ActionOutcome::done;
+        return isAction(action, "resolveHeld");
     });
     return found;
 }
 
 // The election timer cannot tell this, because Time out now lets time pass while it holds all timers.
-std::optional<std::uint64_t> ticksSinceLeader(const History& history, const NodeState& node, TimeNs nowNs) {
+std::optional<std::uint64_t> ticksSinceLeader(const History& history, const ClusterState& state, const NodeState& node,
+                                              TimeNs nowNs) {
     if (node.leader == 0 || node.leader == node.id) return 0;
     if (node.deadline.deadlineNs < 0 || node.pace.tickNs <= 0) return std::nullopt;  // the timer is held
     const TimeNs lease = node.pace.electionTicks;
@@ -56,7 +64,7 @@ std::optional<std::uint64_t> ticksSinceLeader(const History& history, const Node
     const TimeNs age = (nowNs - *heardNs) / node.pace.tickNs;
     // Near the end of the lease, the result depends on the exact time of the node's ticks.
     if (!isIrregular && (age < lease - 1 || age > lease)) return age;
-    const bool hasWaited = age >= lease - 1 && hasTimedOutManually(history, *heardNs, nowNs);
+    const bool hasWaited = age >= lease - 1 && hasWaitedOutLeader(history, state, node, *heardNs, nowNs);
     return hasWaited ? std::optional<std::uint64_t>(lease) : std::nullopt;
 }
 
@@ -67,14 +75,15 @@ bool isInstallingSnapshot(const NodeState& node) {
            !last->second.values.empty() && last->second.values.front() > node.log.commitIndex;
 }
 
-Rules onVoteRequest(const History& history, const NodeState& node, const Message& request, TimeNs nowNs) {
+Rules onVoteRequest(const History& history, const ClusterState& state, const NodeState& node, const Message& request,
+                    TimeNs nowNs) {
     Rules rules;
     const auto passes = [&rules](Rule rule, std::vector<std::uint64_t> values) {
         rules.push_back({rule, std::move(values)});
         return outcomeOf(rule, rules.back().values) == RuleOutcome::passed;
     };
     if (request.term > node.term && !request.transfer && node.pace.checkQuorum) {
-        const auto ticks = ticksSinceLeader(history, node, nowNs);
+        const auto ticks = ticksSinceLeader(history, state, node, nowNs);
         if (!ticks ||
             !passes(Rule::leaderLease, {request.term, request.from, node.leader, *ticks, node.pace.electionTicks}))
             return rules;
@@ -189,7 +198,7 @@ std::vector<RuleFired> predictRules(const History& history, const ClusterState& 
     switch (message.kind) {
         case MessageKind::voteRequest:
         case MessageKind::preVoteRequest:
-            return onVoteRequest(history, receiver, message, nowNs);
+            return onVoteRequest(history, state, receiver, message, nowNs);
         case MessageKind::voteGranted:
         case MessageKind::voteRefused:
             // A granted pre-vote carries the term that its receiver hopes to lead.
