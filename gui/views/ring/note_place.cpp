@@ -24,7 +24,7 @@ std::optional<QRectF> notePlace(const StageLayout& layout, const QSizeF& size, Q
                 count += touches(layout.places[a].centre, layout.places[b].centre, rect);
         return count;
     };
-    // Discs and texts between the place and what stands there.
+    // Counts the nodes and labels between a place and the note's subject.
     const auto passed = [&](const QRectF& rect) {
         const QPointF nearest = nearestPointIn(rect, near);
         return std::count_if(taken.begin(), taken.end(), [&](const QRectF& one) {

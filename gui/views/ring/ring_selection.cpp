@@ -3,7 +3,10 @@
 
 // This file holds the part of RingScene that shows the card of the selected message or entry. The card covers nothing:
 // it takes the clients' place on the board, and without a board, the ring makes room for it.
+#include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/ring_scene.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 #include <cmath>
@@ -52,7 +55,15 @@ QSizeF RingScene::updateSelection(const ViewInput& input, const RingStyle& style
     if (m_selection && !m_selection->flight && hasCaptionCards) m_selection.reset();
     if (!m_selection) return {m_overlay.width(), m_overlay.height()};
 
-    const bool isHeld = m_selection->flight && m_selection->flight->held;
+    const std::optional<observe::Flight>& flight = m_selection->flight;
+    const bool isHeld = flight && flight->held;
+    // A handout has no buttons, and a second click does nothing there.
+    if (flight && isHeld && style.buttonHeight > 0 &&
+        heldOnSameLink(*input.history, flight->message, input.now).size() > 1)
+        m_selection->card.lines.push_back(
+            {.text = QCoreApplication::translate("StageCard", "Click it again for the next one held on this link."),
+             .style = CardLine::Style::dim,
+             .dropRank = 1});
     if (isHeld ? !looks.arranged : m_selection->isDelayed && style.isPaused)
         m_selection->card.footerHeight = style.buttonHeight;
     m_overlay = {};

@@ -8,7 +8,6 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/session/models/text/say.h"
 #include "gui/views/ring/message_text.h"
-#include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/shown_flight.h"
 #include "gui/views/ring/shown_objects.h"
 
@@ -83,11 +82,6 @@ Card messageCard(const ViewInput& input, Flight flight, const observe::MessageDe
     else if (card.verdict.isEmpty())
         card.lines.push_back({endText(flight, to)});
     addChecks(card, decision);
-    if (flight.held && heldOnSameLink(*input.history, message, input.now).size() > 1)
-        card.lines.push_back(
-            {.text = QCoreApplication::translate("StageCard", "Click it again for the next one held on this link."),
-             .style = Style::dim,
-             .dropRank = kContents});
     return card;
 }
 
