@@ -57,8 +57,9 @@ base::Result<KeyPage> readKeyPage(const RangeCall& range, const KeyPageQuery& qu
 // Returns the first key of the range of all keys with this prefix, and sets its end in `options`.
 std::string beginRange(const std::string& prefix, client::RangeOptions& options);
 
-// LaterChange says whether a key, or a key below a branch, changed after a revision.
-enum class LaterChange : std::uint8_t { none, changed, unknown };
+// LaterChange says whether a key, or a key below a branch, changed after a revision. It is doubtful if the files do not
+// even prove the state at that revision.
+enum class LaterChange : std::uint8_t { none, changed, unknown, doubtful };
 
 // KeyDetail holds the parts of a row that are read only when it comes into view.
 struct KeyDetail {

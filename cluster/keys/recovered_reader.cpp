@@ -67,4 +67,73 @@ base::Result<KeyChanges> RecoveredReader::changesUpTo(std::int64_t revision) con
     return window;
 }
 
+base::Result<client::RangeResult> RecoveredReader::recoveredRange(const std::string& key,
+                                                                  const client::RangeOptions& options,
+                                                                  bool counts) const {
+    inspect::StoreHistory::KeyRange keys = m_history.find(key, false);
+    if (options.rangeEnd == std::string_view("\0", 1))
+        keys.end = m_history.find({}, true).end;
+    else if (!options.rangeEnd.empty())
+        keys.end = m_history.find(options.rangeEnd, false).begin;
+    client::RangeResult result;
+    result.header.revision = m_history.info().revision;
+    for (auto id = keys.begin; id < keys.end; ++id) {
+        const auto [put, isCertain] = m_history.stateAt(id, options.revision);
+        if (put == nullptr && isCertain) continue;
+        ++result.count;
+        if (options.countOnly) continue;
+        if (options.limit > 0 && std::ssize(result.kvs) == options.limit) {
+            result.more = true;
+            if (counts) continue;
+            result.count = kUncounted;
+            break;
+        }
+        const inspect::KeyVersion version =
+            put != nullptr ? m_history.describe(*put) : inspect::KeyVersion{.key = {}, .value = {}, .version = -1};
+        auto value = put != nullptr && !options.keysOnly ? m_history.value(*put) : std::string();
+        if (!value) return value.error();
+        result.kvs.push_back({std::string(m_history.key(id)), std::move(*value), version.createRevision,
+                              version.modRevision, version.version, version.lease});
+    }
+    return result;
+}
+
+base::Result<client::RangeResult> RecoveredReader::range(const std::string& key,
+                                                         const client::RangeOptions& options) const {
+    const bool isFiltered = options.minModRevision != 0 || options.maxModRevision != 0;
+    return isRecovered(options.revision) && !isFiltered ? recoveredRange(key, options, true)
+                                                        : m_store.range(key, options);
+}
+
+base::Result<KeyPage> RecoveredReader::page(const KeyPageQuery& query) const {
+    if (!isRecovered(query.revision)) return m_store.page(query);
+    return readKeyPage([this](const auto& key, const auto& options) { return recoveredRange(key, options, false); },
+                       query);
+}
+
+std::vector<LaterChange> RecoveredReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
+    if (!isRecovered(revision)) return m_store.changedSince(items, revision);
+    // The store may have moved on since the history was read. It has to count the branches again for that revision.
+    std::vector<KeyItem> uncounted = items;
+    for (KeyItem& item : uncounted) item.keys = kUncounted;
+    std::vector<LaterChange> changes = m_store.changedSince(uncounted, m_history.info().revision);
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        for (auto keys = m_history.find(items[i].key, items[i].branch);
+             keys.begin < keys.end && changes[i] != LaterChange::doubtful; ++keys.begin) {
+            if (!m_history.stateAt(keys.begin, revision).certain)
+                changes[i] = LaterChange::doubtful;
+            else if (std::prev(m_history.versions(keys.begin).end())->revision > revision)
+                changes[i] = LaterChange::changed;
+        }
+    }
+    return changes;
+}
+
+std::string RecoveredReader::keyChangedAt(std::int64_t revision) const {
+    if (revision > m_history.info().compactRevision) return m_store.keyChangedAt(revision);
+    for (const inspect::HistoryVersion& version : m_history.versions(m_history.find(keyPrefix(), true)))
+        if (version.revision == revision && version.exact()) return std::string(m_history.key(version.keyId));
+    return {};
+}
+
 }  // namespace raftarium::keys

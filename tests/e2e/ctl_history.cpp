@@ -8,6 +8,7 @@
 #include "cluster/keys/live_history.h"
 #include "tests/e2e/peers.h"
 #include "tests/e2e/recovery_shell.h"
+#include "tests/inspect/effect_check.h"
 #include "tests/inspect/history_check.h"
 
 #include <random>
@@ -44,12 +45,12 @@ class TestCtlHistory : public QObject {
         for (int i = 0; i < 65; ++i)
             QVERIFY(m_transactions->run({{}, {}, {client::TxnPut{"/never", std::string(1'000'000, 'x'), {}}}}).ok());
     }
-    void stopAndPurge() {
+    void stop() {
         m_etcd.reset();
         m_transactions.reset();
         m_cluster->terminate(0);
-        QVERIFY(QFile::remove(m_data + "/member/wal/0000000000000000-0000000000000000.wal"));
     }
+    void purge() const { QVERIFY(QFile::remove(m_data + "/member/wal/0000000000000000-0000000000000000.wal")); }
     static Output db(const QStringList& arguments) { return runProgram("raftariumctl", QStringList{"db"} + arguments); }
 
     // Requests may fail, as a put does if its lease was revoked.
@@ -135,7 +136,15 @@ private slots:
         const std::int64_t compacted = revision() - 30;
         QVERIFY(m_etcd->compact(compacted, true).ok());
         compareUsage(*keys::readLiveHistory(*m_etcd, {}, {}).value(), check, compacted);
-        stopAndPurge();
+        stop();
+        fixture::EffectCheck whole(check.events), purged(check.events);
+        whole.verify(m_data.toStdString());
+        QCOMPARE(std::pair(whole.complete, whole.incomplete), std::pair(whole.revisions(), std::size_t{0}));
+        purge();
+        purged.verify(m_data.toStdString());
+        qInfo("effects: %zu of the whole WAL; %zu exact and %zu inexact of the purged one", whole.complete,
+              purged.complete, purged.incomplete);
+        QVERIFY(purged.complete >= 30);
 
         const std::shared_ptr<const inspect::OfflineStore> store =
             inspect::OfflineStore::load(m_data.toStdString()).value();
@@ -163,7 +172,8 @@ private slots:
         for (const char* command :
              {"user add root:pw", "user grant-role root root", "auth enable", "--user root:pw put /other 2"})
             QCOMPARE(m_cluster->ctl(0, QString(command).split(' ')).exitCode, 0);
-        stopAndPurge();
+        stop();
+        purge();
 
         const Output plain = db({"history", m_data, "/app/a"});
         QVERIFY(plain.out.isEmpty() && plain.err.contains("--from-wal"));
@@ -187,6 +197,7 @@ private slots:
         };
         QVERIFY(filtered("key:/app/b").contains("LeaseRevoke") && !filtered("key:/app/a").contains("LeaseRevoke"));
         QVERIFY(filtered("rev:7").contains("LeaseRevoke") && filtered("rev:7").count('\n') == 2);
+        QCOMPARE(filtered(qPrintable("lease:0x" + QString::number(lease, 16))).count('\n'), 4);
         QCOMPARE(filtered("user:root type:put").count('\n'), 2);
 
         QVERIFY(db({"export", m_data, m_data + ".5", "--rev=5"}).err.contains("--base"));

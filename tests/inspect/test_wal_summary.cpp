@@ -99,7 +99,7 @@ private slots:
               "/a/ (prefix)  => 1 key, rev 5 if committed", "remove m3"})
             QVERIFY2(out.contains(QString::fromUtf8(line)), qPrintable(line + (" is not in\n" + out)));
         QVERIFY(!out.contains("hunter2") && !out.contains("topsecret") && !out.contains("HardState"));
-        QCOMPARE(resultText(WalType::put, std::nullopt, false)->english(), std::string("unknown"));
+        QCOMPARE(resultText(WalType::put, std::nullopt, RecordFate::committed)->english(), std::string("unknown"));
     }
 
     // Programs read the plain JSON, which must stay a single pass over the files.
@@ -124,6 +124,21 @@ private slots:
                  {"index:11..", "11 12"},
                  {"m3", "3 12"},
                  {"type:hardstate", "10"},
+                 {"result:overwritten", "8"},
+                 {"result:\"not enabled\"", "10"},
+                 {"result:rejected,failure", "7 10"},
+                 {"result:uncommitted", "11 12"},
+                 {"result:committed index:>8", "9 10"},
+                 {"type:put -result:applied", "8"},
+                 {"size:>400", "9"},
+                 {"size:0.4KiB-1KiB", "9"},
+                 {"field:mod_revision=2", "6 7"},
+                 {"field:ConfChange.type=ConfChangeRemoveNode", "12"},
+                 {"field:HardState.commit=10", "10"},
+                 {"field:password=hunter2", ""},
+                 {"key:/b index:6 OR type:delete OR result:overwritten", "6 8 11"},
+                 {"\"OR\"", "5"},
+                 {"hello or", "5"},
                  {"hunter2", ""},
                  {"\"-key:x\"", ""}})
             QTest::newRow(filter) << indexes;
@@ -140,8 +155,31 @@ private slots:
         for (const char* filter :
              {"term:x", "rev:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
             QVERIFY2(!WalFilter::parse(filter), filter);
+        for (const auto& [filter, start] : std::initializer_list<std::pair<const char*, const char*>>{
+                 {"OR a", "at character 1 of the filter: OR needs"},
+                 {"a OR OR b", "at character 6 of the filter: OR needs"},
+                 {"键 OR", "at character 3 of the filter: OR needs"},
+                 {"a (b OR c)", "at character 3 of the filter: parentheses"},
+                 {"a lease:xyz", "at character 3 of the filter: \"lease:\" needs"},
+                 {"a  size:big", "at character 4 of the filter: \"size:\" needs"},
+                 {"field:color=1", "at character 1 of the filter: no record has"},
+                 {"a \"b c", "at character 3 of the filter: a quote"}})
+            QVERIFY2(summaries(filter).startsWith(QString::fromUtf8(start)), qPrintable(summaries(filter)));
         QVERIFY(summaries("type:get").contains("unknown type \"get\"; use one of Entry, Put"));
         QVERIFY(summaries("color:3").contains("unknown filter \"color:\""));
+    }
+
+    void aLowercaseOrIsPointedOutOnlyIfNothingMatches() {
+        std::string advice;
+        const auto note = [&advice](const std::string& text) { advice = text; };
+        dump({.filter = "hello or", .onAdvice = note});
+        QVERIFY(advice.empty());
+        dump({.filter = "type:txn or type:auth", .onAdvice = note});
+        QVERIFY(advice.ends_with("write OR."));
+    }
+    void aConditionIsAddedToEachAlternative() {
+        QCOMPARE(WalFilter::narrowed("a  OR \"b OR c\"", "-term:2"), std::string("a -term:2 OR \"b OR c\" -term:2"));
+        QCOMPARE(WalFilter::narrowed("", "term:2"), std::string("term:2"));
     }
 
     // Each record is also checked with each of its data bytes damaged.

@@ -9,6 +9,7 @@ namespace raftarium::inspect {
 
 void WalAnnotations::add(const WalSeen& seen) {
     const WalMark mark = markOf(seen);
+    overview.add(mark);
     if (!mark.crcOk) return;
     if (mark.kind == WalRecordKind::metadata) {
         if (const auto metadata = storage::decodeWalMetadata(seen.frame.data)) {
@@ -16,21 +17,18 @@ void WalAnnotations::add(const WalSeen& seen) {
             clusterId = base::hexId(metadata->clusterId);
         }
     }
-    if (mark.kind == WalRecordKind::state) state = mark;
-    if (mark.kind != WalRecordKind::entry || mark.index == 0) return;
-    overwrites.add({mark.segment, mark.offset}, mark.index);
-    collectMemberName(seen.frame.data, names);
+    if (mark.kind == WalRecordKind::entry && mark.index != 0) collectMemberName(seen.frame.data, names);
 }
 
-AnnotatedRecord WalAnnotations::annotate(const WalRecordInfo& record) const {
+AnnotatedRecord WalAnnotations::annotate(const WalMark& mark, std::string_view data) const {
     AnnotatedRecord out;
-    out.summary = summarizeRecord(record.kind, record.dataBytes(), names);
-    if (record.kind == WalRecordKind::entry && record.crcOk) {
-        out.overwritten = overwrites.isOverwritten({record.sequence, record.offset}, record.index);
-        if (outcomes != nullptr && !out.overwritten && outcomes->termAt(record.index) == record.term)
-            out.outcome = outcomes->outcome(record.index);
-    }
-    out.result = resultText(out.summary.type, out.outcome, out.overwritten);
+    out.summary = summarizeRecord(mark.kind, data, names);
+    const RecordFate fate = fateOf(mark);
+    out.overwritten = isReplaced(fate);
+    if (mark.kind == WalRecordKind::entry && mark.crcOk && outcomes != nullptr && !out.overwritten &&
+        outcomes->termAt(mark.index) == mark.term)
+        out.outcome = outcomes->outcome(mark.index);
+    out.result = resultText(out.summary.type, out.outcome, fateWith(fate, out.outcome));
     return out;
 }
 

@@ -7,8 +7,7 @@
 
 #include "cluster/inspect/listing/wal_summary.h"
 #include "cluster/inspect/outcomes/outcome_table.h"
-#include "cluster/inspect/wal/wal_marks.h"
-#include "cluster/inspect/wal/wal_overwrites.h"
+#include "cluster/inspect/wal/wal_overview.h"
 
 #include <memory>
 #include <optional>
@@ -25,13 +24,13 @@ struct AnnotatedRecord {
 
 struct WalAnnotations {
     std::string nodeId = "0", clusterId = "0";
-    WalMark state;  // the last HardState
-    WalOverwrites overwrites;
+    WalOverview overview;
     MemberNames names;
     const OutcomeTable* outcomes = nullptr;  // null if the results are unknown
 
     void add(const WalSeen& seen);  // call it for each record, in order
-    AnnotatedRecord annotate(const WalRecordInfo& record) const;
+    RecordFate fateOf(const WalMark& mark) const { return recordFate(overview.evidenceOf(mark)); }
+    AnnotatedRecord annotate(const WalMark& mark, std::string_view data) const;
 };
 
 }  // namespace raftarium::inspect

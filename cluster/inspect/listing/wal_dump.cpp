@@ -108,6 +108,8 @@ public:
         auto done = m_options.json ? json() : m_options.raw ? raw() : m_options.summary ? summaries() : text();
         if (done) done = m_out.flush();
         if (!done) return done.error();
+        if (const auto advice = m_filter.advice(); advice && !m_hasMatch && m_options.onAdvice)
+            m_options.onAdvice(advice->english());
         return static_cast<std::size_t>(std::count_if(m_problems.begin(), m_problems.end(),
                                                       [](const WalProblem& each) { return !each.unfinished; }));
     }
@@ -130,6 +132,12 @@ private:
         return {};
     }
 
+    bool matches(const WalMark& mark, const WalSeen& seen) {
+        const bool isMatch = m_filter.matches({mark, seen.frame.data, m_log.fateOf(mark)}, m_log.names);
+        m_hasMatch = m_hasMatch || isMatch;
+        return isMatch;
+    }
+
     bool isInRange(std::uint64_t index) const { return index >= m_options.startIndex && index < m_options.endIndex; }
 
     base::Status survey() {
@@ -140,7 +148,7 @@ private:
     }
 
     // Plain JSON needs neither names nor results, so it streams in one pass.
-    base::Status records(const std::function<base::Status(const WalRecordInfo&)>& show) {
+    base::Status records(const std::function<base::Status(const WalRecordInfo&, const WalMark&)>& show) {
         if (!m_options.json || m_options.summary || !m_filter.empty()) {
             if (auto surveyed = survey(); !surveyed) return surveyed;
         }
@@ -149,7 +157,7 @@ private:
             if (const auto outcomes = m_filter.outcomes()) m_log.outcomes = *outcomes;
         return walk([&](const WalSeen& seen) -> base::Result<WalNext> {
             const WalMark mark = markOf(seen);
-            if (!m_filter.matches(mark, seen.frame.data, m_log.names)) return WalNext::goOn;
+            if (!matches(mark, seen)) return WalNext::goOn;
             if (mark.kind == WalRecordKind::entry) {
                 if (!isInRange(mark.index)) return WalNext::goOn;
                 if (!m_options.entryTypes.empty() && !entryLine(seen.frame.data).isOneOf(m_options.entryTypes))
@@ -157,7 +165,7 @@ private:
             }
             const auto record = readSeen(seen);
             if (!record) return record.error();
-            if (auto shown = show(*record); !shown) return shown.error();
+            if (auto shown = show(*record, mark); !shown) return shown.error();
             return WalNext::goOn;
         });
     }
@@ -169,16 +177,17 @@ private:
     }
 
     base::Status raw() {
-        auto shown = records(
-            [this](const WalRecordInfo& record) { return m_out.add(rawLine(record, m_log.annotate(record)) + '\n'); });
+        auto shown = records([this](const WalRecordInfo& record, const WalMark& mark) {
+            return m_out.add(rawLine(record, m_log.annotate(mark, record.dataBytes())) + '\n');
+        });
         return shown ? problems() : shown;
     }
 
     base::Status summaries() {
         if (auto begun = m_out.add(kSummaryHeading); !begun) return begun;
-        auto shown = records([this](const WalRecordInfo& record) -> base::Status {
+        auto shown = records([this](const WalRecordInfo& record, const WalMark& mark) -> base::Status {
             if (record.kind == WalRecordKind::state && !m_filter.requests(WalType::hardState)) return {};
-            return m_out.add(summaryLine(record, m_log.annotate(record)) + '\n');
+            return m_out.add(summaryLine(record, m_log.annotate(mark, record.dataBytes())) + '\n');
         });
         return shown ? problems() : shown;
     }
@@ -196,9 +205,9 @@ private:
         if (auto begun = m_out.add("{\n  \"directory\": " + text(m_source.name) + ",\n  \"records\": ["); !begun)
             return begun;
         bool first = true;
-        auto shown = records([&](const WalRecordInfo& record) {
+        auto shown = records([&](const WalRecordInfo& record, const WalMark& mark) {
             nlohmann::json json = recordJson(record);
-            if (m_options.summary) addSummaryJson(record, m_log.annotate(record), json);
+            if (m_options.summary) addSummaryJson(record, m_log.annotate(mark, record.dataBytes()), json);
             return m_out.add(inList(json, std::exchange(first, false)));
         });
         if (!shown) return shown;
@@ -216,10 +225,12 @@ private:
         if (auto begun = m_out.add("Snapshot:\n" + snapshotText(m_source.snapshots) + start); !begun) return begun;
         if (auto surveyed = survey(); !surveyed) return surveyed;
         const WalAnnotations& log = m_log;
-        if (auto said = m_out.add("WAL metadata:\nnodeID=" + log.nodeId + " clusterID=" + log.clusterId + " term=" +
-                                  std::to_string(log.state.term) + " commitIndex=" + std::to_string(log.state.index) +
-                                  " vote=" + base::hexId(log.state.vote) + "\nWAL entries:\nlastIndex=" +
-                                  std::to_string(log.overwrites.lastIndex()) + "\nterm\t     index\ttype\tdata\n");
+        const WalMark& state = log.overview.hardState();
+        if (auto said = m_out.add("WAL metadata:\nnodeID=" + log.nodeId + " clusterID=" + log.clusterId +
+                                  " term=" + std::to_string(state.term) +
+                                  " commitIndex=" + std::to_string(state.index) + " vote=" + base::hexId(state.vote) +
+                                  "\nWAL entries:\nlastIndex=" + std::to_string(log.overview.lastIndex()) +
+                                  "\nterm\t     index\ttype\tdata\n");
             !said)
             return said;
         std::size_t count = 0;
@@ -239,8 +250,7 @@ private:
                 // The log may have grown meanwhile.
                 if (place >= WalOverwrites::Place{m_end.sequence, m_end.offset}) return WalNext::stop;
                 if (mark.kind != WalRecordKind::entry || !mark.crcOk || mark.index == 0 ||
-                    m_log.overwrites.isOverwritten(place, mark.index) ||
-                    !m_filter.matches(mark, seen.frame.data, m_log.names) || !isInRange(mark.index))
+                    m_log.overview.isOverwritten(mark) || !matches(mark, seen) || !isInRange(mark.index))
                     return WalNext::goOn;
                 const EntryLine line = entryLine(seen.frame.data);
                 if (!line.isOneOf(m_options.entryTypes)) return WalNext::goOn;
@@ -259,6 +269,7 @@ private:
     DumpOutput m_out;
     std::vector<WalProblem> m_problems;
     WalPosition m_end;
+    bool m_hasMatch = false;
 };
 
 }  // namespace

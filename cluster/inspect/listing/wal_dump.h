@@ -27,6 +27,7 @@ struct WalDumpOptions {
     std::string walDir = {};              // where the log is, if not in the data directory
     std::string filter = {};              // see wal_filter.h
     bool summary = false;                 // print summaries and results; in JSON, add them to each record
+    std::function<void(const std::string&)> onAdvice = {};  // nothing matches, and the filter looks mistyped
 };
 
 // Takes the dump in pieces of some ten kilobytes, the first after the first line. An error of its own ends the dump.

@@ -134,14 +134,26 @@ WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const Memb
             std::string(userOfEntry(data))};
 }
 
-std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, bool overwritten) {
-    if (overwritten) return styled(TextStyle::bad, base::Text{RAFTARIUM_TEXT("Wal", "overwritten"), {}});
+bool canChangeKeys(WalType type) {
+    return type == WalType::put || type == WalType::txn || type == WalType::deleteRange || type == WalType::leaseRevoke;
+}
+
+RecordFate fateWith(RecordFate fate, const std::optional<EntryOutcome>& outcome) {
+    const bool isApplied = outcome && outcome->origin == ChangeOrigin::database;
+    return fate == RecordFate::open && isApplied ? RecordFate::committed : fate;
+}
+
+std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, RecordFate fate) {
+    if (fate == RecordFate::lost) return styled(TextStyle::bad, base::Text{RAFTARIUM_TEXT("Wal", "lost"), {}});
+    if (fate == RecordFate::overwritten)
+        return styled(TextStyle::bad, base::Text{RAFTARIUM_TEXT("Wal", "overwritten"), {}});
+    if (fate == RecordFate::overwrittenHere) return base::Text{RAFTARIUM_TEXT("Wal", "overwritten here"), {}};
+    if (fate == RecordFate::writtenAgain) return base::Text{RAFTARIUM_TEXT("Wal", "written again later"), {}};
     if (outcome && !outcome->error.empty()) {
         constexpr std::string_view kPrefix = "etcdserver: ";
         return styled(TextStyle::bad, outcome->error.substr(outcome->error.starts_with(kPrefix) ? kPrefix.size() : 0));
     }
-    if (type != WalType::put && type != WalType::txn && type != WalType::deleteRange && type != WalType::leaseRevoke)
-        return std::nullopt;
+    if (!canChangeKeys(type)) return std::nullopt;
     if (!outcome) return base::Text{RAFTARIUM_TEXT("Wal", "unknown"), {}};
     base::Text text = effectText(*outcome);
     if (outcome->deletedKeys == 1) text = {RAFTARIUM_TEXT("Wal", "1 key, {0}"), {text}};
@@ -150,7 +162,7 @@ std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutc
         text = untranslated("{0}, {1}", {styled(TextStyle::good, "success"), text});
     if (outcome->branch == TxnBranch::failure)
         text = untranslated("{0}, {1}", {styled(TextStyle::name, "failure"), text});
-    if (outcome->origin != ChangeOrigin::walBeyondCommit) return text;
+    if (fate == RecordFate::committed) return text;
     return base::Text{RAFTARIUM_TEXT("Wal", "{0} if committed"), {text}};
 }
 

@@ -8,6 +8,7 @@
 #include "cluster/base/text.h"
 #include "cluster/inspect/listing/wal_field_text.h"
 #include "cluster/inspect/offline_values.h"
+#include "cluster/inspect/wal/record_fate.h"
 #include "cluster/inspect/wal/wal_request.h"
 #include "cluster/inspect/wal/wal_values.h"
 
@@ -46,8 +47,11 @@ WalType walTypeOf(WalRecordKind kind, std::string_view data);
 std::string_view userOfEntry(std::string_view data);
 WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const MemberNames& names);
 
-// Returns "rev 5", "rev 5–7", "success, rev 4", "2 keys, rev 6", an error, "overwritten" or "unknown". Returns nullopt
-// for a record that has no result worth showing, such as a HardState.
-std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, bool overwritten);
+bool canChangeKeys(WalType type);
+// Returns `fate`, unless the outcome shows that the database has applied an entry which the WAL leaves open.
+RecordFate fateWith(RecordFate fate, const std::optional<EntryOutcome>& outcome);
+// Returns "rev 5", "rev 5–7", "success, rev 4", "2 keys, rev 6", "rev 7 if committed", an error, "lost", "overwritten"
+// or "unknown". Returns nullopt for a record that has no result worth showing, such as a HardState.
+std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, RecordFate fate);
 
 }  // namespace raftarium::inspect

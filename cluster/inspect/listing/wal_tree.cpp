@@ -4,7 +4,7 @@
 #include "cluster/inspect/listing/wal_tree.h"
 
 #include "cluster/base/byte_text.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/base/coding.h"
 #include "cluster/base/protobuf_fields.h"
 #include "cluster/inspect/listing/secret_fields.h"
 #include "cluster/inspect/listing/styled_text.h"
@@ -40,21 +40,11 @@ Text proposer(std::uint64_t request, const MemberNames& names) {
 }
 
 void describeNumber(const FieldDescriptor* field, std::uint64_t number, const MemberNames& names, WalNode& node) {
-    const auto type = field ? field->cpp_type() : FieldDescriptor::CPPTYPE_UINT64;
-    const auto asSigned = static_cast<std::int64_t>(number);
-    const bool member = field && isOneOf(field->name(), {"vote", "NodeID", "node_id", "memberID", "member_ID", "voters",
-                                                         "learners", "voters_outgoing", "learners_next"});
-    const bool id = field && isOneOf(field->name(), {"ID", "id", "lease", "ClusterID"});
-    if (type == FieldDescriptor::CPPTYPE_BOOL)
-        node.fullValue = number != 0 ? "true" : "false";
-    else if (type == FieldDescriptor::CPPTYPE_INT64 || type == FieldDescriptor::CPPTYPE_INT32)
-        node.fullValue = id ? base::leaseIdText(asSigned) : std::to_string(asSigned);
-    else
-        node.fullValue = member || id ? base::hexId(number) : std::to_string(number);
+    node.fullValue = numberText(field, number);
     node.value = styled(TextStyle::code, node.fullValue);
-    if (member && names.contains(number))
+    if (field && isMemberId(*field) && names.contains(number))
         node.value = untranslated("{0} {1}", {memberText(number, names), styled(TextStyle::prose, node.fullValue)});
-    if (type != FieldDescriptor::CPPTYPE_ENUM) return;
+    if (!field || field->cpp_type() != FieldDescriptor::CPPTYPE_ENUM) return;
     if (const auto* named = field->enum_type()->FindValueByNumber(static_cast<int>(number)))
         node.value = untranslated("{0} {1}", {number, styled(TextStyle::prose, named->name())});
 }
@@ -62,7 +52,10 @@ void describeNumber(const FieldDescriptor* field, std::uint64_t number, const Me
 class RecordDecoder {
 public:
     RecordDecoder(const WalRecordInfo& record, const MemberNames& names, WalTreeBuilder& builder)
-        : m_record(record), m_names(names), m_builder(builder), m_entryData(entryDataType(record)) {}
+        : m_record(record),
+          m_names(names),
+          m_builder(builder),
+          m_entryData(entryDataType(record.kind, record.dataBytes())) {}
 
     void addRecord() {
         addFrame();
@@ -109,7 +102,7 @@ private:
             node.value = styled(TextStyle::code, node.fullValue);
             node.role = WalNode::Role::crc;
         }
-        const Descriptor* type = read.number() == 3 ? recordDataType(m_record) : nullptr;
+        const Descriptor* type = read.number() == 3 ? recordDataType(m_record.kind) : nullptr;
         if (type) node.name = type->name();
         node.heading = type != nullptr;
         if (type) node.layer = WalLayer::entry;
@@ -134,7 +127,7 @@ private:
 
     void addField(int parent, WalNode node, const base::FieldReader& read, const FieldDescriptor* field) {
         node.name = field ? field->name() : std::to_string(read.number());
-        if (field) node.schemaName = field->containing_type()->name() + '.' + field->name();
+        if (field) node.schemaName = schemaNameOf(*field);
         const bool nests = field && read.isBytes() && m_builder.node(parent).depth < kDepthMax;
         if (const Descriptor* type = nests ? nestedType(*field, m_entryData) : nullptr) {
             nameMessage(parent, *type, read.bytes(), node);

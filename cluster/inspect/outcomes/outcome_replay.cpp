@@ -59,6 +59,7 @@ struct OutcomeReplay::State {
     std::unique_ptr<ReplayedStore> empty;
     ReplayedStore* store = nullptr;
     bool ended = false;  // the table says why no more entries can be applied
+    bool mayReplayAll = true;
     WalPosition next;
     raft::Index lastIndex = 0;  // of the log at `next`
 };
@@ -199,7 +200,8 @@ base::Status OutcomeReplay::State::start(const OfflineStore* given, const Progre
     const auto files = findMemberFiles(directory);
     const bool isMember = files && std::filesystem::equivalent(files->walDirectory, directory, error);
     if (given != nullptr && given->info().incomplete) given = nullptr;
-    const bool replaysAll = startsFromEmptyStore(log) && (given == nullptr || given->info().consistentIndex > 0);
+    const bool replaysAll =
+        mayReplayAll && startsFromEmptyStore(log) && (given == nullptr || given->info().consistentIndex > 0);
     // A running member's database is expensive to copy, so its replay is not checked.
     if (replaysAll && (!isMember || files->inUse))
         return replayFromEmptyStore(log, isMember && files->database.ends_with(".lmdb"), progress);
@@ -277,14 +279,11 @@ base::Status OutcomeReplay::readOnce(const OfflineStore* store, const ProgressCa
     return status;
 }
 
-base::Status OutcomeReplay::copyFrom(const OfflineStore& store, base::Text whyNoEarlier,
-                                     const ProgressCallback& progress) {
-    const OfflineInfo info = store.info();
-    const auto log = MemberLog::read(m_state->directory, info.consistentIndex, progress);
-    if (!log) return log.error();
-    m_state->table->restart(info.consistentIndex + 1, info.databaseRevision, std::move(whyNoEarlier));
-    m_state->addReplayed(store, *log);
-    return {};
+base::Status OutcomeReplay::infer(const OfflineStore& store, const ProgressCallback& progress) {
+    m_state->mayReplayAll = false;
+    base::Status status = readOnce(&store, progress);
+    m_state->mayReplayAll = true;
+    return status;
 }
 
 }  // namespace raftarium::inspect

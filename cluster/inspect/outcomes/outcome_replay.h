@@ -24,8 +24,9 @@ public:
     base::Status catchUp(const ProgressCallback& progress);
     // Reads the whole log, and keeps no store in memory. Pass the member's store if it is loaded.
     base::Status readOnce(const OfflineStore* store, const ProgressCallback& progress);
-    // Copies only the outcomes of the entries that `store` has replayed, which is quick even for a large store.
-    base::Status copyFrom(const OfflineStore& store, base::Text whyNoEarlier, const ProgressCallback& progress);
+    // Like readOnce(), but infers what the database had applied instead of replaying it, which would take a second
+    // store in memory. Outcomes before the last compaction may then be less exact.
+    base::Status infer(const OfflineStore& store, const ProgressCallback& progress);
 
     static bool hasFirstSegment(const std::string& directory);  // reads only file names
 

@@ -25,6 +25,7 @@ void OutcomeTable::append(const EntryOutcome& outcome, std::uint64_t term) {
     m_rows.push_back({outcome.revision, spread > 0 ? spread : outcome.deletedKeys, error, outcome.branch,
                       outcome.changedKeys, outcome.mayChangeKeys, outcome.mayBeRejected, spread > 0});
     m_coverage.hasRevisions = outcome.hasRevisionLimit();
+    if (outcome.mayChangeKeys || (outcome.changedKeys && spread > 0)) m_coverage.isExact = false;
     ++m_coverage.lastIndex;
     if (m_termStarts.empty() || m_termStarts.rbegin()->second != term) m_termStarts[m_coverage.lastIndex] = term;
 }

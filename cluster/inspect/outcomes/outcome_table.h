@@ -26,6 +26,7 @@ public:
         std::int64_t startRevision = 0;               // of the store before the first entry
         std::optional<base::Text> whyNoEarlier, whyNoLater;
         bool hasRevisions = true;  // false if nothing bounds them
+        bool isExact = true;       // no entry leaves open which revision it created
     };
 
     // Empties the table. The next entry is `firstIndex`.

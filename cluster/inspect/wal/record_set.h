@@ -22,6 +22,14 @@ public:
         m_count += included ? 1 : 0;
         ++m_size;
     }
+    // Forgets the records from this one on.
+    void truncate(std::size_t record) {
+        if (record >= m_size) return;
+        m_count = countBefore(record);
+        m_size = record;
+        m_words.resize((record + 63) / 64);
+        if (record % 64 != 0) m_words.back().bits &= (std::uint64_t{1} << record % 64) - 1;
+    }
 
     std::size_t size() const { return m_size; }    // of the WAL so far
     std::size_t count() const { return m_count; }  // of the subset

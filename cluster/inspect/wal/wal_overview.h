@@ -5,6 +5,7 @@
 // and the record of each entry. Damaged records don't count, because their numbers may be wrong.
 #pragma once
 
+#include "cluster/inspect/wal/record_fate.h"
 #include "cluster/inspect/wal/record_set.h"
 #include "cluster/inspect/wal/wal_marks.h"
 #include "cluster/inspect/wal/wal_overwrites.h"
@@ -33,6 +34,12 @@ public:
     std::uint64_t firstIndex() const { return m_firstIndex; }                   // 0 if there are no entries
     std::uint64_t lastIndex() const { return m_overwrites.lastIndex(); }
     bool isOverwritten(const WalMark& mark) const;
+    WalEvidence evidenceOf(const WalMark& mark) const;
+    // Returns the term of the final log's entry, or 0 if it has none or a leader's snapshot has taken its place.
+    std::uint64_t termAt(std::uint64_t index) const;
+    bool isInSnapshot(std::uint64_t index) const;  // the log has only a snapshot for this index
+    // Returns the first record after `record` that ends the log before `index`.
+    std::optional<std::size_t> overwriterOf(std::size_t record, std::uint64_t index) const;
     // Returns the newest record with this index, and with this term unless it is 0.
     std::optional<std::size_t> recordOfEntry(std::uint64_t index, std::uint64_t term) const;
 
@@ -43,6 +50,15 @@ private:
         std::uint64_t firstIndex = 0, term = 0;
     };
 
+    // A snapshot from the leader has replaced the log. Its entries after `commit` may differ from the cluster's.
+    struct Gap {
+        WalOverwrites::Place place;
+        std::uint64_t commit = 0, snapshotIndex = 0, snapshotTerm = 0;
+    };
+
+    const Run* newestRunWith(std::uint64_t index, std::uint64_t term) const;
+
+    std::vector<Gap> m_gaps;
     std::vector<Landmark> m_terms, m_snapshots;
     std::vector<Run> m_runs;
     RecordSet m_entries, m_withoutHardStates;

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These functions keep the named clients, and find out from the nodes' events what became of their requests.
+#include "cluster/observe/entry_fate.h"
 #include "cluster/observe/kind_set.h"
 #include "cluster/observe/reduce/reducers.h"
 #include "cluster/observe/storage/store_model.h"
@@ -63,15 +64,6 @@ bool isEntryOf(const ClusterState& state, const ClientStatus& client, NodeId app
            isNewEntry(state, appendedBy, entry);
 }
 
-EntryFate fateOf(const ClusterState& state, const ClientFindings& write, const LogView& log) {
-    const LogEntry* const own = log.find(write.entryIndex);
-    if (own != nullptr && own->term == write.entryTerm && own->index <= log.commitIndex) return EntryFate::committed;
-    if (write.fate != EntryFate::superseded && !log.rulesOut(write.entryIndex, write.entryTerm)) return EntryFate::open;
-    const NodeState* author = state.node(write.appendedBy);
-    const LogEntry* kept = author == nullptr ? nullptr : author->log.find(write.entryIndex);
-    return kept != nullptr && kept->term == write.entryTerm ? EntryFate::superseded : EntryFate::overwritten;
-}
-
 // A lock's client grants itself a lease, and then creates the key in a transaction.
 bool isStepOfLock(const ClientStatus& client, const Operation& operation) {
     if (client.verb != ClientVerb::lock || client.operation.lease == 0) return false;
@@ -108,7 +100,14 @@ void followWrite(const ClusterState& state, ClientStatus& client, const NodeStat
     const ClientFindings& write = client.findings;
     if (write.entryIndex != 0) {
         if (write.fate == EntryFate::committed || write.fate == EntryFate::overwritten) return;
-        client.findings.fate = fateOf(state, write, node.log);
+        const auto fate = fateOf(state, write.entryIndex, write.entryTerm, write.appendedBy);
+        // The log that ruled the entry out may have been trimmed since.
+        if (fate.value_or(EntryFate::open) != EntryFate::open)
+            client.findings.fate = *fate;
+        else if (const NodeState* author = state.node(write.appendedBy);
+                 write.fate == EntryFate::superseded &&
+                 (author == nullptr || author->log.termAt(write.entryIndex) != write.entryTerm))
+            client.findings.fate = EntryFate::overwritten;
         return;
     }
     const auto* appended = std::get_if<LogAppended>(&event.kind);

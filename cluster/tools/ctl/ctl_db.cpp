@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/history/doubt_text.h"
+#include "cluster/inspect/history/revision_doubts.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/values/decoded_value.h"
 #include "cluster/tools/ctl/db_command.h"
@@ -152,18 +153,13 @@ base::Status getFromHistory(const base::Result<LoadedHistory>& loaded, const Arg
     const std::int64_t revision = arguments.revision > 0 ? arguments.revision : history.info().revision;
     if (auto known = history.checkRevision(revision); !known) return known;
     const inspect::HistoryInfo& coverage = history.info();
-    const bool stored = revision >= coverage.compactRevision ||
-                        (revision >= coverage.backupFrom && revision <= coverage.backupRevision);
-    const auto gaps = stored ? std::vector<base::Text>()
-                             : inspect::whyIncomplete(history, arguments.key, revision, coverage.compactRevision);
+    const auto [unknown, gaps] = inspect::doubtsAtRevision(history, arguments.key, arguments.prefix, revision);
     const auto keys = history.find(arguments.key, arguments.prefix);
-    std::size_t unknown = 0;
-    for (auto id = keys.begin; id < keys.end; ++id) unknown += history.stateAt(id, revision).certain ? 0 : 1;
     if (unknown > 0)
         printNote("Warning: keys with an uncertain or unknown value at revision " + std::to_string(revision) + ": " +
                   std::to_string(unknown));
-    const bool mayLackKeys = !gaps.empty() && (arguments.prefix || keys.begin == keys.end);
-    for (std::size_t i = 0; mayLackKeys && i < gaps.size(); ++i) printNote("Warning: " + gaps[i].english());
+    const bool mayLackKeys = !gaps.empty();
+    for (const base::Text& gap : gaps) printNote("Warning: " + gap.english());
 
     inspect::OfflineInfo info = loaded->store->info();
     info.incomplete = info.incomplete || unknown > 0 || mayLackKeys;

@@ -12,6 +12,7 @@
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
+#include "cluster/tools/ctl/db_command.h"
 
 namespace raftarium::tools {
 namespace {
@@ -90,7 +91,8 @@ void addWalCommands(Commands& commands) {
     dump->add_flag("--summary", options->summary,
                    "Print each record's summary and result; this replays the log in memory first");
     dump->add_option("--filter", options->filter,
-                     "Print only matching records, such as 'type:txn index:10-20 -key:/a'");
+                     "Print only matching records, such as 'type:txn -key:/a OR result:denied'. The conditions are "
+                     "text, key:, type:, result:, user:, lease:, rev:, term:, index:, size: and field:NAME=VALUE");
     dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
     dump->add_option("--end-index", options->endIndex, "Stop before the entry with this index");
     dump->add_option("--entry-type", *types, "Print only entries of these types, such as IRRPut,ConfigChange");
@@ -101,6 +103,7 @@ void addWalCommands(Commands& commands) {
             return usage("wal dump supports only text output and -w json");
         if (path->empty() && options->walDir.empty()) return usage(commands.needsOf(dump));
         options->json = *format == Format::json;
+        options->onAdvice = [](const std::string& advice) { db::printNote("Note: no record matches. " + advice); };
         options->entryTypes = splitList(*types);
         const auto damaged =
             inspect::dumpWal(*path, *options, [](std::string_view piece) { return print(std::string(piece)); });
