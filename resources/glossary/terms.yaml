@@ -401,6 +401,21 @@
     zh_CN: "预写日志里的一条，可以是条目、硬状态，或者快照的位置。每条记录都有校验和，损坏了就能发现。"
   see: [wal, segment]
   lesson: write-ahead-log
+- id: frame
+  name: {en: "WAL frame", zh_CN: "帧头"}
+  also: ["Frame"]
+  says:
+    en: "The eight bytes before each WAL record that say how long the record is, so that a reader can find the next one."
+    zh_CN: "每条 WAL 记录之前的 8 个字节，说明这条记录有多长，读取时据此找到下一条记录。"
+  see: [record, wal]
+  lesson: write-ahead-log
+- id: internal-raft-request
+  name: {en: "InternalRaftRequest", zh_CN: "InternalRaftRequest"}
+  says:
+    en: "etcd’s wrapper for a request in the Raft log. It holds one request, such as a put, and a header that says who sent it."
+    zh_CN: "etcd 对 Raft 日志中的请求所做的封装，包含一个请求（例如 put），以及说明发送者的请求头。"
+  see: [entry, record]
+  lesson: write-ahead-log
 - id: segment
   name: {en: "segment", zh_CN: "段"}
   also: ["segments"]

@@ -2609,6 +2609,29 @@
     </message>
 </context>
 <context>
+    <name>ComparisonLine</name>
+    <message>
+        <source>Comparison of the nodes’ WALs</source>
+        <translation>各节点 WAL 的对比</translation>
+    </message>
+    <message>
+        <source>Index %1 in each WAL</source>
+        <translation>各 WAL 中的索引 %1</translation>
+    </message>
+    <message>
+        <source>Select an entry to compare the nodes’ WALs.</source>
+        <translation>选择一个条目，对比各节点的 WAL。</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>Show this index in %1’s WAL</source>
+        <translation>在 %1 的 WAL 中查看这个索引</translation>
+    </message>
+</context>
+<context>
     <name>Connect</name>
     <message>
         <source>enter between 1 and {0} client URLs</source>
@@ -5108,6 +5131,133 @@
     </message>
 </context>
 <context>
+    <name>Effect</name>
+    <message>
+        <source>an unknown value</source>
+        <translation>未知的值</translation>
+    </message>
+    <message>
+        <source>set to {0}</source>
+        <translation>设为 {0}</translation>
+    </message>
+    <message>
+        <source>created as {0}</source>
+        <translation>新建，值为 {0}</translation>
+    </message>
+    <message>
+        <source>changed from {0} to {1}</source>
+        <translation>从 {0} 改为 {1}</translation>
+    </message>
+    <message>
+        <source>deleted, was {0}</source>
+        <translation>已删除，原为 {0}</translation>
+    </message>
+    <message>
+        <source>possibly {0}</source>
+        <translation>可能：{0}</translation>
+    </message>
+    <message>
+        <source>It only reads, so it changes no keys.</source>
+        <translation>它只是读取，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It discards old versions of all keys. Current values stay as they are.</source>
+        <translation>它丢弃所有键的旧版本。当前的值保持不变。</translation>
+    </message>
+    <message>
+        <source>It creates a lease, and changes no keys. Later puts can attach keys to it.</source>
+        <translation>它创建一个租约，不改变任何键。之后的写入可以把键绑定到这个租约。</translation>
+    </message>
+    <message>
+        <source>It saves the remaining time of leases, and changes no keys.</source>
+        <translation>它保存租约的剩余时间，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It raises, disarms or lists alarms, and changes no keys.</source>
+        <translation>它触发、解除或列出告警，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It concerns only users, roles and logins, so it changes no keys.</source>
+        <translation>它只涉及用户、角色和登录，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It changes the cluster’s membership, and no keys.</source>
+        <translation>它改变集群的成员配置，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It records a member’s name and client URLs, and changes no keys.</source>
+        <translation>它记录成员的名称和客户端 URL，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It records the version of etcd that the cluster uses, and changes no keys.</source>
+        <translation>它记录集群使用的 etcd 版本，不改变任何键。</translation>
+    </message>
+    <message>
+        <source>It changes no keys. A new leader appends an empty entry, because committing an entry of its own term also commits all earlier ones.</source>
+        <translation>它不改变任何键。新领导者会追加一个空条目，因为提交本任期的条目时，之前的所有条目也会随之提交。</translation>
+    </message>
+    <message>
+        <source>It belongs to etcd’s old v2 API, so it changes no v3 keys.</source>
+        <translation>它属于 etcd 旧的 v2 API，不改变任何 v3 键。</translation>
+    </message>
+    <message>
+        <source>Its request cannot be decoded, so its effect is unknown.</source>
+        <translation>无法解码其中的请求，所以效果未知。</translation>
+    </message>
+    <message>
+        <source>No key matches, so it deletes nothing and creates no revision.</source>
+        <translation>没有匹配的键，所以它什么也不删除，也不产生修订版本。</translation>
+    </message>
+    <message>
+        <source>The lease has no keys, so revoking it creates no revision.</source>
+        <translation>这个租约上没有键，所以撤销它不产生修订版本。</translation>
+    </message>
+    <message>
+        <source>It changes no keys, so it creates no revision.</source>
+        <translation>它不改变任何键，所以不产生修订版本。</translation>
+    </message>
+    <message>
+        <source>The files do not show whether it changes any keys.</source>
+        <translation>从文件中看不出它是否改变了键。</translation>
+    </message>
+    <message>
+        <source>It changes no keys. The files do not show whether it was rejected.</source>
+        <translation>它不改变任何键。从文件中看不出它是否被拒绝。</translation>
+    </message>
+    <message>
+        <source>It creates a revision, but the files do not show which one.</source>
+        <translation>它产生一个修订版本，但从文件中看不出是哪一个。</translation>
+    </message>
+    <message>
+        <source>It creates revision {0}.</source>
+        <translation>它产生修订版本 {0}。</translation>
+    </message>
+    <message>
+        <source>It creates one of the revisions {0} to {1}.</source>
+        <translation>它产生修订版本 {0} 到 {1} 中的一个。</translation>
+    </message>
+    <message>
+        <source>The lease expired or was revoked, which deletes its keys. {0}</source>
+        <translation>租约已过期或被撤销，它的键随之删除。{0}</translation>
+    </message>
+    <message>
+        <source>It changes nothing, because every node rejects it with “{0}”. etcd logs a request first, and checks it only when it is applied.</source>
+        <translation>它不产生任何改变，因为每个节点都以“{0}”拒绝了它。etcd 先把请求写入日志，到应用时才检查。</translation>
+    </message>
+    <message>
+        <source>Its effect is unknown.</source>
+        <translation>它的效果未知。</translation>
+    </message>
+    <message>
+        <source>All comparisons hold, so the success branch runs. {0}</source>
+        <translation>所有比较都成立，所以执行 success 分支。{0}</translation>
+    </message>
+    <message>
+        <source>A comparison fails, so the failure branch runs. {0}</source>
+        <translation>有比较不成立，所以执行 failure 分支。{0}</translation>
+    </message>
+</context>
+<context>
     <name>EngineRows</name>
     <message>
         <source>Engine</source>
@@ -5151,6 +5301,13 @@
     <message>
         <source>Show what caused this entry in the event feed</source>
         <translation>在“发生了什么”中逐层列出它的原因</translation>
+    </message>
+</context>
+<context>
+    <name>Envelopes</name>
+    <message>
+        <source>The record’s nested envelopes</source>
+        <translation>记录的各层封装</translation>
     </message>
 </context>
 <context>
@@ -5208,6 +5365,33 @@
     <message>
         <source>This file looks like a submission. Choose another name.</source>
         <translation>此文件可能是学生提交的作业。请换一个文件名。</translation>
+    </message>
+</context>
+<context>
+    <name>ExplanationPane</name>
+    <message>
+        <source>What this entry did</source>
+        <translation>这个条目做了什么</translation>
+    </message>
+    <message>
+        <source>Show this key’s history</source>
+        <translation>查看这个键的历史</translation>
+    </message>
+    <message>
+        <source>Show more (%L1 left)</source>
+        <translation>显示更多（还有 %L1 个）</translation>
+    </message>
+    <message>
+        <source>%L1 more are listed under Changes in the Keys workspace.</source>
+        <translation>其余 %L1 个可在“键”工作区的“变更”中查看。</translation>
+    </message>
+    <message>
+        <source>Go to record %1</source>
+        <translation>转到记录 %1</translation>
+    </message>
+    <message>
+        <source>Show that moment on the stage</source>
+        <translation>在舞台上查看那一刻</translation>
     </message>
 </context>
 <context>
@@ -5477,6 +5661,49 @@
     <message>
         <source>The log, messages, election timer and Raft rules are hidden because a client cannot see them.</source>
         <translation>客户端看不到日志、消息、选举计时器和 Raft 规则，因此不显示它们。</translation>
+    </message>
+</context>
+<context>
+    <name>Fate</name>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Overwritten by a later leader.</source>
+        <translation>已被后来的领导者覆盖。</translation>
+    </message>
+    <message>
+        <source>Overwritten here, but another node’s copy is committed.</source>
+        <translation>在本节点已被覆盖，但其他节点上的副本已提交。</translation>
+    </message>
+    <message>
+        <source>Overwritten here. Nothing is committed in its place yet.</source>
+        <translation>在本节点已被覆盖。这个位置上还没有条目被提交。</translation>
+    </message>
+    <message>
+        <source>Written again later.</source>
+        <translation>后来又写入了一次。</translation>
+    </message>
+    <message>
+        <source>This WAL does not show whether it was committed.</source>
+        <translation>从这份 WAL 看不出它是否已提交。</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Lost: the cluster has committed a log without it</source>
+        <translation>已丢失：集群提交的日志中没有它</translation>
+    </message>
+    <message>
+        <source>Overwritten: the cluster has committed a log without it</source>
+        <translation>已被覆盖：集群提交的日志中没有它</translation>
+    </message>
+    <message>
+        <source>Not committed yet</source>
+        <translation>尚未提交</translation>
     </message>
 </context>
 <context>
@@ -6039,6 +6266,29 @@
     </message>
 </context>
 <context>
+    <name>FieldMenu</name>
+    <message>
+        <source>Filter by %1</source>
+        <translation>按 %1 筛选</translation>
+    </message>
+    <message>
+        <source>Filter by this field</source>
+        <translation>按这个字段筛选</translation>
+    </message>
+    <message>
+        <source>No filter condition fits this field.</source>
+        <translation>没有适用于这个字段的筛选条件。</translation>
+    </message>
+    <message>
+        <source>Add to the current filter</source>
+        <translation>加入当前筛选条件</translation>
+    </message>
+    <message>
+        <source>Hide such records</source>
+        <translation>隐藏这类记录</translation>
+    </message>
+</context>
+<context>
     <name>FieldPane</name>
     <message>
         <source>No record is selected</source>
@@ -6333,8 +6583,8 @@
         <translation>条目索引</translation>
     </message>
     <message>
-        <source>Filter: text, key:, type:, user:, rev:, term:, index:, -exclude</source>
-        <translation>筛选：文本、key:、type:、user:、rev:、term:、index:、-排除</translation>
+        <source>Filter: key: type: result: lease: OR</source>
+        <translation>筛选：key: type: result: lease: OR</translation>
     </message>
 </context>
 <context>
@@ -7843,12 +8093,16 @@
         <translation>写入</translation>
     </message>
     <message>
-        <source>Changes may still find them in the WAL.</source>
-        <translation>“变更”页也许还能从 WAL 中找到它们。</translation>
-    </message>
-    <message>
         <source>Click “New key…”, or run etcdctl put in a terminal.</source>
         <translation>点击“新建键…”，或在终端中运行 etcdctl put。</translation>
+    </message>
+    <message>
+        <source>Reading the WAL…</source>
+        <translation>正在读取 WAL…</translation>
+    </message>
+    <message>
+        <source>The Keys workspace may still find them in the WAL.</source>
+        <translation>“键”工作区也许还能从 WAL 中找到它们。</translation>
     </message>
 </context>
 <context>
@@ -7906,6 +8160,10 @@
     <message>
         <source>Later changes are unknown, because there are too many keys to check or a read failed.</source>
         <translation>无法确定此后是否有变更：键太多而未检查，或读取失败。</translation>
+    </message>
+    <message>
+        <source>The files do not prove what this was at that revision, or that it existed.</source>
+        <translation>文件无法证明它在该修订版本时的值，也无法证明它当时存在。</translation>
     </message>
 </context>
 <context>
@@ -8269,6 +8527,18 @@
     <message>
         <source>Show history</source>
         <translation>查看历史</translation>
+    </message>
+    <message>
+        <source>Reading the WAL…</source>
+        <translation>正在读取 WAL…</translation>
+    </message>
+    <message>
+        <source>The keys of revision %1 are unknown</source>
+        <translation>修订版本 %1 涉及哪些键未知</translation>
+    </message>
+    <message>
+        <source>It was compacted, or it only deleted keys. Press Backspace for the overview.</source>
+        <translation>它已被压缩，或者只删除了键。按 Backspace 返回概览。</translation>
     </message>
 </context>
 <context>
@@ -9398,8 +9668,8 @@
         <translation>重放整个 WAL</translation>
     </message>
     <message>
-        <source>Find the revisions of older entries. To save memory, keys are unavailable during the replay.</source>
-        <translation>查找更早条目的修订版本。为节省内存，重放期间无法查看键。</translation>
+        <source>Find the exact revisions of older entries. To save memory, keys are unavailable during the replay.</source>
+        <translation>找出较早条目确切的修订版本。为节省内存，重放期间无法查看键。</translation>
     </message>
 </context>
 <context>
@@ -11609,10 +11879,6 @@
     <message>
         <source>cannot write a temporary file in {0}: {1}; set TMPDIR to a directory with free space</source>
         <translation>无法在 {0} 中写入临时文件：{1}；请把 TMPDIR 设为有剩余空间的目录</translation>
-    </message>
-    <message>
-        <source>This store is large, so older entries are replayed only on request.</source>
-        <translation>此存储较大，因此更早的条目仅按需重放。</translation>
     </message>
     <message>
         <source>cannot open {0}: permission denied</source>
@@ -17095,10 +17361,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>这条消息还没有发出。</translation>
     </message>
     <message>
-        <source>No visible log has this entry</source>
-        <translation>可见的日志中都没有这个条目</translation>
-    </message>
-    <message>
         <source>Confirms the leader for a read</source>
         <translation>为读请求确认领导者</translation>
     </message>
@@ -17127,8 +17389,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>再点击一次，查看这条链路上暂扣的下一条消息。</translation>
     </message>
     <message>
-        <source>Lost: the cluster has committed a log without it</source>
-        <translation>已丢失：集群提交的日志中没有它</translation>
+        <source>The nodes no longer report entries this old</source>
+        <translation>节点已不再报告这么早的条目</translation>
     </message>
 </context>
 <context>
@@ -20024,10 +20286,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>空条目</translation>
     </message>
     <message>
-        <source>the filter has a quote that is not closed</source>
-        <translation>筛选条件中有未闭合的引号</translation>
-    </message>
-    <message>
         <source>&quot;{0}:&quot; needs a number or a range such as 10-20 or &gt;10, not &quot;{1}&quot;</source>
         <translation>“{0}:”需要数字或范围（如 10-20 或 &gt;10），而不是“{1}”</translation>
     </message>
@@ -20084,10 +20342,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>{0} 个键，{1}</translation>
     </message>
     <message>
-        <source>unknown filter &quot;{0}:&quot;; use key:, type:, user:, rev:, term: or index:, or put the text in quotes</source>
-        <translation>未知的筛选条件“{0}:”；请使用 key:、type:、user:、rev:、term: 或 index:，或给文本加上引号</translation>
-    </message>
-    <message>
         <source>rev: needs the whole WAL, or the member’s undamaged database</source>
         <translation>rev: 需要完整的 WAL，或该成员未损坏的数据库</translation>
     </message>
@@ -20098,6 +20352,661 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>applied, rev unknown</source>
         <translation>已生效，rev 未知</translation>
+    </message>
+    <message>
+        <source>at character {0} of the filter: {1}</source>
+        <translation>筛选条件的第 {0} 个字符处：{1}</translation>
+    </message>
+    <message>
+        <source>a quote is not closed</source>
+        <translation>引号没有闭合</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; was searched for as text. For either condition, write OR.</source>
+        <translation>“{0}”被当作文本搜索了。要表示满足任一条件，请写 OR。</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; was searched for as text. For both conditions, a space is enough.</source>
+        <translation>“{0}”被当作文本搜索了。要表示同时满足，用空格分隔即可。</translation>
+    </message>
+    <message>
+        <source>&quot;lease:&quot; needs an ID in hex, not &quot;{0}&quot;</source>
+        <translation>“lease:”需要十六进制的 ID，而不是“{0}”</translation>
+    </message>
+    <message>
+        <source>no record has a field named &quot;{0}&quot;</source>
+        <translation>没有任何记录含有名为“{0}”的字段</translation>
+    </message>
+    <message>
+        <source>unknown filter &quot;{0}:&quot;; use key:, type:, result:, user:, lease:, rev:, term:, index:, size: or field:, or put the text in quotes</source>
+        <translation>未知的筛选条件“{0}:”；请使用 key:、type:、result:、user:、lease:、rev:、term:、index:、size: 或 field:，或者给文本加上引号</translation>
+    </message>
+    <message>
+        <source>OR needs a condition on each side; to search for the word, quote it</source>
+        <translation>OR 的两边都需要条件；要搜索这个词，请加上引号</translation>
+    </message>
+    <message>
+        <source>parentheses are not supported; repeat the condition on each side of OR</source>
+        <translation>不支持括号；请在 OR 的两边分别写上该条件</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>overwritten here</source>
+        <translation>在本节点被覆盖</translation>
+    </message>
+    <message>
+        <source>written again later</source>
+        <translation>后来再次写入</translation>
+    </message>
+</context>
+<context>
+    <name>WalField</name>
+    <message>
+        <source>Eight bytes that say how long the record is, so that a reader knows where the next one starts. Eight zero bytes mark the end of the data.</source>
+        <translation>8 个字节，说明这条记录有多长，读取时据此找到下一条记录。8 个全零字节表示数据到此结束。</translation>
+    </message>
+    <message>
+        <source>The size of the record in bytes, without the frame and the padding. The lowest byte comes first.</source>
+        <translation>记录的字节数，不含帧头和填充。低位字节在前。</translation>
+    </message>
+    <message>
+        <source>The number of padding bytes after the record, in the low three bits. The top bit is set if there are any.</source>
+        <translation>记录之后的填充字节数，存放在低 3 位。只要有填充，最高位就置 1。</translation>
+    </message>
+    <message>
+        <source>Zeros that align the next frame to eight bytes. A frame’s length then never spans two disk sectors, so a crash cannot tear it.</source>
+        <translation>用于把下一个帧头对齐到 8 字节的零。这样帧头不会跨越两个磁盘扇区，宕机时也就不会只写一半。</translation>
+    </message>
+    <message>
+        <source>The envelope of everything in a WAL: a type, a checksum and the data. Records are only appended, and never changed.</source>
+        <translation>WAL 中所有内容的外层封装：类型、校验和以及数据。记录只会追加，从不修改。</translation>
+    </message>
+    <message>
+        <source>Says what the data is: metadata, a log entry, a HardState, a CRC seed or a snapshot marker. A CRC seed starts each file, and carries the checksum over from the file before.</source>
+        <translation>说明数据是什么：元数据、日志条目、HardState、CRC 种子或快照标记。每个文件以 CRC 种子开头，它把上一个文件的校验和接续过来。</translation>
+    </message>
+    <message>
+        <source>A CRC-32C checksum of the data, which continues the checksum of the record before. It reveals changed bytes, and also missing or reordered records.</source>
+        <translation>数据的 CRC-32C 校验和，接着上一条记录的校验和继续计算。因此不仅能发现被改动的字节，还能发现缺失或顺序错乱的记录。</translation>
+    </message>
+    <message>
+        <source>The content of the record. This record’s type has no content that Raftarium can decode.</source>
+        <translation>记录的内容。这种类型的记录没有 Raftarium 能解码的内容。</translation>
+    </message>
+    <message>
+        <source>Names the member and the cluster that this WAL belongs to. Each file repeats it, so that files of different members cannot be mixed.</source>
+        <translation>标明这份 WAL 属于哪个成员和哪个集群。每个文件都会重复一遍，避免不同成员的文件混在一起。</translation>
+    </message>
+    <message>
+        <source>The ID of the member that wrote this WAL. A restarting node learns from it who it is.</source>
+        <translation>写这份 WAL 的成员的 ID。节点重启时由此得知自己的身份。</translation>
+    </message>
+    <message>
+        <source>The ID of the cluster. Members reject messages that carry another cluster’s ID.</source>
+        <translation>集群的 ID。成员会拒绝带有其他集群 ID 的消息。</translation>
+    </message>
+    <message>
+        <source>One entry of the Raft log. A node saves it before acknowledging it, so the WAL also has entries that never commit.</source>
+        <translation>Raft 日志中的一个条目。节点先保存再确认，所以 WAL 里也会有最终没能提交的条目。</translation>
+    </message>
+    <message>
+        <source>Says who reads the data: etcd’s store (EntryNormal), or Raft itself for a membership change (EntryConfChange).</source>
+        <translation>说明数据交给谁处理：etcd 的存储（EntryNormal），或者在成员变更时交给 Raft 本身（EntryConfChange）。</translation>
+    </message>
+    <message>
+        <source>The term of the leader that created this entry. Two entries with the same index and term are the same entry on every node.</source>
+        <translation>创建这个条目的领导者的任期。索引和任期都相同的两个条目，在任何节点上都是同一个条目。</translation>
+    </message>
+    <message>
+        <source>The entry’s position in the log. If a later record has the same index, a new leader has overwritten this entry.</source>
+        <translation>条目在日志中的位置。如果后面的记录有相同的索引，说明新领导者覆盖了这个条目。</translation>
+    </message>
+    <message>
+        <source>The command that every node applies once the entry is committed. It is empty in a new leader’s first entry.</source>
+        <translation>条目提交后每个节点都要应用的命令。新领导者的第一个条目没有命令。</translation>
+    </message>
+    <message>
+        <source>The term, vote and commit index that Raft must remember across a restart. Only the last HardState in the WAL counts.</source>
+        <translation>Raft 重启后必须记得的任期、选票和提交索引。WAL 中只有最后一条 HardState 有效。</translation>
+    </message>
+    <message>
+        <source>The highest term that this node has seen. It is fsynced before the node responds, so the node never returns to an older term.</source>
+        <translation>这个节点见过的最高任期。节点先让它落盘再应答，因此绝不会退回旧任期。</translation>
+    </message>
+    <message>
+        <source>The member that this node voted for in this term, or 0. Saving it keeps a restarted node from voting twice in one term.</source>
+        <translation>这个节点在本任期把票投给了哪个成员，没有投票则为 0。保存它，重启后的节点才不会在同一任期投两次票。</translation>
+    </message>
+    <message>
+        <source>The highest index that this node knew to be committed. It may lag, because the node can learn it again from the leader.</source>
+        <translation>这个节点已知提交的最高索引。它可以滞后，因为节点还能从领导者那里重新得知。</translation>
+    </message>
+    <message>
+        <source>Marks that a snapshot covers the log up to an index, so a restart can begin there. The snapshot’s data is in other files.</source>
+        <translation>标记快照已经包含到某个索引为止的日志，重启时可以从那里开始。快照的数据在别的文件里。</translation>
+    </message>
+    <message>
+        <source>The last entry that the snapshot covers. A new WAL starts with a marker at index 0.</source>
+        <translation>快照包含的最后一个条目。新建的 WAL 以索引为 0 的标记开头。</translation>
+    </message>
+    <message>
+        <source>The term of the last entry that the snapshot covers. Raft needs it to check the entry that follows.</source>
+        <translation>快照包含的最后一个条目的任期。Raft 检查紧随其后的条目时需要它。</translation>
+    </message>
+    <message>
+        <source>The membership at the snapshot. It is saved here because the entries that changed it may be deleted.</source>
+        <translation>快照时的成员配置。改变成员的那些条目可能会被删除，所以要保存在这里。</translation>
+    </message>
+    <message>
+        <source>A member that votes and counts toward the quorum.</source>
+        <translation>参与投票并计入多数派的成员。</translation>
+    </message>
+    <message>
+        <source>A member that receives the log, but does not vote or count toward the quorum.</source>
+        <translation>只接收日志的成员，不投票，也不计入多数派。</translation>
+    </message>
+    <message>
+        <source>A voter of the old configuration during a joint change. Until the change ends, decisions need a majority of both configurations.</source>
+        <translation>联合共识期间旧配置中的投票成员。变更结束之前，任何决定都需要新旧两个配置各自的多数派。</translation>
+    </message>
+    <message>
+        <source>A voter that becomes a learner when the joint change ends.</source>
+        <translation>联合共识结束后将变为 learner 的投票成员。</translation>
+    </message>
+    <message>
+        <source>If true, the leader ends the joint configuration by itself as soon as that is safe.</source>
+        <translation>为 true 时，领导者会在安全的时候自动退出联合配置。</translation>
+    </message>
+    <message>
+        <source>A change of one member. It goes through the log, so all nodes change their membership at the same index.</source>
+        <translation>针对一个成员的变更。它经过日志，所以所有节点都在同一个索引处改变成员配置。</translation>
+    </message>
+    <message>
+        <source>Identifies the request, so that the member that proposed it can respond to the waiting client once it is applied.</source>
+        <translation>请求的标识。请求应用之后，提议它的成员据此找到正在等待的客户端并作出响应。</translation>
+    </message>
+    <message>
+        <source>What happens to the member: it is added as a voter or a learner, removed, or updated. Adding an existing learner as a voter promotes it.</source>
+        <translation>对该成员做什么：添加为投票成员或 learner、移除，或者更新。把已有的 learner 添加为投票成员就是提升。</translation>
+    </message>
+    <message>
+        <source>The ID of the member that this change is about.</source>
+        <translation>这次变更涉及的成员的 ID。</translation>
+    </message>
+    <message>
+        <source>Data that Raft passes on without reading it. etcd stores the member’s name and peer URLs here, as JSON.</source>
+        <translation>Raft 只负责传递、不作解读的数据。etcd 在这里以 JSON 保存成员的名称和 peer URL。</translation>
+    </message>
+    <message>
+        <source>A change of several members at once, through a joint configuration. Without any changes, it ends the joint configuration.</source>
+        <translation>通过联合配置一次变更多个成员。不含任何变更时，表示退出联合配置。</translation>
+    </message>
+    <message>
+        <source>Says whether a joint configuration is used, and whether the leader ends it by itself or waits for another request.</source>
+        <translation>说明是否使用联合配置，以及由领导者自动退出还是等待另一个请求。</translation>
+    </message>
+    <message>
+        <source>One of the member changes that take effect together.</source>
+        <translation>同时生效的多项成员变更中的一项。</translation>
+    </message>
+    <message>
+        <source>etcd’s wrapper for a request that goes through Raft. It holds one request, and a header that says who sent it.</source>
+        <translation>etcd 对经过 Raft 的请求所做的封装，包含一个请求，以及说明发送者的请求头。</translation>
+    </message>
+    <message>
+        <source>Identifies the request and its user. Every node checks the user’s permissions when it applies the entry.</source>
+        <translation>标明请求及其用户。每个节点在应用条目时都会检查该用户的权限。</translation>
+    </message>
+    <message>
+        <source>The etcd user who sent the request. It is set only while authentication is enabled.</source>
+        <translation>发送请求的 etcd 用户。只有启用了认证才会填写。</translation>
+    </message>
+    <message>
+        <source>The revision of the users and roles when the request was authenticated. If they have changed since, the request is rejected.</source>
+        <translation>请求通过认证时用户和角色的修订版本。如果此后它们有过变化，请求会被拒绝。</translation>
+    </message>
+    <message>
+        <source>A field inside the stored value. Raft and etcd’s store treat that value as plain bytes, and Raftarium decodes it only to show it.</source>
+        <translation>所存的值内部的字段。Raft 和 etcd 的存储只把这个值当作一串字节，Raftarium 解码它只是为了显示。</translation>
+    </message>
+    <message>
+        <source>These bytes are not valid protobuf, so the record is probably damaged.</source>
+        <translation>这些字节不是有效的 protobuf，记录很可能已损坏。</translation>
+    </message>
+    <message>
+        <source>Raftarium does not know this field number. It comes from a later release of etcd, or the record is damaged.</source>
+        <translation>Raftarium 不认识这个字段编号。它来自更新的 etcd 版本，或者记录已损坏。</translation>
+    </message>
+    <message>
+        <source>Sets a key’s value. The earlier value stays readable at its revision until a compaction.</source>
+        <translation>设置一个键的值。在压缩之前，旧值仍可按它的修订版本读取。</translation>
+    </message>
+    <message>
+        <source>The key to write. Keys are plain bytes, and slashes have no special meaning to etcd.</source>
+        <translation>要写入的键。键只是一串字节，斜杠对 etcd 没有特殊含义。</translation>
+    </message>
+    <message>
+        <source>The new value. The WAL does not record the old one, which comes from replaying the log.</source>
+        <translation>新的值。WAL 不记录旧值，旧值要靠重放日志得到。</translation>
+    </message>
+    <message>
+        <source>The lease to attach the key to. The key is deleted when that lease expires or is revoked.</source>
+        <translation>键要绑定的租约。该租约过期或被撤销时，键会被删除。</translation>
+    </message>
+    <message>
+        <source>If true, the response includes the earlier values. It does not affect the store.</source>
+        <translation>为 true 时，响应中会带上原来的值。它不影响存储。</translation>
+    </message>
+    <message>
+        <source>If true, the key keeps its value, which is useful for changing only its lease. The key must exist.</source>
+        <translation>为 true 时，键保留原来的值，可用于只更换租约。键必须已经存在。</translation>
+    </message>
+    <message>
+        <source>If true, the key keeps its lease. Otherwise a put without a lease detaches the key.</source>
+        <translation>为 true 时，键保留原来的租约。否则不带租约的写入会解除绑定。</translation>
+    </message>
+    <message>
+        <source>The number of versions of this key to keep, or -1 for no limit. This is Raftarium’s extension, which etcd ignores.</source>
+        <translation>这个键保留多少个版本，-1 表示不限。这是 Raftarium 的扩展，etcd 会忽略它。</translation>
+    </message>
+    <message>
+        <source>Deletes one key or a range of keys, all in one revision. The request names only the range, not the keys that were in it.</source>
+        <translation>删除一个键或一个范围内的键，全部属于同一个修订版本。请求里只有范围，没有范围内具体有哪些键。</translation>
+    </message>
+    <message>
+        <source>The key to delete, or the start of the range.</source>
+        <translation>要删除的键，或者范围的起点。</translation>
+    </message>
+    <message>
+        <source>The first key after the range. For a prefix, it is the prefix with its last byte raised by one, so /a/ ends at /a0.</source>
+        <translation>范围之后的第一个键。对于前缀，就是把前缀的最后一个字节加一，所以 /a/ 的终点是 /a0。</translation>
+    </message>
+    <message>
+        <source>Reads keys. A read is normally not logged, and appears here as part of a transaction that can write.</source>
+        <translation>读取键。读请求通常不写日志，出现在这里是因为它属于一个可能写入的事务。</translation>
+    </message>
+    <message>
+        <source>The key to read, or the start of the range.</source>
+        <translation>要读取的键，或者范围的起点。</translation>
+    </message>
+    <message>
+        <source>The most keys to return, or 0 for no limit.</source>
+        <translation>最多返回多少个键，0 表示不限。</translation>
+    </message>
+    <message>
+        <source>The revision at which to read, or 0 for the latest.</source>
+        <translation>在哪个修订版本上读取，0 表示最新。</translation>
+    </message>
+    <message>
+        <source>Whether the returned keys are sorted in ascending or descending order.</source>
+        <translation>返回的键按升序还是降序排列。</translation>
+    </message>
+    <message>
+        <source>What the returned keys are sorted by: key, version, value, or create or mod revision.</source>
+        <translation>返回的键按什么排序：键、版本、值、创建修订版本或修改修订版本。</translation>
+    </message>
+    <message>
+        <source>If true, a node may respond from its own store without asking the leader. It makes no difference to a read that is in the log.</source>
+        <translation>为 true 时，节点可以不询问领导者，直接用自己的存储响应。对已经写入日志的读取没有影响。</translation>
+    </message>
+    <message>
+        <source>If true, the response has the keys without their values.</source>
+        <translation>为 true 时，响应只含键，不含值。</translation>
+    </message>
+    <message>
+        <source>If true, the response has only the number of keys.</source>
+        <translation>为 true 时，响应只含键的数量。</translation>
+    </message>
+    <message>
+        <source>Leaves out the keys that were last changed before this revision.</source>
+        <translation>不返回最后一次修改早于这个修订版本的键。</translation>
+    </message>
+    <message>
+        <source>Leaves out the keys that were last changed after this revision.</source>
+        <translation>不返回最后一次修改晚于这个修订版本的键。</translation>
+    </message>
+    <message>
+        <source>Leaves out the keys that were created before this revision.</source>
+        <translation>不返回创建早于这个修订版本的键。</translation>
+    </message>
+    <message>
+        <source>Leaves out the keys that were created after this revision. A lock uses it to find the client ahead in the queue.</source>
+        <translation>不返回创建晚于这个修订版本的键。锁用它来找到排在前面的客户端。</translation>
+    </message>
+    <message>
+        <source>A transaction: if all comparisons hold, the success branch runs, and otherwise the failure branch. The WAL has both, because the comparisons are made only when the entry is applied.</source>
+        <translation>事务：所有比较都成立就执行 success 分支，否则执行 failure 分支。比较要到应用条目时才进行，所以 WAL 里两个分支都有。</translation>
+    </message>
+    <message>
+        <source>One condition of the transaction. Every node evaluates it on the same store, so all take the same branch.</source>
+        <translation>事务的一个条件。每个节点都在相同的存储状态上求值，所以都会走同一个分支。</translation>
+    </message>
+    <message>
+        <source>An operation that runs if all comparisons hold. All writes of a transaction share one revision.</source>
+        <translation>所有比较都成立时执行的操作。一个事务的所有写入共用一个修订版本。</translation>
+    </message>
+    <message>
+        <source>An operation that runs if a comparison fails. It often reads the key, so that the client can retry.</source>
+        <translation>有比较不成立时执行的操作。常用来读取该键，方便客户端重试。</translation>
+    </message>
+    <message>
+        <source>The operator of the comparison: equal, not equal, greater or less.</source>
+        <translation>比较运算符：等于、不等于、大于或小于。</translation>
+    </message>
+    <message>
+        <source>Which property of the key is compared: its version, create revision, mod revision, value or lease.</source>
+        <translation>比较键的哪个属性：版本、创建修订版本、修改修订版本、值或租约。</translation>
+    </message>
+    <message>
+        <source>The key whose current state is compared.</source>
+        <translation>要比较其当前状态的键。</translation>
+    </message>
+    <message>
+        <source>The number that the key’s version is compared with. The version counts the puts since the key was created, and is 0 if it does not exist.</source>
+        <translation>与键的版本相比较的数。版本是键创建以来的写入次数，键不存在时为 0。</translation>
+    </message>
+    <message>
+        <source>The number that the key’s create revision is compared with. Comparing with 0 asks whether the key exists.</source>
+        <translation>与键的创建修订版本相比较的数。与 0 比较就是判断键是否存在。</translation>
+    </message>
+    <message>
+        <source>The number that the key’s mod revision is compared with. Equality means that nobody has changed the key since the client read it.</source>
+        <translation>与键的修改修订版本相比较的数。两者相等，说明客户端读取之后没有人改过这个键。</translation>
+    </message>
+    <message>
+        <source>The bytes that the key’s value is compared with. The comparison fails if the key does not exist.</source>
+        <translation>与键的值相比较的字节。键不存在时比较不成立。</translation>
+    </message>
+    <message>
+        <source>The ID that the key’s lease is compared with, or 0 for no lease.</source>
+        <translation>与键的租约相比较的 ID，0 表示没有租约。</translation>
+    </message>
+    <message>
+        <source>Discards the versions that were replaced or deleted up to a revision, to free space in the database. It does not shorten the WAL.</source>
+        <translation>丢弃到某个修订版本为止已被替换或删除的版本，以释放数据库空间。它不会缩短 WAL。</translation>
+    </message>
+    <message>
+        <source>The oldest revision that stays readable. Reads and watches before it fail afterward.</source>
+        <translation>压缩后仍可读取的最早修订版本。此后对更早修订版本的读取和 watch 都会失败。</translation>
+    </message>
+    <message>
+        <source>If true, the client gets its response only after the old versions have been removed from the database.</source>
+        <translation>为 true 时，要等旧版本从数据库中删除之后才响应客户端。</translation>
+    </message>
+    <message>
+        <source>Creates a lease. Keepalives are not logged, because only the leader tracks the remaining time.</source>
+        <translation>创建租约。续约不写日志，因为只有领导者记录剩余时间。</translation>
+    </message>
+    <message>
+        <source>How many seconds the lease lasts without a keepalive.</source>
+        <translation>不续约时租约能持续多少秒。</translation>
+    </message>
+    <message>
+        <source>The ID of the new lease, in hex. It is chosen before the request is logged, so that all nodes use the same one.</source>
+        <translation>新租约的 ID（十六进制）。它在写入日志之前就已选定，所以所有节点使用同一个 ID。</translation>
+    </message>
+    <message>
+        <source>Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a lease expires, so the WAL cannot tell the two apart.</source>
+        <translation>结束租约并删除它的键，全部属于同一个修订版本。租约过期时领导者写入的也是这种请求，所以 WAL 无法区分两者。</translation>
+    </message>
+    <message>
+        <source>The lease to end. The request does not list its keys, because every node knows them.</source>
+        <translation>要结束的租约。请求里没有列出它的键，因为每个节点都知道。</translation>
+    </message>
+    <message>
+        <source>Saves the remaining time of leases, so that a new leader does not restart them at their full TTL.</source>
+        <translation>保存租约的剩余时间，这样新领导者不会按完整的 TTL 重新计时。</translation>
+    </message>
+    <message>
+        <source>The remaining time of one lease.</source>
+        <translation>一个租约的剩余时间。</translation>
+    </message>
+    <message>
+        <source>The lease whose remaining time is saved.</source>
+        <translation>要保存剩余时间的租约。</translation>
+    </message>
+    <message>
+        <source>The seconds that the lease had left. A keepalive resets this to 0, which stands for the full TTL.</source>
+        <translation>租约还剩多少秒。续约会把它重置为 0，表示完整的 TTL。</translation>
+    </message>
+    <message>
+        <source>Raises, disarms or lists alarms. It goes through the log, so all nodes start rejecting writes at the same entry.</source>
+        <translation>触发、解除或列出告警。它经过日志，所以所有节点从同一个条目开始拒绝写入。</translation>
+    </message>
+    <message>
+        <source>Whether the request lists, raises or disarms alarms.</source>
+        <translation>请求是列出、触发还是解除告警。</translation>
+    </message>
+    <message>
+        <source>The member that has the problem. Its alarm affects the whole cluster.</source>
+        <translation>出问题的成员。它的告警会影响整个集群。</translation>
+    </message>
+    <message>
+        <source>The kind of alarm: NOSPACE if the database is over its quota, or CORRUPT if the members’ data differs.</source>
+        <translation>告警的种类：数据库超出配额时为 NOSPACE，成员之间数据不一致时为 CORRUPT。</translation>
+    </message>
+    <message>
+        <source>Enables authentication, so later requests need a user with the right permissions. The user root must already exist.</source>
+        <translation>启用认证，此后的请求都需要具备相应权限的用户。用户 root 必须已经存在。</translation>
+    </message>
+    <message>
+        <source>Disables authentication. Users and roles are kept.</source>
+        <translation>关闭认证。用户和角色仍会保留。</translation>
+    </message>
+    <message>
+        <source>Asks whether authentication is enabled. etcd logs this read so that the response is up to date.</source>
+        <translation>查询是否启用了认证。etcd 把这次读取写入日志，以保证响应是最新的。</translation>
+    </message>
+    <message>
+        <source>A login. It is logged so that every node accepts the token that the client receives.</source>
+        <translation>一次登录。写入日志是为了让每个节点都接受客户端拿到的令牌。</translation>
+    </message>
+    <message>
+        <source>The user who logs in.</source>
+        <translation>登录的用户。</translation>
+    </message>
+    <message>
+        <source>The password, which Raftarium never shows. Older releases of etcd log it as plain text, and newer ones leave it empty.</source>
+        <translation>密码，Raftarium 从不显示它。较早的 etcd 版本以明文写入日志，较新的版本则留空。</translation>
+    </message>
+    <message>
+        <source>The random part of the token that the client receives. Raftarium never shows it.</source>
+        <translation>客户端拿到的令牌中的随机部分。Raftarium 从不显示它。</translation>
+    </message>
+    <message>
+        <source>The bcrypt hash of the password, computed once so that all nodes store the same one. Raftarium never shows it.</source>
+        <translation>密码的 bcrypt 哈希值，只计算一次，所以所有节点保存的都相同。Raftarium 从不显示它。</translation>
+    </message>
+    <message>
+        <source>Creates a user, who has no permissions until it is granted a role.</source>
+        <translation>创建用户。在被授予角色之前，该用户没有任何权限。</translation>
+    </message>
+    <message>
+        <source>The user that this request is about. The header names the user who sent it.</source>
+        <translation>这个请求涉及的用户。发送请求的用户写在请求头里。</translation>
+    </message>
+    <message>
+        <source>Further settings of the new user.</source>
+        <translation>新用户的其他设置。</translation>
+    </message>
+    <message>
+        <source>If true, the user has no password, and can log in only with a client certificate.</source>
+        <translation>为 true 时，该用户没有密码，只能凭客户端证书登录。</translation>
+    </message>
+    <message>
+        <source>Deletes a user, whose tokens then stop working.</source>
+        <translation>删除用户，其令牌随之失效。</translation>
+    </message>
+    <message>
+        <source>Reads a user’s roles. etcd logs this read so that the response is up to date.</source>
+        <translation>读取用户的角色。etcd 把这次读取写入日志，以保证响应是最新的。</translation>
+    </message>
+    <message>
+        <source>Changes a user’s password. The user must then log in again.</source>
+        <translation>修改用户的密码。之后该用户必须重新登录。</translation>
+    </message>
+    <message>
+        <source>Gives a user a role, and so that role’s permissions.</source>
+        <translation>授予用户一个角色，也就授予了该角色的权限。</translation>
+    </message>
+    <message>
+        <source>Takes a role away from a user.</source>
+        <translation>收回用户的一个角色。</translation>
+    </message>
+    <message>
+        <source>Lists all users or all roles. etcd logs this read so that the response is up to date.</source>
+        <translation>列出所有用户或所有角色。etcd 把这次读取写入日志，以保证响应是最新的。</translation>
+    </message>
+    <message>
+        <source>Creates a role, which is a named set of permissions. It starts empty.</source>
+        <translation>创建角色。角色是一组有名字的权限，起初为空。</translation>
+    </message>
+    <message>
+        <source>The role that this request is about. Permissions belong to roles, not directly to users.</source>
+        <translation>这个请求涉及的角色。权限属于角色，而不直接属于用户。</translation>
+    </message>
+    <message>
+        <source>Deletes a role, and takes it away from all users.</source>
+        <translation>删除角色，并从所有用户那里收回它。</translation>
+    </message>
+    <message>
+        <source>Reads a role’s permissions. etcd logs this read so that the response is up to date.</source>
+        <translation>读取角色的权限。etcd 把这次读取写入日志，以保证响应是最新的。</translation>
+    </message>
+    <message>
+        <source>Lets a role read or write a key or a range of keys.</source>
+        <translation>允许角色读或写一个键或一个范围内的键。</translation>
+    </message>
+    <message>
+        <source>The permission to grant: a kind of access, and the keys that it applies to.</source>
+        <translation>要授予的权限：访问方式，以及它适用的键。</translation>
+    </message>
+    <message>
+        <source>The kind of access: READ, WRITE or READWRITE.</source>
+        <translation>访问方式：READ、WRITE 或 READWRITE。</translation>
+    </message>
+    <message>
+        <source>The key that the permission applies to, or the start of its range.</source>
+        <translation>权限适用的键，或者其范围的起点。</translation>
+    </message>
+    <message>
+        <source>Takes a permission away from a role. The range must be exactly the one that was granted.</source>
+        <translation>收回角色的一项权限。范围必须与授予时完全一致。</translation>
+    </message>
+    <message>
+        <source>Sets the cluster version, which is the lowest version of etcd among the members. It decides which features they may use.</source>
+        <translation>设置集群版本，即各成员中最低的 etcd 版本。它决定成员可以使用哪些功能。</translation>
+    </message>
+    <message>
+        <source>The new cluster version. Only its major and minor numbers count.</source>
+        <translation>新的集群版本。只有主版本号和次版本号起作用。</translation>
+    </message>
+    <message>
+        <source>Publishes a member’s name and client URLs. A member sends it at each start, and serves clients only after it is applied.</source>
+        <translation>发布成员的名称和客户端 URL。成员每次启动都会发送，等它被应用之后才开始服务客户端。</translation>
+    </message>
+    <message>
+        <source>The member that publishes its attributes.</source>
+        <translation>发布自己属性的成员。</translation>
+    </message>
+    <message>
+        <source>The name and the client URLs that the member list will show.</source>
+        <translation>成员列表中将显示的名称和客户端 URL。</translation>
+    </message>
+    <message>
+        <source>The member’s name, from its --name flag.</source>
+        <translation>成员的名称，来自它的 --name 参数。</translation>
+    </message>
+    <message>
+        <source>A URL at which clients can reach the member.</source>
+        <translation>客户端可以访问该成员的一个 URL。</translation>
+    </message>
+    <message>
+        <source>Starts or cancels a downgrade, during which members may restart with the previous minor version of etcd.</source>
+        <translation>开始或取消降级。降级期间，成员可以用上一个次版本的 etcd 重启。</translation>
+    </message>
+    <message>
+        <source>True starts the downgrade, and false cancels or ends it.</source>
+        <translation>true 表示开始降级，false 表示取消或结束降级。</translation>
+    </message>
+    <message>
+        <source>The version that the cluster is downgraded to.</source>
+        <translation>集群要降级到的版本。</translation>
+    </message>
+    <message>
+        <source>Used only by etcd’s own tests, to log an entry that claims to need a certain version.</source>
+        <translation>仅供 etcd 自己的测试使用，用来写入一个声称需要特定版本的条目。</translation>
+    </message>
+    <message>
+        <source>A request of etcd’s old v2 API. Up to 3.5, etcd still uses it to publish member names and the cluster version.</source>
+        <translation>etcd 旧的 v2 API 的请求。直到 3.5，etcd 仍用它发布成员名称和集群版本。</translation>
+    </message>
+    <message>
+        <source>The v2 operation, named like an HTTP method: PUT, POST, DELETE, QGET or SYNC.</source>
+        <translation>v2 的操作，命名方式类似 HTTP 方法：PUT、POST、DELETE、QGET 或 SYNC。</translation>
+    </message>
+    <message>
+        <source>The v2 key. etcd keeps its own data under /0, and clients’ keys under /1.</source>
+        <translation>v2 的键。etcd 自己的数据放在 /0 下，客户端的键放在 /1 下。</translation>
+    </message>
+    <message>
+        <source>The value to write to the v2 key.</source>
+        <translation>要写入这个 v2 键的值。</translation>
+    </message>
+    <message>
+        <source>If true, the v2 key is a directory. The v3 API has no directories.</source>
+        <translation>为 true 时，这个 v2 键是目录。v3 API 没有目录。</translation>
+    </message>
+    <message>
+        <source>If set, the v2 write happens only if the key has this value.</source>
+        <translation>如果设置了，只有键的值等于它时才执行 v2 写入。</translation>
+    </message>
+    <message>
+        <source>If set, the v2 write happens only if the key was last changed at this index.</source>
+        <translation>如果设置了，只有键最后一次修改发生在这个索引时才执行 v2 写入。</translation>
+    </message>
+    <message>
+        <source>If set, the v2 write happens only if the key exists (true) or does not (false).</source>
+        <translation>如果设置了，只有键存在（true）或不存在（false）时才执行 v2 写入。</translation>
+    </message>
+    <message>
+        <source>When the v2 key expires, in nanoseconds since 1970, or 0 for never. The v3 API uses leases instead.</source>
+        <translation>v2 键的过期时间，以 1970 年以来的纳秒数表示，0 表示永不过期。v3 API 改用租约。</translation>
+    </message>
+    <message>
+        <source>If true, a v2 read waits for the next change, like a watch.</source>
+        <translation>为 true 时，v2 读取会等待下一次变更，类似 watch。</translation>
+    </message>
+    <message>
+        <source>The index from which a waiting v2 read reports changes.</source>
+        <translation>等待中的 v2 读取从哪个索引开始报告变更。</translation>
+    </message>
+    <message>
+        <source>If true, the v2 request also covers everything below a directory.</source>
+        <translation>为 true 时，v2 请求同时作用于目录下的所有内容。</translation>
+    </message>
+    <message>
+        <source>If true, a v2 read returns a directory’s keys in order.</source>
+        <translation>为 true 时，v2 读取按顺序返回目录中的键。</translation>
+    </message>
+    <message>
+        <source>If true, a v2 read goes through the log, so that it is linearizable.</source>
+        <translation>为 true 时，v2 读取会经过日志，从而保证线性一致。</translation>
+    </message>
+    <message>
+        <source>The leader’s clock in a SYNC request, so that all nodes expire the same v2 keys.</source>
+        <translation>SYNC 请求中领导者的时钟，让所有节点过期的 v2 键保持一致。</translation>
+    </message>
+    <message>
+        <source>If true, a waiting v2 read reports all later changes, not only the next one.</source>
+        <translation>为 true 时，等待中的 v2 读取会报告之后的所有变更，而不只是下一次。</translation>
+    </message>
+    <message>
+        <source>If true, the v2 write only renews the key’s TTL, and notifies no watchers.</source>
+        <translation>为 true 时，v2 写入只更新键的 TTL，不通知 watcher。</translation>
     </message>
 </context>
 <context>
@@ -21407,6 +22316,37 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>raftarium::gui::AsOfDoubts</name>
+    <message>
+        <source>At revision %1: %2</source>
+        <translation>修订版本 %1 时：%2</translation>
+    </message>
+    <message>
+        <source>Did not exist at revision %1</source>
+        <translation>修订版本 %1 时不存在</translation>
+    </message>
+    <message>
+        <source>Its state at revision %1 is unknown</source>
+        <translation>修订版本 %1 时的状态未知</translation>
+    </message>
+    <message>
+        <source>Doubtful: this value is a guess. It could also be %1.</source>
+        <translation>存疑：这个值是推测的，也可能是 %1。</translation>
+    </message>
+    <message>
+        <source>It could be %1.</source>
+        <translation>它可能是 %1。</translation>
+    </message>
+    <message>
+        <source>This revision was compacted, so its keys come from the WAL.</source>
+        <translation>这个修订版本已被压缩，所以它的键来自 WAL。</translation>
+    </message>
+    <message>
+        <source>Keys with an uncertain or unknown value (?): %L1.</source>
+        <translation>值不确定或未知的键（?）：%L1 个。</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::Awake</name>
     <message>
         <source>A presentation is running</source>
@@ -21955,10 +22895,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>此条目没有更改任何键。</translation>
     </message>
     <message>
-        <source>This entry has not been applied yet.</source>
-        <translation>此条目尚未应用。</translation>
-    </message>
-    <message>
         <source>This entry changed no keys, so there is no watch event.</source>
         <translation>此条目没有更改任何键，所以没有监听事件。</translation>
     </message>
@@ -22048,6 +22984,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Entry %1</source>
         <translation>条目 %1</translation>
     </message>
+    <message>
+        <source>No node has reported applying this entry.</source>
+        <translation>还没有节点报告应用了这个条目。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::DamageTrial</name>
@@ -22136,10 +23076,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 </context>
 <context>
     <name>raftarium::gui::EntryOutcomes</name>
-    <message>
-        <source>A later leader overwrote this entry, so it was never applied.</source>
-        <translation>此条目已被后来的领导者覆盖，因此从未被应用。</translation>
-    </message>
     <message>
         <source>Revision 1 is the empty store, which no entry created.</source>
         <translation>修订版本 1 是空存储，不由任何条目产生。</translation>
@@ -23017,16 +23953,99 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>%1 seeds this segment</source>
         <translation>%1 是本段的初始值</translation>
     </message>
+    <message>
+        <source>how long the record is</source>
+        <translation>记录有多长</translation>
+    </message>
+    <message>
+        <source>a checksum, chained to the record before</source>
+        <translation>校验和，与上一条记录相连</translation>
+    </message>
+    <message>
+        <source>empty, because there is no request</source>
+        <translation>没有请求，所以为空</translation>
+    </message>
+    <message>
+        <source>a change of the membership</source>
+        <translation>一次成员变更</translation>
+    </message>
+    <message>
+        <source>what etcd is asked to do</source>
+        <translation>要求 etcd 做什么</translation>
+    </message>
+    <message>
+        <source>what Raft must remember after a restart</source>
+        <translation>Raft 重启后必须记得的状态</translation>
+    </message>
+    <message>
+        <source>how far a snapshot covers the log</source>
+        <translation>快照包含到日志的哪个位置</translation>
+    </message>
+    <message>
+        <source>whose WAL this is</source>
+        <translation>这是谁的 WAL</translation>
+    </message>
+    <message>
+        <source>its place in the Raft log: term %1, index %2</source>
+        <translation>在 Raft 日志中的位置：任期&#xa0;%1，索引 %2</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::RecordEffect</name>
+    <message>
+        <source>It changed nothing, and never will. The leader will overwrite it once it reaches this node.</source>
+        <translation>它没有产生任何改变，以后也不会。领导者联系上这个节点后就会覆盖它。</translation>
+    </message>
+    <message>
+        <source>A WAL is only appended to, so this record is still here, but a restarting node uses the later one instead.</source>
+        <translation>WAL 只会追加，所以这条记录还在，但节点重启时会改用后面那一条。</translation>
+    </message>
+    <message>
+        <source>A WAL is only appended to, so this record is still here.</source>
+        <translation>WAL 只会追加，所以这条记录还在。</translation>
+    </message>
+    <message>
+        <source>Reading the keys’ history…</source>
+        <translation>正在读取键的历史…</translation>
+    </message>
+    <message>
+        <source>The files do not show which keys it changed.</source>
+        <translation>从文件中看不出它改变了哪些键。</translation>
+    </message>
+    <message>
+        <source>Its keys are unknown: %1</source>
+        <translation>它涉及的键未知：%1</translation>
+    </message>
+    <message>
+        <source>It may have changed other keys too, which the files do not show.</source>
+        <translation>它可能还改变了其他键，但文件中看不出来。</translation>
+    </message>
+    <message>
+        <source>The write was acknowledged to %1.</source>
+        <translation>%1 已收到写入成功的确认。</translation>
+    </message>
+    <message>
+        <source>%1 is still waiting for a response.</source>
+        <translation>%1 仍在等待响应。</translation>
+    </message>
+    <message>
+        <source>The write was never acknowledged to %1.</source>
+        <translation>%1 从未收到写入成功的确认。</translation>
+    </message>
+    <message>
+        <source>It changed nothing. %1</source>
+        <translation>它没有产生任何改变。%1</translation>
+    </message>
+    <message>
+        <source>If it commits: %1</source>
+        <translation>如果提交：%1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::RecordList</name>
     <message>
         <source>Enter the index of a log entry.</source>
         <translation>请输入日志条目的索引。</translation>
-    </message>
-    <message>
-        <source>A later leader replaced this entry, so it was never applied.</source>
-        <translation>后来的领导者替换了此条目，因此它从未被应用。</translation>
     </message>
 </context>
 <context>
@@ -23903,6 +24922,33 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Only the beginning was recorded</source>
         <translation>只录制了开头部分</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::WalComparison</name>
+    <message>
+        <source>still reading</source>
+        <translation>正在读取</translation>
+    </message>
+    <message>
+        <source>this entry (term %1)</source>
+        <translation>同一条目（任期&#xa0;%1）</translation>
+    </message>
+    <message>
+        <source>a different entry (term %1)</source>
+        <translation>不同条目（任期&#xa0;%1）</translation>
+    </message>
+    <message>
+        <source>unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>only a snapshot</source>
+        <translation>只有快照</translation>
+    </message>
+    <message>
+        <source>no entry</source>
+        <translation>没有条目</translation>
     </message>
 </context>
 <context>

@@ -28,10 +28,12 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_cluster_link.cpp
   test_cluster_visit.cpp
   test_colour_vision.cpp
+  test_compacted_links.cpp
   test_connect_window.cpp
   test_console.cpp
   test_copied_commands.cpp
   test_cross_links.cpp
+  test_entry_fates.cpp
   test_exercises.cpp
   test_export.cpp
   test_free_play.cpp
@@ -91,9 +93,10 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_workspaces.cpp
   text_walk.cpp
   text_walk.h
+  wal_user.h
   window_test.h
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
-set_tests_properties(test_cluster_link test_cross_links test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
+set_tests_properties(test_cluster_link test_cross_links test_entry_fates test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
 set_tests_properties(test_lesson_copy test_lesson_review PROPERTIES TIMEOUT 600)
 raftarium_tests_wait(test_lesson_copy test_lesson_review)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player test_live_class PROPERTIES TIMEOUT 900)

@@ -87,7 +87,7 @@ Item {
                     value: cell.link.compacted && !current ? qsTr("%1, compacted").arg(cell.link.value)
                                                            : cell.link.value
                     hint: cell.link.hint
-                    dashed: !cell.link.known || cell.link.compacted
+                    dashed: !cell.link.known
                     current: cell.link.known && cell.index === root.currentLink
                     compact: root.width < 68 * Theme.smallSize && progress.visible
                              || root.width < 60 * Theme.smallSize

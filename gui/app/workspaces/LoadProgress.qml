@@ -58,7 +58,7 @@ Row {
         small: true
         text: root.working ? qsTr("Cancel") : root.canceled ? qsTr("Resume") : qsTr("Replay the whole WAL")
         hint: root.working || root.canceled ? ""
-            : qsTr("Find the revisions of older entries. To save memory, keys are unavailable during the replay.")
+            : qsTr("Find the exact revisions of older entries. To save memory, keys are unavailable during the replay.")
         onClicked: root.trigger()
     }
 }

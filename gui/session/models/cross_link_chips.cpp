@@ -164,7 +164,11 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
 
 QString CrossLinks::whyNone(Chip chip) {
     if (m_recordIsNoEntry) return tr("This record does not hold a log entry.");
-    if (!m_write) {
+    if (const auto known = chip == Revision || chip == WatchEvent ? fate() : std::nullopt;
+        known && known->kind() != inspect::RecordFate::committed &&
+        (known->reported || (chip == Revision && known->files.isReplaced)))
+        return fateSentence(*known);
+    if (!m_write || (trailEndsEarly() && (chip == Revision || chip == WatchEvent))) {
         const bool message = std::holds_alternative<telemetry::MessageKey>(m_selection.subject());
         return message ? tr("This message is not part of a write.") : whyNotInFiles(chip);
     }
@@ -188,7 +192,7 @@ QString CrossLinks::whyNone(Chip chip) {
         case Record:
             return tr("No node has this entry on disk yet.");
         case Revision:
-            return applied ? tr("This entry changed no keys.") : tr("This entry has not been applied yet.");
+            return applied ? tr("This entry changed no keys.") : tr("No node has reported applying this entry.");
         case WatchEvent:
             return applied && m_write->revision == 0 ? tr("This entry changed no keys, so there is no watch event.")
                                                      : tr("No watcher has been notified.");
@@ -207,6 +211,18 @@ void CrossLinks::openTab(int chip) {
     if (chip > Message && chip < kChips) m_selection.openTab(QString::fromLatin1(kTabs[chip]));
 }
 
+void CrossLinks::openView(int chip) {
+    if (const auto known = chip == Record ? record() : std::nullopt) {
+        m_roster.select(m_roster.nameOf(known->node));
+        m_selection.openWorkspace(QStringLiteral("wal"));
+    } else if (const auto revision = chip == Revision ? change() : std::nullopt) {
+        m_selection.requestKey({{}, revision->main});
+        m_selection.openWorkspace(QStringLiteral("keys"));
+    } else {
+        choose(chip);
+    }
+}
+
 bool CrossLinks::select(int chip) {
     if (chip < 0 || chip >= kChips) return false;
     const std::vector<Subject> subjects = subjectsOf(static_cast<Chip>(chip));
@@ -215,6 +231,8 @@ bool CrossLinks::select(int chip) {
     const bool isLast = chosen == subjects.end() || chosen + 1 == subjects.end();
     const Subject subject = isLast ? subjects.front() : *(chosen + 1);
     m_selection.select(subject);
+    if (const auto* revision = std::get_if<observe::RevisionRef>(&subject))
+        m_selection.requestKey({{}, revision->main});
     // Logs and watches are shown of the selected member.
     if (const auto* record = std::get_if<observe::WalRecordRef>(&subject); record && !offline())
         m_roster.select(m_roster.nameOf(record->node));

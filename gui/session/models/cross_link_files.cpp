@@ -5,6 +5,7 @@
 // revision of an entry that was written before the app started.
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_search.h"
+#include "cluster/observe/entry_fate.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/entry_outcomes.h"
 #include "gui/session/models/on_pool.h"
@@ -51,6 +52,29 @@ EntryOutcomes* CrossLinks::outcomes() const {
                                         : EntryOutcomes::of(session()->offline(), QString::fromStdString(folder));
 }
 
+std::optional<observe::EntryFate> CrossLinks::reportedFate(const observe::EntryRef& entry) const {
+    if (m_history == nullptr || offline() || entry.term == 0) return std::nullopt;
+    return observe::fateOf(m_history->live(), entry.index, entry.term, nodeWithFiles());
+}
+
+std::optional<KnownFate> CrossLinks::fate() {
+    const auto known = entry();
+    if (!known) return std::nullopt;
+    const auto reported = reportedFate(*known);
+    const auto files =
+        m_files && m_files->outcomes ? m_files->outcomes->evidenceOf(known->index, known->term) : std::nullopt;
+    if (!reported && !files) return std::nullopt;
+    // The outcomes cannot tell an entry that this node replaced from one that it has not received yet.
+    const bool isMissingHere = reported && files && files->isReplaced;
+    return KnownFate{isMissingHere ? inspect::WalEvidence() : files.value_or(inspect::WalEvidence()), reported};
+}
+
+// The events of a write are followed only for a while, so the files must tell what a late commit did.
+bool CrossLinks::trailEndsEarly() const {
+    return m_write && m_write->at(observe::PutStep::applied) == nullptr &&
+           reportedFate({m_write->index, m_write->term}) == observe::EntryFate::committed;
+}
+
 void CrossLinks::filesChanged() {
     if (std::holds_alternative<observe::WalRecordRef>(m_selection.subject())) m_selection.clear();
     forget();
@@ -63,7 +87,7 @@ void CrossLinks::readFiles() {
     m_files = std::make_shared<FileSearch>();
     const auto* chosen = std::get_if<observe::WalRecordRef>(&m_selection.subject());
     if (chosen && !m_recordEntry) return readRecord(*chosen);
-    if (!m_write) requestOutcomes();
+    if (!m_write || trailEndsEarly()) requestOutcomes();
     if (const auto known = entry(); known && !m_record && !chosen) readEntry(*known);
 }
 
@@ -84,6 +108,10 @@ bool CrossLinks::readOutcomes() {
         if (files.resolved && outcome->changedKeys) files.revision = outcome->revision;
     } else if (const auto revision = change()) {
         files.entry = files.outcomes->entryOfRevision(revision->main);
+        // A node that is cut off numbers its uncommitted entries differently from the cluster.
+        if (const auto reported = files.entry ? reportedFate(*files.entry) : std::nullopt;
+            reported && reported != observe::EntryFate::committed)
+            files.entry.reset();
         files.resolved = files.entry.has_value();
     }
     return files.resolved;

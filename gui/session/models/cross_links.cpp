@@ -85,7 +85,17 @@ void CrossLinks::selected() {
         m_message.reset();
     else
         forget();
+    if (m_givenRecord) m_record = m_givenRecord;
     emit changed();
+}
+
+void CrossLinks::selectEntryAt(const observe::EntryRef& entry, const observe::WalRecordRef& record) {
+    m_givenRecord = record;
+    if (m_selection.subject() == Subject(entry))
+        selected();
+    else
+        m_selection.select(entry);
+    m_givenRecord.reset();
 }
 
 TimeNs CrossLinks::timeOf(const Subject& subject) const {
@@ -127,6 +137,14 @@ void CrossLinks::find() {
 }
 
 void CrossLinks::frame() {
+    // An entry can wait much longer for its fate than a write is followed below.
+    if (const auto known = m_found && m_history ? entry() : std::nullopt) {
+        if (const auto reported = reportedFate(*known); std::exchange(m_reportedFate, reported) != reported) {
+            seek();
+            readFiles();
+            emit changed();
+        }
+    }
     if (!m_found || !m_history || (m_write && m_write->instants.size() == kAllInstants)) return;
     const TimeNs end = m_history->endNs();
     const TimeNs first = m_write ? m_write->instants.front().atNs() : m_selectedNs;
@@ -174,8 +192,11 @@ std::optional<observe::RevisionRef> CrossLinks::change() {
     if (const auto* chosen = std::get_if<observe::RevisionRef>(&subject)) return *chosen;
     if (const auto* seen = std::get_if<observe::WatchEventRef>(&subject)) return seen->revision;
     if (m_write && m_write->revision != 0) return observe::RevisionRef{m_write->revision, 0};
-    if (m_files && m_files->revision != 0) return observe::RevisionRef{m_files->revision, 0};
-    return std::nullopt;
+    if (!m_files || m_files->revision == 0) return std::nullopt;
+    // A running cluster may give that revision to another entry.
+    if (const auto known = fate(); !offline() && (!known || known->kind() != inspect::RecordFate::committed))
+        return std::nullopt;
+    return observe::RevisionRef{m_files->revision, 0};
 }
 
 const std::vector<Subject>& CrossLinks::subjects() {

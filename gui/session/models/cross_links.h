@@ -13,6 +13,7 @@
 #include "gui/session/models/entry_outcomes.h"
 #include "gui/session/models/roster.h"
 #include "gui/session/models/selection.h"
+#include "gui/session/models/text/fate_text.h"
 #include "gui/session/models/time/player.h"
 
 #include <QObject>
@@ -67,6 +68,7 @@ public:
     std::optional<observe::EntryRef> entry();
     std::optional<observe::WalRecordRef> record();  // of the selected member, if its log has it, else of the leader
     std::optional<observe::RevisionRef> change();
+    std::optional<KnownFate> fate();           // of the entry, in the log of the node whose files are shown
     std::optional<observe::Flight> message();  // as selected, or that which carried the entry
     // The selection first, then its entry, revisions, WAL records and watch events. It is cached until changed().
     const std::vector<observe::Subject>& subjects();
@@ -80,6 +82,8 @@ public:
     Q_INVOKABLE void choose(int chip);
     bool select(int chip);  // the first half of choose(); returns false if the link leads nowhere
     void openTab(int chip);
+    void selectEntryAt(const observe::EntryRef& entry, const observe::WalRecordRef& record);  // saves a search
+    Q_INVOKABLE void openView(int chip);  // opens the workspace of a record or a revision, and keeps the selection
     EntryOutcomes* outcomes() const;
 
 signals:
@@ -118,6 +122,8 @@ private:
     observe::NodeId nodeWithFiles() const;
     Session* session() const;
     const OfflineSource* offline() const;  // null unless files are open instead of a cluster
+    std::optional<observe::EntryFate> reportedFate(const observe::EntryRef& entry) const;
+    bool trailEndsEarly() const;
     void requestOutcomes();
     bool readOutcomes();
     void outcomesAdvanced();
@@ -146,6 +152,8 @@ private:
     bool m_recordIsNoEntry = false;                           // the selected record is a HardState, for example
     std::optional<std::vector<observe::Subject>> m_subjects;
     std::shared_ptr<FileSearch> m_files;
+    std::optional<observe::EntryFate> m_reportedFate;    // at the last frame
+    std::optional<observe::WalRecordRef> m_givenRecord;  // during selectEntryAt()
     bool m_traced = false;
 };
 

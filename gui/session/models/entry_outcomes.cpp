@@ -8,6 +8,7 @@
 #include "cluster/inspect/wal/wal_files.h"
 #include "gui/session/models/offline_source.h"
 #include "gui/session/models/progress_task.h"
+#include "gui/session/models/text/fate_text.h"
 #include "gui/session/models/text/say.h"
 
 #include <QFileInfo>
@@ -143,9 +144,7 @@ void EntryOutcomes::updateFromOfflineStore() {
     m_data->limited = isLargeStore(info) && info.consistentIndex != 0;
     run([store = offline->store(), limited = m_data->limited](inspect::OutcomeReplay& replay,
                                                               const inspect::ProgressCallback& progress) {
-        const base::Text why{
-            RAFTARIUM_TEXT("Offline", "This store is large, so older entries are replayed only on request."), {}};
-        return limited ? replay.copyFrom(*store, why, progress) : replay.readOnce(store.get(), progress);
+        return limited ? replay.infer(*store, progress) : replay.readOnce(store.get(), progress);
     });
 }
 
@@ -186,6 +185,17 @@ std::optional<inspect::EntryOutcome> EntryOutcomes::outcome(std::uint64_t index,
     return term == 0 || table.termAt(index) == term ? table.outcome(index) : std::nullopt;
 }
 
+std::uint64_t EntryOutcomes::termAt(std::uint64_t index) const { return m_data->job->table->termAt(index); }
+
+std::optional<inspect::WalEvidence> EntryOutcomes::evidenceOf(std::uint64_t index, std::uint64_t term) const {
+    if (const auto found = outcome(index, term))
+        return inspect::WalEvidence{.isCommitted = found->origin != inspect::ChangeOrigin::walBeyondCommit};
+    // Terms never decrease along a log, so a later leader may also have ended it before this index.
+    const std::uint64_t lastTerm = termAt(std::min(index, m_data->job->table->coverage().lastIndex));
+    if (term != 0 && (termAt(index) != 0 || lastTerm > term)) return inspect::WalEvidence{.isReplaced = true};
+    return std::nullopt;
+}
+
 std::optional<observe::EntryRef> EntryOutcomes::entryOfRevision(std::int64_t revision) const {
     const inspect::OutcomeTable& table = *m_data->job->table;
     if (const auto entry = table.entryOfRevision(revision)) return observe::EntryRef{entry->index, entry->term};
@@ -212,7 +222,7 @@ std::optional<observe::EntryRef> EntryOutcomes::entryOfRevision(std::int64_t rev
 QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const {
     const inspect::OutcomeTable& table = *m_data->job->table;
     if (const std::uint64_t found = table.termAt(index); found != 0 && term != 0 && found != term)
-        return tr("A later leader overwrote this entry, so it was never applied.");
+        return fateSentence({{.isReplaced = true}, std::nullopt});
     if (table.termAt(index) != 0) return tr("The files do not show which revision this entry created, if any.");
     return whyNotReplayed(index < table.coverage().firstIndex);
 }
@@ -246,6 +256,9 @@ bool EntryOutcomes::canceled() const { return m_data->canceled; }
 
 qreal EntryOutcomes::progress() const { return m_data->task.progress(); }
 
-bool EntryOutcomes::limited() const { return m_data->limited && m_data->replayed; }
+bool EntryOutcomes::limited() const {
+    const inspect::OutcomeTable::Coverage coverage = m_data->job->table->coverage();
+    return m_data->limited && m_data->replayed && !coverage.isExact && coverage.firstIndex <= 1;
+}
 
 }  // namespace raftarium::gui

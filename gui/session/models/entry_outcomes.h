@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/offline_values.h"
+#include "cluster/inspect/wal/record_fate.h"
 #include "cluster/observe/subject.h"
 
 #include <QObject>
@@ -26,7 +27,7 @@ class EntryOutcomes : public QObject {
     Q_PROPERTY(bool loading READ loading NOTIFY changed)  // the first replay is running or waits for the offline store
     Q_PROPERTY(bool canceled READ canceled NOTIFY changed)
     Q_PROPERTY(qreal progress READ progress NOTIFY changed)  // from 0 to 1
-    // The offline store is so large that older entries are replayed only by replayWholeLog().
+    // The offline store is so large that older outcomes are inferred, and replayWholeLog() may make some more exact.
     Q_PROPERTY(bool limited READ limited NOTIFY changed)
 
 public:
@@ -45,12 +46,14 @@ public:
 
     // With a term, an entry that a later leader overwrote has no outcome.
     std::optional<inspect::EntryOutcome> outcome(std::uint64_t index, std::uint64_t term = 0) const;
+    std::optional<inspect::WalEvidence> evidenceOf(std::uint64_t index, std::uint64_t term) const;
     std::optional<observe::EntryRef> entryOfRevision(std::int64_t revision) const;
-    // These two return a sentence that says why the two functions above returned nothing.
+    // These two return a sentence that says why outcome() and entryOfRevision() returned nothing.
     QString whyUnknown(std::uint64_t index, std::uint64_t term = 0) const;
     QString whyNoEntry(std::int64_t revision) const;
 
     bool loading() const;
+    std::uint64_t termAt(std::uint64_t index) const;  // 0 if the entry has not been replayed
     bool canceled() const;
     qreal progress() const;
     bool limited() const;

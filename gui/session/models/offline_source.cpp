@@ -25,6 +25,11 @@ struct OfflineSource::Data {
     base::Status status;
     State state = Closed;
     std::shared_ptr<inspect::OfflineStore> store, preview;
+    struct SharedRead {
+        std::mutex mutex;
+        std::weak_ptr<const inspect::StoreHistory> history;
+    };
+    std::shared_ptr<SharedRead> historyRead = std::make_shared<SharedRead>();
     inspect::OfflineInfo info;
     ProgressTask load;
     LatestTask previewRead;
@@ -129,7 +134,19 @@ void OfflineSource::unload() {
     releaseStore();
 }
 
+OfflineSource::HistoryReader OfflineSource::historyReader() const {
+    return [store = store(), shared = m_data->historyRead](
+               const inspect::ProgressCallback& progress) -> base::Result<inspect::SharedHistory> {
+        const std::lock_guard lock(shared->mutex);
+        if (inspect::SharedHistory known = shared->history.lock()) return known;
+        auto read = inspect::readHistory(store, {}, progress);
+        if (read) shared->history = *read;
+        return read;
+    };
+}
+
 void OfflineSource::startLoad() {
+    m_data->historyRead = std::make_shared<Data::SharedRead>();
     setState(Loading);
     if (m_data->store) return replay();
     constexpr int kPreviewDelayMs = 100;  // most databases are open by then

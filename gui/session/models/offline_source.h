@@ -5,7 +5,7 @@
 // of them at a time in the background, and never changes a file. Use it on the GUI thread.
 #pragma once
 
-#include "cluster/inspect/outcomes/offline_store.h"
+#include "cluster/inspect/history/read_history.h"
 
 #include <QObject>
 #include <QStringList>
@@ -73,6 +73,10 @@ public:
     // Has only the latest changes of a large database, until store() is readable. At other times it is null.
     std::shared_ptr<const inspect::OfflineStore> preview() const;
     const inspect::OfflineInfo& info() const;  // as of the last storeChanged()
+    // Returns a function that reads the loaded store's history with its WAL, on any thread. While one caller keeps the
+    // result, all others get the same one.
+    using HistoryReader = std::function<base::Result<inspect::SharedHistory>(const inspect::ProgressCallback&)>;
+    HistoryReader historyReader() const;
 
 signals:
     void pathsChanged();

@@ -8,10 +8,12 @@
 
 #include "cluster/observe/subject.h"
 
+#include <QByteArray>
 #include <QObject>
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
+#include <optional>
 #include <utility>
 
 namespace raftarium::gui {
@@ -30,6 +32,7 @@ public:
     void select(observe::Subject subject) {
         if (subject == m_subject) return;
         m_subject = std::move(subject);
+        m_keyRequest.reset();
         emit changed();
     }
     Q_INVOKABLE void clear() { select({}); }
@@ -42,6 +45,14 @@ public:
     // Switches the window to a workspace, as --workspace names it. The workspace shows what is selected.
     Q_INVOKABLE void openWorkspace(const QString& workspace) { emit workspaceRequested(workspace); }
 
+    // A link asks Keys to show a change of the selected write, even if it has shown that write before.
+    struct KeyRequest {
+        QByteArray key;  // empty for any key that changed at the revision
+        std::int64_t revision = 0;
+    };
+    void requestKey(KeyRequest request) { m_keyRequest = std::move(request); }
+    std::optional<KeyRequest> takeKeyRequest() { return std::exchange(m_keyRequest, std::nullopt); }
+
 signals:
     void changed();
     void tabAsked(const QString& tab);
@@ -49,6 +60,7 @@ signals:
 
 private:
     observe::Subject m_subject;
+    std::optional<KeyRequest> m_keyRequest;
 };
 
 }  // namespace raftarium::gui

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// CardButtons lies over the card of the selected message, which StageItem draws. A message that is held, or in flight
-// during a pause or in the past, can be delivered, dropped or duplicated with one click.
+// CardButtons lies over the card of the selected message or entry, which StageItem draws. A message that is held, or in
+// flight during a pause or in the past, can be delivered, dropped or duplicated. An entry links to the other views.
+pragma ComponentBehavior: Bound
+
 import QtQuick
+import Raftarium.Models
 import Raftarium.Stage
 import Raftarium.Theme
 
@@ -26,8 +29,38 @@ MouseArea {  // a click on the card is not a click on the stage
         visible: root.scene.cardFooter.height > 0
         spacing: Theme.gap * 0.75
 
-        PushButton { width: row.third; text: qsTr("Deliver"); primary: true; onClicked: root.scene.resolve("deliver") }
-        PushButton { width: row.third; text: qsTr("Drop"); onClicked: root.scene.resolve("drop") }
-        PushButton { width: row.third; text: qsTr("Duplicate"); onClicked: root.scene.resolve("duplicate") }
+        Repeater {
+            model: root.scene.cardIsEntry ? [] : [
+                {how: "deliver", text: qsTr("Deliver")},
+                {how: "drop", text: qsTr("Drop")},
+                {how: "duplicate", text: qsTr("Duplicate")}
+            ]
+
+            PushButton {
+                required property var modelData
+
+                width: row.third
+                text: modelData.text
+                primary: modelData.how === "deliver"
+                onClicked: root.scene.resolve(modelData.how)
+            }
+        }
+        Repeater {
+            model: root.scene.cardIsEntry ? [CrossLinks.Record, CrossLinks.Revision, CrossLinks.WatchEvent] : []
+
+            PushButton {
+                required property int modelData
+                readonly property CrossLinks links: root.scene.session.links
+                readonly property var link: links.chips[modelData] ?? {name: "", value: "", hint: "", known: false}
+
+                objectName: `cardLink-${modelData}`
+                width: row.third
+                small: true
+                text: modelData === CrossLinks.Revision && link.known ? `${link.name} ${link.value}` : link.name
+                hint: link.hint
+                opacity: link.known ? 1 : 0.45  // it stays enabled, so that its hint can say why
+                onClicked: links.openView(modelData)
+            }
+        }
     }
 }

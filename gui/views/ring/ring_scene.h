@@ -26,7 +26,7 @@ struct RingStyle {
     bool showsChances = false;  // the board says which nodes could win an election
     qreal bottomReserve = 0;    // kept free for the legend
     qreal minBoardWidth = 0;    // a stage at least this wide has the board (ring_board.h); 0 if it never has
-    qreal buttonHeight = 0;     // of the buttons on a message's card; 0 if the user cannot act
+    qreal buttonHeight = 0;     // of the buttons on the selection's card; 0 if the user cannot act
     bool isPaused = false;      // a message that is not held can be delivered or dropped too
 };
 

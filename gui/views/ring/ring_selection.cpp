@@ -66,6 +66,7 @@ QSizeF RingScene::updateSelection(const ViewInput& input, const RingStyle& style
              .dropRank = 1});
     if (isHeld ? !looks.arranged : m_selection->isDelayed && style.isPaused)
         m_selection->card.footerHeight = style.buttonHeight;
+    if (!flight && !looks.lesson) m_selection->card.footerHeight = style.buttonHeight;  // for its links
     m_overlay = {};
     if (m_board) {
         m_card = ring_selection::onBoard(m_selection->card, *m_board);

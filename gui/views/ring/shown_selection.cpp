@@ -3,6 +3,7 @@
 
 #include "gui/views/ring/shown_selection.h"
 
+#include "cluster/observe/entry_fate.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/rules/election_chance.h"
 #include "cluster/telemetry/operation_text.h"
@@ -85,8 +86,7 @@ Card messageCard(const ViewInput& input, Flight flight, const observe::MessageDe
     return card;
 }
 
-Card entryCard(const ViewInput& input, const observe::EntryRef& ref) {
-    QString summary;
+Card entryCard(const ViewInput& input, const observe::EntryRef& ref, const QString& summary) {
     std::vector<observe::NodeId> durable, committed, missing;
     for (const ViewNode& member : input.nodes) {
         const observe::NodeState* const node = input.state->node(member.id);
@@ -97,33 +97,30 @@ Card entryCard(const ViewInput& input, const observe::EntryRef& ref) {
             missing.push_back(member.id);
             continue;
         }
-        summary = QString::fromStdString(summaryOf(*entry->operation));
         if (node->log.durableIndex >= ref.index) durable.push_back(member.id);
         if (node->log.commitIndex >= ref.index) committed.push_back(member.id);
     }
     Card card{.icon = Card::Icon::entry,
               .title = QCoreApplication::translate("StageCard", "Entry %1 of term %2").arg(ref.index).arg(ref.term)};
-    card.lines.push_back({.text = summary.isEmpty()
-                                      ? QCoreApplication::translate("StageCard", "No visible log has this entry")
-                                      : summary,
-                          .isCode = !summary.isEmpty(),
-                          .dropRank = kContents});
+    if (!summary.isEmpty()) card.lines.push_back({.text = summary, .isCode = true, .dropRank = kContents});
     const auto add = [&](const QString& pattern, const std::vector<observe::NodeId>& ids) {
         if (!ids.empty()) card.lines.push_back({.text = pattern.arg(nodeList(input, ids)), .dropRank = kFields});
     };
     add(QCoreApplication::translate("StageCard", "Missing on: %1"), missing);
     add(QCoreApplication::translate("StageCard", "On disk: %1"), durable);
     add(QCoreApplication::translate("StageCard", "Known to be committed on: %1"), committed);
-    if (std::ranges::any_of(input.state->nodes,
-                            [&](const auto& node) { return node.second.log.rulesOut(ref.index, ref.term); })) {
-        card.tone = Tone::bad;
-        card.lines.push_back(
-            {.text = QCoreApplication::translate("StageCard", "Lost: the cluster has committed a log without it"),
-             .style = Style::strong});
+    const std::optional<observe::EntryFate> fate = observe::fateOf(*input.state, ref.index, ref.term);
+    if (!fate) {
+        card.lines.push_back({QCoreApplication::translate("StageCard", "The nodes no longer report entries this old")});
+        return card;
+    }
+    card.lines.push_back({.text = say(observe::fateText(*fate)), .style = Style::strong});
+    if (*fate != observe::EntryFate::open) {
+        card.tone = *fate == observe::EntryFate::committed ? Tone::good : Tone::bad;
         return card;
     }
     const std::vector<observe::NodeId> winners = observe::winnersWithout(*input.state, ref.index, ref.term);
-    if (summary.isEmpty() || winners.empty()) return card;
+    if (missing.size() == input.nodes.size() || winners.empty()) return card;
     card.tone = Tone::doubtful;
     card.lines.push_back({.text = QCoreApplication::translate("StageCard", "Can still be lost: %1 could win without it")
                                       .arg(nodeList(input, winners)),
@@ -172,11 +169,32 @@ observe::MessageDecision SelectionDescriber::decisionAbout(const ViewInput& inpu
     return predictDecision(history, *input.state, flight.message, input.now);
 }
 
+// An overwritten entry is in no log, so the event that appended it has to tell what it was.
+QString SelectionDescriber::summaryOfEntry(const ViewInput& input, const observe::EntryRef& ref) {
+    constexpr std::size_t kMaxEventsVisited = 20'000;
+    const auto take = [&](const observe::LogEntry* entry) {
+        const bool isIt = entry != nullptr && entry->index == ref.index && entry->term == ref.term;
+        if (isIt) m_entrySummary = QString::fromStdString(summaryOf(*entry->operation));
+        return isIt;
+    };
+    const bool isNew = std::exchange(m_entry, ref) != ref;
+    for (const auto& [id, node] : input.state->nodes)
+        if (take(node.log.find(ref.index)) || take(&node.overwritten)) return m_entrySummary;
+    if (!isNew) return m_entrySummary;
+    m_entrySummary.clear();
+    input.history->visitBack(input.now, observe::kindSet<observe::LogAppended>(), kMaxEventsVisited,
+                             [&](const observe::Event& event) {
+                                 return std::ranges::none_of(std::get<observe::LogAppended>(event.kind).entries,
+                                                             [&](const auto& entry) { return take(&entry); });
+                             });
+    return m_entrySummary;
+}
+
 std::optional<ShownSelection> SelectionDescriber::describe(const ViewInput& input) {
     using namespace shown_selection;
     if (input.selection.empty()) return std::nullopt;
     if (const auto* entry = std::get_if<observe::EntryRef>(&input.selection.front()))
-        return ShownSelection{entryCard(input, *entry)};
+        return ShownSelection{entryCard(input, *entry, summaryOfEntry(input, *entry))};
     const auto* const key = std::get_if<observe::MessageKey>(&input.selection.front());
     std::optional<Flight> flight = key != nullptr ? findFlight(input, *key) : std::nullopt;
     if (!flight) return std::nullopt;

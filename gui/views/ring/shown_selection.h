@@ -29,7 +29,10 @@ public:
 private:
     std::optional<observe::Flight> findFlight(const ViewInput& input, const observe::MessageKey& key);
     observe::MessageDecision decisionAbout(const ViewInput& input, const observe::Flight& flight);
+    QString summaryOfEntry(const ViewInput& input, const observe::EntryRef& ref);
 
+    std::optional<observe::EntryRef> m_entry;
+    QString m_entrySummary;
     std::optional<observe::MessageKey> m_key;
     observe::TimeNs m_seenNs = 0;  // a time at which that message was in flight, or 0 if it was not found
     std::optional<std::tuple<observe::MessageKey, observe::TimeNs, observe::TimeNs>> m_reportKey;

@@ -157,7 +157,9 @@ void StageItem::updateControlPlaces() {
     const std::optional<PlacedCard>& card = m_scene.selectionCard();
     const QRectF footer = card ? card->layout.footer(card->rect) : QRectF();
     const bool hasMoved = std::exchange(m_cardRect, current.selectionCard) != current.selectionCard;
-    if (std::exchange(m_cardFooter, footer) != footer || hasMoved) emit cardChanged();
+    const bool isEntry = m_scene.selection() && !m_scene.selection()->flight;
+    const bool isOtherKind = std::exchange(m_cardIsEntry, isEntry) != isEntry;
+    if (std::exchange(m_cardFooter, footer) != footer || hasMoved || isOtherKind) emit cardChanged();
     const bool canClear = current.board != nullptr && current.canAct && !current.state->clients.empty() && !card;
     const QRectF heading = canClear ? clientRowsOf(*current.board, 0).heading : QRectF();
     if (std::exchange(m_clientsHeading, heading) != heading) emit clientsHeadingChanged();

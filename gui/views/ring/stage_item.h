@@ -47,6 +47,7 @@ class StageItem : public raftarium::gui::SessionItem {
     // The card of the selected message or entry, and the room for its buttons. Each is empty if there is none.
     Q_PROPERTY(QRectF cardRect MEMBER m_cardRect NOTIFY cardChanged)
     Q_PROPERTY(QRectF cardFooter MEMBER m_cardFooter NOTIFY cardChanged)
+    Q_PROPERTY(bool cardIsEntry MEMBER m_cardIsEntry NOTIFY cardChanged)
     Q_PROPERTY(QStringList kinds READ kinds NOTIFY kindsChanged)  // what the legend explains
     // How slow it must be for messages to be seen; 0 if they can be.
     Q_PROPERTY(qreal slowMotion READ slowMotion NOTIFY slowMotionChanged)
@@ -139,6 +140,7 @@ private:
     Looks m_looks = 0;
     QSizeF m_corner{0, 0}, m_laidOutSize;
     QRectF m_clientsHeading, m_notesHeading, m_cardRect, m_cardFooter;
+    bool m_cardIsEntry = false;
     qreal m_bottomReserve = 0, m_slowMotion = 0;
     bool m_bare = false, m_showsChances = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;

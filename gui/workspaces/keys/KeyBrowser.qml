@@ -22,7 +22,10 @@ QtObject {
     readonly property bool pinned: source.pinnedRevision > 0
     readonly property real newest: source.offline ? source.offlineRevision
                                                   : Math.max(session.summary.newestRevision, treeRevision)
-    readonly property real oldest: Math.max(1, source.compactRevision, history.compactRevision, tree.compactRevision)
+    readonly property real compacted: Math.max(1, source.compactRevision, history.compactRevision, tree.compactRevision)
+    property bool walUnread: false  // it may have any compacted revision
+    readonly property real oldest: walUnread ? 1 : source.hasRecovered ? source.recoveredFrom : compacted
+    readonly property bool beforeCompaction: asOf > 0 && asOf < compacted
     property real treeRevision: 0  // the newest revision that the tree has shown
     signal revealed(row: int)
 

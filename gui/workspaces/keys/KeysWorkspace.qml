@@ -29,7 +29,8 @@ FocusScope {
     readonly property bool busy: visible && (browser.tree.loading || browser.history.loading || diff.lines.loading
         || wholeStore.task.running || showsStore && (showsChanges ? changes.pending : overview.pending))
     readonly property bool showsSelection: versions.showsSelection
-    readonly property bool showsStore: !hasKey && !browser.source.recorded
+    readonly property bool missesKey: browser.history.unresolvedRevision > 0
+    readonly property bool showsStore: !hasKey && !missesKey && !browser.source.recorded
     readonly property bool showsChanges: showsStore && storePane.showsChanges
     readonly property bool hasKey: browser.history.keyText.length > 0
     readonly property bool hasStore: session.phase !== Session.Empty && session.phase !== Session.Failed
@@ -56,6 +57,7 @@ FocusScope {
             tree.takeFocus()
     }
 
+    objectName: "keysWorkspace"
     onShowsChangesChanged: {
         const local = !browser.source.offline && !browser.source.remote
         if (showsChanges && local && wholeStore.revision < browser.newest && changes.rows.selectedCount === 0)
@@ -67,6 +69,7 @@ FocusScope {
         session: root.session
         active: root.visible
         detailed: true
+        walUnread: wholeStore.walUnread
         searchText: root.showsChanges ? "" : tree.searchText
         searchScope: root.showsChanges ? KeyTree.Anywhere : tree.searchScope
     }
@@ -77,7 +80,8 @@ FocusScope {
         newestRevision: browser.newest
         follows: root.showsStore && !root.showsChanges && !dialogs.opened
         needsWal: root.showsChanges || root.hasKey || dialogs.needsHistory
-            || (browser.oldest > 1 || !browser.source.offline) && tree.searchScope === KeyTree.Deleted
+            || browser.beforeCompaction || root.missesKey
+            || (browser.compacted > 1 || !browser.source.offline) && tree.searchScope === KeyTree.Deleted
     }
     StoreOverview {
         id: overview
@@ -96,6 +100,13 @@ FocusScope {
         id: unplaced
         store: wholeStore
         language: Qt.uiLanguage
+        key: browser.history.key
+    }
+    AsOfDoubts {
+        id: asOfDoubts
+        store: wholeStore
+        language: Qt.uiLanguage
+        revision: browser.beforeCompaction ? browser.asOf : 0
         key: browser.history.key
     }
     Connections {
@@ -154,7 +165,8 @@ FocusScope {
     Shortcut {
         enabled: root.visible
         sequence: "Backspace"
-        onActivated: root.hasKey ? browser.history.clear() : root.showsChanges ? changes.prefix = "" : overview.goUp()
+        onActivated: root.hasKey || root.missesKey ? browser.history.clear()
+            : root.showsChanges ? changes.prefix = "" : overview.goUp()
     }
     Shortcut {
         enabled: root.visible
@@ -190,6 +202,7 @@ FocusScope {
             commands: commands
             changes: changes
             showsChanges: root.showsChanges
+            recoveryNote: asOfDoubts.storeNote
             onPrefixPicked: prefix => root.showsChanges ? changes.prefix = prefix : overview.prefix = prefix
         }
         Card {
@@ -199,8 +212,11 @@ FocusScope {
             EmptyState {
                 anchors.centerIn: parent
                 visible: !root.hasKey && !root.showsStore
-                title: qsTr("No key is selected")
-                text: qsTr("Select a key to see its versions and what changed between them.")
+                title: !root.missesKey ? qsTr("No key is selected") : wholeStore.walPending ? qsTr("Reading the WAL…")
+                    : qsTr("The keys of revision %1 are unknown").arg(String(browser.history.unresolvedRevision))
+                text: !root.missesKey ? qsTr("Select a key to see its versions and what changed between them.")
+                    : wholeStore.walPending ? ""
+                    : qsTr("It was compacted, or it only deleted keys. Press Backspace for the overview.")
             }
             HistoryStatus {
                 id: status
@@ -230,6 +246,7 @@ FocusScope {
                     Layout.fillWidth: true
                     browser: browser
                     lines: diff.lines
+                    recovered: asOfDoubts
                 }
                 Divider {}
                 C.SplitView {

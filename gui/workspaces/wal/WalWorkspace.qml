@@ -20,6 +20,7 @@ FocusScope {
         { keys: "Ctrl+G", text: qsTr("Go to index") }
     ]
     readonly property bool busy: (wal.reading && !wal.canceled) || records.searching || wal.chosen !== fields.number
+        || recordEffect.busy
     readonly property bool compact: width < 1300 * Theme.u
     readonly property real rowHeight: Math.round(22 * Theme.u)
 
@@ -47,6 +48,7 @@ FocusScope {
             wal.preview(wal.live ? walStatus.lastEntry : 0)
     }
 
+    objectName: "walWorkspace"
     onVisibleChanged: defaults.ask()
     Component.onCompleted: defaults.ask()
 
@@ -79,6 +81,17 @@ FocusScope {
         id: recordDetails
         tree: fields
         list: records
+    }
+    RecordEffect {
+        id: recordEffect
+        readonly property string language: Qt.uiLanguage
+
+        log: wal
+        onLanguageChanged: retranslate()
+    }
+    WalComparison {
+        id: walComparison
+        log: wal
     }
     Later {
         id: defaults
@@ -137,11 +150,11 @@ FocusScope {
 
             RecordPane {
                 id: recordPane
-                readonly property real tenRows: rowsTop + 10 * root.rowHeight + Theme.gapSmall
+                readonly property real tenRows: rowsTop + 10 * root.rowHeight + Theme.gapSmall + bottomReserve
                 readonly property real limit: stack.height - 200 * Theme.u
 
                 T.SplitView.preferredHeight: Math.min(Math.max(tenRows, 0.48 * stack.height), limit)
-                T.SplitView.minimumHeight: rowsTop + 3 * root.rowHeight
+                T.SplitView.minimumHeight: rowsTop + 3 * root.rowHeight + bottomReserve
                 focus: true
                 log: wal
                 moment: DiskMoment { log: wal }
@@ -149,7 +162,26 @@ FocusScope {
                 status: walStatus
                 compact: root.compact
                 rowHeight: root.rowHeight
+                bottomReserve: comparisonLine.visible ? comparisonLine.height + Theme.gapSmall : 0
                 onCopyRequested: Clip.copy(fields.text(RecordTree.Summary))
+
+                Rectangle {
+                    y: comparisonLine.y - 2
+                    width: recordPane.width
+                    height: 1
+                    visible: comparisonLine.visible
+                    color: Theme.color.line
+                }
+                ComparisonLine {
+                    id: comparisonLine
+                    x: 12 * Theme.u
+                    y: recordPane.height - height - 2
+                    width: recordPane.width - 2 * x
+                    comparison: walComparison
+                    names: header.memberNames
+                    current: header.currentMember
+                    onNodeChosen: index => header.showMember(index)
+                }
             }
             BytePane {
                 id: bytePane
@@ -167,6 +199,7 @@ FocusScope {
             T.SplitView.minimumWidth: 240 * Theme.u
             tree: fields
             details: recordDetails
+            effect: recordEffect
             compact: root.compact
             rowHeight: root.rowHeight
         }

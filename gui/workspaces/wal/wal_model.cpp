@@ -3,11 +3,13 @@
 
 #include "gui/workspaces/wal/wal_model.h"
 
+#include "cluster/observe/entry_fate.h"
 #include "gui/session/models/text/say.h"
 
 #include <QCoreApplication>
 #include <QEvent>
 #include <QFileInfo>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 #include <utility>
@@ -38,7 +40,9 @@ void WalModel::useLog(const QString& folder) {
     connect(m_log.get(), &WalLog::restarted, this, &WalModel::restart);
     connect(m_log.get(), &WalLog::grown, this, &WalModel::grow);
     connect(m_log.get(), &WalLog::changed, this, [this] {
-        if (active()) publishState();
+        if (!active()) return;
+        if (m_switchPending) follow();
+        publishState();
     });
     connect(&m_log->summaries(), &WalSummaries::loaded, this, &WalModel::detailsChanged);
     if (active()) m_log->addReaders(1);
@@ -56,6 +60,11 @@ void WalModel::updateOutcomes() {
 
 void WalModel::followSession() {
     if (session()) {
+        connect(session()->selection(), &Selection::changed, this, [this] {
+            if (m_choosing) return;
+            m_carried = {};
+            m_switchPending = false;
+        });
         connect(session()->links(), &CrossLinks::changed, this, &WalModel::follow);
         connect(session()->roster(), &Roster::selectionChanged, this, &WalModel::findSource);
         connect(session()->offline(), &OfflineSource::selected, this, &WalModel::findSource);
@@ -76,6 +85,10 @@ void WalModel::frame() {
     if (!active() || m_seen == session()->viewCount()) return;
     m_seen = session()->viewCount();
     findSource();
+    std::uint64_t progress = 0;
+    for (const auto& [id, node] : session()->history().live().nodes)
+        progress = 31 * progress + 7 * node.log.commitIndex + node.log.lastIndex + node.term;
+    if (std::exchange(m_logProgress, progress) != progress) emit detailsChanged();
 }
 
 void WalModel::findSource() {
@@ -93,6 +106,10 @@ void WalModel::findSource() {
         }
     }
     const bool same = member == m_member && folder == m_log->folder();
+    if (!same && m_keepsSelection && active() && followsSession()) {
+        if (m_carried.index == 0) m_carried = entryOfInterest();
+        m_switchPending = m_carried.index != 0 && (live() || session()->offline()->postMortem());
+    }
     m_member = member;
     if (!same) {
         m_chosenAt = {};
@@ -102,6 +119,7 @@ void WalModel::findSource() {
     if (same) return;
     emit sourceChanged();
     grow();
+    if (m_switchPending) follow();
     publishState();
 }
 
@@ -136,18 +154,19 @@ void WalModel::grow() {
 void WalModel::choose(double record) {
     const auto wanted = static_cast<qint64>(record);
     const bool there = wanted >= 0 && wanted < static_cast<qint64>(m_knownRecords);
+    m_carried = {};
+    m_switchPending = false;
     mark(there ? wanted : -1);
     if (!followsSession()) return;
     m_choosing = true;
-    if (!there) {
+    const WalMark chosen = there ? m_log->marks()[static_cast<std::size_t>(wanted)] : WalMark();
+    const observe::WalRecordRef place{session()->roster()->idOf(m_member), chosen.segment, chosen.offset};
+    if (!there)
         session()->selection()->clear();
-    } else if (const WalMark chosen = m_log->marks()[static_cast<std::size_t>(wanted)];
-               chosen.kind == WalRecordKind::entry) {
-        session()->selection()->select(observe::EntryRef{chosen.index, chosen.term});
-    } else {
-        session()->selection()->select(
-            observe::WalRecordRef{session()->roster()->idOf(m_member), chosen.segment, chosen.offset});
-    }
+    else if (chosen.kind == WalRecordKind::entry)
+        session()->links()->selectEntryAt({chosen.index, chosen.term}, place);
+    else
+        session()->selection()->select(place);
     m_choosing = false;
 }
 
@@ -163,13 +182,33 @@ void WalModel::mark(qint64 record) {
 }
 
 void WalModel::preview(double record) {
-    if (record < static_cast<double>(m_knownRecords)) mark(static_cast<qint64>(record));
+    if (m_carried.index == 0 && record < static_cast<double>(m_knownRecords)) mark(static_cast<qint64>(record));
 }
 
 void WalModel::chooseEntry() { choose(static_cast<double>(m_log->lastEntry())); }
 
+// Selects the same entry in another node's WAL, or else whatever that WAL has at the index.
+bool WalModel::followSwitch() {
+    if (!m_switchPending) return false;
+    if (reading() || m_knownRecords < m_log->marks().size()) return true;
+    const observe::EntryRef carried = m_carried;
+    qint64 record = m_log->recordOfEntry(carried.index, carried.term);
+    if (const std::uint64_t term = m_log->overview().termAt(carried.index); record < 0 && term != 0)
+        record = m_log->recordOfEntry(carried.index, term);
+    m_switchPending = false;
+    if (record >= 0) {
+        choose(static_cast<double>(record));
+    } else {
+        const QScopedValueRollback choosing(m_choosing, true);
+        session()->selection()->select(carried);
+    }
+    m_carried = carried;
+    emit chosenChanged();
+    return true;
+}
+
 void WalModel::follow() {
-    if (!followsSession() || m_choosing || !active()) return;
+    if (!followsSession() || m_choosing || !active() || followSwitch()) return;
     const auto* own = std::get_if<observe::WalRecordRef>(&session()->selection()->subject());
     if (own && (!live() || own->node == session()->roster()->idOf(m_member)))
         return mark(m_log->recordAt(own->segment, own->offset));
@@ -187,9 +226,35 @@ double WalModel::recordsBefore(double segment, double offset) const {
 }
 
 std::optional<inspect::EntryOutcome> WalModel::outcomeOf(const WalMark& mark) const {
-    if (!m_outcomes || mark.kind != WalRecordKind::entry || !mark.crcOk || m_log->overview().isOverwritten(mark))
+    if (!m_outcomes || mark.kind != WalRecordKind::entry || !mark.crcOk || !mayTakeEffect(fateOf(mark).kind()))
         return std::nullopt;
     return m_outcomes->outcome(mark.index, mark.term);
+}
+
+KnownFate WalModel::fateOf(const WalMark& mark) const {
+    KnownFate fate{m_log->overview().evidenceOf(mark), std::nullopt};
+    if (mark.kind != WalRecordKind::entry || !mark.crcOk || fate.files.isCommitted) return fate;
+    if (m_outcomes && !fate.files.isReplaced)
+        fate.files.isCommitted =
+            inspect::fateWith(inspect::RecordFate::open, m_outcomes->outcome(mark.index, mark.term)) ==
+            inspect::RecordFate::committed;
+    if (live())
+        fate.reported =
+            observe::fateOf(session()->history().live(), mark.index, mark.term, session()->roster()->idOf(m_member));
+    return fate;
+}
+
+std::optional<WalMark> WalModel::chosenEntry() const {
+    if (m_chosen < 0 || m_chosen >= static_cast<qint64>(m_log->marks().size())) return std::nullopt;
+    const WalMark mark = m_log->marks()[static_cast<std::size_t>(m_chosen)];
+    return mark.kind == WalRecordKind::entry && mark.crcOk ? std::optional(mark) : std::nullopt;
+}
+
+observe::EntryRef WalModel::entryOfInterest() const {
+    if (const auto mark = chosenEntry()) return {mark->index, mark->term};
+    if (m_chosen >= 0 || m_carried.index != 0 || !followsSession())
+        return m_chosen >= 0 ? observe::EntryRef() : m_carried;
+    return session()->links()->entry().value_or(observe::EntryRef());
 }
 
 QString WalModel::missingEntryText(std::uint64_t index) const {

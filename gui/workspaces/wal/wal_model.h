@@ -7,6 +7,7 @@
 #include "gui/session/models/entry_outcomes.h"
 #include "gui/session/models/row_model.h"
 #include "gui/session/models/session_model.h"
+#include "gui/session/models/text/fate_text.h"
 #include "gui/workspaces/wal/record_rows.h"
 #include "gui/workspaces/wal/wal_log.h"
 
@@ -64,6 +65,10 @@ public:
     const inspect::WalSummary* summaryOf(std::size_t record) const { return m_log->summaries().find(record); }
     const EntryOutcomes* outcomes() const { return m_outcomes; }
     std::optional<inspect::EntryOutcome> outcomeOf(const inspect::WalMark& mark) const;
+    KnownFate fateOf(const inspect::WalMark& mark) const;
+    std::optional<inspect::WalMark> chosenEntry() const;  // nothing unless an undamaged entry is selected
+    // The selected entry, which another node's WAL may lack. Its index is 0 if there is none.
+    observe::EntryRef entryOfInterest() const;
     QString missingEntryText(std::uint64_t index) const;
 
     // Also selects it in the window, so that its entry is marked everywhere.
@@ -77,7 +82,7 @@ signals:
     void sourceChanged();
     void stateChanged();
     void chosenChanged();
-    void detailsChanged();  // summaries, outcomes or the language
+    void detailsChanged();  // summaries, outcomes, fates or the language
 
 private:
     void followSession() override;
@@ -92,6 +97,7 @@ private:
     bool followsSession() const { return session() && m_folder.isEmpty() && any(); }
     void grow();
     void mark(qint64 record);
+    bool followSwitch();
     void follow();  // the selection of the window
 
     QString m_folder, m_member;
@@ -102,6 +108,10 @@ private:
     qint64 m_chosen = -1;
     std::uint64_t m_seen = 0;         // the view count of the session when the source was looked for
     inspect::WalPosition m_chosenAt;  // to find it again when the log is read anew
+    // The entry that was selected before the user switched to another node. It lasts until the next selection.
+    observe::EntryRef m_carried;
+    bool m_switchPending = false;     // the new node's WAL has not been searched for it yet
+    std::uint64_t m_logProgress = 0;  // changes with the nodes' logs, and so with the fates
     bool m_choosing = false;          // the selection changes because of choose()
     bool m_keepsSelection = false, m_replays = false;
 };

@@ -51,6 +51,7 @@ void KeyHistory::setSource(KeySource* source) {
         connect(source, &KeySource::recoveredChanged, this, [this] {
             m_reload = true;
             refresh();
+            if (m_unresolvedRevision != 0) findRevision(unresolvedRevision());
         });
         connect(source, &KeySource::compacted, this, &KeyHistory::refreshSoon);
         connect(source, &KeySource::selected, this, &KeyHistory::followSelection);
@@ -77,6 +78,7 @@ void KeyHistory::clear() {
 }
 
 void KeyHistory::setKey(const QByteArray& key) {
+    setUnresolvedRevision(0);
     if (key == m_key) return;
     m_read.cancel();
     m_find.cancel();

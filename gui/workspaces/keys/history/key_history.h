@@ -34,6 +34,8 @@ class KeyHistory : public QObject {
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
     // The other states that the key may have now, if the files do not prove its latest one. Otherwise, it is empty.
     Q_PROPERTY(QString doubt READ doubt NOTIFY stateChanged)
+    // A link led to this revision, but no key that it changed was found. It is 0 otherwise.
+    Q_PROPERTY(double unresolvedRevision READ unresolvedRevision NOTIFY stateChanged)
 
     // The key at `asOf`.
     Q_PROPERTY(bool written READ written NOTIFY stateChanged)  // it has ever been
@@ -83,6 +85,7 @@ public:
     bool loading() const { return m_asking && !m_known; }
     QString error() const { return m_error; }
     QString doubt() const;
+    double unresolvedRevision() const { return static_cast<double>(m_unresolvedRevision); }
 
     bool written() const { return !m_past.changes.empty(); }
     bool exists() const { return shown() && shown()->version != 0; }
@@ -162,6 +165,8 @@ private:
     void saveSelection();
     void restoreSelection();
     void followSelection();
+    void showVersion(const QByteArray& key, std::int64_t revision);
+    void setUnresolvedRevision(std::int64_t revision);
     void choosePair();
 
     QPointer<KeySource> m_source;
@@ -171,7 +176,7 @@ private:
     QString m_error;
     client::KeyPast m_past;
     std::optional<inspect::KeyDoubt> m_doubt;
-    std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0;
+    std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0, m_unresolvedRevision = 0;
     observe::Subject m_ownSelection;  // what this object last selected in the window for the current key
     std::size_t m_max = kChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;

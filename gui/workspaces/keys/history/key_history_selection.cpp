@@ -143,21 +143,38 @@ void KeyHistory::followSelection() {
     const std::int64_t now =
         revision ? revision->main : static_cast<std::int64_t>(m_source->session()->links()->revision());
     if (m_source->offline() && static_cast<double>(now) > m_source->offlineRevision()) return;  // not replayed yet
+    if (const auto request = m_source->session()->selection()->takeKeyRequest()) {
+        m_source->selection()->handledRevision = now;
+        return request->key.isEmpty() ? findRevision(static_cast<double>(request->revision))
+                                      : showVersion(request->key, request->revision);
+    }
     // An entry that was selected here may have changed other keys too.
     if (std::exchange(m_source->selection()->handledRevision, now) != now && !ownsSelection())
         findRevision(static_cast<double>(now));
 }
 
+void KeyHistory::showVersion(const QByteArray& key, std::int64_t revision) {
+    setKey(key);
+    m_wanted = revision;
+    m_reload = true;  // the key may be the one that is already shown
+    refresh();
+}
+
+void KeyHistory::setUnresolvedRevision(std::int64_t revision) {
+    if (std::exchange(m_unresolvedRevision, revision) != revision) emit stateChanged();
+}
+
 void KeyHistory::findRevision(double revision) {
     const auto wanted = static_cast<std::int64_t>(revision);
     m_find.cancel();
-    if (!m_source || wanted <= 0 || wanted == m_b) return;
+    if (!m_source || wanted <= 0 || wanted == m_b || wanted == m_wanted) return;
     if (putAt(wanted)) {
         m_b = wanted;
         m_follows = false;
         emit pairChanged();
         return;
     }
+    if (std::ranges::count(m_past.changes, wanted, &client::KeyValue::modRevision) > 0) return;  // a deletion
     m_source->run<QByteArray>(
         this,
         [wanted](const keys::KeyReader& reader) { return QByteArray::fromStdString(reader.keyChangedAt(wanted)); },
@@ -167,11 +184,11 @@ void KeyHistory::findRevision(double revision) {
             if (const Session* session = m_source ? m_source->session() : nullptr; session && key.isEmpty())
                 key = QByteArray::fromStdString(
                     observe::keyChangedAt(session->history(), {wanted, 0}, session->history().endNs()));
-            if (key.isEmpty()) return;
-            setKey(key);
-            m_wanted = wanted;
-            m_reload = true;  // the key may be the one that is already shown
-            refresh();
+            if (!key.isEmpty()) return showVersion(key, wanted);
+            // The key on screen has nothing to do with this revision. Beside the stage, the user did not ask for it.
+            if (!m_comparesWithPrevious) return;
+            setKey({});
+            setUnresolvedRevision(wanted);
         });
 }
 

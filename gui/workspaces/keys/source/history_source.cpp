@@ -91,6 +91,9 @@ void HistorySource::update() {
 }
 
 HistorySource::Reader HistorySource::readerFor(const inspect::HistoryOptions& options, bool scans) const {
+    const OfflineSource* files = m_source->session()->offline();
+    if (m_source->offline() && files->state() == OfflineSource::Loaded && options.fromWal && options.backup.empty())
+        return files->historyReader();
     if (m_source->offline())
         return [store = readableStore(), options](const auto& progress) {
             return inspect::readHistory(store, options, progress);

@@ -23,6 +23,7 @@ class HistorySource : public QObject {
     // An older snapshot fills in what came before the WAL. If there is no WAL, it is compared with the store instead.
     Q_PROPERTY(QString backup READ backup WRITE setBackup NOTIFY changed)
     Q_PROPERTY(bool hasWal READ hasWal NOTIFY changed)
+    Q_PROPERTY(bool walUnread READ walUnread NOTIFY stateChanged)
     Q_PROPERTY(bool walPending READ walPending NOTIFY stateChanged)  // compacted versions are still missing
     Q_PROPERTY(raftarium::gui::ProgressTask* task READ task CONSTANT)
     Q_PROPERTY(double revision READ revision NOTIFY changed)  // 0 until there is a history
@@ -38,7 +39,8 @@ public:
     QString backup() const { return m_backup; }
     void setBackup(const QString& path);
     bool hasWal() const;
-    bool walPending() const { return m_needsWal && hasWal() && !m_loaded.withWal; }
+    bool walUnread() const { return hasWal() && !m_loaded.withWal; }
+    bool walPending() const { return m_needsWal && walUnread(); }
     ProgressTask* task() { return &m_task; }
     double revision() const { return history() ? static_cast<double>(history()->info().revision) : 0; }
     bool complete() const { return history() && !history()->info().partial; }

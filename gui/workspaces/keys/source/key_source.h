@@ -30,6 +30,7 @@ class KeySource : public raftarium::gui::SessionModel {
     Q_PROPERTY(bool offline READ offline NOTIFY changed)
     Q_PROPERTY(bool incomplete READ incomplete NOTIFY changed)  // the files have lost rows with damaged pages
     Q_PROPERTY(bool hasRecovered READ hasRecovered NOTIFY recoveredChanged)
+    Q_PROPERTY(double recoveredFrom READ recoveredFrom NOTIFY recoveredChanged)  // the oldest revision, or 0
     Q_PROPERTY(bool recoveredAll READ recoveredAll NOTIFY recoveredChanged)
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
     Q_PROPERTY(bool ready READ ready NOTIFY changed)    // keys can be read
@@ -67,6 +68,7 @@ public:
     // From now on, reads include this history's compacted versions.
     void setRecovered(std::shared_ptr<const inspect::StoreHistory> history);
     bool hasRecovered() const { return m_recovered != nullptr; }
+    double recoveredFrom() const { return m_recovered ? static_cast<double>(m_recovered->info().oldestRevision) : 0; }
     bool recoveredAll() const {
         return m_recovered && m_recovered->info().completeFrom == 1 && m_recovered->info().untracedDeletions.empty();
     }

@@ -21,6 +21,9 @@ FocusScope {
     property string chosenKey          // as fullName
     property string chosenPrefix
     readonly property real rowHeight: Math.round(Theme.smallSize * 1.4 + 8 * Theme.u)
+    property real oldestRevision: 0  // that can be read, also from the WAL
+    readonly property real oldestReadable: oldestRevision > tree.revision ? oldestRevision : tree.compactRevision
+    readonly property bool readsWal: usage !== null && usage.walPending && usage.task.running
     property real databaseRevision: 0  // of files on disk; later changes are marked as existing only in the WAL
     property HistorySource usage  // adds the Size and Writes columns
     readonly property bool showsUsage: (usage?.complete ?? false) && !tree.searches && tree.revision === 0
@@ -211,15 +214,17 @@ FocusScope {
         EmptyState {
             anchors.horizontalCenter: parent.horizontalCenter
             title: qsTr("Revision %1 has been compacted").arg(String(root.tree.revision))
-            text: qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.")
-                .arg(String(root.tree.compactRevision)) + (root.usage && root.usage.hasWal
-                    ? " " + qsTr("Changes may still find them in the WAL.") : "")
+            text: root.readsWal ? qsTr("Reading the WAL…")
+                : qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.")
+                    .arg(String(root.oldestReadable))
+                  + (root.usage ? "" : " " + qsTr("The Keys workspace may still find them in the WAL."))
         }
         PushButton {
             anchors.horizontalCenter: parent.horizontalCenter
-            text: qsTr("Go to %1").arg(String(root.tree.compactRevision))
+            visible: !root.readsWal
+            text: qsTr("Go to %1").arg(String(root.oldestReadable))
             primary: true
-            onClicked: root.goTo(root.tree.compactRevision)
+            onClicked: root.goTo(root.oldestReadable)
         }
     }
     EmptyState {

@@ -27,6 +27,7 @@ Rectangle {
     required property string lease
     required property bool later
     required property bool laterUnknown
+    required property bool doubtful
     required property int chosen
     required property bool partly
 
@@ -168,7 +169,8 @@ Rectangle {
         font.pixelSize: Theme.smallSize
         HoverHandler { id: laterHover }
         Hint {
-            text: qsTr("Later changes are unknown, because there are too many keys to check or a read failed.")
+            text: row.doubtful ? qsTr("The files do not prove what this was at that revision, or that it existed.")
+                : qsTr("Later changes are unknown, because there are too many keys to check or a read failed.")
             shown: laterHover.hovered && row.laterUnknown
         }
     }

@@ -69,7 +69,9 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
         case LaterRole:
             return row.later == keys::LaterChange::changed;
         case LaterUnknownRole:
-            return row.later == keys::LaterChange::unknown;
+            return row.later >= keys::LaterChange::unknown;
+        case DoubtfulRole:
+            return row.later == keys::LaterChange::doubtful;
         case ChosenRole:
             return row.kind == More ? 0 : static_cast<int>(m_choice.markOf(row.item.key, row.kind == Branch));
         case PartlyRole:
@@ -84,7 +86,8 @@ QHash<int, QByteArray> KeyRows::roleNames() const {
             {DepthRole, "depth"},       {OpenRole, "open"},       {KeysRole, "keys"},
             {ValueRole, "value"},       {EscapedRole, "escaped"}, {VersionRole, "version"},
             {ModifiedRole, "modified"}, {LeaseRole, "lease"},     {LaterRole, "later"},
-            {ChosenRole, "chosen"},     {PartlyRole, "partly"},   {LaterUnknownRole, "laterUnknown"}};
+            {ChosenRole, "chosen"},     {PartlyRole, "partly"},   {LaterUnknownRole, "laterUnknown"},
+            {DoubtfulRole, "doubtful"}};
 }
 
 }  // namespace raftarium::gui

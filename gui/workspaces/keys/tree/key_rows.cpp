@@ -227,7 +227,7 @@ void KeyRows::forgetLater() {
         row->later = keys::LaterChange::none;
         row->detailed = false;
     }
-    if (!m_rows.empty()) emit dataChanged(index(0), index(rowCount() - 1), {LaterRole, LaterUnknownRole});
+    if (!m_rows.empty()) emit dataChanged(index(0), index(rowCount() - 1), {LaterRole, LaterUnknownRole, DoubtfulRole});
 }
 
 std::vector<std::string> KeyRows::openBranches() const {

@@ -46,6 +46,7 @@ class KeyRows : public QAbstractListModel {
         LeaseRole,         // hex, or empty
         LaterRole,         // it changed after the revision that is shown
         LaterUnknownRole,  // it may have changed since then
+        DoubtfulRole,      // the files do not prove its state at that revision
         ChosenRole,        // KeyChoice::Mark
         PartlyRole         // of a branch: not all that is in it is ticked alike
     };

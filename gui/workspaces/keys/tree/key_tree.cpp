@@ -41,7 +41,7 @@ void KeyTree::setSource(KeySource* source) {
         connect(source, &KeySource::changed, this, &KeyTree::reload);
         for (const auto signal : {&KeySource::compacted, &KeySource::recoveredChanged})
             connect(source, signal, this, [this] {
-                if (m_where == Deleted) reload();
+                if (m_where == Deleted || m_revision != 0) reload();
             });
     }
     emit sourceChanged();

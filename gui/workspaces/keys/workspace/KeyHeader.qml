@@ -12,10 +12,12 @@ Item {
 
     required property KeyBrowser browser
     required property ValueLines lines
+    property AsOfDoubts recovered  // null in the compact form
     property real inset: 1.5 * Theme.gap
     readonly property KeyHistory history: browser.history
     readonly property bool narrow: width < 800 * Theme.u
-    readonly property string note: history.written && !history.exists && history.modified > 0
+    readonly property string note: recovered?.keyNote && (!history.exists || recovered.keyDoubt) ? recovered.keyNote
+        : history.written && !history.exists && history.modified > 0
         ? qsTr("Deleted at revision %1").arg(String(history.modified))
         : !history.exists && history.asOf > 0 && history.asOf < history.compactRevision
         ? qsTr("Revision %1 has been compacted").arg(String(history.asOf))
@@ -163,8 +165,9 @@ Item {
         SmallText {
             objectName: "keyDoubt"
             Layout.fillWidth: true
-            visible: root.history.doubt.length > 0
-            text: qsTr("Doubtful: this key’s latest state is a guess. It could also be %1.").arg(root.history.doubt)
+            visible: text.length > 0
+            text: root.recovered?.keyDoubt || (root.history.doubt.length === 0 ? ""
+                : qsTr("Doubtful: this key’s latest state is a guess. It could also be %1.").arg(root.history.doubt))
             color: Theme.color.warning
             wrapMode: Text.Wrap
             maximumLineCount: 3

@@ -20,6 +20,7 @@ FocusScope {
     readonly property KeyBrowser browser: commands.browser
     readonly property real minimumHeight: search.height + asOf.height + list.prefixBarHeight + 4.5 * list.rowHeight
     property bool showsChanges: false
+    property string recoveryNote  // about a compacted revision that is read from the WAL
     property int order: -1  // a RankedTree.Order, or -1 for key order
     readonly property bool ranked: showsChanges || order >= 0 && list.showsUsage
     readonly property string searchText: search.text
@@ -152,6 +153,7 @@ FocusScope {
             tree: root.browser.tree
             ready: root.browser.source.ready
             databaseRevision: root.browser.source.databaseRevision
+            oldestRevision: root.browser.oldest
             chosenKey: root.browser.history.keyText
             chosenPrefix: root.commands.prefixText
             onPicked: key => root.browser.history.choose(key)
@@ -201,6 +203,16 @@ FocusScope {
                 checked: root.changes?.hideEvents ?? false
                 onToggled: root.changes.hideEvents = checked
             }
+        }
+        SmallText {
+            objectName: "recoveryNote"
+            Layout.fillWidth: true
+            Layout.leftMargin: root.inset
+            Layout.rightMargin: root.inset
+            visible: text.length > 0 && !root.showsChanges
+            text: root.recoveryNote
+            color: Theme.color.warning
+            wrapMode: Text.Wrap
         }
         AsOfControl {
             id: asOf

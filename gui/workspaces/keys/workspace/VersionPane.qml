@@ -83,6 +83,7 @@ FocusScope {
             spacing: Theme.gap
 
             TextLabel {
+                Layout.minimumWidth: implicitWidth
                 text: qsTr("History")
                 font.weight: Font.DemiBold
             }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// BytePane shows the bytes of the selected record, next to the bits of one byte and the CRC chain.
+// BytePane shows the bytes and envelopes of the selected record, next to the bits of one byte and the CRC chain.
 import QtQuick
 import Raftarium.Theme
 import Raftarium.Wal
@@ -64,7 +64,7 @@ FocusScope {
         id: scroller
         y: title.y + title.height + 3 * Theme.u
         width: divider.x
-        height: root.height - y - Theme.gapSmall
+        height: envelopes.y - y - Theme.gapSmall
         focus: true
         rows: hex.lines
         rowHeight: (root.compact ? 17 : 18) * Theme.u
@@ -97,6 +97,16 @@ FocusScope {
                 }
             }
         }
+    }
+    Envelopes {
+        id: envelopes
+        objectName: "envelopes"
+        x: root.margin
+        y: root.height - height - Theme.gap
+        width: divider.x - 2 * x
+        room: root.height - scroller.y - 2 * Theme.gap - scroller.count * scroller.rowHeight  // the bytes come first
+        tree: root.tree
+        details: root.details
     }
     Rectangle {
         id: divider

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// FieldPane shows the fields of the selected record as a tree, and below it the controls for damaging a copy.
+// FieldPane shows the fields of the selected record as a tree, and below it their explanation or the controls for
+// damaging a copy.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,6 +14,7 @@ FocusScope {
 
     required property RecordTree tree
     required property RecordDetails details
+    required property RecordEffect effect
     required property bool compact
     required property real rowHeight
     readonly property real margin: 12 * Theme.u
@@ -86,9 +88,12 @@ FocusScope {
     RowScroller {
         id: scroller
         objectName: "walFields"
+        readonly property real room: footer.y - y - Theme.gap
+
         y: heading.y + heading.height + 1
         width: root.width
-        height: footer.y - y
+        height: damage.visible ? room
+            : Math.min(count * rowHeight, Math.max(0.4 * room, room - explanation.contentHeight))
         focus: true
         rows: root.tree.window
         rowHeight: Math.floor(0.96 * root.rowHeight)
@@ -98,6 +103,7 @@ FocusScope {
         onLeftPressed: root.tree.collapse()
         onRightPressed: root.tree.expand()
         onCopyRequested: Clip.copy(root.tree.text(RecordTree.FieldValue))
+        Keys.onMenuPressed: menu.openFor(root.tree)
 
         Column {
             id: rows
@@ -113,6 +119,15 @@ FocusScope {
                     compact: root.compact
                     selected: row.node === root.tree.selected
                     focused: scroller.activeFocus
+                    pointed: row.node === root.tree.hoveredRow
+                    onHoveredChanged: {
+                        if (hovered || root.tree.hovered === row.node)
+                            root.tree.hovered = hovered ? row.node : -1
+                    }
+                    onMenuRequested: {
+                        clicked()
+                        menu.openFor(root.tree)
+                    }
                     onToggled: root.tree.toggle(row.node)
                     onClicked: {
                         root.focusContent()
@@ -121,6 +136,20 @@ FocusScope {
                 }
             }
         }
+    }
+    FieldMenu {
+        id: menu
+        list: root.details.list
+    }
+    ExplanationPane {
+        id: explanation
+        x: root.margin
+        y: scroller.y + scroller.height + Theme.gapSmall
+        width: root.width - x - 2
+        height: footer.y - y - Theme.gapSmall
+        visible: !damage.visible
+        details: root.details
+        effect: root.effect
     }
     Column {
         id: footer

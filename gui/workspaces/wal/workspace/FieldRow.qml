@@ -15,13 +15,29 @@ SelectableRow {
     required property bool compact
     readonly property real indent: Math.min(11 * Theme.u, 0.45 * width / Math.max(1, row.depth))
     readonly property real valueX: Math.max(0.39 * width, name.x + name.width + Theme.gap)
+    property bool pointed: false  // the pointer is on its bytes or its envelope
+    readonly property alias hovered: hover.hovered
 
     signal toggled()
+    signal menuRequested()
 
     Accessible.role: Accessible.TreeItem
     Accessible.name: row.name
     onDoubleClicked: toggled()
 
+    HoverHandler { id: hover }
+    MouseArea {
+        anchors.fill: parent
+        acceptedButtons: Qt.RightButton
+        onClicked: root.menuRequested()
+    }
+    Rectangle {
+        anchors.fill: parent
+        visible: root.pointed && !root.selected
+        radius: root.radius
+        color: Theme.color.hover
+        border.color: Theme.color.strongLine
+    }
     Repeater {
         model: root.selected ? 0 : root.row.depth
 

@@ -48,7 +48,7 @@ Item {
         leftPadding: 10 * Theme.u
         rightPadding: extras.width + Theme.gap
         font.pixelSize: Theme.smallSize
-        placeholderText: qsTr("Filter: text, key:, type:, user:, rev:, term:, index:, -exclude")
+        placeholderText: qsTr("Filter: key: type: result: lease: OR")
         onAppliedChanged: if (applied !== text) text = applied
         onTextEdited: typing.restart()
         onAccepted: {

@@ -18,6 +18,7 @@ FocusScope {
     required property bool compact
     required property real rowHeight
     property bool framed: true
+    property real bottomReserve: 0  // kept free below the rows
     readonly property real rowsTop: bar.y + bar.height + 28 * Theme.u
     readonly property real footerHeight: footer.height
     readonly property int durableRows: moment.any && list.window.count > 0
@@ -118,7 +119,7 @@ FocusScope {
         objectName: "records"
         anchors.fill: parent
         anchors.topMargin: root.rowsTop
-        anchors.bottomMargin: 2 * Theme.u + footer.height
+        anchors.bottomMargin: 2 * Theme.u + footer.height + root.bottomReserve
         focus: true
         rows: root.list.window
         rowHeight: root.rowHeight
@@ -164,9 +165,12 @@ FocusScope {
         }
         SmallText {
             anchors.centerIn: parent
+            width: parent.width - 2 * Theme.gapLarge
+            horizontalAlignment: Text.AlignHCenter
+            wrapMode: Text.Wrap
             visible: root.list.window.count === 0
             text: root.list.searching || root.log.reading ? qsTr("No matches so far")
-                                                               : qsTr("No record matches the filter")
+                : qsTr("No record matches the filter") + (root.list.advice ? "\n" + root.list.advice : "")
             quiet: true
         }
     }
@@ -174,7 +178,7 @@ FocusScope {
     Column {
         id: footer
         x: rows.x
-        y: root.height - height - 2 * Theme.u
+        y: root.height - height - 2 * Theme.u - root.bottomReserve
         height: visible ? implicitHeight : 0
         visible: root.moment.any
 

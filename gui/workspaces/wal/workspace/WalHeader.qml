@@ -18,9 +18,18 @@ Card {
     readonly property bool narrow: width < 1050 * Theme.u
     readonly property real margin: 12 * Theme.u
     readonly property real middle: members.x + members.width + 14 * Theme.u
+    readonly property var memberNames: members.names
+    readonly property int currentMember: members.current
 
     signal openRequested()
     signal damageRequested()
+
+    function showMember(index: int) {
+        if (offline)
+            session.offline.select(session.offline.paths[index])
+        else
+            session.roster.select(members.names[index])
+    }
 
     implicitHeight: (log.total > 0 ? 79 : 46) * Theme.u + (problems.visible ? problems.height : 0)
 
@@ -35,12 +44,7 @@ Card {
         current: root.offline ? Array.from(root.session.offline.paths).indexOf(root.session.offline.path)
                               : names.indexOf(root.log.member)
         leader: root.offline ? "" : root.session.summary.leaderName
-        onChosen: index => {
-            if (root.offline)
-                root.session.offline.select(root.session.offline.paths[index])
-            else
-                root.session.roster.select(names[index])
-        }
+        onChosen: index => root.showMember(index)
     }
     SpanLine {
         id: summary

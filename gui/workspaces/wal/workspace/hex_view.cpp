@@ -37,6 +37,7 @@ void HexView::setTree(RecordTree* tree) {
             m_lines.reveal(std::max(0, m_tree->cursor()) / kLineBytes);
             redraw();
         });
+    if (tree) connect(tree, &RecordTree::hoveredChanged, this, [this] { redraw(); });
     emit treeChanged();
 }
 
@@ -66,15 +67,19 @@ int HexView::byteAt(qreal x, qreal y) const {
 // Each field gets one tinted box per line.
 void HexView::drawFields(ShapeList& shapes, int first, int end) const {
     const std::vector<int>& owners = m_tree->decoded().tree.owners;
+    const inspect::ByteSpan hovered = m_tree->bytesOf(m_tree->hovered());
     for (int byte = first; byte < end;) {
         const int owner = owners[static_cast<std::size_t>(byte)];
+        const auto start = static_cast<std::uint32_t>(byte);
         QRectF box = cell(m_hex, byte);
         while (++byte < end && byte % kLineBytes != 0 && owners[static_cast<std::size_t>(byte)] == owner)
             box |= cell(m_hex, byte);
         const inspect::WalLayer layer = m_tree->node(owner).layer;
-        if (layer == inspect::WalLayer::padding) continue;
-        shapes.roundRect(box.adjusted(1, 0.5, -1, -0.5), 2,
-                         withAlpha(walLayerColor(layer), layer == inspect::WalLayer::request ? 0.05F : 0.16F));
+        const bool isHovered = hovered.offset < static_cast<std::uint32_t>(byte) && start < hovered.end();
+        const float tint = layer == inspect::WalLayer::request ? 0.05F : 0.16F;
+        if (layer == inspect::WalLayer::padding && !isHovered) continue;
+        shapes.roundRect(box.adjusted(1, 0.5, -1, -0.5), 2, withAlpha(walLayerColor(layer), tint));
+        if (isHovered) shapes.roundFrame(box.adjusted(1, 0.5, -1, -0.5), 2, 1.5, walLayerColor(layer));
     }
 }
 

@@ -5,6 +5,8 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/inspect/listing/wal_bits.h"
+#include "cluster/inspect/listing/wal_field_help.h"
+#include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/say.h"
 
 namespace raftarium::gui {
@@ -13,11 +15,15 @@ void RecordDetails::setTree(RecordTree* tree) {
     if (tree == m_tree) return;
     if (m_tree) m_tree->disconnect(this);
     m_tree = tree;
-    if (tree)
+    if (tree) {
         connect(tree, &RecordTree::selectionChanged, this, [this] {
             m_pointed = -1;  // the keyboard takes over until the pointer moves again
             refresh();
         });
+        connect(tree, &RecordTree::recordChanged, this, [this] { m_content = m_tree->text(RecordTree::Summary); });
+        connect(tree, &RecordTree::hoveredChanged, this, [this] { m_envelopes.show(describeEnvelopes()); });
+    }
+    connect(Theme::instance(), &Theme::changed, this, &RecordDetails::refresh, Qt::UniqueConnection);
     refresh();
 }
 
@@ -32,16 +38,22 @@ void RecordDetails::setList(RecordList* list) {
 void RecordDetails::setPointed(int byte) {
     if (byte == m_pointed) return;
     m_pointed = byte;
+    if (m_tree)
+        m_tree->setHovered(
+            byte >= 0 && byte < m_tree->size() ? m_tree->decoded().tree.owners[static_cast<std::size_t>(byte)] : -1);
     refresh();
 }
 
 void RecordDetails::refresh() {
-    for (QString* text : {&m_position, &m_path, &m_field, &m_range, &m_byteText, &m_explanation, &m_formula})
+    for (QString* text :
+         {&m_position, &m_path, &m_field, &m_range, &m_byteText, &m_explanation, &m_formula, &m_helpTitle, &m_help})
         text->clear();
     const bool any =
         m_tree && m_list && m_tree->log() && m_tree->number() >= 0 && m_tree->number() < m_tree->log()->total();
     m_valid = !any || m_tree->decoded().record.crcOk;
+    m_envelopes.show(describeEnvelopes());
     if (any) describeSelection();
+    if (any) explain();
     m_bits.show(any ? describeByte() : std::vector<WalBitGroup>());
     m_chain.show(any ? describeChain() : std::vector<WalChainLink>());
     emit changed();
@@ -65,6 +77,49 @@ void RecordDetails::describeSelection() {
         node = &m_tree->node(node->parent);
         m_path.prepend(QString::fromStdString(node->name + " › "));
     }
+}
+
+void RecordDetails::explain() {
+    const inspect::WalTree& tree = m_tree->decoded().tree;
+    int node = m_tree->selected();
+    if (node < 0 && !m_envelopes.rows().empty()) node = m_envelopes.rows().back().node;
+    if (node < 0) return;
+    // The request says more than the wrapper around it.
+    if (m_tree->selected() < 0 && m_tree->node(node).layer == inspect::WalLayer::request)
+        for (int child = node + 1; child < m_tree->node(node).end; ++child)
+            if (m_tree->node(child).heading) node = child;
+    m_helpTitle = QString::fromStdString(m_tree->node(node).name);
+    m_help = say(inspect::explainField(tree, node));
+}
+
+QString RecordDetails::purposeOf(const inspect::WalNode& node) const {
+    using inspect::WalLayer, inspect::WalRecordKind;
+    const inspect::WalRecordInfo& record = m_tree->decoded().record;
+    if (node.layer == WalLayer::frame) return tr("how long the record is");
+    if (node.layer == WalLayer::record) return tr("a checksum, chained to the record before");
+    if (node.layer == WalLayer::request) {
+        if (node.payload().length == 0) return tr("empty, because there is no request");
+        return node.name.starts_with("ConfChange") ? tr("a change of the membership") : tr("what etcd is asked to do");
+    }
+    if (record.kind == WalRecordKind::state) return tr("what Raft must remember after a restart");
+    if (record.kind == WalRecordKind::snapshot) return tr("how far a snapshot covers the log");
+    if (record.kind == WalRecordKind::metadata) return tr("whose WAL this is");
+    return tr("its place in the Raft log: term %1, index %2").arg(record.term).arg(record.index);
+}
+
+std::vector<WalEnvelope> RecordDetails::describeEnvelopes() const {
+    std::vector<WalEnvelope> envelopes;
+    if (!m_tree) return envelopes;
+    const int hovered = m_tree->hovered();
+    const auto count = static_cast<int>(m_tree->decoded().tree.nodes.size());
+    for (int index = 0; index < count; ++index) {
+        const inspect::WalNode& node = m_tree->node(index);
+        if (!node.heading || (!envelopes.empty() && node.layer <= m_tree->node(envelopes.back().node).layer)) continue;
+        envelopes.push_back({index, QString::fromStdString(node.name), purposeOf(node), walLayerColor(node.layer),
+                             hovered >= 0 && m_tree->node(hovered).layer == node.layer});
+        if (node.layer == inspect::WalLayer::request) break;
+    }
+    return envelopes;
 }
 
 std::vector<WalBitGroup> RecordDetails::describeByte() {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RecordDetails provides what the workspace shows around the bytes of a record: the captions, the bits of one byte and
-// the record's links in the CRC chain.
+// RecordDetails provides what the workspace shows around the bytes of a record: the captions, the selected field's
+// explanation, the envelopes, the bits of one byte and the record's links in the CRC chain.
 #pragma once
 
 #include "gui/workspaces/wal/workspace/record_list.h"
@@ -40,6 +40,23 @@ public:
     friend bool operator==(const WalChainLink&, const WalChainLink&) = default;
 };
 
+struct WalEnvelope {
+    Q_GADGET
+    QML_VALUE_TYPE(walEnvelope)
+    Q_PROPERTY(int node MEMBER node CONSTANT)
+    Q_PROPERTY(QString name MEMBER name CONSTANT)
+    Q_PROPERTY(QString purpose MEMBER purpose CONSTANT)
+    Q_PROPERTY(QColor color MEMBER color CONSTANT)
+    Q_PROPERTY(bool hovered MEMBER hovered CONSTANT)
+
+public:
+    int node = 0;
+    QString name, purpose;
+    QColor color;
+    bool hovered = false;
+    friend bool operator==(const WalEnvelope&, const WalEnvelope&) = default;
+};
+
 class RecordDetails : public QObject {
     Q_OBJECT
     QML_ELEMENT
@@ -52,6 +69,11 @@ class RecordDetails : public QObject {
     Q_PROPERTY(QString range MEMBER m_range NOTIFY changed)
     Q_PROPERTY(QString byteText MEMBER m_byteText NOTIFY changed)  // "0x12 at 0x0735"
     Q_PROPERTY(QString explanation MEMBER m_explanation NOTIFY changed)
+    // These explain the selected field, or else the innermost envelope.
+    Q_PROPERTY(QString helpTitle MEMBER m_helpTitle NOTIFY changed)
+    Q_PROPERTY(QString help MEMBER m_help NOTIFY changed)
+    Q_PROPERTY(raftarium::gui::Rows* envelopes READ envelopes CONSTANT)  // the outermost first
+    Q_PROPERTY(QString content MEMBER m_content NOTIFY changed)          // of the innermost one: "put x = 2"
     Q_PROPERTY(raftarium::gui::Rows* bits READ bits CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* chain READ chain CONSTANT)
     Q_PROPERTY(bool valid MEMBER m_valid NOTIFY changed)
@@ -67,6 +89,7 @@ public:
     int pointed() const { return m_pointed; }
     void setPointed(int byte);
     Rows* bits() { return &m_bits; }
+    Rows* envelopes() { return &m_envelopes; }
     Rows* chain() { return &m_chain; }
 
 signals:
@@ -75,6 +98,9 @@ signals:
 private:
     void refresh();
     void describeSelection();
+    void explain();
+    std::vector<WalEnvelope> describeEnvelopes() const;
+    QString purposeOf(const inspect::WalNode& node) const;
     std::vector<WalBitGroup> describeByte();
     std::vector<WalChainLink> describeChain();
 
@@ -82,6 +108,8 @@ private:
     QPointer<RecordList> m_list;
     RowModel<WalBitGroup> m_bits{this};
     RowModel<WalChainLink> m_chain{this};
+    RowModel<WalEnvelope> m_envelopes{this};
+    QString m_helpTitle, m_help, m_content;
     QString m_position, m_path, m_field, m_range, m_byteText, m_explanation, m_formula;
     int m_pointed = -1;
     bool m_valid = true;

@@ -19,6 +19,10 @@ constexpr std::size_t kFilterBatchRecords = 50'000, kFilterBatchBytes = 16 << 20
 }  // namespace
 
 RecordList::RecordList(QObject* parent) : QObject(parent) {
+    constexpr int kSummaryWaitMs = 100;
+    m_summaryWait.setSingleShot(true);
+    m_summaryWait.setInterval(kSummaryWaitMs);
+    connect(&m_summaryWait, &QTimer::timeout, this, &RecordList::showRows);
     connect(&m_window, &RowWindow::changed, this, &RecordList::refreshRows);
     connect(&m_window, &RowWindow::changed, this, &RecordList::scrolled);
     connect(&m_window, &RowWindow::resized, this, [this](bool wasAtEnd) {
@@ -35,6 +39,8 @@ void RecordList::setLog(WalModel* log) {
         connect(log, &WalModel::restarted, this, &RecordList::restart);
         connect(log, &WalModel::stateChanged, this, &RecordList::extend);
         connect(log, &WalModel::detailsChanged, this, &RecordList::refreshRows);
+        connect(log, &WalModel::detailsChanged, this, &RecordList::followFates);
+        connect(log, &WalModel::stateChanged, this, &RecordList::followFates);
         connect(log, &WalModel::chosenChanged, this, &RecordList::showChosen);
     }
     emit logChanged();
@@ -48,10 +54,18 @@ void RecordList::setFilter(const QString& text) {
     m_error = parsed ? QString() : say(parsed.error());
     if (parsed) {
         m_filter = std::move(*parsed);
+        m_filter.setTranslator([](const base::Text& result) { return say(result).toStdString(); });
         restart();
     }
     emit changed();
 }
+
+void RecordList::narrow(const QString& condition) {
+    const std::string current = m_error.isEmpty() ? m_filterText.toStdString() : std::string();
+    setFilter(QString::fromStdString(inspect::WalFilter::narrowed(current, condition.toStdString())));
+}
+
+QString RecordList::advice() const { return m_filter.advice() ? say(*m_filter.advice()) : QString(); }
 
 void RecordList::setHideHardStates(bool hide) {
     if (hide == m_hideHardStates) return;
@@ -90,6 +104,7 @@ void RecordList::resume() {
 void RecordList::restart() {
     m_search.cancel();
     m_shown = {};
+    m_unsettled.clear();
     m_running = std::make_shared<inspect::WalFilter>(m_filter);
     m_canceled = false;
     m_revealPending = true;
@@ -111,6 +126,30 @@ void RecordList::extend() {
     publish();
 }
 
+std::vector<inspect::RecordFate> RecordList::fatesOfBatch(std::size_t count) {
+    using inspect::RecordFate;
+    std::erase_if(m_unsettled, [this](const auto& each) { return each.first >= m_shown.size(); });
+    std::vector<RecordFate> fates;
+    for (std::size_t record = m_shown.size(); fates.size() < count; ++record) {
+        const inspect::WalMark mark = m_log->log().marks()[record];
+        fates.push_back(m_log->fateOf(mark).kind());
+        if (mark.kind == inspect::WalRecordKind::entry && fates.back() != RecordFate::committed)
+            m_unsettled.emplace_back(record, fates.back());
+    }
+    return fates;
+}
+
+// Filters the records again from the first one whose fate has changed.
+void RecordList::followFates() {
+    if (!m_log || !m_log->active() || m_busy || !m_filter.dependsOnFate()) return;
+    const auto first = std::ranges::find_if(m_unsettled, [this](const auto& each) {
+        return each.first < m_shown.size() && m_log->fateOf(m_log->log().marks()[each.first]).kind() != each.second;
+    });
+    if (first == m_unsettled.end()) return;
+    m_shown.truncate(first->first);
+    extend();
+}
+
 void RecordList::searchBatch() {
     const WalLog& log = m_log->log();
     m_busy = true;
@@ -119,17 +158,17 @@ void RecordList::searchBatch() {
     std::uint64_t lastIndex = 0;
     for (std::size_t record = log.marks().size(); lastIndex == 0 && record-- > 0;)
         if (log.marks()[record].kind == inspect::WalRecordKind::entry) lastIndex = log.marks()[record].index;
+    const std::size_t count = std::min(kFilterBatchRecords, log.marks().size() - m_shown.size());
     onPool(
         this,
         [directory = log.directory(), from = log.marks().positionAt(m_shown.size()), filter = m_running, store,
-         lastIndex, names = log.names(),
-         count =
-             std::min(kFilterBatchRecords, log.marks().size() - m_shown.size())]() -> base::Result<std::vector<bool>> {
+         lastIndex, names = log.names(), count, fates = fatesOfBatch(count)]() -> base::Result<std::vector<bool>> {
             if (auto prepared = filter->prepare(directory, lastIndex, store); !prepared) return prepared.error();
             std::vector<bool> matches;
             std::size_t bytes = 0;
             const auto visit = [&](const inspect::WalSeen& seen) -> base::Result<inspect::WalNext> {
-                matches.push_back(filter->matches(inspect::markOf(seen), seen.frame.data, names));
+                matches.push_back(
+                    filter->matches({inspect::markOf(seen), seen.frame.data, fates[matches.size()]}, names));
                 bytes += seen.frame.data.size();
                 return bytes < kFilterBatchBytes ? inspect::WalNext::goOn : inspect::WalNext::stop;
             };
@@ -145,6 +184,7 @@ void RecordList::searchBatch() {
                 if (matches.empty()) m_canceled = true;
                 if (!found) m_error = say(found.error());
             }
+            followFates();
             extend();
         });
 }
@@ -212,7 +252,19 @@ QString RecordList::goToIndex(const QString& typed) {
     return {};
 }
 
+// Summaries take a moment to read. Showing the rows without them first would build each row twice.
 void RecordList::refreshRows() {
+    bool isComplete = true;
+    for (int row = m_window.first(); m_log && m_log->active() && row < m_window.end(); ++row)
+        if (m_log->summaryOf(m_shown.recordAt(static_cast<std::size_t>(row))) == nullptr) isComplete = false;
+    if (isComplete)
+        showRows();
+    else if (!m_summaryWait.isActive())
+        m_summaryWait.start();
+}
+
+void RecordList::showRows() {
+    m_summaryWait.stop();
     std::vector<WalRecordRow> rows;
     if (m_log && !m_log->active()) return;
     for (int row = m_window.first(); m_log && row < m_window.end(); ++row)
@@ -228,7 +280,8 @@ WalRecordRow RecordList::rowOf(std::size_t record) const {
     row.term = static_cast<double>(mark.term);
     if (mark.kind == inspect::WalRecordKind::entry) row.entry = QString::number(mark.index);
     row.crcOk = mark.crcOk;
-    row.overwritten = m_log->log().overview().isOverwritten(mark);
+    const KnownFate fate = m_log->fateOf(mark);
+    row.overwritten = !mayTakeEffect(fate.kind());
     const inspect::WalSummary* summary = m_log->summaryOf(record);
     if (!summary) return row;
     row.type = QString::fromStdString(std::string(summary->typeName()));
@@ -236,13 +289,13 @@ WalRecordRow RecordList::rowOf(std::size_t record) const {
     row.summary = walSpans(summary->text);
     row.line = say(summary->line());
     const auto outcome = m_log->outcomeOf(mark);
-    const auto result = inspect::resultText(summary->type, outcome, row.overwritten);
+    const auto result = inspect::resultText(summary->type, outcome, fate.kind());
     if (!result) return row;
     const EntryOutcomes* outcomes = m_log->outcomes();
     const bool pending = !outcome && !row.overwritten && outcomes && outcomes->loading();
     row.result = walSpans(pending ? inspect::untranslated("…") : *result);
-    if (row.overwritten)
-        row.resultHint = tr("A later leader replaced this entry, so it was never applied.");
+    if (row.overwritten || (outcome && fate.kind() == inspect::RecordFate::open))
+        row.resultHint = fateSentence(fate);
     else if (outcome)
         row.resultHint = say(*result);
     else if (outcomes && mark.crcOk)

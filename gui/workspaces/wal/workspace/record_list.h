@@ -14,6 +14,7 @@
 #include "gui/workspaces/wal/workspace/wal_span.h"
 
 #include <QPointer>
+#include <QTimer>
 
 namespace raftarium::gui {
 
@@ -50,7 +51,8 @@ class RecordList : public QObject {
     Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // those inside the window
     Q_PROPERTY(QString filter READ filter WRITE setFilter NOTIFY changed)
     Q_PROPERTY(bool hideHardStates READ hideHardStates WRITE setHideHardStates NOTIFY changed)
-    Q_PROPERTY(QString error READ error NOTIFY changed)  // while there is one, the last valid filter stays in effect
+    Q_PROPERTY(QString error READ error NOTIFY changed)    // while there is one, the last valid filter stays in effect
+    Q_PROPERTY(QString advice READ advice NOTIFY changed)  // for a filter that matches nothing
     Q_PROPERTY(bool filtered READ filtered NOTIFY changed)
     Q_PROPERTY(bool searching READ searching NOTIFY changed)
     Q_PROPERTY(bool canceled READ canceled NOTIFY changed)
@@ -69,6 +71,7 @@ public:
     bool hideHardStates() const { return m_hideHardStates; }
     void setHideHardStates(bool hide);
     QString error() const { return m_error; }
+    QString advice() const;
     bool filtered() const { return !m_filter.empty(); }
     bool searching() const;  // more than a few new records are left to check
     bool canceled() const { return m_canceled; }
@@ -76,7 +79,8 @@ public:
     double segment() const;
     const inspect::RecordSet& shown() const { return m_shown; }
 
-    Q_INVOKABLE void cancel();  // the matches so far stay in the list
+    Q_INVOKABLE void narrow(const QString& condition);  // adds it to the filter
+    Q_INVOKABLE void cancel();                          // the matches so far stay in the list
     Q_INVOKABLE void resume();
     Q_INVOKABLE int rowsBefore(int record) const;
     Q_INVOKABLE void reveal(int row) { m_window.reveal(row); }
@@ -95,10 +99,13 @@ private:
     void restart();
     void extend();
     void searchBatch();
+    std::vector<inspect::RecordFate> fatesOfBatch(std::size_t count);
+    void followFates();
     void publish();
     bool isHidden(std::size_t record) const;
     void revealSelection();
     void refreshRows();
+    void showRows();
     WalRecordRow rowOf(std::size_t record) const;
 
     QPointer<WalModel> m_log;
@@ -106,9 +113,11 @@ private:
     RowModel<WalRecordRow> m_rows{this};
     inspect::RecordSet m_shown;
     inspect::WalFilter m_filter;
-    std::shared_ptr<inspect::WalFilter> m_running;  // a copy that has seen the records so far
+    std::shared_ptr<inspect::WalFilter> m_running;                         // a copy that has seen the records so far
+    std::vector<std::pair<std::size_t, inspect::RecordFate>> m_unsettled;  // records whose result may still change
     QString m_filterText, m_error;
     LatestTask m_search;
+    QTimer m_summaryWait;
     bool m_hideHardStates = true, m_busy = false, m_canceled = false;
     bool m_holdsPosition = false;  // the next new records must not scroll the selected record away
     bool m_revealPending = false;  // the filter has not reached the selected record yet

@@ -25,6 +25,7 @@ void RecordTree::showRecord() {
     if (log()) connect(log(), &WalModel::detailsChanged, this, &RecordTree::listVisible, Qt::UniqueConnection);
     m_decoded = m_bytes && m_bytes->any() ? m_bytes->decoded() : std::make_shared<const DecodedRecord>();
     m_selected = m_cursor = -1;
+    setHovered(-1);
     listVisible();
     for (const int index : m_visible)
         if (m_selectedPath.find(node(index).name) != std::string::npos && pathOf(index) == m_selectedPath)
@@ -62,8 +63,17 @@ void RecordTree::listVisible() {
     refreshRows();
 }
 
-inspect::ByteSpan RecordTree::selectedBytes() const {
-    int index = m_selected;
+void RecordTree::setHovered(int index) {
+    if (index >= static_cast<int>(m_decoded->tree.nodes.size())) index = -1;
+    if (std::exchange(m_hovered, index) != index) emit hoveredChanged();
+}
+
+int RecordTree::hoveredRow() const {
+    const auto next = std::ranges::upper_bound(m_visible, m_hovered);
+    return next == m_visible.begin() ? -1 : *std::prev(next);
+}
+
+inspect::ByteSpan RecordTree::bytesOf(int index) const {
     while (index >= 0 && node(index).span.length == 0) index = node(index).parent;
     return index < 0 ? inspect::ByteSpan() : node(index).span;
 }

@@ -53,6 +53,9 @@ class RecordTree : public QObject {
     Q_PROPERTY(int number READ number NOTIFY recordChanged)         // of the record; -1 if there is none
     Q_PROPERTY(int selected READ selected NOTIFY selectionChanged)  // a node, or -1
     Q_PROPERTY(int cursor READ cursor NOTIFY selectionChanged)      // a byte, or -1
+    // The node under the pointer, in the tree, the bytes or the envelopes; -1 if there is none.
+    Q_PROPERTY(int hovered READ hovered WRITE setHovered NOTIFY hoveredChanged)
+    Q_PROPERTY(int hoveredRow READ hoveredRow NOTIFY hoveredChanged)  // that node, or the closed branch that hides it
 
 public:
     enum CopyFormat { Summary, FieldValue, FieldHex, RecordHex, RecordFields, ValueYaml };
@@ -71,7 +74,11 @@ public:
     int size() const { return static_cast<int>(m_decoded->record.raw.size()); }
     int selected() const { return m_selected; }
     int cursor() const { return m_cursor; }
-    inspect::ByteSpan selectedBytes() const;  // of the enclosing value for a field that has no bytes of its own
+    int hovered() const { return m_hovered; }
+    void setHovered(int index);
+    int hoveredRow() const;
+    inspect::ByteSpan bytesOf(int index) const;  // of the enclosing value for a field that has no bytes of its own
+    inspect::ByteSpan selectedBytes() const { return bytesOf(m_selected); }
 
     Q_INVOKABLE void select(int index);
     Q_INVOKABLE void selectByte(int byte);  // opens the tree at the byte's innermost field
@@ -80,11 +87,13 @@ public:
     Q_INVOKABLE void collapse();  // closes the selected branch, or else moves to its parent
     Q_INVOKABLE void expand();    // opens the selected branch, or else moves to its first child
     Q_INVOKABLE QString text(raftarium::gui::RecordTree::CopyFormat format) const;
+    Q_INVOKABLE QString filterCondition() const;  // for the selected field; empty if there is none
 
 signals:
     void bytesChanged();
     void recordChanged();
     void selectionChanged();
+    void hoveredChanged();
 
 private:
     void showRecord();
@@ -108,7 +117,7 @@ private:
     std::vector<int> m_visible;                                                          // ascending
     std::map<std::string, bool> m_open;
     std::string m_selectedPath;
-    int m_selected = -1, m_cursor = -1;
+    int m_selected = -1, m_cursor = -1, m_hovered = -1;
 };
 
 }  // namespace raftarium::gui

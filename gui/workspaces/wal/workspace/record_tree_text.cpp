@@ -4,6 +4,7 @@
 // This file turns the nodes of a RecordTree into rows, and into text for the clipboard.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/values/value_format.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/say.h"
@@ -105,6 +106,12 @@ QString RecordTree::valueYaml() const {
         if (!yaml.empty()) documents << QString::fromStdString(yaml);
     }
     return documents.join(QStringLiteral("---\n"));
+}
+
+QString RecordTree::filterCondition() const {
+    if (m_selected < 0) return {};
+    return QString::fromStdString(
+        inspect::WalFilter::conditionFor(m_decoded->record, m_decoded->tree, m_selected).value_or(""));
 }
 
 QString RecordTree::text(CopyFormat format) const {

@@ -16,7 +16,7 @@ class RowWindow : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to a list")
-    Q_PROPERTY(int count READ count NOTIFY changed)                 // of all rows
+    Q_PROPERTY(int count READ count NOTIFY countChanged)            // of all rows
     Q_PROPERTY(int first READ first WRITE setFirst NOTIFY changed)  // the row at the top
     Q_PROPERTY(int size READ size WRITE setSize NOTIFY changed)     // the number of rows that fit
 
@@ -45,16 +45,19 @@ public:
 
 signals:
     void changed();
+    void countChanged();
     void resized(bool wasAtEnd);
 
 private:
     void update(int count, int first, int size) {
         first = std::clamp(first, 0, std::max(0, count - size));
         if (count == m_count && first == m_first && size == m_size) return;
+        const bool isRecounted = count != m_count;
         m_count = count;
         m_first = first;
         m_size = size;
         emit changed();
+        if (isRecounted) emit countChanged();
     }
 
     int m_count = 0, m_first = 0, m_size = 10;

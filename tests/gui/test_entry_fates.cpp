@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check that the stage, the WAL workspace and `wal dump` say the same about an entry, on real nodes.
+
+#include "cluster/base/rng.h"
+#include "cluster/inspect/listing/wal_dump.h"
+#include "gui/session/models/view_input.h"
+#include "tests/gui/wal_user.h"
+#include "tests/runner/test_class.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <set>
+
+using namespace raftarium;
+
+namespace entry_fates_test {
+
+using namespace raftarium::test;
+
+bool apply(MouseUser& user, const control::Action& action) {
+    return user.session().actions()->cluster()->apply(action).ok();
+}
+
+bool isolate(MouseUser& user, const QString& node) {
+    return std::ranges::all_of(user.session().roster()->names(), [&](const QString& other) {
+        return other == node || apply(user, control::CutLink{node.toStdString(), other.toStdString()});
+    });
+}
+
+bool pause(MouseUser& user) {
+    gui::Session& session = user.session();
+    session.player()->follow();
+    return apply(user, control::StopClock{}) &&
+           QTest::qWaitFor(
+               [&] { return session.time()->showsPausedCluster() && session.player()->atNs() >= session.clusterNow(); },
+               gui::kWithinMs);
+}
+
+QString fateOnCard(const MouseUser& user) {
+    for (const gui::CardLine& line : user.selectionCard().lines)
+        if (line.style == gui::CardLine::Style::strong) return line.text;
+    return {};
+}
+
+// Returns the result of each entry record, by its offset.
+std::map<std::uint64_t, QString> dumpedResults(const QString& folder) {
+    QByteArray json;
+    const auto dumped =
+        inspect::dumpWal(folder.toStdString(), {.json = true, .summary = true}, [&](std::string_view piece) {
+            json.append(piece);
+            return base::Status();
+        });
+    std::map<std::uint64_t, QString> results;
+    for (const auto& each : dumped ? QJsonDocument::fromJson(json)["records"].toArray() : QJsonArray())
+        if (const QJsonObject record = each.toObject(); record["summaryType"] == "Put")
+            results[static_cast<std::uint64_t>(record["offset"].toInteger())] = record["result"].toString();
+    return results;
+}
+
+struct Wording {
+    QString card, list, sentence, bottomRow, dump;
+
+    QString all() const { return QStringList{card, list, sentence, bottomRow, dump}.join(" | "); }
+    // `wal dump` sees one node's files alone, so it may know less than the app, but never something else.
+    bool agrees() const {
+        const bool isDumpOpen = dump.endsWith(" if committed");
+        if (list == "written again later") return dump == list;
+        if (list == "overwritten here")
+            return dump == "overwritten" && (card == "Committed" || card == "Not committed yet");
+        if (list == "overwritten" || list == "lost")
+            return (dump == "overwritten") == (list == "overwritten") && (isDumpOpen || list == "overwritten") &&
+                   sentence.startsWith(list, Qt::CaseInsensitive) && bottomRow == sentence &&
+                   (card + '.' == sentence || (list == "overwritten" && card.startsWith("Lost")));
+        if (card + '.' != sentence) return false;
+        if (card == "Not committed yet") return list == dump && isDumpOpen && bottomRow == sentence;
+        return card == "Committed" && list.startsWith("rev") && (dump == list || dump == list + " if committed") &&
+               bottomRow == "Revision " + list.mid(4);
+    }
+};
+
+class TestEntryFates : public QObject {
+    Q_OBJECT
+
+    std::map<QString, int> m_seen;  // how often each result was compared
+    std::set<std::tuple<QString, std::uint64_t, std::uint32_t, QString>> m_settled;  // committed records
+    int m_rewinds = 0;
+
+    static void runFor(MouseUser& user, observe::TimeNs durationNs) {
+        const observe::TimeNs endNs = user.session().clusterNow() + durationNs;
+        QVERIFY(apply(user, control::SetClockSpeed{4}) && apply(user, control::RunClock{}));
+        AWAIT(user.session().clusterNow() >= endNs);
+    }
+
+    void actRandomly(MouseUser& user, base::Rng& rng, std::vector<observe::TimeNs>& moments) {
+        gui::Session& session = user.session();
+        const QStringList names = session.roster()->names();
+        const QString leader = session.summary()->leaderName();
+        const QString node = leader.isEmpty() || rng.chance(0.3) ? names[static_cast<int>(rng.below(3))] : leader;
+        const std::uint64_t choice = rng.below(10);
+        if (choice < 4 || moments.empty()) {
+            QVERIFY(apply(user, control::HealAll{}) && isolate(user, node));
+        } else if (choice < 5) {
+            (void)apply(user, control::KillNode{node.toStdString()});  // it may be down already
+        } else if (choice < 8) {
+            QVERIFY(apply(user, control::HealAll{}));
+            (void)apply(user, control::StartAll{});
+        } else {
+            moments.resize(1 + rng.below(moments.size()));
+            session.player()->seek(moments.back());
+        }
+        if (session.player()->past()) {
+            AWAIT(session.rewind()->continuesFromHere());
+            session.rewind()->continueFromHere([] {});
+            AWAIT(!session.rewind()->busy() && session.player()->following());
+            ++m_rewinds;
+        }
+        QVERIFY(pause(user));
+        const auto target = [&] { return *session.history().live().node(session.roster()->idOf(node)); };
+        const std::uint64_t lastIndex = target().log.lastIndex;
+        const bool appends =
+            target().process == observe::ProcessState::running && target().role == observe::Role::leader;
+        session.clients()->send(gui::StageClients::Write, node);
+        AWAIT(!session.actions()->busy() && (!appends || target().log.lastIndex > lastIndex));
+        if (rng.chance(0.8)) runFor(user, static_cast<observe::TimeNs>(1 + rng.below(10)) * 1'000'000'000);
+        QVERIFY(pause(user));
+        moments.push_back(session.player()->atNs());
+    }
+
+    void compareViews(MouseUser& user, WalUser& wal, const QString& node) {
+        gui::Session& session = user.session();
+        session.selection()->clear();
+        session.roster()->select(node);
+        QVERIFY(wal.open());
+        const gui::WalLog& log = wal.log().log();
+        for (const auto& [offset, dumped] : dumpedResults(log.folder())) {
+            AWAIT(log.recordAt(0, offset) >= 0 && static_cast<double>(log.recordAt(0, offset)) < wal.log().total());
+            const inspect::WalMark mark = log.marks()[static_cast<std::size_t>(log.recordAt(0, offset))];
+            if (m_settled.contains({node, mark.offset, mark.crc, dumped})) continue;
+            wal.log().choose(static_cast<double>(log.recordAt(0, offset)));
+            gui::SelectionDescriber stage;
+            Wording said{.card = {}, .list = {}, .sentence = {}, .bottomRow = {}, .dump = dumped};
+            const auto read = [&] {
+                const gui::Card card = stage.describe(gui::viewInputOf(session, {1000, 600})).value().card;
+                said.card = std::ranges::find(card.lines, gui::CardLine::Style::strong, &gui::CardLine::style)->text;
+                said.list = wal.result();
+                said.sentence = wal.text("entryFate");
+                const QVariantMap link = session.links()->chips()[gui::CrossLinks::Revision].toMap();
+                said.bottomRow = link["known"].toBool() ? "Revision " + link["value"].toString() : wal.text("linkNote");
+                return wal.isReady() && said.agrees();
+            };
+            // The files are read a few times a second.
+            QVERIFY2(QTest::qWaitFor(read, gui::kWithinMs / 4), qPrintable(QStringLiteral("%1, entry %2 of term %3: %4")
+                                                                               .arg(node)
+                                                                               .arg(mark.index)
+                                                                               .arg(mark.term)
+                                                                               .arg(said.all())));
+            if (said.card == "Committed") m_settled.insert({node, mark.offset, mark.crc, dumped});
+            ++m_seen[said.list.startsWith("rev") ? said.card : said.list];
+        }
+    }
+
+private slots:
+    void theLostWriteExplainsItself() {
+        MouseUser user;
+        QVERIFY(explore(user));
+        gui::Session& session = user.session();
+        const QString first = workingLeader(user);
+        QVERIFY(apply(user, control::SetClockSpeed{4}) && user.click("barWrite"));
+        AWAIT_CARD("Alice", "done");
+        QVERIFY(pause(user) && isolate(user, first) && user.click("barWrite"));
+        AWAIT_CAPTION("appends x = 2 to its log");
+        const observe::ClientFindings write = session.view().clients.front().findings;
+        session.selection()->select(observe::EntryRef{write.entryIndex, write.entryTerm});
+        AWAIT(fateOnCard(user) == "Not committed yet");
+        QVERIFY(apply(user, control::RunClock{}));
+        AWAIT(fateOnCard(user).startsWith("Lost"));
+
+        WalUser wal(user);
+        QVERIFY(user.click("WAL record"));
+        AWAIT(user.control("walWorkspace") != nullptr && wal.result() == "lost");
+        QCOMPARE(wal.log().member(), first);
+        AWAIT(wal.comparison().join(", ").contains(QRegularExpression("^4 × a different entry .*, 1 × this entry")));
+        wal.list().setFilter("result:overwritten");
+        AWAIT(!wal.list().searching() && wal.list().progress() == 1);
+        QCOMPARE(wal.list().shown().count(), std::size_t{0});
+        QVERIFY(apply(user, control::HealAll{}));
+        AWAIT(wal.result() == "overwritten" && wal.list().shown().count() == 1);
+        wal.list().setFilter({});
+        AWAIT(wal.text("linkNote") == wal.text("entryFate") && wal.text("entryFate").startsWith("Overwritten"));
+        VERIFY_NO_OVERLAP("lost-write");
+
+        // Another node shows what it has at that index, and the way back leads to the same record.
+        const double record = wal.log().chosen();
+        const QString other = workingLeader(user);
+        QVERIFY(user.click("compared-" + other));
+        AWAIT(wal.log().member() == other && wal.text("entryFate") == "Committed.");
+        QCOMPARE(wal.log().chosenEntry()->index, write.entryIndex);
+        QCOMPARE(session.links()->entry()->term, wal.log().chosenEntry()->term);
+        QVERIFY(user.click("compared-" + first));
+        AWAIT(wal.log().member() == first && wal.log().chosen() == record);
+
+        QVERIFY(user.click("Show that moment on the stage"));
+        AWAIT(fateOnCard(user).startsWith("Overwritten") && user.selectionCard().lines.front().text == "put x = 2");
+        VERIFY_LAYOUT("entry-card");
+    }
+
+    void noViewContradictsAnother() {
+        for (unsigned seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 12U : 1U); ++seed) {
+            MouseUser user;
+            QVERIFY(user.start({"--open", "fates", "--nodes", "3"}));
+            AWAIT(isSettled(user));
+            WalUser wal(user);
+            m_settled.clear();
+            base::Rng rng(seed);
+            std::vector<observe::TimeNs> moments;
+            for (int round = 0; round < 8 && !QTest::currentTestFailed(); ++round) {
+                actRandomly(user, rng, moments);
+                for (const QString& node : user.session().roster()->names())
+                    if (!QTest::currentTestFailed()) compareViews(user, wal, node);
+            }
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
+        }
+        for (const auto& [result, count] : m_seen) qInfo() << result << count;
+        qInfo() << "rewinds" << m_rewinds;
+        QVERIFY(m_seen.size() > 2 && m_rewinds > 0);
+    }
+};
+
+}  // namespace entry_fates_test
+
+using entry_fates_test::TestEntryFates;
+RAFTARIUM_TEST_CLASS(TestEntryFates)
+#include "test_entry_fates.moc"
