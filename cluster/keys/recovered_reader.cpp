@@ -79,7 +79,8 @@ base::Result<client::RangeResult> RecoveredReader::recoveredRange(const std::str
     result.header.revision = m_history.info().revision;
     for (auto id = keys.begin; id < keys.end; ++id) {
         const auto [put, isCertain] = m_history.stateAt(id, options.revision);
-        if (put == nullptr && isCertain) continue;
+        const std::int64_t created = m_history.versions(id)[0].createRevision;
+        if (put == nullptr && (isCertain || created == 0 || created > options.revision)) continue;
         ++result.count;
         if (options.countOnly) continue;
         if (options.limit > 0 && std::ssize(result.kvs) == options.limit) {

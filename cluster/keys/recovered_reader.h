@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // RecoveredReader adds the versions that outlived a compaction to another reader's histories and deletions, and reads
-// compacted revisions from them. There it lists every key that may have existed, and changedSince() marks the doubtful.
+// compacted revisions from them. There it lists the keys of which the files have a trace by then, and changedSince()
+// marks the doubtful.
 #pragma once
 
 #include "cluster/inspect/history/store_history.h"

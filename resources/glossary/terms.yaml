@@ -399,7 +399,7 @@
   says:
     en: "One item in the write-ahead log, such as an entry, a HardState or a snapshot marker. Each record has a checksum so that corruption can be detected."
     zh_CN: "预写日志里的一条，可以是条目、硬状态，或者快照的位置。每条记录都有校验和，损坏了就能发现。"
-  see: [wal, segment]
+  see: [wal, segment, frame, checksum, internal-raft-request]
   lesson: write-ahead-log
 - id: frame
   name: {en: "WAL frame", zh_CN: "帧头"}
@@ -407,6 +407,14 @@
   says:
     en: "The eight bytes before each WAL record that say how long the record is, so that a reader can find the next one."
     zh_CN: "每条 WAL 记录之前的 8 个字节，说明这条记录有多长，读取时据此找到下一条记录。"
+  see: [record, wal]
+  lesson: write-ahead-log
+- id: checksum
+  name: {en: "checksum", zh_CN: "校验和"}
+  also: ["CRC", "checksums"]
+  says:
+    en: "A number computed from data, which changes if the data does. Each WAL record’s CRC continues the one before, so a missing record is noticed too."
+    zh_CN: "由数据计算出的一个数，数据变了它也会变。每条 WAL 记录的 CRC 都接着上一条计算，所以缺了记录也能发现。"
   see: [record, wal]
   lesson: write-ahead-log
 - id: internal-raft-request

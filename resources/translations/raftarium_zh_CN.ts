@@ -2630,6 +2630,10 @@
         <source>Show this index in %1’s WAL</source>
         <translation>在 %1 的 WAL 中查看这个索引</translation>
     </message>
+    <message>
+        <source>Index %1 in each WAL at present</source>
+        <translation>目前各 WAL 中的索引 %1</translation>
+    </message>
 </context>
 <context>
     <name>Connect</name>
@@ -5154,7 +5158,7 @@
     </message>
     <message>
         <source>possibly {0}</source>
-        <translation>可能：{0}</translation>
+        <translation>{0}（不确定）</translation>
     </message>
     <message>
         <source>It only reads, so it changes no keys.</source>
@@ -5254,7 +5258,39 @@
     </message>
     <message>
         <source>A comparison fails, so the failure branch runs. {0}</source>
-        <translation>有比较不成立，所以执行 failure 分支。{0}</translation>
+        <translation>有一项比较不成立，所以执行 failure 分支。{0}</translation>
+    </message>
+    <message>
+        <source>was compared, and did not exist</source>
+        <translation>参与比较，当时不存在</translation>
+    </message>
+    <message>
+        <source>was compared, and was {0} since revision {1}</source>
+        <translation>参与比较，当时为 {0}（自修订版本 {1} 起）</translation>
+    </message>
+    <message>
+        <source>was compared, and was {0}</source>
+        <translation>参与比较，当时为 {0}</translation>
+    </message>
+    <message>
+        <source>written again as {0}</source>
+        <translation>再次写入 {0}</translation>
+    </message>
+    <message>
+        <source>{0}, on lease {1}</source>
+        <translation>{0}，绑定租约 {1}</translation>
+    </message>
+    <message>
+        <source>{0}, and detached from its lease</source>
+        <translation>{0}，并与原租约解除绑定</translation>
+    </message>
+    <message>
+        <source>It changes nothing, because every node rejects it. The files do not show why.</source>
+        <translation>它不产生任何改变，因为每个节点都拒绝了它。从文件中看不出原因。</translation>
+    </message>
+    <message>
+        <source>The files do not show whether it was rejected. If not: {0}</source>
+        <translation>从文件中看不出它是否被拒绝。如果没有被拒绝：{0}</translation>
     </message>
 </context>
 <context>
@@ -9483,10 +9519,6 @@
         <translation>选择一个版本以查看其日志条目和 WAL 记录。</translation>
     </message>
     <message>
-        <source>Select a record to see its log entry and revision.</source>
-        <translation>选择一条记录以查看其日志条目和修订版本。</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>返回</translation>
     </message>
@@ -9505,6 +9537,10 @@
     <message>
         <source>Return to where you followed the link (Alt+←)</source>
         <translation>返回点击链接之前的位置（Alt+←）</translation>
+    </message>
+    <message>
+        <source>Click a record to see its log entry and revision.</source>
+        <translation>点击一条记录，查看它的日志条目和修订版本。</translation>
     </message>
 </context>
 <context>
@@ -12103,6 +12139,10 @@
     <message>
         <source>{0} is {1} that contains several data directories; use one of them: {2}</source>
         <translation>{0} 是 {1}，其中含有多个数据目录；请使用其中之一：{2}</translation>
+    </message>
+    <message>
+        <source>Results are known only up to index {0}, because the WAL is damaged after it ({1}).</source>
+        <translation>只能得知索引 {0} 及之前的结果，因为 WAL 在此之后已损坏（{1}）。</translation>
     </message>
 </context>
 <context>
@@ -20327,7 +20367,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>{0} if committed</source>
-        <translation>{0}（若已提交）</translation>
+        <translation>{0}（若提交）</translation>
     </message>
     <message>
         <source>proposed by {0}</source>
@@ -20400,6 +20440,30 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>written again later</source>
         <translation>后来再次写入</translation>
+    </message>
+    <message>
+        <source>uncommitted</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; was searched for as text. To exclude, put a minus in front.</source>
+        <translation>“{0}”被当作文本搜索了。要排除，请在条件前加减号。</translation>
+    </message>
+    <message>
+        <source>There are no wildcards, and a part of a key is enough.</source>
+        <translation>不支持通配符，写出键的一部分即可。</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; was searched for as text. A condition needs a colon: {1}:{2}</source>
+        <translation>“{0}”被当作文本搜索了。条件需要冒号：{1}:{2}</translation>
+    </message>
+    <message>
+        <source>lease: needs the whole ID, in hex.</source>
+        <translation>lease: 需要完整的十六进制 ID。</translation>
+    </message>
+    <message>
+        <source>result: takes text from a result, in quotes if it has spaces, or one of committed, uncommitted, applied, rejected and unknown.</source>
+        <translation>result: 后面可以是结果中的文字（含空格时加引号），或者 committed、uncommitted、applied、rejected、unknown 之一。</translation>
     </message>
 </context>
 <context>
@@ -20690,7 +20754,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>An operation that runs if a comparison fails. It often reads the key, so that the client can retry.</source>
-        <translation>有比较不成立时执行的操作。常用来读取该键，方便客户端重试。</translation>
+        <translation>有一项比较不成立时执行的操作。常用来读取该键，方便客户端重试。</translation>
     </message>
     <message>
         <source>The operator of the comparison: equal, not equal, greater or less.</source>
@@ -22334,16 +22398,16 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>存疑：这个值是推测的，也可能是 %1。</translation>
     </message>
     <message>
-        <source>It could be %1.</source>
-        <translation>它可能是 %1。</translation>
-    </message>
-    <message>
         <source>This revision was compacted, so its keys come from the WAL.</source>
         <translation>这个修订版本已被压缩，所以它的键来自 WAL。</translation>
     </message>
     <message>
-        <source>Keys with an uncertain or unknown value (?): %L1.</source>
-        <translation>值不确定或未知的键（?）：%L1 个。</translation>
+        <source>Doubtful: it did not exist, or it was %1.</source>
+        <translation>存疑：它当时不存在，或者是 %1。</translation>
+    </message>
+    <message>
+        <source>Keys whose value or existence is uncertain: %L1.</source>
+        <translation>值或是否存在不确定的键：%L1 个。</translation>
     </message>
 </context>
 <context>
@@ -22988,6 +23052,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>No node has reported applying this entry.</source>
         <translation>还没有节点报告应用了这个条目。</translation>
     </message>
+    <message>
+        <source>These files have no database, so Keys cannot show the revision.</source>
+        <translation>这些文件里没有数据库，所以“键”工作区无法显示该修订版本。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::DamageTrial</name>
@@ -23099,6 +23167,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>The files do not show which entry created this revision.</source>
         <translation>从文件中无法得知是哪个条目产生了该修订版本。</translation>
+    </message>
+    <message>
+        <source>The files do not show which revision this entry created.</source>
+        <translation>从文件中看不出这个条目产生了哪个修订版本。</translation>
     </message>
 </context>
 <context>
@@ -24040,6 +24112,22 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>If it commits: %1</source>
         <translation>如果提交：%1</translation>
     </message>
+    <message>
+        <source>That happened later. At the playhead: %1</source>
+        <translation>这是后来的事。在播放头所在的时刻：%1</translation>
+    </message>
+    <message>
+        <source>Unknown: its checksum is wrong, so its fields cannot be trusted.</source>
+        <translation>未知：它的校验和不对，各字段都不可信。</translation>
+    </message>
+    <message>
+        <source>The files do not show the key’s earlier value.</source>
+        <translation>从文件中看不出这个键原来的值。</translation>
+    </message>
+    <message>
+        <source>%1 It makes %L2 changes:</source>
+        <translation>%1（共 %L2 项变更）</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::RecordList</name>
@@ -24950,6 +25038,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>no entry</source>
         <translation>没有条目</translation>
     </message>
+    <message>
+        <source>overwritten by term %1</source>
+        <translation>被任期&#xa0;%1 覆盖</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>被覆盖</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::WalModel</name>
@@ -25016,7 +25112,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>recorded commit %1</source>
-        <translation>已记录的提交 %1</translation>
+        <translation>提交索引 %1</translation>
     </message>
 </context>
 <context>

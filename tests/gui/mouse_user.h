@@ -56,7 +56,10 @@ public:
         QTest::mouseClick(window(), Qt::LeftButton, {}, point);
     }
     bool click(const QString& label) {
-        if (!QTest::qWaitFor([&] { return control(label) != nullptr; }, gui::kWithinMs)) return false;
+        if (!QTest::qWaitFor([&] { return control(label) != nullptr; }, gui::kWithinMs)) {
+            qWarning().noquote() << "There is no" << label << "among:" << textsBelow(*window()->contentItem());
+            return false;
+        }
         window()->grabWindow();  // finishes the layout
         clickAt(centerOf(*control(label)));
         return true;
@@ -155,6 +158,17 @@ public:
     }
 
 private:
+    static QString textsBelow(const QQuickItem& root) {
+        QStringList texts;
+        for (QList<QQuickItem*> items = root.childItems(); !items.isEmpty();)
+            if (const QQuickItem* item = items.takeFirst(); item->isVisible()) {
+                texts << item->property("text").toString();
+                items << item->childItems();
+            }
+        texts.removeDuplicates();
+        return texts.join(" | ");
+    }
+
     QTemporaryDir m_home;
     gui::Language m_language;
     std::unique_ptr<gui::Application> m_app;

@@ -70,6 +70,7 @@ private slots:
         WalUser wal(user);
         AWAIT(user.control("keysWorkspace") != nullptr && user.session().offline()->readable());
         keysModel<gui::KeyHistory>(user).choose("z");
+        keysModel<gui::KeySource>(user).setPinnedRevision(2);  // a link must not stay behind it
         QVERIFY(wal.open());
         AWAIT(wal.list().goToIndex(QString::number(m_rangeDeletion)).isEmpty());
         AWAIT(wal.keys() == QStringList({"a1 deleted, was one", "a2 deleted, was two"}));
@@ -109,9 +110,9 @@ private slots:
         MouseUser user;
         QVERIFY(user.start({write("purged", m_rangeDeletion - 3)}));
         AWAIT(user.control("keysWorkspace") != nullptr && user.session().offline()->readable());
-        keysModel<gui::KeySource>(user).setPinnedRevision(4);
+        keysModel<gui::KeySource>(user).setPinnedRevision(5);
         AWAIT(user.control("recoveryNote") != nullptr && rowsOf(keysModel<gui::KeyTree>(user)).contains("z?"));
-        QVERIFY(user.control("recoveryNote")->property("text").toString().contains("uncertain or unknown"));
+        QVERIFY(user.control("recoveryNote")->property("text").toString().contains("is uncertain"));
         keysModel<gui::KeyHistory>(user).choose("z");
         AWAIT(user.control("keyDoubt") != nullptr);
         VERIFY_NO_OVERLAP("as-of-purged");
@@ -119,7 +120,7 @@ private slots:
         WalUser wal(user);
         QVERIFY(wal.open());
         AWAIT(wal.list().goToIndex(QString::number(m_rangeDeletion)).isEmpty());
-        AWAIT(wal.isReady() && wal.effect().property("caveat").toString().startsWith("The files do not show"));
+        AWAIT(wal.isReady() && wal.text("entryEffect").startsWith("The files do not show whether"));
         QVERIFY(wal.keys().isEmpty());
     }
 };

@@ -176,10 +176,12 @@ private slots:
         const observe::ClientFindings write = session.view().clients.front().findings;
         session.selection()->select(observe::EntryRef{write.entryIndex, write.entryTerm});
         AWAIT(fateOnCard(user) == "Not committed yet");
-        QVERIFY(apply(user, control::RunClock{}));
+        WalUser wal(user);
+        QVERIFY(user.click("WAL record"));
+        AWAIT(user.control("walWorkspace") != nullptr && wal.keys() == QStringList("x changed from 1 to 2"));
+        QVERIFY(user.click("linkBack") && apply(user, control::RunClock{}));
         AWAIT(fateOnCard(user).startsWith("Lost"));
 
-        WalUser wal(user);
         QVERIFY(user.click("WAL record"));
         AWAIT(user.control("walWorkspace") != nullptr && wal.result() == "lost");
         QCOMPARE(wal.log().member(), first);
@@ -206,6 +208,14 @@ private slots:
         QVERIFY(user.click("Show that moment on the stage"));
         AWAIT(fateOnCard(user).startsWith("Overwritten") && user.selectionCard().lines.front().text == "put x = 2");
         VERIFY_LAYOUT("entry-card");
+
+        // A compaction's response names the store's revision, which is not the compaction's own.
+        session.player()->follow();
+        const std::uint64_t compaction = session.history().live().commitIndex + 1;
+        session.actions()->node(gui::Actions::Compact, other);
+        AWAIT(isSettled(user) && session.view().commitIndex >= compaction && !session.actions()->busy());
+        session.selection()->select(observe::EntryRef{compaction, session.view().term});
+        QVERIFY(session.links()->isWrite() && !session.links()->change());
     }
 
     void noViewContradictsAnother() {

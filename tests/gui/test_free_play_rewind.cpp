@@ -82,7 +82,10 @@ private slots:
         session.player()->seek(momentNs);
         AWAIT(user.control("pastHint") != nullptr);
         VERIFY_LAYOUT("past");
-        QVERIFY(user.choose(holder, "Time out now") && user.click("Go back"));
+        QCOMPARE(session.player()->atNs(), momentNs);
+        QVERIFY(session.rewind()->continuesFromHere());
+        QVERIFY(user.choose(holder, "Time out now"));
+        QVERIFY(user.click("Go back"));
         AWAIT(session.player()->following() && fateOfWrite(session) == observe::EntryFate::committed);
         QCOMPARE(workingLeader(user), holder);
         QCOMPARE(session.view().revision, 2);

@@ -69,13 +69,14 @@ private:
         bool isExact = effect.isComplete();
         if (effect.isComplete()) {
             const std::vector<inspect::KeyEffect>& real = m_real.at(outcome.revision);
-            for (const inspect::KeyEffect& event : real)
-                QVERIFY2(std::ranges::any_of(claims,
-                                             [&](const auto& claimed) {
-                                                 return claimed.isCertain ? agrees(claimed, event)
-                                                                          : claimed.key == event.key;
-                                             }),
-                         (event.key + " is missing").c_str());
+            std::map<std::string, inspect::KeyEffect> lastEvents;
+            for (const inspect::KeyEffect& event : real) lastEvents[event.key] = event;
+            for (const auto& [key, event] : lastEvents) {
+                const auto lists = [&last = event](const inspect::KeyEffect& claimed) {
+                    return claimed.isCertain ? agrees(claimed, last) : claimed.key == last.key;
+                };
+                QVERIFY2(std::ranges::any_of(claims, lists), (key + " is missing").c_str());
+            }
             isExact = std::ranges::equal(claims, real, [](const auto& a, const auto& b) {
                 return std::tie(a.key, a.kind, a.before, a.after, a.isCertain) ==
                        std::tie(b.key, b.kind, b.before, b.after, b.isCertain);

@@ -123,6 +123,11 @@ private slots:
             replayed.verify(whole);
             QCOMPARE(std::pair(replayed.complete, replayed.incomplete),
                      std::pair(replayed.revisions(), std::size_t{0}));
+            // No entry is recorded as committed here, which must not make what they do uncertain.
+            fixture::EffectCheck uncommitted(random.events);
+            uncommitted.verify(fixture::FakeMember{.log = random.log, .commit = 2, .applied = 2}.write(
+                folder.filePath("uncommitted").toStdString()));
+            QCOMPARE(uncommitted.complete, replayed.complete);
             inferred.verify(whole, true);
             member.receivedSnapshot = 4 + static_cast<raft::Index>(random.below(static_cast<std::int64_t>(last) / 2));
             inferred.verify(member.write(folder.filePath("purged").toStdString()));
@@ -132,6 +137,28 @@ private slots:
         }
         qInfo("%zu exact, %zu inexact", exact, inexact);
         QVERIFY(exact > 0 && inexact > 0);
+    }
+
+    void aFailedTransactionShowsWhatItFound() {
+        fixture::FakeLog log(1);
+        log.put("x", "3");
+        etcdserverpb::TxnRequest txn;
+        for (const char* key : {"x", "absent", "x"}) {
+            auto& compare = *txn.add_compare();
+            compare.set_key(key);
+            compare.set_version(7);
+        }
+        txn.add_success()->mutable_request_put()->set_key("x");
+        const raft::Index index = log.request(wire::RequestField::txn, txn);
+        log.put("x", "4");
+        const QTemporaryDir folder;
+        fixture::FakeMember{.log = log, .commit = index + 1}.writeWal(folder.path().toStdString() + '/');
+        const std::shared_ptr<const OfflineStore> store = OfflineStore::loadWal(folder.path().toStdString()).value();
+        const EntryEffect effect(readHistory(store, {}).value(), store->outcome(index).value(),
+                                 requestKeys({raft::EntryType::normal, log.entries[index - 1].data.view()}));
+        QVERIFY(effect.size() == 2 && effect.writes() == 0 && effect.isComplete());
+        QVERIFY(effect.at(0)->key == "x" && effect.at(0)->before == "3" && effect.at(0)->revision == 2);
+        QVERIFY(effect.at(1)->key == "absent" && !effect.at(1)->before);
     }
 
     // As in Figure 8 of the Raft paper, an entry that one node has overwritten can still commit.

@@ -176,6 +176,20 @@ private slots:
         QVERIFY(advice.empty());
         dump({.filter = "type:txn or type:auth", .onAdvice = note});
         QVERIFY(advice.ends_with("write OR."));
+        for (const auto& [filter, end] :
+             {std::pair("size>100", "size:>100"), std::pair("key==x", "key:x"), std::pair("lease:4", "in hex."),
+              std::pair("result:failed", "and unknown.")}) {
+            dump({.filter = filter, .onAdvice = note});
+            QVERIFY2(advice.ends_with(end), advice.c_str());
+        }
+    }
+    void anEntryThatTheDatabaseHasIsCommitted() {
+        const QTemporaryDir folder;
+        const fixture::FakeMember member{.log = wal_summary_test::sampleLog(), .commit = 4, .applied = 5};
+        const std::string own = std::exchange(m_directory, member.write(folder.path().toStdString()));
+        const QString out = summaries("index:5-6");
+        m_directory = own;
+        QVERIFY2(out.contains("=> rev 2\n") && out.contains("rev 3 if committed"), qPrintable(out));
     }
     void aConditionIsAddedToEachAlternative() {
         QCOMPARE(WalFilter::narrowed("a  OR \"b OR c\"", "-term:2"), std::string("a -term:2 OR \"b OR c\" -term:2"));

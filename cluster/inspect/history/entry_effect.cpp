@@ -10,12 +10,8 @@ namespace raftarium::inspect {
 namespace entry_effect {
 namespace {
 
-bool hasExactRevision(const EntryOutcome& outcome) {
-    return outcome.changedKeys && !outcome.mayChangeKeys && !outcome.mayBeRejected && outcome.knowsRevision();
-}
-
 bool listsAllWrites(const HistoryInfo& info, const EntryOutcome& outcome) {
-    if (info.partial || !info.gaps.empty() || !hasExactRevision(outcome)) return false;
+    if (info.partial || !info.gaps.empty()) return false;
     return outcome.revision > info.compactRevision ||
            (outcome.revision > info.completeFrom &&
             std::ranges::count(info.untracedDeletions, outcome.index, &UntracedDeletion::index) == 0);
@@ -24,9 +20,16 @@ bool listsAllWrites(const HistoryInfo& info, const EntryOutcome& outcome) {
 }  // namespace
 }  // namespace entry_effect
 
-EntryEffect::EntryEffect(SharedHistory history, const EntryOutcome& outcome) : m_history(std::move(history)) {
+EntryEffect::EntryEffect(SharedHistory history, const EntryOutcome& outcome, const RequestKeys& request)
+    : m_history(std::move(history)),
+      m_isExact(outcome.knowsRevision() && !outcome.mayChangeKeys && !outcome.mayBeRejected) {
+    if (outcome.branch == TxnBranch::failure && m_isExact)
+        for (const std::string& key : request.compared)
+            addCompared(key, outcome.revision - (outcome.changedKeys ? 1 : 0));
+    m_isComplete = !outcome.changedKeys && !outcome.mayChangeKeys;
+    if (m_isComplete) return;
     // A stored row names its entry only if the history could prove it, and a replay may know more.
-    const std::int64_t revision = entry_effect::hasExactRevision(outcome) ? outcome.revision : 0;
+    const std::int64_t revision = m_isExact ? outcome.revision : 0;
     std::size_t position = 0;
     for (const HistoryVersion& version : m_history->versions(m_history->find({}, true))) {
         if (version.entryId != 0 ? m_history->entryIndex(version) == outcome.index
@@ -34,39 +37,79 @@ EntryEffect::EntryEffect(SharedHistory history, const EntryOutcome& outcome) : m
             m_versions.push_back(position);
         ++position;
     }
-    m_isComplete = !m_versions.empty() && entry_effect::listsAllWrites(m_history->info(), outcome);
+    m_isComplete = !m_versions.empty() && (!request.onlyKey.empty() ||
+                                           (m_isExact && entry_effect::listsAllWrites(m_history->info(), outcome)));
+}
+
+// A history doubts every write beyond the recorded commit index. If this entry commits, so do those before it.
+bool EntryEffect::isCertain(const HistoryVersion& version) const {
+    return !version.uncertain || (m_isExact && version.origin == ChangeOrigin::walBeyondCommit);
+}
+
+void EntryEffect::addCompared(const std::string& key, std::int64_t revision) {
+    const StoreHistory::KeyRange keys = m_history->find(key, false);
+    const HistoryInfo& info = m_history->info();
+    if (keys.begin == keys.end) {
+        if (!info.partial && (info.completeFrom == 1 || revision >= info.compactRevision))
+            m_compared.emplace_back(key, nullptr);
+        return;
+    }
+    const StoreHistory::KeyState state = m_history->stateAt(keys.begin, revision);
+    if (state.certain) m_compared.emplace_back(key, state.put);
+}
+
+StoreHistory::KeyState EntryEffect::stateBefore(std::size_t position) const {
+    const StoreHistory::Versions all = m_history->versions(m_history->find({}, true));
+    const HistoryVersion& version = all[position];
+    if (position == 0 || all[position - 1].keyId != version.keyId)
+        return version.exact() ? m_history->stateAt(version.keyId, version.revision - 1)
+                               : StoreHistory::KeyState{nullptr, false};
+    // The log lists a key's writes in order even if their revisions are unknown. A write can be missing only after an
+    // older backup, in a gap, if an unknown lease took the key, or if the key keeps only its newest versions.
+    const HistoryVersion& older = all[position - 1];
+    // A transaction that deletes and recreates a key may have left only its put, too.
+    const bool isAdjacent = isCertain(older) && (older.deleted || version.version != 1) &&
+                            m_history->info().gaps.empty() &&
+                            (older.layer != HistoryVersion::Layer::olderBackup || version.followsBackup) &&
+                            (!older.keepsLease || (version.existed && isCertain(version))) &&
+                            (older.version == 0 || version.version == 0 || older.version + 1 == version.version);
+    return {isAdjacent && !older.deleted ? &older : nullptr, isAdjacent};
+}
+
+base::Status EntryEffect::readValue(const HistoryVersion* version, std::optional<std::string>& value) const {
+    if (version == nullptr || !version->hasValue()) return {};
+    auto bytes = m_history->value(*version);
+    if (!bytes) return bytes.error();
+    value = std::move(*bytes);
+    return {};
 }
 
 base::Result<KeyEffect> EntryEffect::at(std::size_t position) const {
-    const StoreHistory::Versions all = m_history->versions(m_history->find({}, true));
-    const HistoryVersion& version = all[m_versions[position]];
-    const HistoryVersion* const earlierWrite = position > 0 ? &all[m_versions[position - 1]] : nullptr;
-    StoreHistory::KeyState before{nullptr, false};
-    if (earlierWrite != nullptr && earlierWrite->keyId == version.keyId)  // of the same transaction
-        before = {earlierWrite->deleted ? nullptr : earlierWrite, !earlierWrite->uncertain && !version.uncertain};
-    else if (version.exact())
-        before = m_history->stateAt(version.keyId, version.revision - 1);
-    // A key that keeps only its newest versions may have lost the one before.
-    if (before.put != nullptr && before.put->version > 0 && version.version > 0 &&
-        before.put->version + 1 != version.version)
-        before = {nullptr, false};
-
+    if (position >= m_versions.size()) {
+        const auto& [key, found] = m_compared[position - m_versions.size()];
+        KeyEffect effect{
+            .key = key, .kind = KeyEffect::Kind::compared, .revision = found && found->exact() ? found->revision : 0};
+        if (auto read = readValue(found, effect.before); !read) return read.error();
+        return effect;
+    }
+    const HistoryVersion& version = m_history->versions(m_history->find({}, true))[m_versions[position]];
+    const StoreHistory::KeyState before = stateBefore(m_versions[position]);
+    const HistoryVersion* const replaced = before.certain ? before.put : nullptr;
     KeyEffect effect{.key = std::string(m_history->key(version.keyId)),
-                     .revision = version.exact() ? version.revision : 0,
-                     .isCertain = !version.uncertain};
+                     .revision = isCertain(version) && version.revisionSpread == 0 ? version.revision : 0,
+                     .isCertain = isCertain(version)};
     if (version.deleted)
         effect.kind = KeyEffect::Kind::deleted;
-    else if (version.existed || (before.certain && before.put != nullptr))
+    else if (version.existed || replaced != nullptr)
         effect.kind = KeyEffect::Kind::changed;
     else if (version.version == 1 || before.certain)
         effect.kind = KeyEffect::Kind::created;
-    for (const auto& [source, value] :
-         {std::pair(before.certain ? before.put : nullptr, &effect.before), std::pair(&version, &effect.after)}) {
-        if (source == nullptr || !source->hasValue()) continue;
-        auto bytes = m_history->value(*source);
-        if (!bytes) return bytes.error();
-        *value = std::move(*bytes);
+    if (!version.deleted && !version.keepsLease) {
+        effect.leaseAfter = m_history->lease(version);
+        if (replaced != nullptr && !replaced->keepsLease) effect.leaseBefore = m_history->lease(*replaced);
     }
+    if (auto read = readValue(replaced, effect.before); !read) return read.error();
+    if (auto read = readValue(&version, effect.after); !read) return read.error();
     return effect;
 }
 

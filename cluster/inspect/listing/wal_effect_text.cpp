@@ -72,11 +72,19 @@ Text changeText(WalType type, const EntryOutcome& outcome) {
 }  // namespace effect_text
 
 base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outcome) {
+    if (outcome && outcome->error == "rejected")  // the model does not know etcd's message
+        return {
+            RAFTARIUM_TEXT("Effect", "It changes nothing, because every node rejects it. The files do not show why."),
+            {}};
     if (outcome && !outcome->error.empty())
         return {RAFTARIUM_TEXT("Effect",
                                "It changes nothing, because every node rejects it with “{0}”. etcd logs a request "
                                "first, and checks it only when it is applied."),
                 {outcome->error}};
+    const bool canFail = type == WalType::compact || type == WalType::leaseGrant;
+    if (canFail && (!outcome || outcome->mayBeRejected))
+        return {RAFTARIUM_TEXT("Effect", "The files do not show whether it was rejected. If not: {0}"),
+                {base::Text{effect_text::purposeOf(type), {}}}};
     if (!canChangeKeys(type)) return {effect_text::purposeOf(type), {}};
     if (!outcome) return {RAFTARIUM_TEXT("Effect", "Its effect is unknown."), {}};
     const base::Text change = effect_text::changeText(type, *outcome);

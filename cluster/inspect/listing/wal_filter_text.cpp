@@ -23,6 +23,10 @@ namespace {
 using Range = std::pair<std::uint64_t, std::uint64_t>;
 using NumberParser = std::optional<std::uint64_t> (*)(std::string_view);
 
+// In the order of WalFilter::Condition::Field.
+constexpr std::string_view kConditionNames[] = {"term",  "index", "size",   "rev", "type", "lease",
+                                                "field", "user",  "result", "key", ""};
+
 base::Error invalid(base::Text text) { return base::sayError(base::Errc::invalidArgument, std::move(text)); }
 
 std::string lower(std::string_view text) { return absl::AsciiStrToLower(std::string(text)); }
@@ -94,7 +98,27 @@ std::optional<base::Text> adviceFor(const Token& token) {
         return base::Text{
             RAFTARIUM_TEXT("Wal", "\"{0}\" was searched for as text. For both conditions, a space is enough."),
             {token.source}};
+    if (word == "not" || word.starts_with('!'))
+        return base::Text{RAFTARIUM_TEXT("Wal", "\"{0}\" was searched for as text. To exclude, put a minus in front."),
+                          {token.source}};
+    if (word.find('*') != std::string::npos)
+        return base::Text{RAFTARIUM_TEXT("Wal", "There are no wildcards, and a part of a key is enough."), {}};
+    if (const std::size_t sign = word.find_first_of("<>=");
+        sign != 0 && sign != std::string::npos && std::ranges::count(kConditionNames, word.substr(0, sign)) > 0)
+        return base::Text{RAFTARIUM_TEXT("Wal", "\"{0}\" was searched for as text. A condition needs a colon: {1}:{2}"),
+                          {token.source, word.substr(0, sign),
+                           token.source.substr(std::min(word.size(), word.find_first_not_of('=', sign)))}};
     return std::nullopt;
+}
+
+// This advice fits a correct filter too, so it comes last.
+std::optional<base::Text> usageOf(const Token& token) {
+    if (token.name == "lease") return base::Text{RAFTARIUM_TEXT("Wal", "lease: needs the whole ID, in hex."), {}};
+    if (token.name != "result") return std::nullopt;
+    return base::Text{RAFTARIUM_TEXT("Wal",
+                                     "result: takes text from a result, in quotes if it has spaces, or one of "
+                                     "committed, uncommitted, applied, rejected and unknown."),
+                      {}};
 }
 
 std::optional<std::uint64_t> parseCount(std::string_view text) { return base::parseNumber<std::uint64_t>(text); }
@@ -201,15 +225,13 @@ base::Status WalFilter::Condition::readNamedField(std::string_view value) {
 }
 
 base::Status WalFilter::Condition::read(std::string_view name, std::string_view value) {
-    static constexpr std::string_view kNames[] = {"term",  "index", "size",   "rev", "type", "lease",
-                                                  "field", "user",  "result", "key", ""};
-    const auto* const found = std::ranges::find(kNames, name);
-    if (found == std::end(kNames))
+    const auto* const found = std::ranges::find(filter_text::kConditionNames, name);
+    if (found == std::end(filter_text::kConditionNames))
         return filter_text::invalid({RAFTARIUM_TEXT("Wal",
                                                     "unknown filter \"{0}:\"; use key:, type:, result:, user:, lease:, "
                                                     "rev:, term:, index:, size: or field:, or put the text in quotes"),
                                      {name}});
-    field = static_cast<Field>(found - std::begin(kNames));
+    field = static_cast<Field>(found - std::begin(filter_text::kConditionNames));
     if (value.empty())
         return filter_text::invalid({RAFTARIUM_TEXT("Wal", "\"{0}\" must be followed by a value"),
                                      {name.empty() ? std::string(excludes ? "-" : "\"") : std::string(name) + ':'}});
@@ -255,6 +277,8 @@ base::Result<WalFilter> WalFilter::parse(std::string_view text) {
         if (auto read = condition.read(token.name, token.value); !read)
             return filter_text::errorAt(text, token.source, reasonOf(read.error()));
     }
+    for (const filter_text::Token& token : *tokens)
+        if (!filter.m_advice) filter.m_advice = filter_text::usageOf(token);
     for (std::vector<Condition>& conditions : filter.m_alternatives)
         std::ranges::stable_sort(conditions, {}, &Condition::field);
     return filter;
@@ -280,7 +304,7 @@ std::optional<std::string> WalFilter::conditionFor(const WalRecordInfo& record, 
     const auto field =
         std::ranges::find(allWalFields(), node.schemaName, [](const auto* each) { return schemaNameOf(*each); });
     if (field == allWalFields().end()) {
-        // This is a field inside a stored value, which a text search finds.
+        // This is a field inside a stored value, which searching for its text finds.
         const bool isText = node.layer == WalLayer::request && node.schemaName.empty() && !node.hidden &&
                             !node.fullValue.empty() && record.raw.find(node.fullValue) != std::string::npos;
         return isText ? std::optional(filter_text::quoted(node.fullValue, true)) : std::nullopt;

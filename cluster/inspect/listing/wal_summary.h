@@ -35,6 +35,7 @@ struct WalSummary {
     WalType type = WalType::unknown;
     base::Text text;     // it is meant to follow the type: "/a = 1"
     std::string user{};  // see userOfEntry()
+    RequestKeys keys{};  // summarizeRecord() leaves this to the callers that need it
 
     std::string_view typeName() const { return kWalTypeNames[static_cast<std::size_t>(type)]; }
     base::Text line() const;  // for use without the type: "put /a = 1"

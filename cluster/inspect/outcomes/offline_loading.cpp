@@ -164,4 +164,14 @@ base::Result<std::unique_ptr<OfflineStore>> OfflineStore::load(const std::string
     return store;
 }
 
+base::Result<std::unique_ptr<OfflineStore>> OfflineStore::loadWal(const std::string& directory,
+                                                                  const ProgressCallback& progress) {
+    auto state = std::make_unique<State>();
+    state->files.walDirectory = state->info.walDirectory = directory;
+    if (auto opened = state->openAs(DatabaseMode::none, progress); !opened) return opened.error();
+    std::unique_ptr<OfflineStore> store(new OfflineStore(std::move(state)));
+    if (auto replayed = store->replay(progress); !replayed) return replayed.error();
+    return store;
+}
+
 }  // namespace raftarium::inspect

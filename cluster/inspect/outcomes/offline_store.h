@@ -35,6 +35,9 @@ public:
     // Calls open() and replay().
     static base::Result<std::unique_ptr<OfflineStore>> load(const std::string& path, const OfflineOptions& options = {},
                                                             const ProgressCallback& progress = {});
+    // Replays a folder of segments that is outside a data directory, starting from an empty store.
+    static base::Result<std::unique_ptr<OfflineStore>> loadWal(const std::string& directory,
+                                                               const ProgressCallback& progress = {});
     ~OfflineStore();
 
     // For a snapshot file, only verifies the checksum. A wrong checksum adds a warning to info(), as does a damaged

@@ -60,6 +60,7 @@ struct OutcomeReplay::State {
     ReplayedStore* store = nullptr;
     bool ended = false;  // the table says why no more entries can be applied
     bool mayReplayAll = true;
+    raft::Index appliedIndex = 0;  // by the member's database, if the replay started before it
     WalPosition next;
     raft::Index lastIndex = 0;  // of the log at `next`
 };
@@ -126,7 +127,7 @@ void OutcomeReplay::State::addInferred(const LogModel& model, const VersionTable
 
 void OutcomeReplay::State::addReplayed(const OfflineStore& source, const MemberLog& log) const {
     const OfflineInfo info = source.info();
-    table->setPositions(info.consistentIndex, info.commit);
+    table->setPositions(std::max(info.consistentIndex, appliedIndex), info.commit);
     raft::Index index = info.consistentIndex + 1;
     for (; index <= info.replayedIndex; ++index) {
         std::optional<EntryOutcome> outcome;
@@ -185,6 +186,7 @@ base::Result<bool> OutcomeReplay::State::load(const MemberLog& log, DatabaseMode
 
 base::Status OutcomeReplay::State::start(const OfflineStore* given, const ProgressCallback& progress) {
     release();
+    appliedIndex = 0;
     auto all = readLogWithFragments(directory, progress);
     if (!all) return all.error();
     logs = std::move(*all);
@@ -207,6 +209,8 @@ base::Status OutcomeReplay::State::start(const OfflineStore* given, const Progre
         return replayFromEmptyStore(log, isMember && files->database.ends_with(".lmdb"), progress);
 
     auto found = replaysAll ? load(log, DatabaseMode::none, progress) : false;
+    if (found && *found && loaded->info().matchesDatabase.value_or(false))
+        if (const auto database = openMemberDatabase(*files)) appliedIndex = (*database)->consistentIndex();
     if (found && !*found && given == nullptr && isMember) found = load(log, DatabaseMode::automatic, progress);
     if (!found) return found.error();
     const OfflineStore* source = *found ? loaded.get() : given;
@@ -217,7 +221,8 @@ base::Status OutcomeReplay::State::start(const OfflineStore* given, const Progre
 base::Status OutcomeReplay::State::read(const OfflineStore* given, const ProgressCallback& progress) {
     base::Status status = start(given, progress);
     if (status && logs.front().damage)
-        end({RAFTARIUM_TEXT("Offline", "The WAL is readable only up to index {0} ({1})."),
+        end({RAFTARIUM_TEXT("Offline",
+                            "Results are known only up to index {0}, because the WAL is damaged after it ({1})."),
              {lastIndex, *logs.front().damage}});
     logs = {};
     return status;
@@ -231,7 +236,8 @@ base::Result<bool> OutcomeReplay::State::readNewRecords(const ProgressCallback& 
         continues = seen.crcComputed == seen.frame.crc;
         const auto type = static_cast<storage::WalRecordType>(seen.frame.type);
         if (continues && type == storage::WalRecordType::state) {
-            if (const auto state = storage::decodeWalState(seen.frame.data)) table->setPositions(0, state->commit);
+            if (const auto state = storage::decodeWalState(seen.frame.data))
+                table->setPositions(appliedIndex, state->commit);
         } else if (continues && type == storage::WalRecordType::entry) {
             const auto entry = storage::decodeWalEntry(seen.frame.data);
             continues = entry && entry->index == ++lastIndex;

@@ -7,6 +7,8 @@
 #include "cluster/wire/members/membership_json.h"
 #include "cluster/wire/request_operation.h"
 
+#include <algorithm>
+
 namespace raftarium::inspect {
 
 namespace {
@@ -68,6 +70,23 @@ std::vector<KeyAccess> keyAccesses(const EntryPayload& payload) {
         if (fields.number() > 2) addKeyAccesses(fields.number() - 2, fields.bytes(), 0, accesses);
     }
     return accesses;
+}
+
+RequestKeys requestKeys(const EntryPayload& payload) {
+    constexpr std::uint32_t kTxnField = 6, kCompareField = 1, kKeyField = 3, kRangeEndField = 64;
+    RequestKeys keys;
+    const std::vector<KeyAccess> accesses = keyAccesses(payload);
+    if (accesses.empty()) return keys;
+    const auto isFirstKey = [&](const KeyAccess& each) {
+        return each.key == accesses.front().key && each.rangeEnd.empty();
+    };
+    if (std::ranges::all_of(accesses, isFirstKey)) keys.onlyKey = accesses.front().key;
+    for (base::FieldReader fields(protoBytes(payload.data, kTxnField)); fields.next();) {
+        if (fields.number() != kCompareField || !protoBytes(fields.bytes(), kRangeEndField).empty()) continue;
+        const std::string_view key = protoBytes(fields.bytes(), kKeyField);
+        if (std::ranges::count(keys.compared, key) == 0) keys.compared.emplace_back(key);
+    }
+    return keys;
 }
 
 void collectMemberName(std::string_view entry, MemberNames& names) {

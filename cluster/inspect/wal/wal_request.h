@@ -30,6 +30,12 @@ struct KeyAccess {
 // Returns every key that the request reads, compares or writes, including those in nested transactions.
 std::vector<KeyAccess> keyAccesses(const EntryPayload& payload);
 
+struct RequestKeys {
+    std::string onlyKey{};                // set if the request names one key, and no range
+    std::vector<std::string> compared{};  // the single keys that a transaction tests, each once
+};
+RequestKeys requestKeys(const EntryPayload& payload);
+
 using MemberNames = std::map<std::uint64_t, std::string>;
 // Adds a member's name if the entry has one. This is fast enough to call for every entry of a WAL.
 void collectMemberName(std::string_view entry, MemberNames& names);

@@ -143,7 +143,8 @@ public:
         if (request.phase != RequestPhase::answered || m_trail.answeredNs != 0) return;
         m_trail.answeredNs = m_event->atNs;
         m_trail.answer = refOf(*m_event);
-        if (m_trail.revision == 0) m_trail.revision = request.revision;
+        // A response names the store's revision, which only a put is sure to have created.
+        if (m_trail.revision == 0 && request.operation->kind == OperationKind::put) m_trail.revision = request.revision;
     }
     void operator()(const LogTruncated& cut) {
         // What its first leader has no more was never committed.

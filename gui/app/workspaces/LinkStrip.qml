@@ -25,7 +25,7 @@ Item {
     readonly property string note: {
         if (links.length === 0)
             return navigator.current === "keys" ? qsTr("Select a version to see its log entry and WAL record.")
-                                                : qsTr("Select a record to see its log entry and revision.")
+                                                : qsTr("Click a record to see its log entry and revision.")
         const order = [CrossLinks.Entry, CrossLinks.Revision, CrossLinks.Record, CrossLinks.Message]
         return order.map(link => links[link]).find(link => !link.known)?.hint ?? ""
     }

@@ -148,6 +148,7 @@ FocusScope {
             anchors.right: parent.right
             anchors.bottom: parent.bottom
             anchors.margins: Theme.gapLarge
+            anchors.rightMargin: Theme.gapLarge + (root.walItem?.explanationWidth ?? 0)
             width: 440 * Theme.u
             height: 5 * Theme.bodySize
             session: root.session
@@ -162,7 +163,7 @@ FocusScope {
         session: root.session
         navigator: navigator
         hints: root.keysItem?.hints ?? root.walItem?.hints ?? []
-        showsSelection: root.keysItem?.showsSelection ?? true
+        showsSelection: root.keysItem?.showsSelection ?? root.walItem?.showsSelection ?? true
     }
 
     Shortcut {

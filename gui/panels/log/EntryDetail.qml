@@ -30,7 +30,7 @@ Rectangle {
             width: parent.width
             minor: true
             title: qsTr("Entry %1, term %2").arg(String(root.entry.index)).arg(root.entry.term)
-            note: qsTr("%1 bytes").arg(String(root.entry.bytes))
+            note: root.entry.text.length === 0 ? "" : qsTr("%1 bytes").arg(String(root.entry.bytes))
             PushButton {
                 text: qsTr("Why?")
                 hint: qsTr("Show what caused this entry in the event feed")

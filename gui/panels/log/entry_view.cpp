@@ -4,6 +4,7 @@
 #include "gui/panels/log/entry_view.h"
 
 #include "cluster/observe/causes/why.h"
+#include "cluster/observe/entry_fate.h"
 #include "cluster/telemetry/operation_text.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/say.h"
@@ -86,6 +87,12 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
         shown.bytes = entry->bytes;
         shown.committed = shown.committed || entry->index <= node.log.commitIndex;
         if (entry->index <= node.log.durableIndex) onDisk.push_back(id);
+    }
+    const auto fate = m_entry->term != 0 ? observe::fateOf(view, m_entry->index, m_entry->term) : std::nullopt;
+    shown.committed = shown.committed || fate == observe::EntryFate::committed;
+    if (fate == observe::EntryFate::superseded || fate == observe::EntryFate::overwritten) {
+        shown.progress = say(observe::fateText(*fate));
+        return shown;
     }
     if (!known) {
         shown.progress = tr("no node has reported this entry yet");

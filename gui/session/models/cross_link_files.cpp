@@ -87,7 +87,9 @@ void CrossLinks::readFiles() {
     m_files = std::make_shared<FileSearch>();
     const auto* chosen = std::get_if<observe::WalRecordRef>(&m_selection.subject());
     if (chosen && !m_recordEntry) return readRecord(*chosen);
-    if (!m_write || trailEndsEarly()) requestOutcomes();
+    if (!m_write ||
+        (m_write->revision == 0 && reportedFate({m_write->index, m_write->term}) == observe::EntryFate::committed))
+        requestOutcomes();
     if (const auto known = entry(); known && !m_record && !chosen) readEntry(*known);
 }
 
@@ -158,7 +160,9 @@ void CrossLinks::readEntry(const observe::EntryRef& entry) {
     onPool(
         this,
         [folder, from, wanted = inspect::WalEntry{entry.index, entry.term}, files = m_files] {
-            const auto place = inspect::findWalEntry(inspect::localFiles(), folder, wanted, from, files->stop);
+            auto place = inspect::findWalEntry(inspect::localFiles(), folder, wanted, from, files->stop);
+            // The first sync after a restart also covers entries that were written before it.
+            if (!place && from) place = inspect::findWalEntry(inspect::localFiles(), folder, wanted, {}, files->stop);
             const bool needsTerm = place && wanted.term == 0;
             return std::pair(place,
                              needsTerm ? inspect::readWalEntry(inspect::localFiles(), folder, *place) : std::nullopt);
@@ -183,6 +187,8 @@ QString CrossLinks::whyNotInFiles(Chip chip) {
     const auto known = entry();
     if (!known) return m_files->outcomes->whyNoEntry(static_cast<std::int64_t>(revision()));
     if (chip == Record) return tr("This member’s WAL does not contain the entry.");
+    if (m_files->revision != 0 && offline())
+        return tr("These files have no database, so Keys cannot show the revision.");
     if (m_files->resolved) return tr("This entry changed no keys.");
     return m_files->outcomes->whyUnknown(known->index, known->term);
 }

@@ -223,6 +223,8 @@ QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const
     const inspect::OutcomeTable& table = *m_data->job->table;
     if (const std::uint64_t found = table.termAt(index); found != 0 && term != 0 && found != term)
         return fateSentence({{.isReplaced = true}, std::nullopt});
+    if (const auto known = table.outcome(index); known && known->changedKeys && !known->mayBeRejected)
+        return tr("The files do not show which revision this entry created.");
     if (table.termAt(index) != 0) return tr("The files do not show which revision this entry created, if any.");
     return whyNotReplayed(index < table.coverage().firstIndex);
 }

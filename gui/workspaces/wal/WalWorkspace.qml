@@ -21,6 +21,8 @@ FocusScope {
     ]
     readonly property bool busy: (wal.reading && !wal.canceled) || records.searching || wal.chosen !== fields.number
         || recordEffect.busy
+    readonly property bool showsSelection: wal.chosen >= 0  // another node's WAL may lack the selected entry
+    readonly property real explanationWidth: panes.visible ? fieldPane.width : 0
     readonly property bool compact: width < 1300 * Theme.u
     readonly property real rowHeight: Math.round(22 * Theme.u)
 
@@ -180,6 +182,7 @@ FocusScope {
                     comparison: walComparison
                     names: header.memberNames
                     current: header.currentMember
+                    past: wal.live && root.session.player.past
                     onNodeChosen: index => header.showMember(index)
                 }
             }

@@ -86,8 +86,9 @@ void WalModel::frame() {
     m_seen = session()->viewCount();
     findSource();
     std::uint64_t progress = 0;
-    for (const auto& [id, node] : session()->history().live().nodes)
-        progress = 31 * progress + 7 * node.log.commitIndex + node.log.lastIndex + node.term;
+    for (const observe::ClusterState* state : {&session()->history().live(), &session()->view()})
+        for (const auto& [id, node] : state->nodes)
+            progress = 31 * progress + 7 * node.log.commitIndex + node.log.lastIndex + node.term;
     if (std::exchange(m_logProgress, progress) != progress) emit detailsChanged();
 }
 

@@ -22,8 +22,12 @@ inspect::WalSummary readWalSummary(const SummaryRequest& request, const inspect:
     const auto file = inspect::localFiles().open(request.path, base::OpenMode::read);
     if (file && (*file)->readInto(request.mark.offset, request.mark.bytes, raw)) {
         const auto record = inspect::recordOfBytes(std::move(raw));
-        if (record && record->crcStored == request.mark.crc)
-            return inspect::summarizeRecord(record->kind, record->dataBytes(), names);
+        if (record && record->crcStored == request.mark.crc) {
+            inspect::WalSummary summary = inspect::summarizeRecord(record->kind, record->dataBytes(), names);
+            if (canChangeKeys(summary.type))
+                summary.keys = inspect::requestKeys(inspect::entryPayload(record->dataBytes()));
+            return summary;
+        }
     }
     return {inspect::WalType::unknown, {RAFTARIUM_TEXT("Wal", "the record can no longer be read"), {}}};
 }

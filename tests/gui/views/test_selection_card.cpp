@@ -88,6 +88,35 @@ private slots:
         QVERIFY(later.flight && !later.isDelayed && !later.card.verdict.startsWith("If"));
     }
 
+    void onlyTheAppOffersASecondClickOnAHeldMessage() {
+        std::vector<observe::Event> events;
+        for (observe::NodeId id = 1; id <= 3; ++id) {
+            observe::FullState state;
+            state.name = "n" + std::to_string(id);
+            state.firstIndex = 1;
+            state.configuration.voters = {1, 2, 3};
+            for (std::uint64_t counter = 1; id == 2 && counter <= 2; ++counter) {
+                observe::Message& held = state.held.emplace_back();
+                held.key = {2, 1, counter};
+                held.kind = observe::MessageKind::voteRequest;
+                held.from = 2;
+                held.to = 3;
+            }
+            events.push_back({1'000'000'000, id, 1, observe::Shared<observe::FullState>(std::move(state))});
+        }
+        test::SyntheticScene synthetic(1'000'000'000, std::move(events));
+        gui::ViewInput input = synthetic.inputAt(1, test::kProjectorStage);
+        input.selection = {observe::MessageKey{2, 1, 1}};
+        for (const qreal buttonHeight : {0.0, 32.0}) {
+            const gui::RingStyle style{.looks = {}, .buttonHeight = buttonHeight};
+            gui::RingScene scene;
+            scene.updateLayout(input, style);
+            const QString text = scene.selection().value_or(gui::ShownSelection()).card.description();
+            QVERIFY(text.startsWith("Held"));
+            QCOMPARE(text.contains("Click it again"), buttonHeight > 0);
+        }
+    }
+
     void aCrowdedCardKeepsTheCheckThatDecides() {
         const gui::Card card{.title = "title",
                              .lines = {{.text = "contents", .dropRank = 1},

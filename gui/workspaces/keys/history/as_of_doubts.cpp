@@ -31,7 +31,8 @@ void AsOfDoubts::describeKey(const inspect::StoreHistory& history, std::int64_t 
         m_keyNote =
             (isCertain ? tr("Did not exist at revision %1") : tr("Its state at revision %1 is unknown")).arg(revision);
     if (*doubt)
-        m_keyDoubt = (value ? tr("Doubtful: this value is a guess. It could also be %1.") : tr("It could be %1."))
+        m_keyDoubt = (value ? tr("Doubtful: this value is a guess. It could also be %1.")
+                            : tr("Doubtful: it did not exist, or it was %1."))
                          .arg(say(inspect::otherStatesText(**doubt)));
 }
 
@@ -52,7 +53,7 @@ void AsOfDoubts::compute() {
         [this](const inspect::RevisionDoubts& doubts) {
             QStringList parts{tr("This revision was compacted, so its keys come from the WAL.")};
             if (doubts.uncertainKeys > 0)
-                parts << tr("Keys with an uncertain or unknown value (?): %L1.").arg(doubts.uncertainKeys);
+                parts << tr("Keys whose value or existence is uncertain: %L1.").arg(doubts.uncertainKeys);
             if (!doubts.whyKeysMayBeMissing.empty()) parts << say(doubts.whyKeysMayBeMissing.front());
             m_storeNote = parts.join(u' ');
             emit changed();

@@ -145,6 +145,8 @@ void KeyHistory::followSelection() {
     if (m_source->offline() && static_cast<double>(now) > m_source->offlineRevision()) return;  // not replayed yet
     if (const auto request = m_source->session()->selection()->takeKeyRequest()) {
         m_source->selection()->handledRevision = now;
+        if (m_asOf != 0 && (request->revision == 0 || m_asOf < request->revision))
+            m_source->setPinnedRevision(static_cast<double>(request->revision));
         return request->key.isEmpty() ? findRevision(static_cast<double>(request->revision))
                                       : showVersion(request->key, request->revision);
     }

@@ -32,6 +32,11 @@ void UnplacedVersions::compute() {
     if (rows.size() == kMaxRows) rows.push_back({tr("To list older writes, run raftariumctl db history --from-wal.")});
     m_rows.show(std::move(rows));
     emit rowsChanged();
+    // A link from the WAL has selected the entry of a write that has no known revision.
+    CrossLinks* const links = m_versions.empty() ? nullptr : store()->source()->session()->links();
+    const auto entry = links != nullptr && !links->change() ? links->entry() : std::nullopt;
+    for (std::size_t row = 0; entry && m_current < 0 && row < m_versions.size(); ++row)
+        if (m_history->entryIndex(*m_versions[row]) == entry->index) setCurrent(static_cast<int>(row));
 }
 
 int UnplacedVersions::rowsWithUser() const {

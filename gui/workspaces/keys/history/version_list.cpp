@@ -41,7 +41,15 @@ void VersionList::setStore(HistorySource* store) {
     if (store == m_store) return;
     if (m_store) m_store->disconnect(this);
     m_store = store;
-    if (store) connect(store, &HistorySource::changed, this, &VersionList::rebuild);
+    if (store) {
+        // A version that was read before a compaction comes from the WAL afterward.
+        connect(store, &HistorySource::changed, this, [this] {
+            const double compacted =
+                m_store->history() ? static_cast<double>(m_store->history()->info().compactRevision) : 0;
+            if (std::exchange(m_compactRevision, compacted) != compacted) m_details.clear();
+            rebuild();
+        });
+    }
     rebuild();
 }
 

@@ -68,6 +68,7 @@ private:
     Details m_details;
     Leases m_leases;
     QTimer m_leaseRefresh;
+    double m_compactRevision = 0;  // of the store, when the details were read
     int m_first = 0, m_last = 20;
     LatestTask m_read;
     bool m_reading = false, m_readingLeases = false;

@@ -14,6 +14,7 @@ Flow {
     required property WalComparison comparison
     required property var names
     required property int current
+    required property bool past  // the playhead is, but the files are as they are now
     readonly property real line: Math.round(22 * Theme.u)
 
     signal nodeChosen(int index)
@@ -27,8 +28,9 @@ Flow {
         width: Math.min(implicitWidth, root.width)
         height: root.line
         rightPadding: Theme.gapLarge
-        text: root.comparison.index > 0 ? qsTr("Index %1 in each WAL").arg(String(root.comparison.index))
-                                        : qsTr("Select an entry to compare the nodes’ WALs.")
+        text: root.comparison.index === 0 ? qsTr("Select an entry to compare the nodes’ WALs.")
+            : (root.past ? qsTr("Index %1 in each WAL at present") : qsTr("Index %1 in each WAL"))
+                .arg(String(root.comparison.index))
         quiet: root.comparison.index === 0
         font.weight: root.comparison.index > 0 ? Font.DemiBold : Font.Normal
     }

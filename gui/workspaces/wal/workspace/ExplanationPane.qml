@@ -13,6 +13,7 @@ ScrollPane {
 
     required property RecordDetails details
     required property RecordEffect effect
+    required property bool low  // a field is then explained only once it is selected
 
     component Paragraph: WrappedLabel {
         visible: text.length > 0
@@ -43,13 +44,17 @@ ScrollPane {
     keyboard: true
     contentHeight: column.height
 
+    Connections {
+        target: root.details.tree
+        function onSelectionChanged() { root.scrollTo(0) }
+    }
     Column {
         id: column
         width: root.innerWidth
         spacing: Theme.gap
 
         Section {
-            visible: root.details.help.length > 0
+            visible: root.details.help.length > 0 && !(root.low && root.details.tree.selected < 0 && root.effect.fate)
             title: root.details.helpTitle
             titleIsData: true
 
@@ -70,8 +75,16 @@ ScrollPane {
                      : root.effect.committed ? Theme.color.accent : Theme.color.warning
             }
             Paragraph {
+                text: root.effect.fateAtPlayhead
+                color: Theme.color.warning
+            }
+            Paragraph {
                 objectName: "entryEffect"
                 text: root.effect.text
+            }
+            Paragraph {
+                text: root.effect.caveat
+                color: root.effect.busy ? Theme.color.dim : Theme.color.warning
             }
             Repeater {
                 model: root.effect.keys
@@ -91,7 +104,8 @@ ScrollPane {
                         width: Math.min(implicitWidth, line.width)
                         text: line.row.keyText
                         isData: true
-                        hint: qsTr("Show this key’s history")
+                        checked: !root.effect.linksToKeys
+                        hint: checked ? "" : qsTr("Show this key’s history")
                         onClicked: root.effect.openKey(line.index)
                     }
                     SpanLine {
@@ -120,10 +134,6 @@ ScrollPane {
                 text: root.effect.unlistedKeys === 0 || root.effect.canListMore ? ""
                     : qsTr("%L1 more are listed under Changes in the Keys workspace.").arg(root.effect.unlistedKeys)
                 quiet: true
-            }
-            Paragraph {
-                text: root.effect.caveat
-                color: root.effect.busy ? Theme.color.dim : Theme.color.warning
             }
             Paragraph {
                 text: root.effect.client

@@ -150,6 +150,7 @@ FocusScope {
         visible: !damage.visible
         details: root.details
         effect: root.effect
+        low: scroller.room < 30 * Theme.smallSize
     }
     Column {
         id: footer

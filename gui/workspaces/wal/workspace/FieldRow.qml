@@ -95,7 +95,7 @@ SelectableRow {
             rightPadding: Theme.gap
             text: root.row.badge
             isData: true
-            color: Theme.color.accent
+            color: text === "false" ? Theme.color.danger : Theme.color.accent
         }
     }
     SmallText {

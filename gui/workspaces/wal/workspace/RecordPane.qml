@@ -66,6 +66,7 @@ FocusScope {
         id: heading
         x: rows.x
         y: root.rowsTop - height - 1
+        z: 1  // a long error covers the first rows
         width: rows.width
         height: 22 * Theme.u
 
@@ -94,13 +95,21 @@ FocusScope {
             id: error
             x: Theme.gap
             width: heading.width - x
-            height: heading.height
+            height: Math.max(heading.height, implicitHeight)
             visible: text.length > 0
+            wrapMode: Text.Wrap
+            maximumLineCount: 3
             text: root.list.error.charAt(0).toUpperCase() + root.list.error.slice(1)
             color: Theme.color.danger
             Accessible.role: Accessible.AlertMessage
             Accessible.name: text
 
+            Rectangle {
+                anchors.fill: parent
+                anchors.leftMargin: -error.x
+                z: -1
+                color: Theme.color.panel
+            }
             HoverHandler { id: errorHover }
             Hint {
                 text: error.text
@@ -108,7 +117,7 @@ FocusScope {
             }
         }
         Rectangle {
-            y: heading.height
+            y: error.visible ? error.height : heading.height
             width: heading.width
             height: 1
             color: Theme.color.line
@@ -168,7 +177,7 @@ FocusScope {
             width: parent.width - 2 * Theme.gapLarge
             horizontalAlignment: Text.AlignHCenter
             wrapMode: Text.Wrap
-            visible: root.list.window.count === 0
+            visible: root.list.window.count === 0 && root.list.error.length === 0
             text: root.list.searching || root.log.reading ? qsTr("No matches so far")
                 : qsTr("No record matches the filter") + (root.list.advice ? "\n" + root.list.advice : "")
             quiet: true

@@ -82,6 +82,8 @@ void RecordDetails::describeSelection() {
 void RecordDetails::explain() {
     const inspect::WalTree& tree = m_tree->decoded().tree;
     int node = m_tree->selected();
+    if (node < 0 && m_tree->decoded().record.kind == inspect::WalRecordKind::crc)
+        node = tree.owners[m_tree->decoded().record.typeField.offset];
     if (node < 0 && !m_envelopes.rows().empty()) node = m_envelopes.rows().back().node;
     if (node < 0) return;
     // The request says more than the wrapper around it.

@@ -4,8 +4,10 @@
 #include "gui/workspaces/wal/workspace/record_effect.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/inspect/listing/wal_effect_text.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/observe/entry_fate.h"
 #include "gui/session/models/text/say.h"
 
 namespace raftarium::gui {
@@ -21,10 +23,22 @@ Text changeText(const KeyEffect& effect) {
         return value ? inspect::storedValueText(*value) : Text{RAFTARIUM_TEXT("Effect", "an unknown value"), {}};
     };
     const Text before = valueText(effect.before), after = valueText(effect.after);
+    if (effect.kind == KeyEffect::Kind::compared && !effect.before)
+        return {RAFTARIUM_TEXT("Effect", "was compared, and did not exist"), {}};
+    if (effect.kind == KeyEffect::Kind::compared)
+        return {effect.revision != 0 ? RAFTARIUM_TEXT("Effect", "was compared, and was {0} since revision {1}")
+                                     : RAFTARIUM_TEXT("Effect", "was compared, and was {0}"),
+                {before, effect.revision}};
     Text text{RAFTARIUM_TEXT("Effect", "set to {0}"), {after}};
     if (effect.kind == KeyEffect::Kind::created) text = {RAFTARIUM_TEXT("Effect", "created as {0}"), {after}};
     if (effect.kind == KeyEffect::Kind::changed)
         text = {RAFTARIUM_TEXT("Effect", "changed from {0} to {1}"), {before, after}};
+    if (effect.before && effect.before == effect.after)
+        text = {RAFTARIUM_TEXT("Effect", "written again as {0}"), {after}};
+    if (effect.leaseAfter != 0)
+        text = {RAFTARIUM_TEXT("Effect", "{0}, on lease {1}"), {text, base::leaseIdText(effect.leaseAfter)}};
+    else if (effect.leaseBefore != 0)
+        text = {RAFTARIUM_TEXT("Effect", "{0}, and detached from its lease"), {text}};
     if (effect.kind == KeyEffect::Kind::deleted) text = {RAFTARIUM_TEXT("Effect", "deleted, was {0}"), {before}};
     return effect.isCertain ? text : Text{RAFTARIUM_TEXT("Effect", "possibly {0}"), {text}};
 }
@@ -91,11 +105,12 @@ void RecordEffect::readHistory() {
     m_read.start(
         [open = files != nullptr ? files->store() : nullptr,
          readOpen = files != nullptr ? files->historyReader() : OfflineSource::HistoryReader(),
-         folder =
-             m_log->log().folder().toStdString()](const inspect::ProgressCallback& progress) -> base::Result<History> {
+         isWalOnly = !m_log->live(),
+         folder = m_log->log().directory()](const inspect::ProgressCallback& progress) -> base::Result<History> {
             std::shared_ptr<const inspect::OfflineStore> store = open;
             if (!store) {
-                auto loaded = inspect::OfflineStore::load(folder, {}, progress);
+                auto loaded = isWalOnly ? inspect::OfflineStore::loadWal(folder, progress)
+                                        : inspect::OfflineStore::load(folder, {}, progress);
                 if (!loaded) return loaded.error();
                 store = std::move(*loaded);
             }
@@ -115,7 +130,7 @@ void RecordEffect::readHistory() {
 
 void RecordEffect::refresh() {
     if (!m_log || !m_log->active()) return;
-    for (QString* text : {&m_fate, &m_text, &m_caveat, &m_client}) text->clear();
+    for (QString* text : {&m_fate, &m_fateAtPlayhead, &m_text, &m_caveat, &m_client}) text->clear();
     m_replacedBy = -1;
     m_momentNs = 0;
     m_isBusy = false;
@@ -129,15 +144,42 @@ void RecordEffect::refresh() {
         m_effect.reset();
         m_keyLimit = kFirstKeys;
     }
-    if (mark) {
-        m_fate = fateSentence(fate);
-        m_isCommitted = fate.kind() == inspect::RecordFate::committed;
-        m_isLost = fate.kind() == inspect::RecordFate::lost || fate.kind() == inspect::RecordFate::overwritten;
-        m_client = clientText(*mark);
-        mayTakeEffect(fate.kind()) ? describeRequest(*mark) : describeReplaced(*mark, fate.kind());
-    }
+    if (mark)
+        describeFate(*mark, fate);
+    else
+        describeAbsence();
     listKeys();
     emit changed();
+}
+
+void RecordEffect::describeFate(const inspect::WalMark& mark, const KnownFate& fate) {
+    m_fate = fateSentence(fate);
+    m_isCommitted = fate.kind() == inspect::RecordFate::committed;
+    m_isLost = fate.kind() == inspect::RecordFate::lost || fate.kind() == inspect::RecordFate::overwritten;
+    m_client = clientText(mark);
+    if (Session* session = m_log->session(); m_log->live() && session->player()->past()) {
+        const auto then =
+            observe::fateOf(session->view(), mark.index, mark.term, session->roster()->idOf(m_log->member()));
+        if (const QString sentence = fateSentence({{}, then}); then && sentence != m_fate)
+            m_fateAtPlayhead = tr("That happened later. At the playhead: %1").arg(sentence);
+    }
+    if (mayTakeEffect(fate.kind()))
+        describeRequest(mark);
+    else
+        describeReplaced(mark, fate.kind());
+}
+
+void RecordEffect::describeAbsence() {
+    m_isCommitted = m_isLost = false;
+    const inspect::WalMarkList& marks = m_log->log().marks();
+    if (const auto chosen = static_cast<qint64>(m_log->chosen());
+        chosen >= 0 && chosen < static_cast<qint64>(marks.size())) {
+        m_isLost = marks[static_cast<std::size_t>(chosen)].kind == inspect::WalRecordKind::entry;
+        if (m_isLost) m_fate = tr("Unknown: its checksum is wrong, so its fields cannot be trusted.");
+    } else if (const std::uint64_t index = m_log->entryOfInterest().index;
+               index != 0 && m_log->log().recordOfEntry(index, 0) < 0) {
+        m_fate = m_log->missingEntryText(index);
+    }
 }
 
 void RecordEffect::describeReplaced(const inspect::WalMark& mark, inspect::RecordFate fate) {
@@ -167,25 +209,34 @@ void RecordEffect::describeRequest(const inspect::WalMark& mark) {
     }
     m_text = say(inspect::effectSentence(summary->type, outcome));
     if (!m_isCommitted) m_text = tr("If it commits: %1").arg(m_text);
-    if (outcome && (outcome->changedKeys || outcome->mayChangeKeys)) findKeys(mark, *outcome);
+    if (outcome && (outcome->changedKeys || outcome->mayChangeKeys || outcome->branch == inspect::TxnBranch::failure))
+        findKeys(mark, *outcome, summary->keys);
 }
 
-void RecordEffect::findKeys(const inspect::WalMark& mark, const inspect::EntryOutcome& outcome) {
+void RecordEffect::findKeys(const inspect::WalMark& mark, const inspect::EntryOutcome& outcome,
+                            const inspect::RequestKeys& request) {
+    const QString unknownKeys = request.onlyKey.empty() ? tr("The files do not show which keys it changed.")
+                                                        : tr("The files do not show the key’s earlier value.");
     if (!historyCovers(mark)) {
         if (!m_readFor || (m_log->live() && m_readFor != mark)) readHistory();
-        m_isBusy = m_read.running();
-        m_caveat = m_isBusy                   ? tr("Reading the keys’ history…")
-                   : m_read.error().isEmpty() ? tr("The files do not show which keys it changed.")
-                                              : tr("Its keys are unknown: %1").arg(m_read.error());
+        m_isBusy = m_read.running() || (m_log->live() && m_history.lastIndex > m_log->log().overview().lastIndex());
+        if (m_isBusy)
+            m_caveat = tr("Reading the keys’ history…");
+        else if (outcome.changedKeys)
+            m_caveat = m_read.error().isEmpty() ? unknownKeys : tr("Its keys are unknown: %1").arg(m_read.error());
         return;
     }
-    if (m_effect && !m_effect->isComplete())
-        m_caveat = m_effect->size() == 0 ? tr("The files do not show which keys it changed.")
-                                         : tr("It may have changed other keys too, which the files do not show.");
+    if (m_effect && !m_effect->isComplete() && m_effect->writes() > 0)
+        m_caveat = tr("It may have changed other keys too, which the files do not show.");
+    else if (m_effect && !m_effect->isComplete() && outcome.changedKeys)
+        m_caveat = unknownKeys;
+    if (m_effect && m_effect->isComplete() && m_effect->writes() > 1)
+        m_text = tr("%1 It makes %L2 changes:").arg(m_text).arg(m_effect->writes());
     m_isBusy = !m_effect;
     if (std::exchange(m_searchedFor, mark) == mark) return;
     m_search.run(
-        this, [history = m_history.versions, outcome] { return inspect::EntryEffect(history, outcome); },
+        this,
+        [history = m_history.versions, outcome, request] { return inspect::EntryEffect(history, outcome, request); },
         [this](inspect::EntryEffect effect) {
             m_effect = std::move(effect);
             m_areKeysStale = true;
@@ -233,7 +284,7 @@ void RecordEffect::listMore() {
 }
 
 void RecordEffect::openKey(int row) {
-    if (!m_effect || row < 0 || row >= m_keys.count() || m_log->session() == nullptr) return;
+    if (!m_effect || row < 0 || row >= m_keys.count() || !linksToKeys()) return;
     const auto effect = m_effect->at(static_cast<std::size_t>(row));
     if (!effect) return;
     // A running cluster may give the revision of an uncommitted entry to another one.

@@ -30,7 +30,9 @@ class RecordEffect : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::WalModel* log READ log WRITE setLog NOTIFY changed)
-    Q_PROPERTY(QString fate MEMBER m_fate NOTIFY changed)  // empty unless an entry is selected
+    Q_PROPERTY(QString fate MEMBER m_fate NOTIFY changed)                      // empty unless an entry is selected
+    Q_PROPERTY(QString fateAtPlayhead MEMBER m_fateAtPlayhead NOTIFY changed)  // empty unless it was different
+    Q_PROPERTY(bool linksToKeys READ linksToKeys NOTIFY changed)
     Q_PROPERTY(bool committed MEMBER m_isCommitted NOTIFY changed)
     Q_PROPERTY(bool lost MEMBER m_isLost NOTIFY changed)
     Q_PROPERTY(QString text MEMBER m_text NOTIFY changed)
@@ -50,6 +52,7 @@ public:
     void setLog(WalModel* log);
     Rows* keys() { return &m_keys; }
     bool canListMore() const { return m_unlistedKeys > 0 && m_keyLimit < kMaxKeys; }
+    bool linksToKeys() const { return m_log && (m_log->live() || usesOpenStore()); }
     bool hasMoment() const { return m_momentNs != 0; }
     bool busy() const { return m_isBusy || m_read.running(); }
 
@@ -74,9 +77,12 @@ private:
     bool historyCovers(const inspect::WalMark& mark) const;
     void readHistory();
     void refresh();
+    void describeFate(const inspect::WalMark& mark, const KnownFate& fate);
+    void describeAbsence();
     void describeReplaced(const inspect::WalMark& mark, inspect::RecordFate fate);
     void describeRequest(const inspect::WalMark& mark);
-    void findKeys(const inspect::WalMark& mark, const inspect::EntryOutcome& outcome);
+    void findKeys(const inspect::WalMark& mark, const inspect::EntryOutcome& outcome,
+                  const inspect::RequestKeys& request);
     void listKeys();
     QString clientText(const inspect::WalMark& mark) const;
 
@@ -89,7 +95,7 @@ private:
     std::optional<inspect::EntryEffect> m_effect;  // of that entry, once it is found
     RowModel<KeyEffectRow> m_keys{this};
     std::size_t m_keyLimit = kFirstKeys;
-    QString m_fate, m_text, m_caveat, m_client;
+    QString m_fate, m_fateAtPlayhead, m_text, m_caveat, m_client;
     double m_replacedBy = -1;
     observe::TimeNs m_momentNs = 0;
     int m_unlistedKeys = 0;

@@ -213,6 +213,8 @@ void RecordList::showChosen() {
     const auto chosen = static_cast<std::size_t>(std::max(0.0, m_log->chosen()));
     if (m_log->chosen() >= 0 && chosen < m_shown.size() && !m_shown.contains(chosen)) setFilter({});
     revealSelection();
+    if (m_log->chosen() < 0 && m_log->entryOfInterest().index > m_log->log().overview().lastIndex())
+        m_window.setFirst(m_window.count());
 }
 
 void RecordList::step(int rows) {
@@ -290,6 +292,8 @@ WalRecordRow RecordList::rowOf(std::size_t record) const {
     row.line = say(summary->line());
     const auto outcome = m_log->outcomeOf(mark);
     const auto result = inspect::resultText(summary->type, outcome, fate.kind());
+    if (!result && fate.reported == observe::EntryFate::open)
+        row.result = walSpans({RAFTARIUM_TEXT("Wal", "uncommitted"), {}});
     if (!result) return row;
     const EntryOutcomes* outcomes = m_log->outcomes();
     const bool pending = !outcome && !row.overwritten && outcomes && outcomes->loading();

@@ -9,6 +9,7 @@ namespace raftarium::gui {
 
 RecordTree::RecordTree(QObject* parent) : QObject(parent) {
     connect(&m_window, &RowWindow::changed, this, &RecordTree::refreshRows);
+    connect(&m_window, &RowWindow::resized, this, &RecordTree::revealRequest);
     connect(Theme::instance(), &Theme::changed, this, &RecordTree::refreshRows);
 }
 
@@ -31,8 +32,20 @@ void RecordTree::showRecord() {
         if (m_selectedPath.find(node(index).name) != std::string::npos && pathOf(index) == m_selectedPath)
             m_selected = index;
     if (m_selected >= 0) m_cursor = static_cast<int>(selectedBytes().offset);
+    revealRequest();
     emit recordChanged();
     emit selectionChanged();
+}
+
+// If the rows do not all fit, the request matters more than its envelopes.
+void RecordTree::revealRequest() {
+    constexpr int kRequestRows = 4;
+    const auto rowOf = [this](auto test) {
+        return static_cast<int>(std::ranges::find_if(m_visible, test) - m_visible.begin());
+    };
+    if (m_selected >= 0) return m_window.reveal(rowOf([this](int index) { return index >= m_selected; }));
+    const int row = rowOf([this](int index) { return node(index).layer == inspect::WalLayer::request; });
+    m_window.setFirst(row == m_window.count() ? 0 : row + kRequestRows - m_window.size());
 }
 
 std::string RecordTree::pathOf(int index) const {

@@ -97,6 +97,7 @@ signals:
 
 private:
     void showRecord();
+    void revealRequest();
     std::string pathOf(int index) const;
     bool isBranch(int index) const { return node(index).end > index + 1; }
     bool isOpen(int index) const;

@@ -63,6 +63,9 @@ WalGroup WalComparison::groupOf(const WalLog& log, const observe::EntryRef& entr
     const bool isDamaged =
         std::ranges::any_of(log.problems(), [](const inspect::WalProblem& problem) { return !problem.unfinished; });
     if (log.reading()) return {tr("still reading"), 0, {}};
+    const qint64 record = log.recordOfEntry(entry.index, entry.term);
+    if (term != entry.term && record >= 0 && overview.isOverwritten(log.marks()[static_cast<std::size_t>(record)]))
+        return {term != 0 ? tr("overwritten by term %1").arg(term) : tr("overwritten"), static_cast<double>(term), {}};
     if (term != 0)
         return {(term == entry.term ? tr("this entry (term %1)") : tr("a different entry (term %1)")).arg(term),
                 static_cast<double>(term),
