@@ -20394,10 +20394,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>已生效，rev 未知</translation>
     </message>
     <message>
-        <source>at character {0} of the filter: {1}</source>
-        <translation>筛选条件的第 {0} 个字符处：{1}</translation>
-    </message>
-    <message>
         <source>a quote is not closed</source>
         <translation>引号没有闭合</translation>
     </message>
@@ -20464,6 +20460,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>result: takes text from a result, in quotes if it has spaces, or one of committed, uncommitted, applied, rejected and unknown.</source>
         <translation>result: 后面可以是结果中的文字（含空格时加引号），或者 committed、uncommitted、applied、rejected、unknown 之一。</translation>
+    </message>
+    <message>
+        <source>{0} (at character {1} of the filter)</source>
+        <translation>{0}（位于筛选条件的第 {1} 个字符）</translation>
     </message>
 </context>
 <context>

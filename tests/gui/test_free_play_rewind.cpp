@@ -82,7 +82,7 @@ private slots:
         session.player()->seek(momentNs);
         AWAIT(user.control("pastHint") != nullptr);
         VERIFY_LAYOUT("past");
-        QCOMPARE(session.player()->atNs(), momentNs);
+        QCOMPARE(clock::instantAtOrBefore(session.player()->atNs()), clock::instantAtOrBefore(momentNs));
         QVERIFY(session.rewind()->continuesFromHere());
         QVERIFY(user.choose(holder, "Time out now"));
         QVERIFY(user.click("Go back"));

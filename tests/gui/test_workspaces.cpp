@@ -278,7 +278,7 @@ void TestWorkspaces::outcomesFollowARunningMember() {
     outcomes->update();
     QTRY_VERIFY(outcomes->outcome(5, 3));
     QVERIFY(!outcomes->outcome(5, 2) && !outcomes->entryOfRevision(5));
-    QVERIFY(outcomes->whyUnknown(5, 2).contains("overwrote"));
+    QVERIFY(outcomes->whyUnknown(5, 2).startsWith("Overwritten"));
 
     // A second replay from index 1 would fail without the first segment.
     for (std::uint64_t index = 6; index <= 200; ++index) wal.write(index, 3, WorkspaceWal::kPut);

@@ -155,16 +155,18 @@ private slots:
         for (const char* filter :
              {"term:x", "rev:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
             QVERIFY2(!WalFilter::parse(filter), filter);
-        for (const auto& [filter, start] : std::initializer_list<std::pair<const char*, const char*>>{
-                 {"OR a", "at character 1 of the filter: OR needs"},
-                 {"a OR OR b", "at character 6 of the filter: OR needs"},
-                 {"键 OR", "at character 3 of the filter: OR needs"},
-                 {"a (b OR c)", "at character 3 of the filter: parentheses"},
-                 {"a lease:xyz", "at character 3 of the filter: \"lease:\" needs"},
-                 {"a  size:big", "at character 4 of the filter: \"size:\" needs"},
-                 {"field:color=1", "at character 1 of the filter: no record has"},
-                 {"a \"b c", "at character 3 of the filter: a quote"}})
-            QVERIFY2(summaries(filter).startsWith(QString::fromUtf8(start)), qPrintable(summaries(filter)));
+        for (const auto& [filter, start, column] :
+             std::initializer_list<std::tuple<const char*, const char*, int>>{{"OR a", "OR needs", 1},
+                                                                              {"a OR OR b", "OR needs", 6},
+                                                                              {"键 OR", "OR needs", 3},
+                                                                              {"a (b OR c)", "parentheses", 3},
+                                                                              {"a lease:xyz", "\"lease:\" needs", 3},
+                                                                              {"a  size:big", "\"size:\" needs", 4},
+                                                                              {"field:color=1", "no record has", 1},
+                                                                              {"a \"b c", "a quote", 3}})
+            QVERIFY2(summaries(filter).startsWith(start) &&
+                         summaries(filter).endsWith(QString("(at character %1 of the filter)").arg(column)),
+                     qPrintable(summaries(filter)));
         QVERIFY(summaries("type:get").contains("unknown type \"get\"; use one of Entry, Put"));
         QVERIFY(summaries("color:3").contains("unknown filter \"color:\""));
     }

@@ -40,7 +40,7 @@ struct Token {
 base::Error errorAt(std::string_view filter, std::string_view place, const base::TextValue& reason) {
     const auto startsCharacter = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U; };
     const auto column = 1 + std::count_if(filter.data(), place.data(), startsCharacter);
-    return invalid({RAFTARIUM_TEXT("Wal", "at character {0} of the filter: {1}"), {column, reason}});
+    return invalid({RAFTARIUM_TEXT("Wal", "{0} (at character {1} of the filter)"), {reason, column}});
 }
 
 // Removes the first condition from `rest`, which does not start with a space. Returns nothing if a quote stays open.

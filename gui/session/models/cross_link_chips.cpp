@@ -5,6 +5,7 @@
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/node_knowledge.h"
+#include "gui/session/models/offline_source.h"
 #include "gui/session/models/text/time_text.h"
 
 #include <QVariantMap>
@@ -39,7 +40,7 @@ std::vector<Subject> CrossLinks::subjectsOf(Chip chip) {
             if (const auto known = record()) found.emplace_back(*known);
             break;
         case Revision:
-            if (const auto known = change()) found.emplace_back(*known);
+            if (const auto known = change(); known && (!offline() || offline()->hasStore())) found.emplace_back(*known);
             break;
         case WatchEvent:
             if (const auto& told = write())

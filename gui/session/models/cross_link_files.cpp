@@ -187,8 +187,7 @@ QString CrossLinks::whyNotInFiles(Chip chip) {
     const auto known = entry();
     if (!known) return m_files->outcomes->whyNoEntry(static_cast<std::int64_t>(revision()));
     if (chip == Record) return tr("This member’s WAL does not contain the entry.");
-    if (m_files->revision != 0 && offline())
-        return tr("These files have no database, so Keys cannot show the revision.");
+    if (revision() != 0) return tr("These files have no database, so Keys cannot show the revision.");
     if (m_files->resolved) return tr("This entry changed no keys.");
     return m_files->outcomes->whyUnknown(known->index, known->term);
 }

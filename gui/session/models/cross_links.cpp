@@ -193,7 +193,7 @@ std::optional<observe::RevisionRef> CrossLinks::change() {
     if (const auto* chosen = std::get_if<observe::RevisionRef>(&subject)) return *chosen;
     if (const auto* seen = std::get_if<observe::WatchEventRef>(&subject)) return seen->revision;
     if (m_write && m_write->revision != 0) return observe::RevisionRef{m_write->revision, 0};
-    if (!m_files || m_files->revision == 0 || (offline() && !offline()->hasStore())) return std::nullopt;
+    if (!m_files || m_files->revision == 0) return std::nullopt;
     // A running cluster may give that revision to another entry.
     if (const auto known = fate(); !offline() && (!known || known->kind() != inspect::RecordFate::committed))
         return std::nullopt;

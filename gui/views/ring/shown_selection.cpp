@@ -181,7 +181,7 @@ QString SelectionDescriber::summaryOfEntry(const ViewInput& input, const observe
     for (const auto& [id, node] : input.state->nodes)
         if (take(node.log.find(ref.index)) || take(&node.overwritten)) return m_entrySummary;
     if (!isNew) return m_entrySummary;
-    m_entrySummary.clear();
+    m_entrySummary = QString();
     input.history->visitBack(input.now, observe::kindSet<observe::LogAppended>(), kMaxEventsVisited,
                              [&](const observe::Event& event) {
                                  return std::ranges::none_of(std::get<observe::LogAppended>(event.kind).entries,
