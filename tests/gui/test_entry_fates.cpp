@@ -95,13 +95,38 @@ class TestEntryFates : public QObject {
         AWAIT(user.session().clusterNow() >= endNs);
     }
 
+    void rewindTo(MouseUser& user, observe::TimeNs momentNs) {
+        gui::Session& session = user.session();
+        session.player()->seek(momentNs);
+        if (!session.player()->past()) return;
+        AWAIT(session.rewind()->continuesFromHere());
+        session.rewind()->continueFromHere([] {});
+        AWAIT(!session.rewind()->busy() && session.player()->following());
+        ++m_rewinds;
+    }
+
+    // Leaves the cluster paused, with the write in the node's log if that node leads.
+    static void writeTo(MouseUser& user, const QString& node) {
+        gui::Session& session = user.session();
+        QVERIFY(pause(user));
+        const auto target = [&] { return session.history().live().node(session.roster()->idOf(node)); };
+        const std::uint64_t lastIndex = target()->log.lastIndex;
+        session.clients()->clear();  // all writers may be waiting
+        AWAIT(!session.actions()->busy() && session.history().live().clients.empty());
+        session.clients()->send(gui::StageClients::Write, node);
+        AWAIT(!session.actions()->busy() &&
+              (target()->process != observe::ProcessState::running || target()->role != observe::Role::leader ||
+               target()->log.lastIndex > lastIndex));
+    }
+
+    // The draws do not depend on the cluster's state, so a seed always makes the same kinds of moves.
     void actRandomly(MouseUser& user, base::Rng& rng, std::vector<observe::TimeNs>& moments) {
         gui::Session& session = user.session();
-        const QStringList names = session.roster()->names();
         const QString leader = session.summary()->leaderName();
-        const QString node = leader.isEmpty() || rng.chance(0.3) ? names[static_cast<int>(rng.below(3))] : leader;
+        const QString any = session.roster()->names()[static_cast<int>(rng.below(3))];
+        const QString node = rng.chance(0.3) || leader.isEmpty() ? any : leader;
         const std::uint64_t choice = rng.below(10);
-        if (choice < 4 || moments.empty()) {
+        if (choice < 3) {
             QVERIFY(apply(user, control::HealAll{}) && isolate(user, node));
         } else if (choice < 5) {
             (void)apply(user, control::KillNode{node.toStdString()});  // it may be down already
@@ -110,24 +135,47 @@ class TestEntryFates : public QObject {
             (void)apply(user, control::StartAll{});
         } else {
             moments.resize(1 + rng.below(moments.size()));
-            session.player()->seek(moments.back());
+            rewindTo(user, moments.back());
         }
-        if (session.player()->past()) {
-            AWAIT(session.rewind()->continuesFromHere());
-            session.rewind()->continueFromHere([] {});
-            AWAIT(!session.rewind()->busy() && session.player()->following());
-            ++m_rewinds;
-        }
-        QVERIFY(pause(user));
-        const auto target = [&] { return *session.history().live().node(session.roster()->idOf(node)); };
-        const std::uint64_t lastIndex = target().log.lastIndex;
-        const bool appends =
-            target().process == observe::ProcessState::running && target().role == observe::Role::leader;
-        session.clients()->send(gui::StageClients::Write, node);
-        AWAIT(!session.actions()->busy() && (!appends || target().log.lastIndex > lastIndex));
+        writeTo(user, node);
         if (rng.chance(0.8)) runFor(user, static_cast<observe::TimeNs>(1 + rng.below(10)) * 1'000'000'000);
         QVERIFY(pause(user));
         moments.push_back(session.player()->atNs());
+    }
+
+    void compareAllNodes(MouseUser& user, WalUser& wal) {
+        QVERIFY(pause(user));
+        for (const QString& node : user.session().roster()->names())
+            if (!QTest::currentTestFailed()) compareViews(user, wal, node);
+    }
+
+    void playSession(unsigned seed) {
+        MouseUser user;
+        QVERIFY(user.start({"--open", "fates", "--nodes", "3"}));
+        AWAIT(isSettled(user));
+        gui::Session& session = user.session();
+        WalUser wal(user);
+        m_settled.clear();
+        // Every session starts with a write that is first in doubt, and then lost.
+        const QString first = workingLeader(user);
+        QVERIFY(pause(user) && isolate(user, first));
+        writeTo(user, first);
+        compareAllNodes(user, wal);
+        std::vector<observe::TimeNs> moments{session.player()->atNs()};
+        QVERIFY(apply(user, control::SetClockSpeed{4}) && apply(user, control::RunClock{}));
+        AWAIT(session.view().clients.front().findings.fate == observe::EntryFate::superseded);
+        compareAllNodes(user, wal);
+        if (seed % 2 == 1) rewindTo(user, moments.front());
+
+        base::Rng rng(seed);
+        for (int round = 0; round < 5 && !QTest::currentTestFailed(); ++round) {
+            actRandomly(user, rng, moments);
+            compareAllNodes(user, wal);
+        }
+        (void)apply(user, control::StartAll{});
+        QVERIFY(apply(user, control::HealAll{}) && apply(user, control::RunClock{}));
+        AWAIT(isSettled(user));
+        compareAllNodes(user, wal);
     }
 
     void compareViews(MouseUser& user, WalUser& wal, const QString& node) {
@@ -179,8 +227,19 @@ private slots:
         WalUser wal(user);
         QVERIFY(user.click("WAL record"));
         AWAIT(user.control("walWorkspace") != nullptr && wal.keys() == QStringList("x changed from 1 to 2"));
+        const observe::EntryRef second{write.entryIndex + 1, write.entryTerm};
+        session.clients()->send(gui::StageClients::Write, first);
+        AWAIT(session.history().live().node(session.roster()->idOf(first))->log.lastIndex == second.index);
         QVERIFY(user.click("linkBack") && apply(user, control::RunClock{}));
         AWAIT(fateOnCard(user).startsWith("Lost"));
+
+        // The revision that another entry creates at the same index is not the lost entry's.
+        AWAIT(!workingLeader(user).isEmpty());
+        session.clients()->send(gui::StageClients::Write, workingLeader(user));
+        AWAIT(session.view().revision == 3);
+        session.selection()->select(second);
+        QVERIFY(session.links()->isWrite() && !session.links()->change());
+        session.selection()->select(observe::EntryRef{write.entryIndex, write.entryTerm});
 
         QVERIFY(user.click("WAL record"));
         AWAIT(user.control("walWorkspace") != nullptr && wal.result() == "lost");
@@ -190,7 +249,7 @@ private slots:
         AWAIT(!wal.list().searching() && wal.list().progress() == 1);
         QCOMPARE(wal.list().shown().count(), std::size_t{0});
         QVERIFY(apply(user, control::HealAll{}));
-        AWAIT(wal.result() == "overwritten" && wal.list().shown().count() == 1);
+        AWAIT(wal.result() == "overwritten" && wal.list().shown().count() == 2);
         wal.list().setFilter({});
         AWAIT(wal.text("linkNote") == wal.text("entryFate") && wal.text("entryFate").startsWith("Overwritten"));
         VERIFY_NO_OVERLAP("lost-write");
@@ -218,25 +277,19 @@ private slots:
         QVERIFY(session.links()->isWrite() && !session.links()->change());
     }
 
+    void noViewContradictsAnother_data() {
+        QTest::addColumn<unsigned>("seed");
+        for (unsigned seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 24U : 1U); ++seed)
+            QTest::addRow("%u", seed) << seed;
+    }
     void noViewContradictsAnother() {
-        for (unsigned seed = 1; seed <= (qEnvironmentVariableIsSet("RAFTARIUM_LONG") ? 12U : 1U); ++seed) {
-            MouseUser user;
-            QVERIFY(user.start({"--open", "fates", "--nodes", "3"}));
-            AWAIT(isSettled(user));
-            WalUser wal(user);
-            m_settled.clear();
-            base::Rng rng(seed);
-            std::vector<observe::TimeNs> moments;
-            for (int round = 0; round < 8 && !QTest::currentTestFailed(); ++round) {
-                actRandomly(user, rng, moments);
-                for (const QString& node : user.session().roster()->names())
-                    if (!QTest::currentTestFailed()) compareViews(user, wal, node);
-            }
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
-        }
+        QFETCH(unsigned, seed);
+        m_seen.clear();
+        m_rewinds = 0;
+        playSession(seed);
         for (const auto& [result, count] : m_seen) qInfo() << result << count;
         qInfo() << "rewinds" << m_rewinds;
-        QVERIFY(m_seen.size() > 2 && m_rewinds > 0);
+        QVERIFY(m_seen.size() > 2 && (m_rewinds > 0 || seed % 2 == 0));
     }
 };
 

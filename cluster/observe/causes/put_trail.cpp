@@ -4,6 +4,7 @@
 #include "cluster/observe/causes/put_trail.h"
 
 #include "cluster/observe/causes/wal_records.h"
+#include "cluster/observe/entry_fate.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
@@ -95,11 +96,16 @@ public:
 
     // Request, index and term belong together; one event or another tells all of them.
     bool complete(Wanted& wanted, std::string& text) const {
+        // What was applied at the index of a lost entry belongs to the entry that replaced it.
+        const auto isLost = [&] {
+            const auto fate = wanted.term != 0 ? fateOf(m_history.live(), wanted.index, wanted.term) : std::nullopt;
+            return fate == EntryFate::superseded || fate == EntryFate::overwritten;
+        };
         for (std::size_t at = m_begin; at < m_end; ++at) {
             const Event& event = m_history.at(at);
             if (const auto* change = std::get_if<KeyChanged>(&event.kind)) {
                 const bool same = (wanted.revision != 0 && change->main == wanted.revision) ||
-                                  (wanted.index != 0 && change->index == wanted.index) ||
+                                  (wanted.index != 0 && change->index == wanted.index && !isLost()) ||
                                   (wanted.requestId != 0 && change->requestId == wanted.requestId);
                 if (!same) continue;
                 wanted.revision = change->main;
