@@ -94,7 +94,7 @@ def wal(stage: Stage, _: Path) -> None:
         write_sample_keys(cluster)
         for language, suffix in LANGUAGES.items():
             with stage.window("--open", cluster.name, "--workspace", "wal", *look(language, "projector")):
-                stage.click(600, 395)  # the last put of /config/shop
+                stage.click(600, 395)  # the last put of /services/shop
                 stage.click(1200, 430)  # its key field
                 stage.grab(FOLDER / f"wal{suffix}.png")
 

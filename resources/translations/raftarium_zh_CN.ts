@@ -5261,18 +5261,6 @@
         <translation>有一项比较不成立，所以执行 failure 分支。{0}</translation>
     </message>
     <message>
-        <source>was compared, and did not exist</source>
-        <translation>参与比较，当时不存在</translation>
-    </message>
-    <message>
-        <source>was compared, and was {0} since revision {1}</source>
-        <translation>参与比较，当时为 {0}（自修订版本 {1} 起）</translation>
-    </message>
-    <message>
-        <source>was compared, and was {0}</source>
-        <translation>参与比较，当时为 {0}</translation>
-    </message>
-    <message>
         <source>written again as {0}</source>
         <translation>再次写入 {0}</translation>
     </message>
@@ -5291,6 +5279,22 @@
     <message>
         <source>The files do not show whether it was rejected. If not: {0}</source>
         <translation>从文件中看不出它是否被拒绝。如果没有被拒绝：{0}</translation>
+    </message>
+    <message>
+        <source>did not exist at the comparison</source>
+        <translation>比较时不存在</translation>
+    </message>
+    <message>
+        <source>was {0} at the comparison, from revision {1}</source>
+        <translation>比较时为 {0}（来自修订版本 {1}）</translation>
+    </message>
+    <message>
+        <source>was {0} at the comparison</source>
+        <translation>比较时为 {0}</translation>
+    </message>
+    <message>
+        <source>changed: {0}</source>
+        <translation>已修改：{0}</translation>
     </message>
 </context>
 <context>
@@ -20465,6 +20469,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>{0} (at character {1} of the filter)</source>
         <translation>{0}（位于筛选条件的第 {1} 个字符）</translation>
     </message>
+    <message>
+        <source>{0}  keeps its lease</source>
+        <translation>{0}  保留原租约</translation>
+    </message>
 </context>
 <context>
     <name>WalField</name>
@@ -20813,10 +20821,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>新租约的 ID（十六进制）。它在写入日志之前就已选定，所以所有节点使用同一个 ID。</translation>
     </message>
     <message>
-        <source>Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a lease expires, so the WAL cannot tell the two apart.</source>
-        <translation>结束租约并删除它的键，全部属于同一个修订版本。租约过期时领导者写入的也是这种请求，所以 WAL 无法区分两者。</translation>
-    </message>
-    <message>
         <source>The lease to end. The request does not list its keys, because every node knows them.</source>
         <translation>要结束的租约。请求里没有列出它的键，因为每个节点都知道。</translation>
     </message>
@@ -21071,6 +21075,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>If true, the v2 write only renews the key’s TTL, and notifies no watchers.</source>
         <translation>为 true 时，v2 写入只更新键的 TTL，不通知 watcher。</translation>
+    </message>
+    <message>
+        <source>Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a lease expires, so the WAL cannot show which happened.</source>
+        <translation>结束租约并删除它的键，全部属于同一个修订版本。租约过期时领导者写入的也是这种请求，所以从 WAL 看不出是过期还是撤销。</translation>
     </message>
 </context>
 <context>
@@ -24065,10 +24073,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 <context>
     <name>raftarium::gui::RecordEffect</name>
     <message>
-        <source>It changed nothing, and never will. The leader will overwrite it once it reaches this node.</source>
-        <translation>它没有产生任何改变，以后也不会。领导者联系上这个节点后就会覆盖它。</translation>
-    </message>
-    <message>
         <source>A WAL is only appended to, so this record is still here, but a restarting node uses the later one instead.</source>
         <translation>WAL 只会追加，所以这条记录还在，但节点重启时会改用后面那一条。</translation>
     </message>
@@ -24127,6 +24131,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1 It makes %L2 changes:</source>
         <translation>%1（共 %L2 项变更）</translation>
+    </message>
+    <message>
+        <source>It changed nothing, and never will. The leader will replace it once this node is back in contact.</source>
+        <translation>它没有产生任何改变，以后也不会。这个节点恢复联系后，领导者就会覆盖它。</translation>
     </message>
 </context>
 <context>

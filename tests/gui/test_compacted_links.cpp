@@ -93,6 +93,22 @@ private slots:
         QVERIFY(wal.text("fieldHelp").startsWith("The lease to end."));
     }
 
+    void aLongValueShowsWhatChangedInIt() {
+        fixture::FakeLog log(1);
+        const std::string start =
+            QStringLiteral("{'name':'%1','replicas':").arg(QString(80, u'n')).replace(u'\'', u'"').toStdString();
+        log.put("app", start + "3}");
+        const raft::Index last = log.put("app", start + "5}");
+        MouseUser user;
+        QVERIFY(user.start({QString::fromStdString(
+            fixture::FakeMember{.log = log, .commit = last}.write(m_folder.filePath("long").toStdString()))}));
+        WalUser wal(user);
+        AWAIT(user.control("keysWorkspace") != nullptr);
+        QVERIFY(wal.open());
+        AWAIT(wal.list().goToIndex(QString::number(last)).isEmpty() && !wal.keys().isEmpty());
+        QCOMPARE(wal.keys(), QStringList("app changed: replicas 3 → 5"));
+    }
+
     void asOfReadsTheWal() {
         MouseUser user;
         QVERIFY(user.start({write("as-of", 0)}));

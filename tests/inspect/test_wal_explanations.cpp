@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what is said about a WAL's fields and entries. test_ctl_history lets real etcd judge the effects.
+#include "cluster/base/protobuf_fields.h"
 #include "cluster/inspect/listing/wal_field_help.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_tree.h"
@@ -137,6 +138,14 @@ private slots:
         }
         qInfo("%zu exact, %zu inexact", exact, inexact);
         QVERIFY(exact > 0 && inexact > 0);
+    }
+
+    void aSummarySaysThatAPutKeepsItsLease() {
+        const QTemporaryDir folder;
+        const auto keepsLease = [](const WalRecordInfo& record) {
+            return summarizeRecord(record.kind, record.dataBytes(), {}).text.english().ends_with("keeps its lease");
+        };
+        QCOMPARE(std::ranges::count_if(recordsOfEveryRequest(folder), keepsLease), 1);
     }
 
     void aFailedTransactionShowsWhatItFound() {

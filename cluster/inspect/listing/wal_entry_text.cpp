@@ -40,6 +40,9 @@ Text put(const telemetry::Operation& operation, const EntryPayload& payload) {
     Text text = operation.ignoreValue || accesses.empty()
                     ? Text{RAFTARIUM_TEXT("Wal", "{0} keeps its value"), {key}}
                     : untranslated("{0} = {1}", {key, storedValueText(accesses.back().value)});
+    constexpr std::uint32_t kPutField = 4, kIgnoreLeaseField = 6;
+    if (protoInteger(protoBytes(payload.data, kPutField), kIgnoreLeaseField) != 0)
+        return {RAFTARIUM_TEXT("Wal", "{0}  keeps its lease"), {text}};
     if (operation.lease == 0) return text;
     return {RAFTARIUM_TEXT("Wal", "{0}  lease {1}"), {text, base::leaseIdText(operation.lease)}};
 }

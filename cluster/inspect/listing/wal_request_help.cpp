@@ -125,7 +125,7 @@ constexpr FieldHelp kRequestFieldHelp[] = {
     {"InternalRaftRequest.lease_revoke",
      RAFTARIUM_TEXT("WalField",
                     "Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a "
-                    "lease expires, so the WAL cannot tell the two apart.")},
+                    "lease expires, so the WAL cannot show which happened.")},
     {"LeaseRevokeRequest.ID",
      RAFTARIUM_TEXT("WalField",
                     "The lease to end. The request does not list its keys, because every node knows them.")},

@@ -74,7 +74,10 @@ void KeyAxisItem::showAxisRows() {
 
 double KeyAxisItem::flag() const {
     const auto asOf = static_cast<std::int64_t>(m_history ? m_history->asOf() : 0);
-    return asOf == 0 || asOf >= m_history->storeRevision() ? -1 : m_axis.flagOf(asOf, m_pitch * 0.36);
+    if (asOf == 0 || asOf >= m_history->storeRevision()) return -1;
+    const double x = m_axis.flagOf(asOf, m_pitch * 0.36);
+    const bool isCompacted = m_axis.horizon > 0 && asOf < m_history->past().compactRevision;
+    return isCompacted ? std::min(x, m_axis.horizon - m_pitch * 0.1) : x;
 }
 
 void KeyAxisItem::setHistory(KeyHistory* history) {

@@ -7,6 +7,7 @@
 #include "cluster/base/lease_id.h"
 #include "cluster/inspect/listing/wal_effect_text.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
+#include "cluster/inspect/values/change_summary.h"
 #include "cluster/observe/entry_fate.h"
 #include "gui/session/models/text/say.h"
 
@@ -24,15 +25,18 @@ Text changeText(const KeyEffect& effect) {
     };
     const Text before = valueText(effect.before), after = valueText(effect.after);
     if (effect.kind == KeyEffect::Kind::compared && !effect.before)
-        return {RAFTARIUM_TEXT("Effect", "was compared, and did not exist"), {}};
+        return {RAFTARIUM_TEXT("Effect", "did not exist at the comparison"), {}};
     if (effect.kind == KeyEffect::Kind::compared)
-        return {effect.revision != 0 ? RAFTARIUM_TEXT("Effect", "was compared, and was {0} since revision {1}")
-                                     : RAFTARIUM_TEXT("Effect", "was compared, and was {0}"),
+        return {effect.revision != 0 ? RAFTARIUM_TEXT("Effect", "was {0} at the comparison, from revision {1}")
+                                     : RAFTARIUM_TEXT("Effect", "was {0} at the comparison"),
                 {before, effect.revision}};
     Text text{RAFTARIUM_TEXT("Effect", "set to {0}"), {after}};
     if (effect.kind == KeyEffect::Kind::created) text = {RAFTARIUM_TEXT("Effect", "created as {0}"), {after}};
     if (effect.kind == KeyEffect::Kind::changed)
         text = {RAFTARIUM_TEXT("Effect", "changed from {0} to {1}"), {before, after}};
+    // Two long values, or two versions of a Kubernetes object, look the same in short.
+    if (effect.before && effect.after && before == after)
+        text = {RAFTARIUM_TEXT("Effect", "changed: {0}"), {inspect::summarizeChange(*effect.before, *effect.after)}};
     if (effect.before && effect.before == effect.after)
         text = {RAFTARIUM_TEXT("Effect", "written again as {0}"), {after}};
     if (effect.leaseAfter != 0)
@@ -184,7 +188,8 @@ void RecordEffect::describeAbsence() {
 
 void RecordEffect::describeReplaced(const inspect::WalMark& mark, inspect::RecordFate fate) {
     if (fate == inspect::RecordFate::lost) {
-        m_text = tr("It changed nothing, and never will. The leader will overwrite it once it reaches this node.");
+        m_text =
+            tr("It changed nothing, and never will. The leader will replace it once this node is back in contact.");
         return;
     }
     const auto later = m_log->log().overview().overwriterOf(static_cast<std::size_t>(m_log->chosen()), mark.index);
