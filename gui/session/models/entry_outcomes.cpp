@@ -221,8 +221,10 @@ std::optional<observe::EntryRef> EntryOutcomes::entryOfRevision(std::int64_t rev
 
 QString EntryOutcomes::whyUnknown(std::uint64_t index, std::uint64_t term) const {
     const inspect::OutcomeTable& table = *m_data->job->table;
-    if (const std::uint64_t found = table.termAt(index); found != 0 && term != 0 && found != term)
-        return fateSentence({{.isReplaced = true}, std::nullopt});
+    if (const std::uint64_t found = table.termAt(index); found != 0 && term != 0 && found != term) {
+        // The replay may not have reached the record that a new leader has just written.
+        return found > term ? fateSentence({{.isReplaced = true}, std::nullopt}) : whyNotReplayed(false);
+    }
     if (const auto known = table.outcome(index); known && known->changedKeys && !known->mayBeRejected)
         return tr("The files do not show which revision this entry created.");
     if (table.termAt(index) != 0) return tr("The files do not show which revision this entry created, if any.");

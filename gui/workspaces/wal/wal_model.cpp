@@ -253,8 +253,8 @@ std::optional<WalMark> WalModel::chosenEntry() const {
 
 observe::EntryRef WalModel::entryOfInterest() const {
     if (const auto mark = chosenEntry()) return {mark->index, mark->term};
-    if (m_chosen >= 0 || m_carried.index != 0 || !followsSession())
-        return m_chosen >= 0 ? observe::EntryRef() : m_carried;
+    if (m_chosen >= 0) return {};
+    if (m_carried.index != 0 || !followsSession()) return m_carried;
     return session()->links()->entry().value_or(observe::EntryRef());
 }
 
