@@ -56,11 +56,17 @@ Item scheduleItem(const schedule::Schedule& source) {
 
 Item exerciseItem(const exercise::Exercise& source) {
     Item item;
-    item.kind = ItemKind::exercise;
+    item.kind = source.puzzle ? ItemKind::puzzle : ItemKind::exercise;
     item.name = source.name;
     item.title = source.title;
     // Placeholders have no value until the exercise's cluster is running.
     const auto withEllipses = [](const std::string& text) { return lesson::fillWith(text, {"…"}); };
+    if (source.puzzle) {
+        item.label = std::to_string(source.puzzle->number);
+        item.about = source.task.transformed(withEllipses);
+        item.steps = static_cast<int>(source.puzzle->bestSolution().size());
+        return item;
+    }
     for (const exercise::Goal& goal : source.goals) item.goals.push_back(goal.text.transformed(withEllipses));
     return item;
 }
@@ -72,8 +78,7 @@ std::vector<Item> builtInItems() {
     if (const auto lessons = lesson::allLessons())
         for (const lesson::Lesson& source : *lessons) items.push_back(lessonItem(source));
     for (const schedule::Schedule& source : schedule::schedules()) items.push_back(scheduleItem(source));
-    for (const yaml::EmbeddedFile& file : exercise::embeddedFiles())
-        if (const auto source = exercise::builtInExercise(file.name)) items.push_back(exerciseItem(*source));
+    for (const exercise::Exercise& source : exercise::builtInExercises()) items.push_back(exerciseItem(source));
     return items;
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/course/course.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace raftarium::course {
@@ -43,7 +44,8 @@ void applyOutline(const Course& outline, Item& item) {
 }  // namespace
 
 std::string Item::id() const {
-    return (kind == ItemKind::lesson ? "lesson/" : kind == ItemKind::schedule ? "schedule/" : "exercise/") + name;
+    constexpr std::array kPrefixes{"lesson/", "schedule/", "exercise/", "puzzle/"};
+    return kPrefixes.at(static_cast<std::size_t>(kind)) + name;
 }
 
 Course assembleCourse(const Course& outline, std::vector<Item> items) {

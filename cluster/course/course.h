@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A Course arranges the built-in lessons, Break Raft schedules and exercises in named chapters. It combines their own
-// files with the course file (resources/course/README.md), and is the source for the lesson browser and its search.
+// A Course arranges the built-in lessons, Break Raft schedules, exercises and puzzles in named chapters. It combines
+// their own files with the course file (resources/course/README.md), and is the source for the lesson browser and its
+// search.
 #pragma once
 
 #include "cluster/base/localized_text.h"
@@ -16,7 +17,7 @@
 
 namespace raftarium::course {
 
-enum class ItemKind : std::uint8_t { lesson, schedule, exercise };
+enum class ItemKind : std::uint8_t { lesson, schedule, exercise, puzzle };
 
 struct Item {
     struct PlanPart {
@@ -42,8 +43,8 @@ struct Item {
     // These fields come from the item's own file.
     std::string label;  // "2.3"; empty if the item has no number
     base::LocalizedText title;
-    base::LocalizedText about;  // lessons only
-    int steps = 0, questions = 0;
+    base::LocalizedText about;     // lessons and puzzles only
+    int steps = 0, questions = 0;  // a puzzle's steps are the moves of its best solution
     bool canSwitchToEtcd = false;  // a lesson that normally runs on Raftarium nodes can also run on real etcd
     std::vector<PlanPart> plan;
     std::vector<Misconception> misconceptions;

@@ -17,8 +17,10 @@ struct ListName {
     const char* key;
     ItemKind kind;
 };
-constexpr ListName kListNames[] = {
-    {"lessons", ItemKind::lesson}, {"schedules", ItemKind::schedule}, {"exercises", ItemKind::exercise}};
+constexpr ListName kListNames[] = {{"lessons", ItemKind::lesson},
+                                   {"schedules", ItemKind::schedule},
+                                   {"exercises", ItemKind::exercise},
+                                   {"puzzles", ItemKind::puzzle}};
 constexpr int kPartMax = 99, kMinutesMax = 600;
 
 // Reports a missing key at the line of its map, since the key has no line of its own.
@@ -45,7 +47,8 @@ Chapter readChapter(YamlReader& reader, const YAML::Node& node) {
     const std::string holds = node["holds"] ? reader.text(node["holds"]) : std::string();
     const auto* list = std::ranges::find_if(kListNames, [&holds](const ListName& name) { return holds == name.key; });
     if (list == std::end(kListNames))
-        reader.note(node, "a chapter needs a \"part\" number, or \"holds\" with lessons, schedules or exercises");
+        reader.note(node,
+                    "a chapter needs a \"part\" number, or \"holds\" with lessons, schedules, exercises or puzzles");
     else
         chapter.kind = list->kind;
     return chapter;
@@ -72,7 +75,7 @@ Item readItem(YamlReader& reader, const YAML::Node& node, ItemKind kind) {
 base::Result<Course> parseOutline(const std::string& text, const std::string& file) {
     YamlReader reader(file);
     const auto root = reader.load(text);
-    if (!root || !reader.isMap(*root, "a course", {"chapters", "lessons", "schedules", "exercises"}))
+    if (!root || !reader.isMap(*root, "a course", {"chapters", "lessons", "schedules", "exercises", "puzzles"}))
         return reader.error();
     Course outline;
     for (const YAML::Node& node : reader.list(*root, "chapters")) outline.chapters.push_back(readChapter(reader, node));
@@ -83,7 +86,8 @@ base::Result<Course> parseOutline(const std::string& text, const std::string& fi
             if (!ids.insert(item.id()).second) reader.note(node, "\"" + item.name + "\" is listed twice");
         }
         const auto takesTheRest = [&list](const Chapter& one) { return one.kind == list.kind && one.part == 0; };
-        if (std::ranges::none_of(outline.chapters, takesTheRest))
+        const bool isNeeded = list.kind != ItemKind::puzzle || (*root)[list.key];
+        if (isNeeded && std::ranges::none_of(outline.chapters, takesTheRest))
             reader.note(*root, "add a chapter with \"holds: " + std::string(list.key) + "\"");
     }
     if (!reader.good()) return reader.error();

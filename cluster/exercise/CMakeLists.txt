@@ -1,2 +1,3 @@
 raftarium_layer(exercise PRECOMPILED messages DEPS raftarium_lesson PRIVATE_DEPS raftarium_yaml OpenSSL::Crypto)
 raftarium_embed_files(exercise exercises embeddedFiles)
+raftarium_embed_files(exercise puzzles puzzleFiles)

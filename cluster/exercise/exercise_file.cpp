@@ -7,6 +7,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/text_blocks.h"
 #include "cluster/exercise/digest.h"
+#include "cluster/exercise/puzzle/puzzle_reader.h"
 #include "cluster/lesson/cluster_reader.h"
 #include "cluster/lesson/step_reader.h"
 
@@ -46,15 +47,22 @@ lesson::Expression readCondition(YamlReader& yaml, StepReader& reader, const YAM
     return lesson::Expression::constant(false);
 }
 
+Goal readGoal(YamlReader& yaml, StepReader& reader, const YAML::Node& item) {
+    Goal goal{reader.requiredText(item, "say", StepReader::kProse),
+              item["answers"] ? lesson::Expression::constant(false) : readCondition(yaml, reader, item),
+              static_cast<int>(yaml.number(item, "points", 0, 1000, 1)), yaml.flag(item, "hidden", false)};
+    if (item["answers"]) goal.answers = readAnswers(yaml, reader, item);
+    return goal;
+}
+
 void readGoals(YamlReader& yaml, StepReader& reader, const YAML::Node& root, Exercise& out) {
     reader.know(kSnapshots);
     reader.know(kRecoveredWatchers);
+    reader.know(kTimingActions);
     out.remember = reader.names(root["remember"]);
     for (const YAML::Node& item : yaml.list(root, "goals"))
-        if (yaml.isMap(item, "a goal", {"say", "when", "points"}))
-            out.goals.push_back({reader.requiredText(item, "say", StepReader::kProse),
-                                 readCondition(yaml, reader, item),
-                                 static_cast<int>(yaml.number(item, "points", 0, 1000, 1))});
+        if (yaml.isMap(item, "a goal", {"say", "when", "points", "hidden", "answers"}))
+            out.goals.push_back(readGoal(yaml, reader, item));
     if (out.goals.empty()) yaml.note(root, "an exercise needs \"goals\"");
     for (const YAML::Node& item : yaml.list(root, "never"))
         if (yaml.isMap(item, "a \"never\" item", {"say", "when"}))
@@ -81,6 +89,10 @@ std::string fingerprintOf(const Exercise& exercise) {
         " "));
     for (const lesson::Step& step : exercise.preparation)
         for (const lesson::Command& deed : step.commands) digest.add(deed.line);
+    if (exercise.puzzle) {
+        digest.add(exercise.puzzle->holdsMessages ? "turns with held messages" : "turns");
+        for (const Move& move : exercise.puzzle->preparation) digest.add(move.line());
+    }
     return digest.finish();
 }
 
@@ -101,7 +113,7 @@ base::Result<Exercise> parseExercise(const std::string& text, const std::string&
     const auto loaded = yaml.load(text);
     if (!loaded || !yaml.isMap(*loaded, "an exercise",
                                {"title", "task", "hints", "cluster", "prepare", "remember", "goals", "never",
-                                "forbidden", "solutions", "mistakes"}))
+                                "forbidden", "solutions", "mistakes", "turns", "number", "moves", "point", "lesson"}))
         return yaml.error();
     const YAML::Node& root = *loaded;
     Exercise out;
@@ -117,20 +129,39 @@ base::Result<Exercise> parseExercise(const std::string& text, const std::string&
     out.task = reader.requiredText(root, "task", kTaskColumns);
     for (const YAML::Node& item : yaml.list(root, "hints"))
         out.hints.push_back(reader.localizedText(item, StepReader::kProse));
-    out.preparation = readSteps(yaml, root["prepare"]);
-    for (const YAML::Node& script : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, script));
-    for (const YAML::Node& script : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, script));
+    if (yaml.flag(root, "turns", false)) {
+        out.puzzle = readPuzzle(yaml, reader, root, out);
+    } else {
+        rejectPuzzleKeys(yaml, root);
+        out.preparation = readSteps(yaml, root["prepare"]);
+        for (const YAML::Node& script : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, script));
+        for (const YAML::Node& script : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, script));
+    }
     if (!yaml.good()) return yaml.error();
     out.fingerprint = fingerprintOf(out);
     out.goalsDigest = goalsDigestOf(out);
     return out;
 }
 
+const std::vector<Exercise>& builtInExercises() {
+    static const std::vector<Exercise> all = [] {
+        std::vector<Exercise> parsed;
+        for (const auto* files : {&embeddedFiles(), &puzzleFiles()})
+            for (const yaml::EmbeddedFile& file : *files)
+                if (auto one = builtInExercise(file.name)) parsed.push_back(std::move(*one));
+        std::ranges::stable_sort(parsed, {}, [](const Exercise& one) { return one.puzzle ? one.puzzle->number : 0; });
+        return parsed;
+    }();
+    return all;
+}
+
 base::Result<Exercise> builtInExercise(const std::string& name) {
     std::vector<std::string> names;
-    for (const yaml::EmbeddedFile& file : embeddedFiles()) {
-        if (name == file.name) return parseExercise(file.text, name + ".yaml", name);
-        names.emplace_back(file.name);
+    for (const auto* files : {&embeddedFiles(), &puzzleFiles()}) {
+        for (const yaml::EmbeddedFile& file : *files) {
+            if (name == file.name) return parseExercise(file.text, name + ".yaml", name);
+            names.emplace_back(file.name);
+        }
     }
     return base::Error{base::Errc::notFound, "unknown exercise \"" + name + "\"; choose one of " +
                                                  absl::StrJoin(names, ", ") +

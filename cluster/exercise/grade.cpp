@@ -5,6 +5,7 @@
 
 #include "cluster/base/catalog.h"
 #include "cluster/exercise/exercise_file.h"
+#include "cluster/exercise/recording_grader.h"
 #include "cluster/lesson/placeholders.h"
 #include "cluster/observe/trace/trace_file.h"
 
@@ -57,13 +58,12 @@ bool belongsTo(const Seal& seal, const std::string& title, const Exercise& exerc
 }
 
 // A recording never selects a file on disk, because the student could have written that file.
-base::Result<Exercise> builtInExerciseOf(const Seal& seal) {
+base::Result<Exercise> builtInExerciseOf(const Seal& seal, const std::string& title) {
     auto named = builtInExercise(seal.exercise);
     if (named) return named;
-    for (const yaml::EmbeddedFile& file : embeddedFiles()) {
-        auto other = builtInExercise(file.name);
-        if (other && other->fingerprint == seal.fingerprint && other->goalsDigest == seal.goalsDigest) return other;
-    }
+    for (const Exercise& other : builtInExercises())
+        if (other.fingerprint == seal.fingerprint && (other.goalsDigest == seal.goalsDigest || other.title.en == title))
+            return other;
     return named;
 }
 
@@ -77,6 +77,9 @@ LocalizedText mismatchReason(const Seal& seal, const std::string& title, const E
             RAFTARIUM_TEXT("Course", "The recording belongs to the exercise \"{0}\", not to \"{1}\"."),
             {seal.exercise, exercise.name});
     }
+    if (seal.scripted && !options.allowScripted && exercise.puzzle)
+        return base::localize(
+            RAFTARIUM_TEXT("Course", "The recording shows the puzzle's own solution, not a student's moves."));
     if (seal.scripted && !options.allowScripted)
         return base::localize(
             RAFTARIUM_TEXT("Course", "The recording was created by \"exercise try\", not by a student."));
@@ -90,25 +93,19 @@ LocalizedText mismatchReason(const Seal& seal, const std::string& title, const E
 }
 
 // Reads to the end, because a later event can show that an earlier one was a forbidden action.
-base::Result<std::vector<GoalResult>> replay(const InputFile& file, const Exercise& exercise, observe::TimeNs startNs,
+base::Result<std::vector<GoalResult>> replay(const InputFile& file, const Exercise& exercise, const Seal& seal,
                                              const GradeOptions& options) {
     const auto reader = openReader(file);
     if (!reader) return reader.error();
-    observe::ClusterState state;
-    std::optional<Grader> grader;
+    RecordingGrader grader(exercise, seal);
     while (true) {
         if (options.isCanceled()) return base::Error{base::Errc::aborted, "grading was canceled"};
         const auto events = (*reader)->next(kEventsPerBatch);
         if (!events) return events.error();
         if (events->empty()) break;
-        for (const observe::Event& event : *events) {
-            if (!grader && event.atNs > startNs) grader.emplace(exercise, state, startNs);
-            observe::reduce(state, event);
-            if (grader) grader->add(event, state);
-        }
+        for (const observe::Event& event : *events) grader.add(event);
     }
-    if (!grader) grader.emplace(exercise, state, startNs);
-    return grader->results(state);
+    return grader.finish().results(grader.state());
 }
 
 Grade withRejection(Grade grade, const Exercise* exercise, const LocalizedText& reason) {
@@ -142,6 +139,9 @@ bool Grade::passed() const { return !goals.empty() && goals.back().reached; }
 LocalizedText Grade::reason() const {
     if (!rejection.empty()) return rejection;
     const auto missed = std::find_if(goals.begin(), goals.end(), [](const GoalResult& goal) { return !goal.reached; });
+    if (missed == goals.end() && !seal.turns.empty())
+        return base::localize(RAFTARIUM_TEXT("Course", "The puzzle was solved. Moves: {0}."),
+                              {std::to_string(seal.turns.size())});
     if (missed == goals.end()) return base::localize(RAFTARIUM_TEXT("Course", "All goals were reached."));
     return base::localize(RAFTARIUM_TEXT("Course", "Not reached: {0} {1}"), {missed->goal, missed->reason});
 }
@@ -160,7 +160,7 @@ Grade gradeRecording(const InputFile& file, const GradeOptions& options) {
     if (!seal) return withRejection(grade, options.exercise, unreadableReason(seal.error()));
     grade.seal = *seal;
     grade.exercise = seal->exercise;
-    const auto exercise = options.exercise != nullptr ? *options.exercise : builtInExerciseOf(*seal);
+    const auto exercise = options.exercise != nullptr ? *options.exercise : builtInExerciseOf(*seal, title);
     if (!exercise)
         return withRejection(
             grade, nullptr,
@@ -169,7 +169,7 @@ Grade gradeRecording(const InputFile& file, const GradeOptions& options) {
                 {seal->exercise}));
     if (const LocalizedText reason = mismatchReason(*seal, title, *exercise, options); !reason.empty())
         return withRejection(grade, &*exercise, reason);
-    auto goals = replay(file, *exercise, seal->startNs, options);
+    auto goals = replay(file, *exercise, *seal, options);
     if (!goals) return withRejection(grade, &*exercise, unreadableReason(goals.error()));
     grade.exercise = exercise->name;
     grade.goals = std::move(*goals);

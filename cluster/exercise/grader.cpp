@@ -6,6 +6,7 @@
 #include "cluster/base/catalog.h"
 #include "cluster/base/clock.h"
 #include "cluster/lesson/placeholders.h"
+#include "cluster/observe/action_names.h"
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@ Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, obs
     : m_exercise(exercise),
       m_start(state),
       m_startNs(startNs),
-      m_names{{kSnapshots, std::int64_t{0}}, {kRecoveredWatchers, std::int64_t{0}}},
+      m_names{{kSnapshots, std::int64_t{0}}, {kRecoveredWatchers, std::int64_t{0}}, {kTimingActions, std::int64_t{0}}},
       m_forbidden(exercise, state) {
     for (const auto& [name, expression] : exercise.remember)
         if (auto value = knownValue(expression, state)) m_names[name] = std::move(*value);
@@ -51,25 +52,54 @@ void Grader::countSnapshots(const observe::Event& event) {
     m_names[kSnapshots] = static_cast<std::int64_t>(m_snapshots.size());
 }
 
+void Grader::countTimingActions(const observe::Event& event) {
+    const auto* const action = std::get_if<observe::ActionTaken>(&event.kind);
+    if (action == nullptr || action->outcome != observe::ActionOutcome::done) return;
+    auto* const count = std::get_if<std::int64_t>(&m_names[kTimingActions]);  // unless the file remembers this name
+    for (const char* name : {"campaign", "timeOut", "holdLink", "delayLink", "resolveHeld"})
+        if (count != nullptr && observe::isAction(*action, name)) ++*count;
+}
+
 void Grader::add(const observe::Event& event, const observe::ClusterState& after) {
     // Most events are messages, which change nothing that a condition can test.
     if (std::holds_alternative<observe::MessageSent>(event.kind) ||
         std::holds_alternative<observe::MessageReceived>(event.kind))
         return;
     m_forbidden.add(event, after);
-    const std::vector<Goal>& goals = m_exercise.goals;
-    if (m_failure || m_reachedNs.size() == goals.size()) return;
+    if (isOver()) return;
     countSnapshots(event);
+    countTimingActions(event);
     m_watchers.add(event, after);
     if (m_watchers.count() > 0) m_names[kRecoveredWatchers] = m_watchers.count();
+    if (!m_exercise.puzzle) checkConditions(after, event.atNs);
+}
+
+void Grader::endTurn(const Turn& turn, const observe::ClusterState& state) {
+    ++m_turns;
+    if (isOver()) return;
+    const auto move = Move::parse(turn.move, m_exercise.cluster.nodes);
+    if (move && move->kind == Move::Kind::answer) checkAnswer(move->choice, turn.endNs);
+    if (!isOver()) checkConditions(state, turn.endNs);
+    m_reachedInTurn.resize(m_reachedNs.size(), m_turns);
+}
+
+void Grader::checkAnswer(int choice, observe::TimeNs nowNs) {
+    const std::vector<Answer>& answers = m_exercise.goals[m_reachedNs.size()].answers;
+    if (choice < 1 || choice > std::ssize(answers)) return;
+    const LocalizedText& whyWrong = answers[static_cast<std::size_t>(choice - 1)].whyWrong;
+    if (whyWrong.empty()) return m_reachedNs.push_back(nowNs);
+    m_failure = fillIn(whyWrong);
+    m_failureNs = nowNs;
+}
+
+void Grader::checkConditions(const observe::ClusterState& state, observe::TimeNs nowNs) {
     for (const FailureCondition& never : m_exercise.never) {
-        if (!holds(never.when, after)) continue;
+        if (!holds(never.when, state)) continue;
         m_failure = fillIn(never.text);
-        m_failureNs = event.atNs;
+        m_failureNs = nowNs;
         return;
     }
-    while (m_reachedNs.size() < goals.size() && holds(goals[m_reachedNs.size()].when, after))
-        m_reachedNs.push_back(event.atNs);
+    while (!isOver() && holds(m_exercise.goals[m_reachedNs.size()].when, state)) m_reachedNs.push_back(nowNs);
 }
 
 std::size_t Grader::reached() const {
@@ -93,6 +123,9 @@ LocalizedText Grader::violation() const {
 }
 
 LocalizedText Grader::reasonFor(std::size_t goal) const {
+    if (goal < reached() && m_exercise.puzzle)
+        return base::localize(RAFTARIUM_TEXT("Course", "Reached in move {0}."),
+                              {std::to_string(m_reachedInTurn[goal])});
     if (goal < reached()) {
         const std::string seconds = std::to_string((m_reachedNs[goal] - m_startNs) / base::kSecond);
         return base::localize(RAFTARIUM_TEXT("Course", "Reached after {0} s."), {seconds});

@@ -7,6 +7,7 @@
 
 #include "cluster/exercise/exercise.h"
 #include "cluster/exercise/forbidden_actions.h"
+#include "cluster/exercise/seal.h"
 #include "cluster/exercise/watcher_recovery.h"
 
 #include <optional>
@@ -32,6 +33,8 @@ public:
 
     // Takes events in time order, each with the state that follows it.
     void add(const observe::Event& event, const observe::ClusterState& after);
+    // A puzzle's conditions are checked only here, when the cluster is quiet, because passing states prove nothing.
+    void endTurn(const Turn& turn, const observe::ClusterState& state);
 
     // Returns the number of goals that were reached before any forbidden action.
     std::size_t reached() const;
@@ -50,7 +53,11 @@ private:
     std::optional<lesson::Value> knownValue(const lesson::Expression& expression,
                                             const observe::ClusterState& state) const;
     bool holds(const lesson::Expression& condition, const observe::ClusterState& state) const;
+    bool isOver() const { return m_failure || m_reachedNs.size() == m_exercise.goals.size(); }
+    void checkConditions(const observe::ClusterState& state, observe::TimeNs nowNs);
+    void checkAnswer(int choice, observe::TimeNs nowNs);
     void countSnapshots(const observe::Event& event);
+    void countTimingActions(const observe::Event& event);
     LocalizedText reasonFor(std::size_t goal) const;
 
     const Exercise& m_exercise;
@@ -61,6 +68,8 @@ private:
     WatcherRecovery m_watchers;
     std::set<std::pair<observe::NodeId, std::uint64_t>> m_snapshots;  // receiver and index
     std::vector<observe::TimeNs> m_reachedNs;
+    std::vector<std::size_t> m_reachedInTurn;  // counted from 1
+    std::size_t m_turns = 0;
     std::optional<LocalizedText> m_failure;  // the text of the `never` condition that held
     observe::TimeNs m_failureNs = 0;
 };

@@ -24,10 +24,14 @@ using trace::v1::TraceRecord;
 // The goals digest is a record of its own, just before the seal, because older versions skip unknown records but
 // would reject a seal with a different fingerprint. TraceRecord must not use this field number for anything else.
 constexpr std::uint32_t kGoalsDigestField = 100;
+// So is each turn of a puzzle: its end as 8 bytes in big-endian order, and then its move.
+constexpr std::uint32_t kTurnField = 101;
+constexpr std::size_t kTurnEndBytes = 8;
 
 struct SealScan {
     Digest records;  // of everything before the seal
     std::string goalsDigest;
+    std::vector<Turn> turns;
     std::optional<ExerciseSeal> seal;
     bool hasTrailingData = false;  // a complete record follows the seal; zero padding does not count
 };
@@ -47,6 +51,9 @@ base::Status readUpToSeal(const InputFile& file, SealScan& out) {
         ExerciseSeal seal;
         const std::uint32_t field = fields.next() && fields.end() == record.size() ? fields.number() : 0;
         if (field == kGoalsDigestField && fields.isBytes()) out.goalsDigest = fields.bytes();
+        if (field == kTurnField && fields.isBytes() && fields.bytes().size() >= kTurnEndBytes)
+            out.turns.push_back({std::string(fields.bytes().substr(kTurnEndBytes)),
+                                 static_cast<observe::TimeNs>(base::readFixed64Be(fields.bytes().data()))});
         if (field == TraceRecord::kSealFieldNumber && seal.ParseFromString(std::string(fields.bytes())))
             out.seal = std::move(seal);
         else
@@ -85,10 +92,19 @@ base::Status copyWholeFrames(const std::string& from, const std::string& to) {
 base::Status addSeal(const std::string& recording, const Seal& seal) {
     SealScan read;
     if (auto whole = readUpToSeal(InputFile{recording, {}}, read); !whole) return whole;
-    std::string goalsRecord, frames;
-    base::putBytesField(goalsRecord, kGoalsDigestField, seal.goalsDigest);
-    read.records.add(goalsRecord);
-    observe::putFrame(frames, goalsRecord);
+    std::string frames;
+    const auto addRecord = [&](std::uint32_t field, const std::string& bytes) {
+        std::string encoded;
+        base::putBytesField(encoded, field, bytes);
+        read.records.add(encoded);
+        observe::putFrame(frames, encoded);
+    };
+    addRecord(kGoalsDigestField, seal.goalsDigest);
+    for (const Turn& turn : seal.turns) {
+        std::string end;
+        base::putFixed64Be(end, static_cast<std::uint64_t>(turn.endNs));
+        addRecord(kTurnField, end + turn.move);
+    }
     TraceRecord record;
     ExerciseSeal& out = *record.mutable_seal();
     out.set_exercise(seal.exercise);
@@ -116,7 +132,8 @@ base::Result<Seal> readSeal(const InputFile& recording) {
     if (auto whole = readUpToSeal(recording, read); !whole) return whole.error();
     if (!read.seal) return base::Error{base::Errc::notFound, recording.name + " has no seal"};
     const ExerciseSeal& in = *read.seal;
-    Seal seal{in.exercise(), in.fingerprint(), in.student(), in.began_ns(), in.scripted(), read.goalsDigest};
+    Seal seal{in.exercise(), in.fingerprint(), in.student(),         in.began_ns(),
+              in.scripted(), read.goalsDigest, std::move(read.turns)};
     if (read.hasTrailingData || digestOf(read.records, seal) != in.digest())
         return base::Error{base::Errc::corruption, recording.name + " was modified after it was sealed"};
     return seal;

@@ -11,14 +11,22 @@
 #include "cluster/observe/event.h"
 
 #include <string>
+#include <vector>
 
 namespace raftarium::exercise {
+
+// A Turn is a move of a puzzle that was not taken back. The goals are checked at its end.
+struct Turn {
+    std::string move;
+    observe::TimeNs endNs = 0;
+};
 
 struct Seal {
     std::string exercise, fingerprint, student;
     observe::TimeNs startNs = 0;  // when the preparation finished
     bool scripted = false;        // a solution or mistake from the exercise file was played
     std::string goalsDigest;      // empty in recordings made by older versions
+    std::vector<Turn> turns{};
 };
 
 // Appends the seal to a finished recording.

@@ -7,8 +7,11 @@
 #include "cluster/observe/storage/store_model.h"
 #include "cluster/observe/store_events.h"
 
+#include <algorithm>
 #include <array>
 #include <random>
+#include <set>
+#include <utility>
 
 namespace raftarium::lesson {
 namespace {
@@ -46,7 +49,50 @@ Value latestReadResult(const observe::ClusterState& state, std::span<const Value
     return std::string();
 }
 
+const observe::ClientStatus* clientNamed(const observe::ClusterState& state, const Value& name) {
+    const auto client = std::ranges::find(state.clients, textOf(name), &observe::ClientStatus::name);
+    return client == state.clients.end() ? nullptr : &*client;
+}
+
+Value clientOutcome(const observe::ClusterState& state, std::span<const Value> arguments) {
+    const observe::ClientStatus* const client = clientNamed(state, arguments[0]);
+    if (client == nullptr) return std::string();
+    if (client->phase == observe::ClientPhase::waiting) return std::string("waiting");
+    return std::string(client->phase == observe::ClientPhase::answered && client->error.empty() ? "ok" : "error");
+}
+
+Value hasReadStaleData(const observe::ClusterState& state, std::span<const Value> arguments) {
+    const observe::ClientStatus* const client = clientNamed(state, arguments[0]);
+    return std::int64_t{client != nullptr && client->isStale()};
+}
+
+Value rejectedCandidate(const observe::ClusterState& state, std::span<const Value> arguments) {
+    const observe::NodeState* const node = fact_tables::member(state, arguments[0]);
+    const bool hasRejected = node != nullptr && node->rejectedCandidate != 0 && node->rejectedTerm == node->term;
+    return hasRejected ? state.nameOf(node->rejectedCandidate) : std::string();
+}
+
+Value supportedCandidates(const observe::ClusterState& state, std::span<const Value> arguments) {
+    const auto* const term = std::get_if<std::int64_t>(&arguments[0]);
+    std::set<observe::NodeId> candidates;
+    for (const observe::NodeState* node : fact_tables::members(state))
+        if (term != nullptr && std::cmp_equal(node->term, *term) && node->votedFor != 0 && node->votedFor != node->id)
+            candidates.insert(node->votedFor);
+    return fact_tables::count(candidates.size());
+}
+
 constexpr std::array kExerciseFacts{
+    Fact{"outcome", 1, 1, "outcome('Alice')",
+         "how the client's latest request went: 'waiting', 'ok' or 'error', or '' if it has sent none", clientOutcome,
+         fact_tables::kNoFacet, true},
+    Fact{"stale_read", 1, 1, "stale_read('Bob')",
+         "true if the client's latest read missed a change that was committed before it was sent", hasReadStaleData,
+         fact_tables::kNoFacet, true},
+    Fact{"rejected", 1, 1, "rejected(NODE)", "the last candidate that the node denied its vote in its current term",
+         rejectedCandidate, fact_tables::ofNode({observe::Facet::vote}), true},
+    Fact{"supported_candidates", 1, 1, "supported_candidates(TERM)",
+         "number of candidates that have another node's vote, among the nodes that are in this term",
+         supportedCandidates, fact_tables::ofEveryNode({observe::Facet::vote}), true},
     Fact{"random_word", 1, 1, "random_word(1)",
          "a six-letter word that depends on the number and is different in every cluster", randomWord,
          fact_tables::kNoFacet, true},

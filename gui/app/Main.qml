@@ -32,6 +32,7 @@ T.ApplicationWindow {
     readonly property WindowMode mode: WindowMode {
         lessons: window.lessons
         laboratory: window.laboratory
+        puzzle: window.exercises?.puzzle ?? null
         exerciseActive: window.exercises?.active ?? false
     }
     // A lesson is setting up its cluster, so the stage and the timeline are hidden.
@@ -147,6 +148,7 @@ T.ApplicationWindow {
         workspaceWidthMin: (workspaces.stageShown ? (panes.sideShown ? 760 : 0) : 880) * Theme.u
         runner: window.exercises
         grades: window.grades
+        onLessonRequested: name => lists.start(CourseCatalog.Lesson, name, 1)
     }
     ExerciseDialogs {
         id: exerciseDialogs
@@ -189,7 +191,7 @@ T.ApplicationWindow {
         anchors.rightMargin: 1.5 * Theme.gap
         session: window.session
         opener: window.opener
-        locked: window.mode.guided || window.bare
+        locked: window.mode.titled || window.bare
         dataVerdict: header.dataVerdict
         onOpenRequested: openHost.show(OpenDialog.File)
     }
@@ -205,6 +207,7 @@ T.ApplicationWindow {
         onOpenRequested: dialogPage => openHost.show(dialogPage)
         onSheetAsked: sheet.open()
         onLessonsAsked: lists.openLessons()
+        onPuzzlesRequested: lists.openPuzzles()
         onLaboratoryAsked: lists.openSchedules()
         onGuidanceAsked: what => guidance.show(what)
         onExportAsked: kind => exportDialog.ask(kind)
@@ -271,7 +274,8 @@ T.ApplicationWindow {
         target: window.session.invariants
         property: "expected"
         restoreMode: Binding.RestoreNone
-        value: window.mode.breakRaft || (window.lessons?.violationExpected ?? false)
+        value: window.mode.breakRaft || (window.mode.inPuzzle && window.mode.puzzle.ruleDisabled)
+               || (window.lessons?.violationExpected ?? false)
     }
     GuidedLists {
         id: lists
@@ -354,6 +358,7 @@ T.ApplicationWindow {
         inspector: page.inspector
         stepButtons: page.stepButtons
         guided: window.mode.guided
+        inPuzzle: window.mode.inPuzzle
         asking: window.mode.inLesson && window.lessons.state === LessonPlayer.Asking
         onSheetAsked: sheet.open()
     }

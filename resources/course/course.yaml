@@ -1,5 +1,5 @@
-# This file names the chapters of the course, and gives each lesson, Break Raft schedule and exercise a one-line summary,
-# search keywords (the main topic first) and a thumbnail. README.md describes the format.
+# This file names the chapters of the course, and gives each lesson, Break Raft schedule, exercise and puzzle a one-line
+# summary, search keywords (the main topic first) and a thumbnail. README.md describes the format.
 
 chapters:
   - part: 1
@@ -26,6 +26,9 @@ chapters:
   - holds: lessons
     title: {en: "More lessons", zh_CN: "更多课程"}
     summary: {en: "Lessons outside the numbered chapters", zh_CN: "不属于以上各章的课程"}
+  - holds: puzzles
+    title: {en: "Puzzles", zh_CN: "谜题"}
+    summary: {en: "Reach a goal on a real cluster, one move at a time", zh_CN: "在真实集群上，一步一步达成目标"}
   - holds: schedules
     title: {en: "Break Raft", zh_CN: "破坏 Raft"}
     summary: {en: "Disable one rule and step through what happens", zh_CN: "关掉一条规则，一步步看会发生什么"}
@@ -339,3 +342,69 @@ exercises:
     summary: {en: "Start a node with TLS, then put, get and delete", zh_CN: "启动 TLS 节点，再写入、查看和删除键"}
     keywords: {en: "HTTPS, TLS, certificate, homework", zh_CN: "证书, 作业, 单节点"}
     thumbnail: "icon lock 44 43 24; node L1 112 36 12; text 112 70 11 https://"
+
+puzzles:
+  - name: pick-a-leader
+    summary: {en: "One click starts an election", zh_CN: "点一下，发起一次选举"}
+    keywords: {en: "first election, timer", zh_CN: "第一次选举, 计时器"}
+    thumbnail: "ring 80 X F1 C2; timer 3 100"
+  - name: no-majority
+    summary: {en: "How many failures stop an election?", zh_CN: "几个节点故障，选举就不行了？"}
+    keywords: {en: "failed election, crashes", zh_CN: "选举失败, 节点故障"}
+    thumbnail: "ring 80 X X X C3 F3"
+  - name: depose-from-afar
+    summary: {en: "An isolated node disturbs the leader", zh_CN: "被隔离的节点也能搅局"}
+    keywords: {en: "disruptive node, stepping down", zh_CN: "捣乱的节点, 下台"}
+    thumbnail: "node L2 36 30 13; node F2 36 64 13; link 1 2; wall 80 12 80 78; node C3 122 45 14"
+  - name: two-crowns
+    summary: {en: "Which of them can commit?", zh_CN: "哪一个能提交？"}
+    keywords: {en: "two leaders, stale leader", zh_CN: "两个领导者, 过期的领导者"}
+    thumbnail: "node L2 36 45 14; wall 72 12 72 78; node L3 112 30 13; node F3 132 64 12; link 2 3"
+  - name: old-value
+    summary: {en: "The write succeeded, but Bob misses it", zh_CN: "写入成功了，Bob 却没看到"}
+    keywords: {en: "old value, outdated read", zh_CN: "旧值, 过时的读取"}
+    thumbnail: "node L2 34 45 14; text 22 74 11 x=2; wall 72 12 72 78; node F2 104 45 14; text 92 74 11 x=1; icon client 140 45 9"
+  - name: make-a-tie
+    summary: {en: "Deliver each vote request by hand", zh_CN: "亲手送达每个投票请求"}
+    keywords: {en: "two candidates, deliver messages", zh_CN: "两个候选人, 送达消息"}
+    thumbnail: "node C3 44 28 12; node C3 116 28 12; node F3 44 68 11; node F3 116 68 11; link 1 3; link 2 4"
+  - name: on-two-disks
+    summary: {en: "Is a stored write a safe write?", zh_CN: "存下来的写入就安全了吗？"}
+    keywords: {en: "overwritten entry, uncommitted write", zh_CN: "被覆盖的条目, 未提交的写入"}
+    thumbnail: "logs L2:22b F2:22b F2:22."
+  - name: error-but-written
+    summary: {en: "What does an error tell a client?", zh_CN: "错误到底告诉了客户端什么？"}
+    keywords: {en: "client error, failed write", zh_CN: "客户端错误, 失败的写入"}
+    thumbnail: "icon client 26 45 10; arrow 42 45 66 45; node X 84 45 13; cells 108 45 22"
+  - name: shorter-log-wins
+    summary: {en: "Which log is more up to date?", zh_CN: "哪份日志比较新？"}
+    keywords: {en: "longest log, last term", zh_CN: "最长的日志, 最后的任期"}
+    thumbnail: "logs F2:2bbb F3:23.. F3:23.."
+  - name: follower-needs-snapshot
+    summary: {en: "When is the log not enough?", zh_CN: "什么时候光靠日志不够？"}
+    keywords: {en: "trim the log, lagging follower", zh_CN: "裁剪日志, 落后的跟随者"}
+    thumbnail: "logs L2:---2 F2:2...; icon snapshot 146 16 8"
+  - name: missed-events
+    summary: {en: "Can a watcher lose a change?", zh_CN: "监听者会漏掉变更吗？"}
+    keywords: {en: "canceled watch, missed change", zh_CN: "被取消的监听, 错过的变更"}
+    thumbnail: "cells 22 45 --22; icon client 132 45 11"
+  - name: late-write
+    summary: {en: "Does a lock protect your data?", zh_CN: "有锁，数据就安全吗？"}
+    keywords: {en: "delayed request, former lock holder", zh_CN: "延迟的请求, 上一个持锁者"}
+    thumbnail: "icon client 26 30 10; icon client 26 64 10; arrow 42 30 100 40; arrow 42 64 100 52; node L2 122 45 15"
+  - name: lose-an-acknowledged-write
+    summary: {en: "Try your worst", zh_CN: "使出浑身解数试试"}
+    keywords: {en: "lose a committed write", zh_CN: "丢掉已提交的写入"}
+    thumbnail: "logs L2:222 F2:222 F2:22."
+  - name: votes-ignore-the-log
+    summary: {en: "One rule is off, and a write disappears", zh_CN: "关掉一条规则，写入就消失了"}
+    keywords: {en: "disabled rule, outdated leader", zh_CN: "关掉的规则, 落后的领导者"}
+    thumbnail: "logs X:222 F3:222 L3:22c"
+  - name: vote-twice
+    summary: {en: "What must a node never forget?", zh_CN: "什么是节点绝不能忘的？"}
+    keywords: {en: "forgotten vote, restart", zh_CN: "忘掉的投票, 重启"}
+    thumbnail: "node L3 36 32 13; node L3 124 32 13; node F3 80 64 13; link 1 3; link 2 3"
+  - name: on-three-disks
+    summary: {en: "Is a majority always enough?", zh_CN: "有了多数派就一定够吗？"}
+    keywords: {en: "three disks, older term", zh_CN: "三块磁盘, 旧任期"}
+    thumbnail: "logs L4:2bd F4:2b. X:2c."

@@ -8,7 +8,7 @@ hints:
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 goals:
   - say: {en: "At least three nodes have voted in the same term and a vote request has been answered, but no candidate can win a majority.", zh_CN: "同一任期内至少有三个节点投了票，也有投票请求得到了应答，但没有候选人能赢得多数票。"}
-    when: "votes_are_split and vote_responses > 0"
+    when: "votes_are_split and vote_responses > 0 and (timing_actions > 0 or supported_candidates(term) >= 2)"
     points: 3
   - say: {en: "At least three nodes are up, and they all follow one leader again.", zh_CN: "至少有三个节点在运行，并且重新跟随同一个领导者。"}
     when: "calm and running >= majority"

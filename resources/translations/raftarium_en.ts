@@ -305,6 +305,26 @@
     </message>
 </context>
 <context>
+    <name>PlayedMoves</name>
+    <message numerus="yes">
+        <source>%n move(s)</source>
+        <translation>
+            <numerusform>%n move</numerusform>
+            <numerusform>%n moves</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>PuzzleResult</name>
+    <message numerus="yes">
+        <source>✓ Solved in %n move(s)</source>
+        <translation>
+            <numerusform>✓ Solved in %n move</numerusform>
+            <numerusform>✓ Solved in %n moves</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Ring</name>
     <message numerus="yes">
         <source>%n victims</source>
@@ -648,6 +668,13 @@
         <translation>
             <numerusform>%n step</numerusform>
             <numerusform>%n steps</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n move(s)</source>
+        <translation>
+            <numerusform>%n move</numerusform>
+            <numerusform>%n moves</numerusform>
         </translation>
     </message>
 </context>

@@ -1509,6 +1509,10 @@
         <source>Duplicate</source>
         <translation>复制一份</translation>
     </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>Cause</name>
@@ -3851,6 +3855,10 @@
         <source>the compaction got no response, and may still be committed ({0})</source>
         <translation>压缩请求没有得到应答，但仍可能被提交（{0}）</translation>
     </message>
+    <message>
+        <source>a client has not heard from its node for 30 seconds</source>
+        <translation>客户端已有 30 秒没有收到节点的消息</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -4241,6 +4249,106 @@
         <source>A frozen node was resumed</source>
         <translation>检测到冻结的节点被解冻</translation>
     </message>
+    <message>
+        <source>The recording shows the puzzle&apos;s own solution, not a student&apos;s moves.</source>
+        <translation>这份录制是谜题自带的解法，不是学生自己走的。</translation>
+    </message>
+    <message>
+        <source>The puzzle was solved. Moves: {0}.</source>
+        <translation>谜题已解开，共 {0} 步。</translation>
+    </message>
+    <message>
+        <source>Reached in move {0}.</source>
+        <translation>在第 {0} 步达成。</translation>
+    </message>
+    <message>
+        <source>{0} messages</source>
+        <translation>{0} 条消息</translation>
+    </message>
+    <message>
+        <source>vote request</source>
+        <translation>投票请求</translation>
+    </message>
+    <message>
+        <source>append</source>
+        <translation>追加请求</translation>
+    </message>
+    <message>
+        <source>1 message</source>
+        <translation>1 条消息</translation>
+    </message>
+    <message>
+        <source>{0} at {1}</source>
+        <translation>{0}（经由 {1}）</translation>
+    </message>
+    <message>
+        <source>{0} writes {1} = {2} at {3}</source>
+        <translation>{0} 向 {3} 写入 {1} = {2}</translation>
+    </message>
+    <message>
+        <source>{0} reads {1} at {2} (serializable)</source>
+        <translation>{0} 从 {2} 读取 {1}（可串行化）</translation>
+    </message>
+    <message>
+        <source>{0} reads {1} at {2} (linearizable)</source>
+        <translation>{0} 从 {2} 读取 {1}（线性一致）</translation>
+    </message>
+    <message>
+        <source>Kill {0}</source>
+        <translation>杀死 {0}</translation>
+    </message>
+    <message>
+        <source>Start {0}</source>
+        <translation>启动 {0}</translation>
+    </message>
+    <message>
+        <source>Time out {0}</source>
+        <translation>让 {0} 超时</translation>
+    </message>
+    <message>
+        <source>Isolate {0}</source>
+        <translation>隔离 {0}</translation>
+    </message>
+    <message>
+        <source>Snapshot and trim {0}’s log</source>
+        <translation>生成快照并裁剪 {0} 的日志</translation>
+    </message>
+    <message>
+        <source>Compact the store at {0}</source>
+        <translation>压缩存储（经由 {0}）</translation>
+    </message>
+    <message>
+        <source>Deliver {0} → {1}</source>
+        <translation>送达 {0} → {1}</translation>
+    </message>
+    <message>
+        <source>Drop {0} → {1}</source>
+        <translation>丢弃 {0} → {1}</translation>
+    </message>
+    <message>
+        <source>Partition {0}</source>
+        <translation>分区 {0}</translation>
+    </message>
+    <message>
+        <source>Heal all links</source>
+        <translation>修复所有链路</translation>
+    </message>
+    <message>
+        <source>Let the lease run out</source>
+        <translation>等到租约到期</translation>
+    </message>
+    <message>
+        <source>Answer {0}</source>
+        <translation>答案 {0}</translation>
+    </message>
+    <message>
+        <source>Type one move on each line, or one of these commands: moves, hint, undo, restart, quit.</source>
+        <translation>每行输入一步操作，或者输入这些命令：moves、hint、undo、restart、quit。</translation>
+    </message>
+    <message>
+        <source>There are no more hints.</source>
+        <translation>没有更多提示了。</translation>
+    </message>
 </context>
 <context>
     <name>CourseCard</name>
@@ -4320,6 +4428,10 @@
     <message>
         <source>Run this lesson on the etcd program that is installed on this computer</source>
         <translation>用这台电脑上安装的 etcd 程序运行本课</translation>
+    </message>
+    <message>
+        <source>Start puzzle</source>
+        <translation>开始解谜</translation>
     </message>
 </context>
 <context>
@@ -5405,6 +5517,18 @@
     <message>
         <source>This file looks like a submission. Choose another name.</source>
         <translation>此文件可能是学生提交的作业。请换一个文件名。</translation>
+    </message>
+    <message>
+        <source>The game is over. Undo a move, or start over.</source>
+        <translation>这一局已经结束。请撤销一步，或者重新开始。</translation>
+    </message>
+    <message>
+        <source>A game can have at most {0} moves. Undo some, or start over.</source>
+        <translation>一局最多只能走 {0} 步。请撤销几步，或者重新开始。</translation>
+    </message>
+    <message>
+        <source>“{0}” is not possible in this puzzle now.</source>
+        <translation>这道谜题现在不能执行“{0}”。</translation>
     </message>
 </context>
 <context>
@@ -7048,6 +7172,10 @@
     <message>
         <source>Experiment on a copy of this cluster, and then return to this step</source>
         <translation>在这个集群的副本上做实验，之后回到这一步</translation>
+    </message>
+    <message>
+        <source>Leave the puzzle and return to your cluster</source>
+        <translation>退出谜题，回到你的集群</translation>
     </message>
 </context>
 <context>
@@ -10009,6 +10137,10 @@
         <source>Connect to etcd…</source>
         <translation>连接到 etcd…</translation>
     </message>
+    <message>
+        <source>Puzzles…</source>
+        <translation>谜题…</translation>
+    </message>
 </context>
 <context>
     <name>MarkField</name>
@@ -10715,6 +10847,32 @@
     <message>
         <source>A leader never checks whether a majority still responds.</source>
         <translation>领导者从不检查是否还有多数派应答。</translation>
+    </message>
+</context>
+<context>
+    <name>MoveBar</name>
+    <message>
+        <source>Moves</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Drag a line between nodes</source>
+        <translation>在节点之间拖出一条线</translation>
+    </message>
+</context>
+<context>
+    <name>MoveMenu</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>No move is possible here</source>
+        <translation>这里现在没有可做的操作</translation>
     </message>
 </context>
 <context>
@@ -11825,6 +11983,14 @@
         <source>free play experiment copy what if</source>
         <translation>自由操作 实验 副本 如果</translation>
     </message>
+    <message>
+        <source>Puzzles…</source>
+        <translation>谜题…</translation>
+    </message>
+    <message>
+        <source>game challenge solve moves</source>
+        <translation>游戏 挑战 闯关 解谜</translation>
+    </message>
 </context>
 <context>
     <name>Offline</name>
@@ -12597,10 +12763,6 @@
         <translation>打开课程浏览器。</translation>
     </message>
     <message>
-        <source>Start the exercise with this name, or load an exercise from a file. With --submissions, grade against this exercise.</source>
-        <translation>开始指定名称的练习，或从文件加载练习。与 --submissions 同用时，按此练习评分。</translation>
-    </message>
-    <message>
         <source>Your name, student ID or email address, for exercise submissions.</source>
         <translation>提交练习时使用的姓名、学号或电子邮箱。</translation>
     </message>
@@ -12723,6 +12885,10 @@
     <message>
         <source>--port {0}: expected a port up to 65535, or 0 for any free port</source>
         <translation>--port {0}：应为不超过 65535 的端口，0 表示任意空闲端口</translation>
+    </message>
+    <message>
+        <source>Start the exercise or puzzle with this name, or load one from a file. With --submissions, grade against this exercise.</source>
+        <translation>开始这个名称的练习或谜题，或者从文件加载。与 --submissions 同用时，按这个练习评分。</translation>
     </message>
 </context>
 <context>
@@ -13327,6 +13493,35 @@
     <message>
         <source>Play</source>
         <translation>播放</translation>
+    </message>
+</context>
+<context>
+    <name>PlayedMoves</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Take back the last move (Ctrl+Z)</source>
+        <translation>撤销上一步（Ctrl+Z）</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Take back the moves after this one</source>
+        <translation>撤销这一步之后的操作</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n move(s)</source>
+        <translation>
+            <numerusform>%n 步</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>best known: %1</source>
+        <translation>已知最少 %1 步</translation>
     </message>
 </context>
 <context>
@@ -14395,6 +14590,96 @@
     <message>
         <source>selected</source>
         <translation>当前</translation>
+    </message>
+</context>
+<context>
+    <name>PuzzleGoals</name>
+    <message>
+        <source>Hidden until you get there</source>
+        <translation>达成之后才会显示</translation>
+    </message>
+</context>
+<context>
+    <name>PuzzleHeader</name>
+    <message>
+        <source>One rule is disabled</source>
+        <translation>有一条规则已关闭</translation>
+    </message>
+</context>
+<context>
+    <name>PuzzlePanel</name>
+    <message>
+        <source>Puzzle</source>
+        <translation>谜题</translation>
+    </message>
+    <message>
+        <source>Hint %1: %2</source>
+        <translation>提示 %1：%2</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>打开相关课程</translation>
+    </message>
+    <message>
+        <source>Next puzzle</source>
+        <translation>下一道谜题</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Show a solution</source>
+        <translation>演示解法</translation>
+    </message>
+    <message>
+        <source>Start over, and watch the best known moves</source>
+        <translation>从头开始，演示已知步数最少的解法</translation>
+    </message>
+    <message>
+        <source>Save submission…</source>
+        <translation>保存作业…</translation>
+    </message>
+    <message>
+        <source>Save your moves in a file for your teacher</source>
+        <translation>把你走的每一步存成文件，交给老师</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Save your submission</source>
+        <translation>保存作业</translation>
+    </message>
+    <message>
+        <source>Student: %1</source>
+        <translation>学生：%1</translation>
+    </message>
+</context>
+<context>
+    <name>PuzzleResult</name>
+    <message>
+        <source>Not this way</source>
+        <translation>此路不通</translation>
+    </message>
+    <message>
+        <source>That is one solution</source>
+        <translation>这是一种解法</translation>
+    </message>
+    <message numerus="yes">
+        <source>✓ Solved in %n move(s)</source>
+        <translation>
+            <numerusform>✓ 用 %n 步解开了</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To solve it yourself, click “Start over”.</source>
+        <translation>想自己解，请点击“重新开始”。</translation>
+    </message>
+    <message>
+        <source>Click “Undo” to try something else.</source>
+        <translation>点击“撤销”，换个办法试试。</translation>
     </message>
 </context>
 <context>
@@ -17308,6 +17593,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Show which nodes could win an election with their logs as they are now, and whose votes they would get</source>
         <translation>显示哪些节点凭当前的日志可能赢得选举，以及能得到谁的选票</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
     </message>
 </context>
 <context>
@@ -21776,6 +22065,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Connect to etcd…</source>
         <translation>连接到 etcd…</translation>
     </message>
+    <message>
+        <source>Solve a puzzle</source>
+        <translation>解一道谜题</translation>
+    </message>
+    <message>
+        <source>Break a real cluster, one move at a time.</source>
+        <translation>一步一步，弄坏一个真实的集群。</translation>
+    </message>
 </context>
 <context>
     <name>Why</name>
@@ -22873,6 +23170,16 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
             <numerusform>%n 步</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Puzzle %1</source>
+        <translation>谜题 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n move(s)</source>
+        <translation>
+            <numerusform>%n 步</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::CrossLinks</name>
@@ -23965,6 +24272,25 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>About %1 remaining</source>
         <translation>大约还需&#xa0;%1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::PuzzlePlayer</name>
+    <message>
+        <source>Puzzle %1 of %2</source>
+        <translation>谜题 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Puzzle</source>
+        <translation>谜题</translation>
+    </message>
+    <message>
+        <source>Messages wait for you. Click a message, or its receiver.</source>
+        <translation>消息在等你处理。点击一条消息，或者它的接收者。</translation>
+    </message>
+    <message>
+        <source>Click a node to make a move.</source>
+        <translation>点击一个节点，走出一步。</translation>
     </message>
 </context>
 <context>

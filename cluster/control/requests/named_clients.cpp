@@ -60,10 +60,14 @@ base::Result<ClientResponse> NamedClients::sendAndReport(const ClientRequest& re
                                                          const ClientReporter::Ticket& ticket,
                                                          const std::string& directory, bool wasSent) {
     using enum ClientRequest::Verb;
-    if (request.verb == put || request.verb == get) options.requestKey = static_cast<std::uint64_t>(ticket.sentNs);
+    if (request.verb == put || request.verb == get || request.verb == txn || request.verb == compact)
+        options.requestKey = static_cast<std::uint64_t>(ticket.sentNs);
     // Streams do not call onSend.
     std::atomic<bool> maybeSent = wasSent || request.verb == renew || request.verb == save;
-    options.onSend = [&maybeSent] { maybeSent = true; };
+    options.onSend = [&maybeSent, next = options.onSend] {
+        maybeSent = true;
+        next();
+    };
     auto response = sendRequest(request, options, directory);
     if (options.stop.stop_requested()) return response;  // the client has moved on, or has been removed
     m_reporter.update(ticket, [&](telemetry::ClientStatus& client) {
@@ -95,7 +99,9 @@ void NamedClients::lock(const std::string& client, const std::string& node, std:
     holdLock(std::move(options), m_reporter, m_reporter.begin(std::move(status)), onSettled);
 }
 
-NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs) {
+NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs,
+                                                const std::optional<ClientRequest>& known,
+                                                const std::function<void()>& onSend) {
     using telemetry::ClientPhase;
     using telemetry::ClientVerb;
     const ClientReporter::Ticket ticket = m_reporter.resume(status);
@@ -107,10 +113,10 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
                            ? status.error.empty()
                            : status.verb == ClientVerb::lock && status.phase != ClientPhase::rejected;
     if (status.phase != ClientPhase::waiting && !lasts) return {};
-    return [this, status, ticket, timeoutMs](const std::stop_token& stop) {
+    return [this, status, ticket, timeoutMs, known, onSend](const std::stop_token& stop) {
         const ClusterStatus cluster = m_cluster->status();
         const auto node = std::ranges::find(cluster.spec.nodes, status.node, &NodeSpec::id);
-        const std::optional<ClientRequest> request = requestOf(status);
+        const std::optional<ClientRequest> request = known ? known : requestOf(status);
         ClientRequest asLogin;
         asLogin.useLogin = true;
         if (node == cluster.spec.nodes.end() || (!request && status.verb != ClientVerb::lock))
@@ -120,6 +126,7 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
         options.clock = m_cluster->clock();
         if (status.verb == ClientVerb::lock) return holdLock(std::move(options), m_reporter, ticket, [] {});
         if (status.verb == ClientVerb::watch) return m_watches.create(*request, std::move(options), ticket);
+        options.onSend = onSend;
         const std::int64_t waitedMs = (options.clock->monotonicNow() - status.sentNs) / base::kMillisecond;
         options.requestTimeoutMs = std::max<std::int64_t>(timeoutMs - waitedMs, 1);
         (void)sendAndReport(*request, std::move(options), ticket, cluster.spec.directory,

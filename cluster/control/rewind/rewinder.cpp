@@ -219,14 +219,21 @@ void Rewinder::followNodes() {
         m_recorder->add({m_clock.stamp(), node.id, 0, observe::StreamEnded{"not recorded under load"}});
 }
 
-void Rewinder::flushRecording() {
+bool Rewinder::flushRecording() {
     std::map<observe::NodeId, std::uint64_t> lastEvents;
     for (const NodeEntry& node : m_parts.table.nodes()) {
         if (!m_driver.isActive() || !node.servesControl()) continue;
         if (const auto state = m_parts.access.control("unix:" + node.spec.adminSocket)->state())
             lastEvents[node.spec.id] = state->lastEvent;
     }
-    if (m_recorder) m_recorder->flush(lastEvents);
+    return m_recorder && m_recorder->flush(lastEvents);
+}
+
+base::Result<std::string> Rewinder::completeRecording() {
+    const ClockDriver::Hold hold(m_parts.clock);
+    if (!m_recorder || !m_driver.isActive()) return notRewindable();
+    if (!flushRecording()) return base::Error{base::Errc::timeout, "a node has not reported its latest events"};
+    return recordingOf(sessionDirectory(m_directory));
 }
 
 void Rewinder::stopRecording() {

@@ -59,6 +59,9 @@ public:
     // Calls `save` with the run so far, while it cannot change.
     base::Status withRun(const std::function<base::Status(const Run&)>& save);
 
+    // Returns the path of the run's recording, once it has every event so far. Fails if an event takes over 2 s.
+    base::Result<std::string> completeRecording();
+
     RunDriver& driver() { return m_driver; }
 
 private:
@@ -98,7 +101,7 @@ private:
     void setRewinding(bool on);
     base::Status startRecording(const SharedPast& past);
     void followNodes();
-    void flushRecording();
+    bool flushRecording();
     void stopRecording();
 
     const Parts m_parts;

@@ -147,6 +147,11 @@ void RunRecorder::follow(const std::vector<NodeSpec>& nodes) { m_source->follow(
 void RunRecorder::add(const observe::Event& event) {
     m_recording.add(event);
     m_milestones->add(event);
+    // A new process numbers its events from the beginning.
+    const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
+    if (process == nullptr || process->state != observe::ProcessState::starting) return;
+    const std::lock_guard lock(m_mutex);
+    m_lastEvents.erase(event.node);
 }
 
 void RunRecorder::addBatch(observe::NodeId node, const telemetry::v1::EventBatch& batch) {
@@ -159,13 +164,16 @@ void RunRecorder::addBatch(observe::NodeId node, const telemetry::v1::EventBatch
     m_received.notify_all();
 }
 
-void RunRecorder::flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents) {
+bool RunRecorder::flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents) {
     std::unique_lock lock(m_mutex);
-    m_received.wait_for(lock, run_recorder::kFlushTimeout, [&] {
-        return std::ranges::all_of(lastEvents,
-                                   [this](const auto& last) { return m_lastEvents[last.first] >= last.second; });
+    const bool isComplete = m_received.wait_for(lock, run_recorder::kFlushTimeout, [&] {
+        return std::ranges::all_of(lastEvents, [this](const auto& last) {
+            const auto received = m_lastEvents.find(last.first);
+            return received != m_lastEvents.end() && received->second >= last.second;
+        });
     });
     m_recording.flush();
+    return isComplete;
 }
 
 std::shared_ptr<const MilestoneLog> readMilestones(const std::string& recording) {

@@ -29,8 +29,9 @@ public:
 
     void follow(const std::vector<NodeSpec>& nodes);
     void add(const observe::Event& event);  // one that the supervisor reports
-    // Waits briefly for each node's event with this sequence number, and then writes everything to the file.
-    void flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents);
+    // Waits briefly for each node's event with this sequence number, and then writes everything to the file. Returns
+    // false if one of those events has not arrived.
+    bool flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents);
 
     std::shared_ptr<const MilestoneLog> milestones() const { return m_milestones; }  // including the shared past
 

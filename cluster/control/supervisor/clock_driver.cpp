@@ -18,6 +18,10 @@ constexpr std::int64_t kSimultaneousDivisor = 50;
 // At a very fast pace, the full length of a step has too many ticks to finish promptly.
 constexpr base::Nanoseconds kMaxRealStepNs = 2 * base::kSecond;
 
+bool hasNewEvent(const clock::Settled& before, const clock::Settled& now, bool anyMessage) {
+    return now.visibleEvents != before.visibleEvents || (anyMessage && now.messageEvents != before.messageEvents);
+}
+
 }  // namespace
 
 ClockDriver::Hold::Hold(ClockDriver& driver) : m_driver(driver) {
@@ -142,8 +146,7 @@ base::Result<bool> ClockDriver::step(bool anyMessage) {
         const base::Nanoseconds alarmNs = clock::Alarm::stepLimit(clock);
         const auto stopped =
             advanceUntil(std::min(clock.monotonicNow() + kMaxStepNs, alarmNs), [&](const clock::Settled& now) {
-                found = now.visibleEvents != before->visibleEvents ||
-                        (anyMessage && now.messageEvents != before->messageEvents);
+                found = hasNewEvent(*before, now, anyMessage);
                 return found || clock.realNow() > realLimitNs;
             });
         if (!stopped) return stopped.error();
@@ -157,6 +160,14 @@ base::Result<bool> ClockDriver::step(bool anyMessage) {
     auto found = advance();
     report(true);
     return found;
+}
+
+base::Result<bool> ClockDriver::advanceToEvent(base::Nanoseconds limitNs, bool anyMessage) {
+    const Hold hold(*this);
+    pause();
+    const auto before = settle();
+    if (!before) return before.error();
+    return advanceUntil(limitNs, [&](const clock::Settled& now) { return hasNewEvent(*before, now, anyMessage); });
 }
 
 base::Status ClockDriver::whilePaused(const std::function<base::Status(const Advance&)>& work) {

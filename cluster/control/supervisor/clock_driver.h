@@ -35,6 +35,8 @@ public:
     base::Status setSpeed(double speed);
     // Returns false if the step reached its limit without an event.
     base::Result<bool> step(bool anyMessage);
+    // Like step(), but it ends exactly at the event or at `limitNs`, however long that takes in real time.
+    base::Result<bool> advanceToEvent(base::Nanoseconds limitNs, bool anyMessage);
     // Pauses the clock for the duration of `work`, unless it is paused already.
     base::Status whilePaused(const std::function<base::Status(const Advance&)>& work);
 

@@ -57,8 +57,14 @@ public:
     // start the nodes that are up. Unlike a checkpoint, this leaves no trace in the cluster's history.
     base::Status whileIdle(const std::function<base::Status(const ClusterStatus&, std::vector<Action>)>& read);
 
-    // These let a test continue a run with the inputs of another.
+    // TurnCluster moves the clock itself, and uses these.
     ClockDriver& clockDriver() { return m_clock; }
+    const NodeCalls& nodeCalls() const { return m_calls; }
+    Rewinder& rewinder() { return *m_rewinder; }
+    // A message that is delivered during a pause then takes its link's delay, instead of arriving at once.
+    void keepDelaysOfDeliveries() { m_keepsDelays = true; }
+
+    // This lets a test continue a run with the inputs of another.
     RunDriver& runDriver() { return m_rewinder->driver(); }
 
 private:
@@ -96,6 +102,7 @@ private:
     Settings m_settings;
     const NodeCalls m_calls;
     Members m_members;
+    std::atomic<bool> m_keepsDelays = false;
     BranchTitles m_branchTitles;                             // a Rewinder has its own
     std::unique_ptr<Rewinder> m_rewinder;                    // null unless the cluster is rewindable
     std::unique_ptr<MemberMonitor::Subscription> m_foreign;  // null in a cluster of our own

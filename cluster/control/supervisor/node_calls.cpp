@@ -118,8 +118,8 @@ base::Status NodeCalls::transferLeadership(const std::string& to) const {
          {to}});
 }
 
-base::Result<std::vector<observe::Message>> NodeCalls::held() const {
-    std::vector<observe::Message> out;
+base::Result<std::map<observe::NodeId, client::ControlState>> NodeCalls::states() const {
+    std::map<observe::NodeId, client::ControlState> out;
     for (const NodeEntry& node : listening()) {
         const auto control = controlOf(node);
         if (!control) return control.error();
@@ -127,11 +127,23 @@ base::Result<std::vector<observe::Message>> NodeCalls::held() const {
         if (!state) {
             const auto index = m_table.find(node.spec.name);
             if (!index || m_table.at(*index).starts != node.starts || !m_table.at(*index).servesControl())
-                continue;  // the node has exited, and its held messages are gone
+                continue;  // the node has exited
             return state.error();
         }
-        std::move(state->held.begin(), state->held.end(), std::back_inserter(out));
-        if (m_table.clock()->isPaused()) std::ranges::move(state->delayed, std::back_inserter(out));
+        out[node.spec.id] = std::move(*state);
+    }
+    return out;
+}
+
+base::Result<std::vector<observe::Message>> NodeCalls::held() const {
+    auto all = states();
+    if (!all) return all.error();
+    std::vector<observe::Message> out;
+    for (const NodeEntry& node : m_table.nodes()) {
+        const auto state = all->find(node.spec.id);
+        if (state == all->end()) continue;
+        std::ranges::move(state->second.held, std::back_inserter(out));
+        if (m_table.clock()->isPaused()) std::ranges::move(state->second.delayed, std::back_inserter(out));
     }
     return out;
 }

@@ -10,6 +10,7 @@
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/node_table.h"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -27,6 +28,7 @@ public:
     base::Status setHolds(const std::string& node, const client::HoldSettings& holds) const;
     base::Status releaseHolds(const std::string& node) const;  // "*" means all running nodes
     base::Result<std::vector<observe::Message>> held() const;
+    base::Result<std::map<observe::NodeId, client::ControlState>> states() const;  // of the running nodes
     base::Result<ActionOutcome> resolveHeld(const HeldName& message, HeldAction action) const;
 
     using Control = std::unique_ptr<client::ControlClient>;

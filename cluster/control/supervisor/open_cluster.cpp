@@ -92,7 +92,7 @@ base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, cons
 }
 
 std::optional<base::Error> whyNotRewindable(const ClusterSpec& spec) {
-    if (supportsClock(spec) && !spec.scripted && spec.missingRule.empty()) return std::nullopt;
+    if (supportsClock(spec) && !spec.scripted) return std::nullopt;
     return base::sayError(base::Errc::unimplemented,
                           {RAFTARIUM_TEXT("Control",
                                           "cluster {0} cannot be rewindable, because it has etcd nodes or belongs to a "

@@ -78,6 +78,7 @@ struct LocalCluster::Performer {
         Outcome outcome = on.m_calls.resolveHeld(a.message, a.action);
         if (!outcome || a.message.node.empty() || a.action == HeldAction::drop || !on.clock()->isPaused())
             return outcome;
+        if (on.m_keepsDelays) return outcome;
         // A held message still has its link's delay ahead, which would not pass during the pause.
         (void)on.m_clock.whilePaused([](const ClockDriver::Advance& advance) { return advance(0); });
         (void)on.m_calls.resolveHeld(a.message, HeldAction::deliver);

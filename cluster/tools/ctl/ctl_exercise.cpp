@@ -7,10 +7,12 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/exercise/attempt.h"
 #include "cluster/exercise/exercise_file.h"
+#include "cluster/exercise/puzzle/scripted_games.h"
 #include "cluster/exercise/results.h"
 #include "cluster/exercise/submissions.h"
 #include "cluster/os/atomic_write.h"
 #include "cluster/tools/ctl/ctl_command.h"
+#include "cluster/tools/ctl/ctl_puzzle.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
 #include <absl/strings/ascii.h>
@@ -21,6 +23,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <set>
 #include <tuple>
 
 namespace raftarium::tools {
@@ -33,26 +36,33 @@ struct ExerciseArguments {
     std::string name, student, output, nodeProgram, language = "en", gradescope, metadata, junit, csv;
     std::vector<std::string> files;
     bool hints = false;
-    int times = 1;
+    int times = 1, randomGames = 0;
 
     std::string localize(const base::LocalizedText& words) const { return words.in(language); }
 };
 
 base::Status listExercises(const ExerciseArguments&) {
     std::vector<std::vector<std::string>> rows;
-    for (const yaml::EmbeddedFile& file : exercise::embeddedFiles()) {
-        const auto one = exercise::builtInExercise(file.name);
-        if (!one) return one.error();
-        rows.push_back({one->name, one->title.en, one->title.in(base::kChinese)});
+    for (const Exercise& one : exercise::builtInExercises()) {
+        rows.push_back({one.name, one.title.en, one.title.in(base::kChinese)});
+        if (one.puzzle) rows.back().push_back(absl::StrCat("puzzle ", one.puzzle->number));
     }
     return print(columns(rows));
+}
+
+std::size_t countSolutions(const Exercise& task) {
+    return task.puzzle ? task.puzzle->solutions.size() : task.solutions.size();
+}
+
+std::size_t countMistakes(const Exercise& task) {
+    return task.puzzle ? task.puzzle->mistakes.size() : task.mistakes.size();
 }
 
 base::Status checkExercise(const ExerciseArguments& arguments) {
     const auto one = exercise::findExercise(arguments.name);
     if (!one) return one.error();
-    return print(absl::StrCat(one->name, ": valid; goals: ", one->goals.size(), ", solutions: ", one->solutions.size(),
-                              ", mistakes: ", one->mistakes.size(), "\n"));
+    return print(absl::StrCat(one->name, ": valid; goals: ", one->goals.size(), ", solutions: ", countSolutions(*one),
+                              ", mistakes: ", countMistakes(*one), "\n"));
 }
 
 std::string instructions(const Exercise& task, const control::ClusterSpec& spec, const exercise::Grader& grader,
@@ -81,6 +91,14 @@ std::string instructions(const Exercise& task, const control::ClusterSpec& spec,
         "\n");
 }
 
+base::Result<Grade> attemptPuzzle(const Exercise& task, const exercise::AttemptOptions& options,
+                                  const ExerciseArguments& arguments) {
+    const base::Status played = playPuzzle(
+        task, {options.recording, options.student, options.nodeProgram, arguments.language, arguments.hints});
+    if (!played) return played.error();
+    return exercise::gradeRecording({options.recording, {}}, {&task, {}});
+}
+
 base::Status runExercise(const ExerciseArguments& arguments) {
     const auto task = exercise::findExercise(arguments.name);
     if (!task) return task.error();
@@ -97,20 +115,51 @@ base::Status runExercise(const ExerciseArguments& arguments) {
         (void)print(instructions(*task, spec, grader, arguments));
     };
     options.onReached = [&](const base::LocalizedText& goal) { (void)print("✓ " + arguments.localize(goal) + "\n"); };
-    const auto grade = exercise::attempt(*task, options);
+    const auto grade = task->puzzle ? attemptPuzzle(*task, options, arguments) : exercise::attempt(*task, options);
     if (!grade) return grade.error();
     return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.language),
                               arguments.localize(base::localize(RAFTARIUM_TEXT("Course", "Submit this file: "))),
                               options.recording, "\n"));
 }
 
+base::Result<Grade> playSample(const Exercise& task, bool solves, std::size_t index, exercise::AttemptOptions options) {
+    if (isSignalWaiting()) return base::Error{base::Errc::aborted, "the exercise was interrupted"};
+    if (task.puzzle)
+        return exercise::playScript(task, (solves ? task.puzzle->solutions : task.puzzle->mistakes)[index],
+                                    options.recording, options.nodeProgram);
+    options.script = &(solves ? task.solutions : task.mistakes)[index];
+    options.stopRequested = isSignalWaiting;
+    return exercise::attempt(task, options);
+}
+
+base::Status tryRandomGames(const Exercise& task, std::size_t length, const ExerciseArguments& arguments) {
+    const auto solutions = exercise::playAtRandom(task, {.games = arguments.randomGames,
+                                                         .length = length,
+                                                         .nodeProgram = arguments.nodeProgram,
+                                                         .stopRequested = isSignalWaiting});
+    if (!solutions) return solutions.error();
+    std::string out = absl::StrCat("random  ", solutions->size(), " of ", arguments.randomGames,
+                                   " games solved the puzzle; moves in each game: at most ", length, "\n");
+    std::set<std::string> different;
+    bool isBeaten = false;
+    for (const exercise::Moves& moves : *solutions) {
+        different.insert(absl::StrJoin(moves, "; ", [](std::string* text, const auto& move) { *text += move.line(); }));
+        isBeaten = isBeaten || moves.size() < length;
+    }
+    for (const std::string& moves : different) absl::StrAppend(&out, "  ", moves, "\n");
+    if (auto printed = print(out); !printed || !isBeaten) return printed;
+    return base::Error{base::Errc::aborted, "a random game is shorter than the best solution: add it to \"solutions\""};
+}
+
 base::Status tryExercise(const ExerciseArguments& arguments) {
     const auto task = exercise::findExercise(arguments.name);
     if (!task) return task.error();
-    if (task->solutions.empty()) return usage(task->name + " has no \"solutions\" to try");
+    if (countSolutions(*task) == 0) return usage(task->name + " has no \"solutions\" to try");
+    if (arguments.randomGames > 0 && !task->puzzle)
+        return usage("--random needs a puzzle, but " + task->name + " is not one");
     blockSignals();
     int wrong = 0;
-    const std::size_t solutions = task->solutions.size(), scripts = solutions + task->mistakes.size();
+    const std::size_t solutions = countSolutions(*task), scripts = solutions + countMistakes(*task);
     for (std::size_t turn = 0; turn < scripts * static_cast<std::size_t>(arguments.times); ++turn) {
         const bool solves = turn % scripts < solutions;
         const std::size_t index = turn % scripts - (solves ? 0 : solutions);
@@ -118,9 +167,7 @@ base::Status tryExercise(const ExerciseArguments& arguments) {
         exercise::AttemptOptions options;
         options.recording = exercise::unusedRecordingPath(task->name + "-" + label);
         options.nodeProgram = arguments.nodeProgram;
-        options.script = &(solves ? task->solutions : task->mistakes)[index];
-        options.stopRequested = isSignalWaiting;
-        const auto grade = exercise::attempt(*task, options);
+        const auto grade = playSample(*task, solves, index, options);
         if (!grade) return base::Error{grade.error().code, label + ": " + grade.error().text};
         const bool expected = grade->passed() == solves;
         wrong += expected ? 0 : 1;
@@ -130,6 +177,8 @@ base::Status tryExercise(const ExerciseArguments& arguments) {
         for (const exercise::GoalResult& goal : grade->goals)
             if (!expected && !goal.diagnostics.empty()) (void)print("  Final values: " + goal.diagnostics + "\n");
     }
+    if (wrong == 0 && task->puzzle && arguments.randomGames > 0)
+        return tryRandomGames(*task, task->puzzle->bestSolution().size(), arguments);
     if (wrong == 0) return {};
     return base::Error{base::Errc::aborted, absl::StrCat(wrong, " of the attempts did not get the expected grade")};
 }
@@ -193,7 +242,7 @@ void addExerciseCommands(Commands& commands) {
         commands.onRun(command, [arguments, work] { return work(*arguments); });
         return command;
     };
-    add("list", "Lists the built-in exercises", listExercises);
+    add("list", "Lists the built-in exercises and puzzles", listExercises);
     auto* run = add("run", "Starts a cluster for an exercise and records your attempt", runExercise);
     auto* grade = add("grade", "Grades submissions and exits with status 1 if any submission fails", gradeExercise);
     auto* check = add("check", "Checks an exercise file and reports errors with line numbers", checkExercise);
@@ -217,6 +266,10 @@ void addExerciseCommands(Commands& commands) {
                      "Number of times to run each sample solution, whether correct or incorrect")
         ->check(CLI::Range(1, 1000))
         ->capture_default_str();
+    trying
+        ->add_option("--random", arguments->randomGames,
+                     "Also play this many games of a puzzle with random moves, and count those that solve it")
+        ->check(CLI::Range(1, 100'000));
     grade
         ->add_option("recording", arguments->files, "Recordings to grade, or folders or zip archives that contain them")
         ->required();

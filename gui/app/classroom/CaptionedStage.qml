@@ -60,6 +60,7 @@ Rectangle {
              : root.mode.inLesson ? root.lessons.looks
              : root.panes.looks
         freePlay: root.mode.current === WindowMode.Free
+        moves: root.mode.inPuzzle ? root.mode.puzzle.moves : null
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)
     }

@@ -44,13 +44,16 @@ Item {
     function openExercises() {
         openBrowser(CourseCatalog.Exercise, "")
     }
+    function openPuzzles() {
+        openBrowser(CourseCatalog.Puzzle, exercises?.puzzle.active ? `puzzle/${exercises.puzzle.name}` : "")
+    }
     function openBrowser(kind: int, key: string) {
         browserLoader.active = true
         browser.openAt(kind, key)
     }
     // `kind` is a CourseCatalog.Kind.
     function start(kind: int, name: string, step: int) {
-        if (kind === CourseCatalog.Exercise) {
+        if (kind === CourseCatalog.Exercise || kind === CourseCatalog.Puzzle) {
             exerciseRequested(name)
             return
         }
@@ -124,6 +127,7 @@ Item {
         lessons: browserLoader.active ? Array.from(root.lessons?.catalog.lessons ?? []) : []
         completed: Array.from(root.browserState?.completed ?? [])
                         .concat(Array.from(root.completedExercises, name => `exercise/${name}`))
+                        .concat(Array.from(root.completedExercises, name => `puzzle/${name}`))
     }
     // qmllint disable unqualified
     Loader {
@@ -151,6 +155,10 @@ Item {
             onOpenerRequested: {
                 root.dismissWelcome()
                 root.start(CourseCatalog.Lesson, "opener", 1)
+            }
+            onPuzzleRequested: {
+                root.dismissWelcome()
+                root.exerciseRequested(root.exercises?.puzzle.firstUnsolved() ?? "")
             }
             onLessonsRequested: {
                 root.dismissWelcome()

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonRoom arranges the window for a lesson or for Break Raft. It closes the drawers, shows the view and the
+// LessonRoom arranges the window for a lesson, a puzzle or Break Raft. It closes the drawers, shows the view and the
 // inspector tab that each step asks for, and restores everything afterward.
 import QtQuick
 import Raftarium.App
@@ -18,7 +18,8 @@ Item {
     required property Inspector inspector
 
     // The arrangement also lasts while the lesson is suspended.
-    readonly property bool guided: mode.breakRaft || (lessons !== null && (lessons.active || lessons.suspended))
+    readonly property bool guided: mode.breakRaft || mode.inPuzzle
+                                   || (lessons !== null && (lessons.active || lessons.suspended))
     readonly property bool onCopy: mode.onCopy
     // Heartbeats are drawn only in the steps that introduce them.
     readonly property string newTerm: mode.inLesson ? lessons.stageTerm : ""

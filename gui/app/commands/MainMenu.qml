@@ -25,6 +25,7 @@ PopupMenu {
     signal guidanceAsked(string what)  // as Guidance.show() has it
     signal exportAsked(int kind)
     signal aboutRequested()
+    signal puzzlesRequested()
     signal exerciseRequested(string name)
     signal exerciseFileRequested()
     signal submissionsRequested()
@@ -45,10 +46,12 @@ PopupMenu {
     }
     MenuLine { visible: root.inspecting }
     MenuEntry { text: qsTr("Lessons…"); onTriggered: root.lessonsAsked() }
+    MenuEntry { text: qsTr("Puzzles…"); onTriggered: root.puzzlesRequested() }
     MenuEntry { text: qsTr("Break Raft…"); onTriggered: root.laboratoryAsked() }
     ExerciseMenu {
         title: qsTr("Exercises")
         exercises: root.exercises?.builtIn ?? null
+        listsPuzzles: false
         ticked: Array.from(root.exercises?.completed ?? [])
         onExerciseChosen: name => root.exerciseRequested(name)
 

@@ -147,6 +147,8 @@ QtObject {
             offer(part, qsTr("New five-node cluster"), () => opener.openNew(5), ""),
             {kind: part, title: qsTr("Lessons…"), words: qsTr("course chapters browse learn"),
              run: () => browserRequested(CourseCatalog.Lesson)},
+            {kind: part, title: qsTr("Puzzles…"), words: qsTr("game challenge solve moves"),
+             run: () => browserRequested(CourseCatalog.Puzzle)},
             {kind: part, title: qsTr("Break Raft…"), words: qsTr("laboratory rule schedule bug"),
              run: () => browserRequested(CourseCatalog.Schedule)},
             {kind: part, title: qsTr("Exercises…"), words: qsTr("homework practice assignment"),

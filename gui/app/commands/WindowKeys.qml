@@ -24,6 +24,7 @@ Item {
     required property StepButtons stepButtons
     property SecondCluster second: null
     property bool guided: false    // the arrows go through the lesson
+    property bool inPuzzle: false  // only moves make time pass
     property bool asking: false    // A to D answer its question
     property bool stageShown: true // other workspaces leave only the keys for appearance and help
     signal sheetAsked()
@@ -51,7 +52,7 @@ Item {
         }
     }
 
-    Shortcut { enabled: root.arrows; sequence: "Space"; onActivated: root.stepButtons.togglePlay() }
+    Shortcut { enabled: root.arrows && !root.inPuzzle; sequence: "Space"; onActivated: root.stepButtons.togglePlay() }
     Shortcut { enabled: root.arrows && !root.guided; sequence: "Left"; onActivated: root.stepButtons.goBack() }
     Shortcut { enabled: root.arrows && !root.guided; sequence: "Right"; onActivated: root.stepButtons.goOn() }
     Shortcut { enabled: root.letters; sequence: "S"; onActivated: root.stepButtons.repeat() }
@@ -60,7 +61,7 @@ Item {
     Shortcut { enabled: root.letters; sequence: "["; onActivated: root.session.time.scaleSpeed(0.5) }
     Shortcut { enabled: root.letters; sequence: "]"; onActivated: root.session.time.scaleSpeed(2) }
     Shortcut { enabled: root.letters; sequence: "L"; onActivated: root.session.player.follow() }
-    Shortcut { enabled: root.letters; sequence: "M"; onActivated: root.timeline.mark() }
+    Shortcut { enabled: root.letters && !root.inPuzzle; sequence: "M"; onActivated: root.timeline.mark() }
     Shortcut { enabled: root.letters; sequence: "W"; onActivated: root.session.selection.any ? root.session.why.askSelection() : root.session.why.askNode(root.session.roster.selected) }
 
     Shortcut { enabled: root.acting && root.session.roster.marked.length > 0; sequence: "K"; onActivated: root.session.actions.node(Actions.Kill, root.session.roster.selected) }

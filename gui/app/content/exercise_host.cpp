@@ -14,6 +14,7 @@ namespace raftarium::gui {
 
 ExerciseHost::ExerciseHost(Session& session, WindowContent& content, std::unique_ptr<QSettings> store)
     : m_session(session), m_content(content), m_runner(std::move(store)) {
+    m_runner.puzzle()->showIn(session);
     connect(&m_runner, &ExerciseRunner::preparing, this, [this](const QString& title) {
         m_grades.dropReplay();
         takeWindow(title);
@@ -21,7 +22,7 @@ ExerciseHost::ExerciseHost(Session& session, WindowContent& content, std::unique
     connect(&m_runner, &ExerciseRunner::clusterReady, this, &ExerciseHost::showCluster);
     connect(&m_runner, &ExerciseRunner::clusterEnded, this, &ExerciseHost::showEndOfAttempt);
     connect(&m_runner, &ExerciseRunner::left, this, [this] {
-        if (m_runner.active() || m_session.phase() == Session::Empty) m_content.returnHome();
+        if (hasStudent() || m_session.phase() == Session::Empty) m_content.returnHome();
     });
     connect(&m_runner, &ExerciseRunner::attemptKept, this, [this](const QString& recording) {
         m_session.actions()->say(QCoreApplication::translate("Exercises", "Your attempt was kept in this file:"),
@@ -34,8 +35,7 @@ ExerciseHost::ExerciseHost(Session& session, WindowContent& content, std::unique
                 m_runner.drop();
             });
     connect(&m_grades, &GradeBook::closed, this, [this] {
-        if (!m_runner.active() &&
-            (m_content.kind() == WindowContent::Kind::exercise || m_session.phase() == Session::Empty))
+        if (!hasStudent() && (m_content.kind() == WindowContent::Kind::exercise || m_session.phase() == Session::Empty))
             m_content.returnHome();
     });
     connect(&session, &Session::recordingRead, this, [this] {

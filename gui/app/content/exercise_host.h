@@ -26,6 +26,7 @@ public:
     void retranslate();
 
 private:
+    bool hasStudent() { return m_runner.active() || m_runner.puzzle()->active(); }
     void takeWindow(const QString& title);
     void showCluster(const QString& cluster);
     base::Status showRecording(const QString& title, const QString& file, observe::TimeNs atNs);

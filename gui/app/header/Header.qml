@@ -5,6 +5,7 @@
 // window omits the less important values. A lesson shows its title instead, and each value once the lesson names it.
 import QtQuick
 import Raftarium.App
+import Raftarium.Exercises
 import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
@@ -81,7 +82,7 @@ Item {
         }
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.room > (root.mode.guided ? 1000 : root.etcdVersion.length > 0 ? 1450 : 1150)
+            visible: root.room > (root.mode.titled ? 1000 : root.etcdVersion.length > 0 ? 1450 : 1150)
             text: "Raftarium"
             isData: true
             rightPadding: Theme.gap
@@ -92,7 +93,7 @@ Item {
         WorkspaceSwitch {
             objectName: "workspaceSwitch"
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.mode.guided
+            visible: !root.mode.titled
             current: root.workspace
             postMortem: root.hasPostMortem
             compact: root.room < 1000
@@ -111,7 +112,7 @@ Item {
         readonly property real namePadding: 2 * Theme.gapLarge + 1.2 * Theme.bodySize  // around the name
         x: names.width + 1.5 * Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.mode.guided
+        visible: !root.mode.titled
         spacing: Theme.gap
 
         // The version is more important than the description, but less important than the name.
@@ -196,13 +197,13 @@ Item {
     }
     Loader {
         id: guide
-        active: root.mode.guided
+        active: root.mode.titled
         anchors.left: names.right
         anchors.leftMargin: Theme.gapLarge
         anchors.right: values.left
         anchors.rightMargin: Theme.gapLarge
         anchors.verticalCenter: parent.verticalCenter
-        sourceComponent: root.mode.breakRaft ? laboratoryHeader : lessonHeader
+        sourceComponent: root.mode.breakRaft ? laboratoryHeader : root.mode.inPuzzle ? puzzleHeader : lessonHeader
 
         // qmllint disable unqualified
         Component {
@@ -218,6 +219,10 @@ Item {
                 laboratory: root.laboratory
                 session: root.session
             }
+        }
+        Component {
+            id: puzzleHeader
+            PuzzleHeader { puzzle: root.mode.puzzle }
         }
         // qmllint enable unqualified
     }
@@ -236,7 +241,7 @@ Item {
         objectName: "statusPill"
         x: buttons.x - width - Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.mode.guided
+        visible: !root.mode.titled
                  && (root.offline || root.session.phase === Session.Live || root.session.phase === Session.Replay)
         session: root.session
         caption: root.caption
@@ -258,7 +263,7 @@ Item {
                      || (root.mode.inLesson ? root.named.includes("checks")
                                             : dataIsWrong || root.stageShown && !root.empty)
             session: root.session
-            maxTextWidth: ((root.room > 1150 || !root.stageShown) && !root.mode.guided ? 14 : 3) * Theme.bodySize
+            maxTextWidth: ((root.room > 1150 || !root.stageShown) && !root.mode.titled ? 14 : 3) * Theme.bodySize
             onSaveAsked: root.saveAsked()
         }
         PushButton {
@@ -284,8 +289,8 @@ Item {
         PushButton {
             objectName: "faultsButton"
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.stageShown && root.session.phase !== Session.Replay
-            small: root.room < 1150 || root.mode.guided
+            visible: root.stageShown && root.session.phase !== Session.Replay && !root.mode.inPuzzle
+            small: root.room < 1150 || root.mode.titled
             letters: Theme.bodySize
             checked: root.controlsShown && !root.inspecting
             text: qsTr("Faults")
@@ -296,7 +301,7 @@ Item {
             objectName: "inspectButton"
             anchors.verticalCenter: parent.verticalCenter
             visible: root.stageShown
-            small: root.room < 1150 || root.mode.guided
+            small: root.room < 1150 || root.mode.titled
             letters: Theme.bodySize
             checked: root.inspectorShown
             text: qsTr("Inspect")
@@ -304,18 +309,20 @@ Item {
             onClicked: root.inspectorAsked()
         }
         IconButton {
-            visible: !root.mode.inLesson  // a lesson's values need the room, and the menu has this too
+            visible: !root.mode.inLesson && !root.mode.inPuzzle  // a lesson's values need the room, and the menu has this too
             text: "?"
             hint: qsTr("Keyboard shortcuts (?)")
             onClicked: root.sheetAsked()
         }
         IconButton {
             objectName: "lessonLeave"
-            visible: root.mode.guided
+            visible: root.mode.titled
             text: "✕"
             hint: root.mode.breakRaft ? qsTr("Leave Break Raft and return to your cluster")
-                                      : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
-            onClicked: root.mode.breakRaft ? root.laboratory.leave() : root.lessons.leave()
+                : root.mode.inPuzzle ? qsTr("Leave the puzzle and return to your cluster")
+                : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
+            onClicked: root.mode.breakRaft ? root.laboratory.leave()
+                     : root.mode.inPuzzle ? root.mode.puzzle.leave() : root.lessons.leave()
         }
     }
 }

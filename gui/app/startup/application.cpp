@@ -176,6 +176,7 @@ void Application::preparePicture() {
     m_laboratory.setHurried(true);
     connect(&m_exercises.runner(), &ExerciseRunner::failed, picture, fail);
     connect(&m_exercises.runner(), &ExerciseRunner::clusterEnded, picture, &PictureRun::begin);
+    connect(m_exercises.runner().puzzle(), &PuzzlePlayer::opened, picture, &PictureRun::begin);
     connect(&m_exercises.grades(), &GradeBook::graded, picture, &PictureRun::begin);
 }
 

@@ -93,9 +93,10 @@ constexpr KnownOption kOptions[] = {
                        "or file (see raftariumctl schedule list)."),
      "schedule"},
     {"exercise",
-     QT_TRANSLATE_NOOP("Options",
-                       "Start the exercise with this name, or load an exercise from a file. With --submissions, grade "
-                       "against this exercise."),
+     QT_TRANSLATE_NOOP(
+         "Options",
+         "Start the exercise or puzzle with this name, or load one from a file. With --submissions, grade "
+         "against this exercise."),
      "exercise"},
     {"student", QT_TRANSLATE_NOOP("Options", "Your name, student ID or email address, for exercise submissions."),
      "name"},

@@ -6,6 +6,7 @@
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.App
+import Raftarium.Exercises
 import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
@@ -170,8 +171,9 @@ Item {
         x: parts.x
         y: root.height - root.bottomMargin - height
         width: root.spread ? parts.width : stageSide.width
-        height: root.mode.breakRaft ? 0 : root.mode.sheet ? 80 * Theme.u : implicitHeight
-        visible: !root.mode.sheet && !root.mode.breakRaft && !root.preparing
+        height: root.mode.breakRaft ? 0 : root.mode.sheet ? 80 * Theme.u
+              : root.mode.inPuzzle ? Theme.controlHeight + 3 * Theme.gap : implicitHeight
+        visible: !root.mode.sheet && !root.mode.breakRaft && !root.mode.inPuzzle && !root.preparing
         thin: !root.panes.lanesShown || root.panes.stageAlone || root.spread
         room: root.height * 0.3
         hits: root.pictures.hits
@@ -224,6 +226,11 @@ Item {
             lessons: root.lessons
             stepButtons: stepControls
         }
+    }
+    Loader {
+        active: root.mode.inPuzzle
+        anchors.fill: timelineBar
+        sourceComponent: PlayedMoves { puzzle: root.mode.puzzle }
     }
     Component {
         id: feed

@@ -31,7 +31,9 @@ Item {
     property alias looks: ring.looks
     property alias teaching: ring.teaching
     property bool offersActions: false
-    readonly property bool hasBar: offersActions && session.controllable
+    property MoveSource moves: null  // only in a puzzle
+    readonly property bool hasBar: offersActions && (session.controllable || moves !== null)
+    readonly property real barWidth: moves ? moveBar.width : bar.width
     readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
     property bool freePlay: false  // neither a lesson nor an exercise is open
     property bool hasActed: false  // on this cluster
@@ -41,6 +43,10 @@ Item {
 
     function closeFolds() {
         pane.closeFolds()
+    }
+    function usePartitionTool(on: bool) {
+        partitionTool = on
+        current = ViewList.indexOf("ring")
     }
 
     Connections {
@@ -61,10 +67,12 @@ Item {
         corner: root.corner
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
-        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height) : Qt.size(0, 0)
+        barSize: root.hasBar ? Qt.size(root.bare ? 0 : root.barWidth + Theme.gapLarge, bar.height) : Qt.size(0, 0)
         showsLegend: !pastHint.visible
-        showsHint: root.freePlay && bar.visible && !root.hasActed && !pastHint.visible
-                   && root.session.summary.revision <= 1
+        moves: root.moves
+        showsHint: root.moves ? root.moves.hint.length > 0 && !root.bare
+                              : root.freePlay && bar.visible && !root.hasActed && !pastHint.visible
+                                && root.session.summary.revision <= 1
     }
     // qmllint disable unqualified
     SmoothRectangle {
@@ -111,7 +119,7 @@ Item {
     ActionBar {
         id: bar
         objectName: "actionBar"
-        visible: root.hasBar && !root.bare
+        visible: root.hasBar && !root.bare && !root.moves
         x: Theme.gapLarge
         y: root.height - height - Theme.gap
         session: root.session
@@ -120,10 +128,16 @@ Item {
         wide: root.width >= 1000 * Theme.u
         freePlay: root.freePlay
         partitioning: root.partitionTool
-        onPartitioningRequested: on => {
-            root.partitionTool = on
-            root.current = ViewList.indexOf("ring")
-        }
+        onPartitioningRequested: on => root.usePartitionTool(on)
+    }
+    MoveBar {
+        id: moveBar
+        visible: root.moves !== null && !root.bare
+        x: bar.x
+        y: root.height - height - Theme.gap
+        moves: root.moves
+        partitioning: root.partitionTool
+        onPartitioningRequested: on => root.usePartitionTool(on)
     }
     TextLabel {
         id: pastHint

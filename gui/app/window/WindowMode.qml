@@ -4,6 +4,7 @@
 // WindowMode says what the main window is being used for. Exactly one mode applies at a time.
 import QtQuick
 import Raftarium.App
+import Raftarium.Exercises
 import Raftarium.Laboratory
 import Raftarium.Lessons
 
@@ -15,11 +16,13 @@ QtObject {
         Lesson,
         Sheet,      // a lesson that shows only its caption, the stage and the step buttons
         BreakRaft,
-        Exercise    // like Free, with a task panel
+        Exercise,   // like Free, with a task panel
+        Puzzle
     }
 
     property LessonPlayer lessons: null
     property Laboratory laboratory: null
+    property PuzzlePlayer puzzle: null
     property bool exerciseActive: false
 
     readonly property int current: {
@@ -27,6 +30,8 @@ QtObject {
             return WindowMode.BreakRaft
         if (lessons?.active)
             return lessons.sheet ? WindowMode.Sheet : WindowMode.Lesson
+        if (puzzle?.active)
+            return WindowMode.Puzzle
         return exerciseActive ? WindowMode.Exercise : WindowMode.Free
     }
     readonly property bool inLesson: current === WindowMode.Lesson || current === WindowMode.Sheet
@@ -36,4 +41,7 @@ QtObject {
     readonly property bool breakRaft: current === WindowMode.BreakRaft
     // In these modes a script decides what is shown, and the arrow keys step through it.
     readonly property bool guided: inLesson || current === WindowMode.BreakRaft
+    readonly property bool inPuzzle: current === WindowMode.Puzzle
+    // The header shows a title, and the user cannot leave for another workspace.
+    readonly property bool titled: guided || inPuzzle
 }

@@ -226,14 +226,18 @@ void Session::startReplay(const QString& name, std::vector<observe::Event> event
     reset();
     m_marks.open(marks);
     enter(Replay, name, {});
-    take(std::move(events));
-    m_feed.release(observe::FeedWriter::kEver, m_history->live());
-    m_player.open(Player::Source::recording, m_history.get(), m_beginNs);
-    m_player.advance(0, m_beginNs, m_edgeNs);
+    m_player.open(Player::Source::recording, m_history.get(), 0);
+    extendReplay(std::move(events));
     m_player.seek(m_beginNs);
     m_player.togglePlay();
-    m_invariants.refresh(false);
     emit phaseChanged();
+}
+
+void Session::extendReplay(std::vector<observe::Event> events) {
+    take(std::move(events));
+    m_feed.release(observe::FeedWriter::kEver, m_history->live());
+    m_player.advance(0, m_beginNs, m_edgeNs);
+    m_invariants.refresh(false);
 }
 
 void Session::startReplay(const QString& name, std::unique_ptr<observe::TraceReader> recording) {

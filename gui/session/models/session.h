@@ -101,6 +101,8 @@ public:
     // The live cluster was rewound, and these are its events up to the new present.
     void restartLive(std::vector<observe::Event> events, const control::Past& past);
     void startReplay(const QString& name, std::vector<observe::Event> events, const Marks::Recorded& marks = {});
+    // Adds later events to a replay that was started with a list of events. The playhead stays where it is.
+    void extendReplay(std::vector<observe::Event> events);
     // Plays from its beginning while the rest is read; recordingRead() follows.
     void startReplay(const QString& name, std::unique_ptr<observe::TraceReader> recording);
     // Replaces what was open with files on disk. OfflineSource::open() says which paths it accepts.

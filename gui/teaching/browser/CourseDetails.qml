@@ -149,6 +149,7 @@ Card {
             primary: root.resumeStep === 0
             text: root.item.kind === CourseCatalog.Schedule ? qsTr("Start experiment")
                 : root.item.kind === CourseCatalog.Exercise ? qsTr("Start exercise")
+                : root.item.kind === CourseCatalog.Puzzle ? qsTr("Start puzzle")
                 : primary ? qsTr("Start lesson") : qsTr("Restart lesson")
             onClicked: root.startRequested(1)
         }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// WelcomeScreen is shown on the first start. It says what Raftarium is, and offers the opener, the lesson browser, a
-// cluster to explore, and the user's own etcd files or cluster.
+// WelcomeScreen is shown on the first start. It says what Raftarium is, and offers the opener, a puzzle, the lesson
+// browser, a cluster to explore, and the user's own etcd files or cluster.
 import QtQuick
 import Raftarium.Browser
 import Raftarium.Theme
@@ -12,6 +12,7 @@ FullWindowPage {
 
     readonly property var languages: ["en", "zh_CN"]
     signal openerRequested()
+    signal puzzleRequested()
     signal lessonsRequested()
     signal clusterRequested()
     signal tourRequested()
@@ -30,7 +31,7 @@ FullWindowPage {
 
         Column {
             anchors.centerIn: parent
-            width: Math.min(parent.width, Math.max(62 * Theme.bodySize, 0.6 * parent.width))
+            width: Math.min(parent.width, Math.max(76 * Theme.bodySize, 0.7 * parent.width))
             spacing: Math.round(Math.min(2.5 * Theme.gapLarge, content.height / 28))
 
             Column {
@@ -54,9 +55,9 @@ FullWindowPage {
             Row {
                 id: choices
 
-                readonly property real choiceWidth: Math.floor((width - 2 * spacing) / 3)
-                readonly property real choiceHeight: Math.max(opener.implicitHeight, lessons.implicitHeight,
-                                                              explore.implicitHeight)
+                readonly property real choiceWidth: Math.floor((width - 3 * spacing) / 4)
+                readonly property real choiceHeight: Math.max(opener.implicitHeight, puzzle.implicitHeight,
+                                                              lessons.implicitHeight, explore.implicitHeight)
 
                 width: parent.width
                 spacing: Theme.gapLarge
@@ -70,8 +71,19 @@ FullWindowPage {
                     thumbnail: "lesson/opener"
                     text: qsTr("Raft in two minutes")
                     description: qsTr("New here? Start with this short demo.")
-                    KeyNavigation.right: lessons
+                    KeyNavigation.right: puzzle
                     onClicked: root.openerRequested()
+                }
+                WelcomeChoice {
+                    id: puzzle
+                    objectName: "welcomePuzzle"
+                    width: choices.choiceWidth
+                    height: choices.choiceHeight
+                    thumbnail: "puzzle/two-crowns"
+                    text: qsTr("Solve a puzzle")
+                    description: qsTr("Break a real cluster, one move at a time.")
+                    KeyNavigation.right: lessons
+                    onClicked: root.puzzleRequested()
                 }
                 WelcomeChoice {
                     id: lessons

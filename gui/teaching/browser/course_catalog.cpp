@@ -14,7 +14,8 @@ namespace raftarium::gui {
 namespace {
 
 static_assert(CourseCatalog::Schedule == static_cast<int>(course::ItemKind::schedule) &&
-              CourseCatalog::Exercise == static_cast<int>(course::ItemKind::exercise));
+              CourseCatalog::Exercise == static_cast<int>(course::ItemKind::exercise) &&
+              CourseCatalog::Puzzle == static_cast<int>(course::ItemKind::puzzle));
 
 std::vector<course::Match> searchCourse(const QString& query) {
     static const course::SearchIndex index(course::builtInCourse());
@@ -85,6 +86,7 @@ CourseItem CourseCatalog::toRow(const course::Item& item) const {
     row.name = QString::fromStdString(item.name);
     row.tag = row.kind == Schedule   ? tr("Break Raft")
               : row.kind == Exercise ? tr("Exercise")
+              : row.kind == Puzzle   ? tr("Puzzle %1").arg(QString::fromStdString(item.label))
               : item.label.empty()   ? tr("Lesson")
                                      : tr("Lesson %1").arg(QString::fromStdString(item.label));
     row.title = localized(item.title);
@@ -92,6 +94,8 @@ CourseItem CourseCatalog::toRow(const course::Item& item) const {
     row.about = localized(item.about.empty() ? item.summary : item.about);
     if (item.minutes > 0)
         row.duration = tr("%1 min").arg(item.minutes);
+    else if (row.kind == Puzzle)
+        row.duration = tr("%n move(s)", nullptr, item.steps);
     else if (item.steps > 0)
         row.duration = tr("%n step(s)", nullptr, item.steps);
     row.questions = item.questions;

@@ -27,7 +27,7 @@ class CourseCatalog : public QObject {
     Q_PROPERTY(QStringList keys READ keys CONSTANT)                         // in the order of the course
 
 public:
-    enum Kind { Lesson, Schedule, Exercise };
+    enum Kind { Lesson, Schedule, Exercise, Puzzle };
     Q_ENUM(Kind)
 
     using QObject::QObject;

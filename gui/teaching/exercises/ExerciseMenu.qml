@@ -13,6 +13,7 @@ PopupMenu {
     id: root
 
     property Rows exercises: null
+    property bool listsPuzzles: true
     property var ticked: []  // exercise names
     signal exerciseChosen(string name)
 
@@ -23,7 +24,8 @@ PopupMenu {
 
             required property exerciseChoice row
 
-            implicitWidth: titleMetrics.width + 5 * Theme.gap  // leaves room for the check mark
+            offered: root.listsPuzzles || !row.isPuzzle
+            implicitWidth: !offered ? 0 : titleMetrics.width + 5 * Theme.gap  // leaves room for the check mark
             text: row.title
             isData: true
             ticked: root.ticked.includes(row.name)

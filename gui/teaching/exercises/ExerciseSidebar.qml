@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// ExerciseSidebar sits to the left of every workspace. It shows the student's task, or the submission that a teacher
-// is replaying. If the window is too narrow for both, the task panel folds up, and covers the workspace when unfolded.
+// ExerciseSidebar sits to the left of every workspace. It shows the student's task or puzzle, or the submission that a
+// teacher is replaying. In a narrow window, the task panel folds up, and covers the workspace when unfolded.
 import QtQuick
 import Raftarium.Exercises
 import Raftarium.Theme
@@ -16,15 +16,17 @@ Item {
     property real workspaceWidthMin  // what the rest of the window needs
 
     readonly property bool taskShown: runner?.active ?? false
-    readonly property bool submissionShown: !taskShown && grades?.view === GradeBook.Replay
+    readonly property bool puzzleShown: runner?.puzzle.active ?? false
+    readonly property bool submissionShown: !taskShown && !puzzleShown && grades?.view === GradeBook.Replay
     readonly property bool folded: (task.item as TaskPanel)?.folded ?? false
     readonly property real foldedWidth: Math.round(48 * Theme.u)
     readonly property real fullWidth: Math.round(Math.max(280 * Theme.u, Math.min(0.26 * windowWidth, 440 * Theme.u)))
     readonly property bool cramped: taskShown && windowWidth - fullWidth < workspaceWidthMin
     // The width that the rest of the window gives up.
     readonly property real reservedWidth: visible ? (cramped ? foldedWidth : width) + Theme.gap : 0
+    signal lessonRequested(string name)
 
-    visible: taskShown || submissionShown
+    visible: taskShown || puzzleShown || submissionShown
     width: folded ? foldedWidth : fullWidth
     onCrampedChanged: (task.item as TaskPanel)?.setFolded(cramped)
 
@@ -45,6 +47,14 @@ Item {
         sourceComponent: TaskPanel {
             runner: root.runner
             border.color: root.cramped && !folded ? Theme.color.accent : Theme.color.line
+        }
+    }
+    Loader {
+        anchors.fill: parent
+        active: root.puzzleShown
+        sourceComponent: PuzzlePanel {
+            runner: root.runner
+            onLessonRequested: name => root.lessonRequested(name)
         }
     }
     Loader {

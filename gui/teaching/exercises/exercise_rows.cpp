@@ -22,15 +22,9 @@ std::vector<GoalRow> goalRows(const std::vector<exercise::GoalResult>& goals) {
 }
 
 std::vector<ExerciseChoice> builtInExerciseChoices() {
-    static const auto titles = [] {
-        std::vector<std::pair<std::string, base::LocalizedText>> all;
-        for (const auto& file : exercise::embeddedFiles())
-            if (const auto one = exercise::builtInExercise(file.name)) all.emplace_back(one->name, one->title);
-        return all;
-    }();
     std::vector<ExerciseChoice> choices;
-    choices.reserve(titles.size());
-    for (const auto& [name, title] : titles) choices.push_back({QString::fromStdString(name), localized(title)});
+    for (const exercise::Exercise& one : exercise::builtInExercises())
+        choices.push_back({QString::fromStdString(one.name), localized(one.title), one.puzzle.has_value()});
     return choices;
 }
 

@@ -40,9 +40,11 @@ struct ExerciseChoice {
     QML_VALUE_TYPE(exerciseChoice)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
     Q_PROPERTY(QString title MEMBER title CONSTANT)
+    Q_PROPERTY(bool isPuzzle MEMBER isPuzzle CONSTANT)
 
 public:
     QString name, title;
+    bool isPuzzle = false;
     friend bool operator==(const ExerciseChoice&, const ExerciseChoice&) = default;
 };
 

@@ -14,6 +14,7 @@ MouseArea {  // a click on the card is not a click on the stage
     id: root
 
     required property StageItem scene
+    property MoveSource moves: null  // in a puzzle, the buttons are its moves on the message's link
 
     x: scene.cardRect.x
     y: scene.cardRect.y
@@ -30,7 +31,7 @@ MouseArea {  // a click on the card is not a click on the stage
         spacing: Theme.gap * 0.75
 
         Repeater {
-            model: root.scene.cardIsEntry ? [] : [
+            model: root.scene.cardIsEntry || root.moves ? [] : [
                 {how: "deliver", text: qsTr("Deliver")},
                 {how: "drop", text: qsTr("Drop")},
                 {how: "duplicate", text: qsTr("Duplicate")}
@@ -43,6 +44,19 @@ MouseArea {  // a click on the card is not a click on the stage
                 text: modelData.text
                 primary: modelData.how === "deliver"
                 onClicked: root.scene.resolve(modelData.how)
+            }
+        }
+        Repeater {
+            model: Array.from(root.moves?.all ?? []).filter(move => `${move.sender} ${move.node}` === root.scene.heldLink)
+
+            PushButton {
+                required property var modelData
+
+                width: 1.5 * row.third + row.spacing / 2
+                text: qsTr("%1 (%2)").arg(modelData.label).arg(modelData.detail)
+                isData: true
+                primary: modelData.verb === "deliver"
+                onClicked: root.moves.chosen(modelData.line)
             }
         }
         Repeater {

@@ -14,6 +14,7 @@ SmoothRectangle {
     id: root
 
     required property Session session
+    property MoveSource moves: null  // only in a puzzle
     property bool partitionTool: false
     property bool bare: false  // without switches, for pictures to keep
     property size corner: Qt.size(0, Theme.gapLarge + Theme.controlHeight + Theme.gapSmall)  // of the view switch
@@ -40,6 +41,11 @@ SmoothRectangle {
     }
     function openNodeMenu(name: string) {
         const row = stage.statusOf(name), links = stage.linksOf(name)
+        if (moves) {
+            moveMenu.node = name
+            moveMenu.heading = qsTr("%1 · %2").arg(name).arg(row.line ?? "")
+            return openAtNode(moveMenu, name)
+        }
         nodeMenu.node = ""  // so that its entries are checked again
         nodeMenu.process = row.process ?? NodeProcess.Running
         nodeMenu.role = row.role ?? ""
@@ -49,8 +55,17 @@ SmoothRectangle {
         nodeMenu.hasLinkFaults = stage.can(name, StageItem.LinkFaults)
         nodeMenu.hasDiskFaults = stage.can(name, StageItem.DiskFaults)
         nodeMenu.node = name
-        const place = stage.menuPosition(name, Qt.size(nodeMenu.implicitWidth, nodeMenu.offeredHeight()))
-        nodeMenu.popup(stage, place.x, place.y)
+        openAtNode(nodeMenu, name)
+    }
+    function openAtNode(menu: PopupMenu, name: string) {
+        const place = stage.menuPosition(name, Qt.size(menu.implicitWidth, menu.offeredHeight()))
+        menu.popup(stage, place.x, place.y)
+    }
+    function heal() {
+        if (moves)
+            moves.chosen("heal")
+        else
+            session.actions.healAll()
     }
 
     StageItem {
@@ -58,6 +73,7 @@ SmoothRectangle {
         anchors.fill: parent
         session: root.session
         bare: root.bare
+        inPuzzle: root.moves !== null
         looks: root.teaching ? root.looks | Look.Lesson : root.looks
         corner: root.sheet ? Qt.size(0, 0)
               : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize),
@@ -99,18 +115,22 @@ SmoothRectangle {
             anchors.fill: parent
             scene: stage
             session: root.session
+            moves: root.moves
             partitionTool: root.partitionTool
+            onHealRequested: root.heal()
             onPartitionDone: root.partitionTool = false
             onNodeClicked: name => root.openNodeMenu(name)
             onClientClicked: (name, at) => clientEditor.edit(name, at)
             onLinkClicked: (from, to, x, y) => {
+                if (root.moves)
+                    return
                 linkMenu.from = from
                 linkMenu.to = to
                 root.openBeside(linkMenu, x, y, Theme.gapLarge)
             }
             onWallClicked: (x, y) => root.openBeside(wallMenu, x, y, Theme.gapLarge)
         }
-        CardButtons { scene: stage }
+        CardButtons { scene: stage; moves: root.moves }
     }
 
     TextLabel {
@@ -152,7 +172,7 @@ SmoothRectangle {
         objectName: "stageHint"
         anchors.fill: legend
         visible: root.showsHint && implicitWidth <= width
-        text: qsTr("Click a node, a link or a message to act on it.")
+        text: root.moves?.hint ?? qsTr("Click a node, a link or a message to act on it.")
         color: Theme.color.accent
         horizontalAlignment: Text.AlignRight
     }
@@ -170,7 +190,7 @@ SmoothRectangle {
     }
     PushButton {
         id: slow
-        visible: stage.slowMotion > 0 && root.showsLegend && !root.bare && !root.sheet && x > legend.x
+        visible: stage.slowMotion > 0 && !root.moves && root.showsLegend && !root.bare && !root.sheet && x > legend.x
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: legend.verticalCenter }
         height: legend.implicitHeight + Theme.gapSmall
         text: qsTr("Watch in slow motion")
@@ -179,11 +199,12 @@ SmoothRectangle {
     }
 
     NodeMenu { id: nodeMenu; inLesson: root.teaching; session: root.session; onWipeAsked: node => root.wipeAsked(node); onRemoveAsked: node => root.removeAsked(node) }
+    MoveMenu { id: moveMenu; objectName: "moveMenu"; moves: root.moves }
     ClientEditor { id: clientEditor; session: root.session }
     LinkMenu { id: linkMenu; session: root.session }
     PopupMenu {
         id: wallMenu
         heading: qsTr("Partition")
-        MenuEntry { text: qsTr("Heal"); onTriggered: root.session.actions.healAll() }
+        MenuEntry { text: qsTr("Heal"); onTriggered: root.heal() }
     }
 }

@@ -12,7 +12,9 @@ MouseArea {
 
     required property StageItem scene
     required property Session session
+    property MoveSource moves: null  // only in a puzzle
     property bool partitionTool: false
+    signal healRequested()
     signal partitionDone()
     signal nodeClicked(string name)
     signal clientClicked(string name, point at)
@@ -41,6 +43,8 @@ MouseArea {
     onPressed: mouse => {
         forceActiveFocus()  // keys are for the stage now, not for a text field
         pressedOn = scene.at(mouse.x, mouse.y)
+        if (pressedOn.kind !== "message" && pressedOn.kind !== "cell")
+            moves?.presentRequested()
         pressedAt = Qt.point(mouse.x, mouse.y)
         told = ""
         drawing = false
@@ -50,7 +54,7 @@ MouseArea {
         if (!pressed) {
             scene.hover(mouse.x, mouse.y)
             const under = scene.at(mouse.x, mouse.y)
-            hoveredKind = under.kind ?? ""
+            hoveredKind = moves && (under.kind === "link" || under.kind === "client") ? "" : under.kind ?? ""
             told = under.text ?? ""
             return
         }
@@ -64,7 +68,7 @@ MouseArea {
         }
         if (pullingWall || !far && !drawing)
             return
-        if (!drawing && !scene.canPartition())
+        if (!drawing && !(moves?.canPartition ?? scene.canPartition()))
             return
         if (!drawing && (partitionTool || pressedOn.kind === undefined || pressedOn.kind === "link")) {
             drawing = true
@@ -84,14 +88,16 @@ MouseArea {
         } else if (pullingWall) {
             pullingWall = false
             if (Math.hypot(mouse.x - pressedAt.x, mouse.y - pressedAt.y) > 40)
-                session.actions.healAll()
+                healRequested()
             else
                 wallClicked(mouse.x, mouse.y)
         } else if (drawing) {
             drawing = false
             partitionDone()
             const groups = scene.endStroke()
-            if (groups.length > 1)
+            if (groups.length > 1 && moves)
+                moves.chosen("partition " + Array.from(groups, group => Array.from(group).join(",")).join(" "))
+            else if (groups.length > 1)
                 session.actions.partition(groups)
             else
                 session.actions.say(qsTr("All nodes are on the same side of that line. Draw the line between nodes."), "", false)

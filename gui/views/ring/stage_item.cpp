@@ -131,7 +131,9 @@ void StageItem::frame() {
     m_style.minBoardWidth = isGuided ? 0 : kMinBoardWidth * input.unit;
     const bool wasDivided = divided();
     m_scene.frame().canAct = session()->controllable() && !m_bare;
-    m_style.buttonHeight = m_scene.frame().canAct ? Theme::instance()->controlHeight() : 0;
+    const bool offersMoves =
+        m_inPuzzle && !m_bare && std::holds_alternative<observe::MessageKey>(session()->selection()->subject());
+    m_style.buttonHeight = m_scene.frame().canAct || offersMoves ? Theme::instance()->controlHeight() : 0;
     m_style.isPaused = session()->time()->showsPausedCluster() || session()->rewind()->continuesFromHere();
     m_scene.frame().clusterPaused = session()->time()->showsPausedCluster();
     if (m_scene.frame().clusterPaused || (!isGuided && session()->player()->showsStoppedClock()))
@@ -159,7 +161,12 @@ void StageItem::updateControlPlaces() {
     const bool hasMoved = std::exchange(m_cardRect, current.selectionCard) != current.selectionCard;
     const bool isEntry = m_scene.selection() && !m_scene.selection()->flight;
     const bool isOtherKind = std::exchange(m_cardIsEntry, isEntry) != isEntry;
-    if (std::exchange(m_cardFooter, footer) != footer || hasMoved || isOtherKind) emit cardChanged();
+    QString link;
+    if (const auto& shown = m_scene.selection(); shown && shown->flight && shown->flight->held)
+        link = session()->roster()->nameOf(shown->flight->message.from) + u' ' +
+               session()->roster()->nameOf(shown->flight->message.to);
+    const bool isOtherLink = std::exchange(m_heldLink, link) != link;
+    if (std::exchange(m_cardFooter, footer) != footer || hasMoved || isOtherKind || isOtherLink) emit cardChanged();
     const bool canClear = current.board != nullptr && current.canAct && !current.state->clients.empty() && !card;
     const QRectF heading = canClear ? clientRowsOf(*current.board, 0).heading : QRectF();
     if (std::exchange(m_clientsHeading, heading) != heading) emit clientsHeadingChanged();

@@ -31,7 +31,8 @@ class StageItem : public raftarium::gui::SessionItem {
     // Kept free: at the top left for the switches, at the foot for the legend.
     Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY roomChanged)
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottomReserve NOTIFY roomChanged)
-    Q_PROPERTY(bool bare MEMBER m_bare NOTIFY roomChanged)  // nothing invites a click
+    Q_PROPERTY(bool bare MEMBER m_bare NOTIFY roomChanged)          // nothing invites a click
+    Q_PROPERTY(bool inPuzzle MEMBER m_inPuzzle NOTIFY roomChanged)  // a held message's card has room for moves
     Q_PROPERTY(int messageFocus READ messageFocus WRITE setMessageFocus NOTIFY messageFocusChanged)  // a MessageFocus
     Q_PROPERTY(int looks READ looks WRITE setLooks NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
@@ -48,7 +49,8 @@ class StageItem : public raftarium::gui::SessionItem {
     Q_PROPERTY(QRectF cardRect MEMBER m_cardRect NOTIFY cardChanged)
     Q_PROPERTY(QRectF cardFooter MEMBER m_cardFooter NOTIFY cardChanged)
     Q_PROPERTY(bool cardIsEntry MEMBER m_cardIsEntry NOTIFY cardChanged)
-    Q_PROPERTY(QStringList kinds READ kinds NOTIFY kindsChanged)  // what the legend explains
+    Q_PROPERTY(QString heldLink MEMBER m_heldLink NOTIFY cardChanged)  // "n1 n2" if the card's message is held there
+    Q_PROPERTY(QStringList kinds READ kinds NOTIFY kindsChanged)       // what the legend explains
     // How slow it must be for messages to be seen; 0 if they can be.
     Q_PROPERTY(qreal slowMotion READ slowMotion NOTIFY slowMotionChanged)
 
@@ -141,8 +143,9 @@ private:
     QSizeF m_corner{0, 0}, m_laidOutSize;
     QRectF m_clientsHeading, m_notesHeading, m_cardRect, m_cardFooter;
     bool m_cardIsEntry = false;
+    QString m_heldLink;
     qreal m_bottomReserve = 0, m_slowMotion = 0;
-    bool m_bare = false, m_showsChances = false, m_polled = false, m_frameRequested = false;
+    bool m_bare = false, m_inPuzzle = false, m_showsChances = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;
 };
 

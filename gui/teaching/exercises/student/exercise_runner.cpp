@@ -7,9 +7,9 @@
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/exercises/student/running_attempt.h"
+#include "gui/teaching/exercises/student/submission_file.h"
 
 #include <QFileInfo>
-#include <QTemporaryDir>
 
 namespace raftarium::gui {
 namespace {
@@ -30,18 +30,16 @@ base::Result<std::string> sealedRecording(const exercise::Progress& progress, co
         return base::sayError(
             base::Errc::invalidArgument,
             {RAFTARIUM_TEXT("Exercises", "Your attempt is recorded in this file. Choose another name."), {}});
-    const QTemporaryDir folder;
-    if (!folder.isValid()) return base::Error{base::Errc::ioError, folder.errorString().toStdString()};
-    QFile copy(folder.filePath(QStringLiteral("submission.raftrace")));
-    if (auto saved = exercise::saveSubmission(progress, copy.fileName().toStdString()); !saved) return saved.error();
-    if (!copy.open(QIODevice::ReadOnly)) return base::Error{base::Errc::ioError, copy.errorString().toStdString()};
-    return copy.readAll().toStdString();
+    return submissionBytes([&](const std::string& path) { return exercise::saveSubmission(progress, path); });
 }
 
 }  // namespace
 
 ExerciseRunner::ExerciseRunner(std::unique_ptr<QSettings> store)
-    : m_profile(std::move(store)), m_submission([this] { return submissionContent(); }) {
+    : m_profile(std::move(store)), m_submission([this] { return submissionContent(); }), m_puzzle(m_profile) {
+    connect(&m_puzzle, &PuzzlePlayer::completed, this, &ExerciseRunner::completedChanged);
+    connect(&m_puzzle, &PuzzlePlayer::leaveRequested, this, &ExerciseRunner::leave);
+    connect(&m_puzzle, &PuzzlePlayer::failed, this, &ExerciseRunner::onAttemptEnded);
     m_pollTimer.setSingleShot(true);
     m_pollTimer.setInterval(kProgressPollMs);
     connect(&m_pollTimer, &QTimer::timeout, this, &ExerciseRunner::poll);
@@ -69,6 +67,7 @@ bool ExerciseRunner::unsaved() const {
 void ExerciseRunner::retranslate() {
     m_builtIn.show(builtInExerciseChoices());
     m_task.retranslate();
+    m_puzzle.retranslate();
 }
 
 void ExerciseRunner::open(const QString& nameOrFile) {
@@ -78,7 +77,9 @@ void ExerciseRunner::open(const QString& nameOrFile) {
 base::Status ExerciseRunner::tryOpen(const QString& nameOrFile) {
     auto found = exercise::findExercise(nameOrFile.toStdString());
     if (!found) return found.error();
-    if (student().isEmpty()) {
+    if (found->puzzle) {
+        startPuzzle(std::move(*found));
+    } else if (student().isEmpty()) {
         m_pending = std::move(*found);
         emit changed();
     } else {
@@ -112,6 +113,7 @@ void ExerciseRunner::startOver() {
 void ExerciseRunner::begin(const base::LocalizedText& title) {
     emit preparing(localized(title));  // first, so that the window does not show the old cluster being killed
     endAttempt();
+    m_puzzle.close();
     m_active = true;
     exercise::Progress progress;
     progress.title = title;
@@ -125,6 +127,14 @@ void ExerciseRunner::start(exercise::Exercise exercise) {
     connect(m_attempt, &RunningAttempt::progressed, this, &ExerciseRunner::update);
     connect(m_attempt, &RunningAttempt::ended, this, &ExerciseRunner::onAttemptEnded);
     connect(m_attempt, &RunningAttempt::ended, m_attempt, &QObject::deleteLater);
+    emit changed();
+}
+
+// A puzzle needs the student's name only for a submission.
+void ExerciseRunner::startPuzzle(exercise::Exercise exercise) {
+    emit preparing(localized(exercise.title));
+    endAttempt();
+    m_puzzle.open(std::move(exercise));
     emit changed();
 }
 
@@ -158,10 +168,7 @@ void ExerciseRunner::update(exercise::Progress progress) {
     const bool prepared = state() == Preparing && progress.phase != AttemptPhase::preparing;
     const QString name = QString::fromStdString(progress.seal.exercise);
     m_task.show(std::move(progress));
-    if (prepared) {
-        constexpr qsizetype kNameLengthMax = 60;
-        m_submission.reset(name + u'-' + m_task.student().left(kNameLengthMax) + QStringLiteral(".raftrace"));
-    }
+    if (prepared) m_submission.reset(submissionFileName(name, m_task.student()));
     if (prepared && state() == Working) {
         m_clusterRunning = true;
         emit clusterReady(QString::fromStdString(m_task.progress().cluster));
@@ -202,12 +209,13 @@ void ExerciseRunner::endAttempt() {
 }
 
 void ExerciseRunner::leave() {
-    if (!m_active) return;
+    if (!m_active && !m_puzzle.active()) return;
     emit left();
     drop();
 }
 
 void ExerciseRunner::drop() {
+    m_puzzle.close();
     if (!m_active) return;
     endAttempt();
     emit changed();
@@ -216,6 +224,7 @@ void ExerciseRunner::drop() {
 void ExerciseRunner::shutDown() {
     if (unsaved() && m_task.points() > 0) m_profile.setUnsavedRecording(m_task.recording());
     drop();
+    m_puzzle.awaitCleanup();
     qDeleteAll(findChildren<RunningAttempt*>());
 }
 

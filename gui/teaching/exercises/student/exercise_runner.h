@@ -8,6 +8,7 @@
 
 #include "gui/session/models/latest_task.h"
 #include "gui/teaching/exercises/file_saver.h"
+#include "gui/teaching/exercises/puzzle/puzzle_player.h"
 #include "gui/teaching/exercises/student/exercise_task.h"
 #include "gui/teaching/exercises/student/student_profile.h"
 
@@ -35,6 +36,8 @@ class ExerciseRunner : public QObject {
     Q_PROPERTY(raftarium::gui::Rows* builtIn READ builtIn CONSTANT)  // of ExerciseChoice
     Q_PROPERTY(raftarium::gui::ExerciseTask* task READ task CONSTANT)
     Q_PROPERTY(raftarium::gui::FileSaver* submission READ submission CONSTANT)
+    // A puzzle is opened like an exercise. The runner then stays idle, and this takes over.
+    Q_PROPERTY(raftarium::gui::PuzzlePlayer* puzzle READ puzzle CONSTANT)
 
 public:
     enum State {
@@ -75,6 +78,7 @@ public:
     Rows* builtIn() { return &m_builtIn; }
     ExerciseTask* task() { return &m_task; }
     FileSaver* submission() { return &m_submission; }
+    PuzzlePlayer* puzzle() { return &m_puzzle; }
 
 signals:
     void changed();
@@ -89,6 +93,7 @@ signals:
 
 private:
     void start(exercise::Exercise exercise);
+    void startPuzzle(exercise::Exercise exercise);
     void begin(const base::LocalizedText& title);
     void update(exercise::Progress progress);
     void onAttemptEnded(const QString& error);
@@ -101,6 +106,7 @@ private:
     RowModel<ExerciseChoice> m_builtIn;
     ExerciseTask m_task;
     FileSaver m_submission;
+    PuzzlePlayer m_puzzle;
     std::optional<exercise::Exercise> m_exercise, m_pending;  // `m_pending` waits for the student's name
     RunningAttempt* m_attempt = nullptr;  // a child; stopped attempts remain children until they end
     std::string m_followed;               // the cluster of an external attempt

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/exercise/puzzle/legal_moves.h"
+
+#include "cluster/base/catalog.h"
+#include "cluster/lesson/fact_tables.h"
+
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+
+namespace raftarium::exercise {
+namespace legal_moves {
+namespace {
+
+using base::localize;
+using Kind = Move::Kind;
+using Verb = control::ClientRequest::Verb;
+
+bool isCut(const Board& board, observe::NodeId from, observe::NodeId to) {
+    return std::ranges::any_of(board.faults,
+                               [&](const auto& link) { return link.cut && link.from == from && link.to == to; });
+}
+
+// Returns true if the move leaves some link in another state than it is in now.
+bool changesLinks(const Move& move, const Board& board) {
+    for (const auto& [from, sender] : board.state.nodes) {
+        for (const auto& [to, receiver] : board.state.nodes) {
+            const auto separates = [&a = sender.name, &b = receiver.name](const std::vector<std::string>& group) {
+                return std::ranges::count(group, a) != std::ranges::count(group, b);
+            };
+            const bool cut = isCut(board, from, to);
+            const bool wanted = move.kind == Kind::isolate ? cut || separates({move.node})
+                                                           : std::ranges::any_of(move.groups, separates);
+            if (wanted != cut) return true;
+        }
+    }
+    return false;
+}
+
+// A client sends one request at a time. Each put is sent only once, so that a goal can tell what became of it.
+bool canSend(const Move& move, const Board& board) {
+    const bool isBusy = std::ranges::any_of(board.state.clients, [&move](const observe::ClientStatus& client) {
+        return client.name == move.request.client && client.phase == observe::ClientPhase::waiting;
+    });
+    const bool isRepeated = std::ranges::count(board.played, move.requestText, &Move::requestText) > 0;
+    return !isBusy && !(move.request.verb == Verb::put && isRepeated);
+}
+
+std::vector<Move> candidatesOf(const MoveRule& rule, int nodes) {
+    const std::vector<std::string> names = nodeNames(nodes);
+    std::vector<Move> moves;
+    Move move = rule.pattern;
+    if (move.kind == Kind::heal || move.kind == Kind::expire) return {move};
+    if (move.kind == Kind::partition) {
+        // Bit i puts node i + 2 into the group that does not have n1.
+        for (unsigned others = 1; others < 1U << (names.size() - 1); ++others) {
+            move.groups = {{}, {}};
+            for (std::size_t i = 0; i < names.size(); ++i) move.groups[(others << 1 >> i) & 1].push_back(names[i]);
+            moves.push_back(move);
+        }
+        return moves;
+    }
+    const bool hasSender = move.kind == Kind::deliver || move.kind == Kind::drop;
+    for (const std::string& name : names) {
+        for (const std::string& sender : hasSender ? names : std::vector<std::string>(1)) {
+            move.node = name;
+            move.sender = sender;
+            if (rule.allows(move)) moves.push_back(move);
+        }
+    }
+    return moves;
+}
+
+LocalizedText describeMessages(const std::vector<observe::Message>& messages) {
+    if (messages.empty()) return {};
+    if (messages.size() > 1)
+        return localize(RAFTARIUM_TEXT("Course", "{0} messages"), {std::to_string(messages.size())});
+    switch (messages.front().kind) {
+        case observe::MessageKind::voteRequest:
+            return localize(RAFTARIUM_TEXT("Course", "vote request"));
+        case observe::MessageKind::append:
+            return localize(RAFTARIUM_TEXT("Course", "append"));
+        default:
+            return localize(RAFTARIUM_TEXT("Course", "1 message"));
+    }
+}
+
+LocalizedText requestLabel(const Move& move, const Puzzle& puzzle) {
+    for (const MoveRule& rule : puzzle.rules)
+        if (rule.allows(move) && !rule.label.empty())
+            return localize(RAFTARIUM_TEXT("Course", "{0} at {1}"), {rule.label, move.node});
+    const control::ClientRequest& request = move.request;
+    if (request.verb == Verb::put)
+        return localize(RAFTARIUM_TEXT("Course", "{0} writes {1} = {2} at {3}"),
+                        {request.client, request.key, request.value, move.node});
+    if (request.verb != Verb::get)
+        return localize(RAFTARIUM_TEXT("Course", "{0} at {1}"), {move.requestText, move.node});
+    return localize(request.serializable ? RAFTARIUM_TEXT("Course", "{0} reads {1} at {2} (serializable)")
+                                         : RAFTARIUM_TEXT("Course", "{0} reads {1} at {2} (linearizable)"),
+                    {request.client, request.key, move.node});
+}
+
+}  // namespace
+}  // namespace legal_moves
+
+std::vector<observe::Message> messagesOf(const Move& move, const Board& board) {
+    std::vector<observe::Message> messages;
+    for (const observe::Message& message : board.held)
+        if (board.state.nameOf(message.from) == move.sender && board.state.nameOf(message.to) == move.node)
+            messages.push_back(message);
+    return messages;
+}
+
+bool isPossible(const Move& move, const Board& board) {
+    using enum Move::Kind;
+    const observe::NodeState* const node = lesson::fact_tables::member(board.state, move.node);
+    const bool isUp = node != nullptr && node->process == observe::ProcessState::running;
+    switch (move.kind) {
+        case kill:
+            return isUp;
+        case start:
+            return !isUp;
+        case timeout:
+            return isUp && node->role != observe::Role::leader;
+        case trim:
+            return isUp && node->log.appliedIndex >= node->log.firstIndex;
+        case compact:
+            return isUp && node->revision > std::max<std::int64_t>(node->compactRevision, 1) &&
+                   std::ranges::none_of(board.state.clients, [](const observe::ClientStatus& client) {
+                       return client.phase == observe::ClientPhase::waiting &&
+                              client.operation.kind == observe::OperationKind::compact;
+                   });
+        case deliver:
+        case drop:
+            return isUp && !messagesOf(move, board).empty();
+        case isolate:
+        case partition:
+        case heal:
+            return legal_moves::changesLinks(move, board);
+        case expire: {
+            const observe::NodeState* const leader = lesson::fact_tables::leaderOf(board.state);
+            return leader != nullptr && !leader->leases.empty();
+        }
+        case request:
+            return isUp && legal_moves::canSend(move, board);
+        case answer:
+            break;
+    }
+    return false;
+}
+
+std::vector<LabeledMove> legalMoves(const Exercise& exercise, const Board& board) {
+    std::vector<LabeledMove> moves;
+    if (!exercise.puzzle) return moves;
+    for (const MoveRule& rule : exercise.puzzle->rules)
+        for (const Move& move : legal_moves::candidatesOf(rule, exercise.cluster.nodes))
+            if (isPossible(move, board))
+                moves.push_back(
+                    {move, labelOf(move, *exercise.puzzle), legal_moves::describeMessages(messagesOf(move, board))});
+    return moves;
+}
+
+std::vector<LabeledMove> answersTo(const Goal& goal) {
+    std::vector<LabeledMove> moves;
+    for (const Answer& answer : goal.answers) {
+        const Move move{.kind = Move::Kind::answer, .choice = static_cast<int>(moves.size()) + 1};
+        moves.push_back({move, labelOf(move, {}), answer.text});
+    }
+    return moves;
+}
+
+LocalizedText labelOf(const Move& move, const Puzzle& puzzle) {
+    using base::localize;
+    using enum Move::Kind;
+    switch (move.kind) {
+        case kill:
+            return localize(RAFTARIUM_TEXT("Course", "Kill {0}"), {move.node});
+        case start:
+            return localize(RAFTARIUM_TEXT("Course", "Start {0}"), {move.node});
+        case timeout:
+            return localize(RAFTARIUM_TEXT("Course", "Time out {0}"), {move.node});
+        case isolate:
+            return localize(RAFTARIUM_TEXT("Course", "Isolate {0}"), {move.node});
+        case trim:
+            return localize(RAFTARIUM_TEXT("Course", "Snapshot and trim {0}’s log"), {move.node});
+        case compact:
+            return localize(RAFTARIUM_TEXT("Course", "Compact the store at {0}"), {move.node});
+        case deliver:
+            return localize(RAFTARIUM_TEXT("Course", "Deliver {0} → {1}"), {move.sender, move.node});
+        case drop:
+            return localize(RAFTARIUM_TEXT("Course", "Drop {0} → {1}"), {move.sender, move.node});
+        case partition:
+            return localize(RAFTARIUM_TEXT("Course", "Partition {0}"),
+                            {absl::StrJoin(move.groups, " | ", [](std::string* out, const auto& group) {
+                                *out += absl::StrJoin(group, " ");
+                            })});
+        case heal:
+            return localize(RAFTARIUM_TEXT("Course", "Heal all links"));
+        case expire:
+            return localize(RAFTARIUM_TEXT("Course", "Let the lease run out"));
+        case request:
+            return legal_moves::requestLabel(move, puzzle);
+        case answer:
+            break;
+    }
+    return localize(RAFTARIUM_TEXT("Course", "Answer {0}"), {std::to_string(move.choice)});
+}
+
+}  // namespace raftarium::exercise

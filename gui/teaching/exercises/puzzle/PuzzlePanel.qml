@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// PuzzlePanel shows a puzzle's goal, its conditions, the hints and the result, beside the stage.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Exercises
+import Raftarium.Theme
+
+Card {
+    id: root
+
+    required property ExerciseRunner runner
+    readonly property PuzzlePlayer puzzle: runner.puzzle
+    readonly property real halfWidth: (buttons.width - Theme.gap) / 2
+    signal lessonRequested(string name)
+
+    objectName: "puzzlePanel"
+    Accessible.role: Accessible.Pane
+    Accessible.name: qsTr("Puzzle")
+
+    Flickable {
+        id: scroll
+        anchors { left: parent.left; right: parent.right; top: parent.top; bottom: buttons.top; margins: Theme.gapLarge; bottomMargin: Theme.gap }
+        contentHeight: texts.height
+        clip: true
+        boundsBehavior: Flickable.StopAtBounds
+        // What is new appears at the end.
+        onContentHeightChanged: contentY = result.visible ? Math.max(0, Math.min(result.y, contentHeight - height))
+                                                          : Math.max(0, contentHeight - height)
+
+        Column {
+            id: texts
+            width: scroll.width
+            spacing: 1.5 * Theme.gap
+
+            WrappedLabel {
+                objectName: "puzzleTask"
+                text: root.puzzle.task
+                isData: true
+                font.pixelSize: Theme.titleSize
+                font.weight: Font.DemiBold
+            }
+            PuzzleGoals {
+                width: parent.width
+                puzzle: root.puzzle
+            }
+            Repeater {
+                model: result.visible ? [] : root.puzzle.hints
+
+                WrappedLabel {
+                    required property string modelData
+                    required property int index
+
+                    text: qsTr("Hint %1: %2").arg(index + 1).arg(modelData)
+                    color: Theme.color.accent
+                }
+            }
+            PuzzleResult {
+                id: result
+                width: parent.width
+                puzzle: root.puzzle
+            }
+        }
+    }
+    Rectangle {
+        anchors { left: buttons.left; right: buttons.right; top: scroll.bottom }
+        height: 1
+        visible: !scroll.atYEnd
+        color: Theme.color.line
+    }
+    Column {
+        id: buttons
+        anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
+        visible: root.puzzle.ready
+        spacing: Theme.gap
+
+        SaveStatus { saver: root.puzzle.submission }
+        Row {
+            visible: root.puzzle.solved
+            spacing: Theme.gap
+
+            PushButton {
+                objectName: "puzzleLesson"
+                width: nextButton.visible ? root.halfWidth : buttons.width
+                visible: root.puzzle.lesson.length > 0
+                letters: Theme.smallSize
+                text: qsTr("Open the lesson")
+                onClicked: root.lessonRequested(root.puzzle.lesson)
+            }
+            PushButton {
+                id: nextButton
+                objectName: "puzzleNext"
+                width: root.halfWidth
+                visible: root.puzzle.next.length > 0
+                primary: true
+                letters: Theme.smallSize
+                text: qsTr("Next puzzle")
+                onClicked: root.runner.open(root.puzzle.next)
+            }
+        }
+        Row {
+            spacing: Theme.gap
+
+            PushButton {
+                objectName: "puzzleHint"
+                width: 0.7 * root.halfWidth
+                enabled: root.puzzle.hasMoreHints && !result.visible
+                letters: Theme.smallSize
+                text: qsTr("Hint")
+                onClicked: root.puzzle.showHint()
+            }
+            PushButton {
+                objectName: "puzzleSolution"
+                width: 1.3 * root.halfWidth
+                enabled: root.puzzle.best > 0
+                letters: Theme.smallSize
+                text: qsTr("Show a solution")
+                hint: qsTr("Start over, and watch the best known moves")
+                onClicked: root.puzzle.showSolution()
+            }
+        }
+        PushButton {
+            objectName: "puzzleSave"
+            width: parent.width
+            enabled: root.puzzle.played.length > 0 && !root.puzzle.showsSolution && !root.puzzle.submission.busy
+            plain: true
+            small: true
+            text: qsTr("Save submission…")
+            hint: qsTr("Save your moves in a file for your teacher")
+            onClicked: nameDialog.open()
+        }
+    }
+    NameDialog {
+        id: nameDialog
+        runner: root.runner
+        yes: qsTr("Continue")
+        onAccepted: {
+            root.puzzle.nameSubmission()
+            saveDialog.ask()
+        }
+    }
+    SaveDialog {
+        id: saveDialog
+        saver: root.puzzle.submission
+        title: qsTr("Save your submission")
+        body: qsTr("Student: %1").arg(root.runner.student)
+    }
+}
