@@ -277,7 +277,7 @@ void RawNode::advance() {
 StatusView RawNode::status() const {
     const Raft& raft = *m_raft;
     return {raft.id(),
-            raft.hardState(),
+            {raft.m_term, raft.m_vote, raft.m_log.committed()},  // as in memory, even if a mutant stores less
             raft.softState(),
             raft.m_log.applied(),
             raft.m_log.lastIndex(),

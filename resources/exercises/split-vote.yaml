@@ -1,13 +1,13 @@
 title: {en: "Cause a split vote", zh_CN: "制造一次选票瓜分（split vote）"}
 task:
-  en: "The cluster has five nodes, and {leader} is the leader. Cause an election that ends in a split vote; isolating every node doesn’t count. Then let the cluster elect a leader again."
-  zh_CN: "集群有五个节点，{leader} 是领导者。请让某个任期的选举出现选票瓜分（把每个节点都隔离不算），再让集群重新选出领导者。"
+  en: "The cluster has five nodes, and {leader} is the leader. Cause an election that ends in a split vote; cutting nodes off and waiting doesn’t count. Then let the cluster elect a leader again."
+  zh_CN: "集群有五个节点，{leader} 是领导者。请让某个任期的选举出现选票瓜分（只是隔离节点然后干等，不算），再让集群重新选出领导者。"
 hints:
   - {en: "Two nodes must each become a candidate before either receives the other’s vote request.", zh_CN: "两个节点都必须在收到对方的投票请求之前成为候选人。"}
   - {en: "These raftariumctl cluster commands will help: hold '*' timers, partition, campaign and heal.", zh_CN: "可以使用这些 raftariumctl cluster 命令：hold '*' timers、partition、campaign 和 heal。"}
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 goals:
-  - say: {en: "At least three nodes have voted in the same term and a vote request has been answered, but no candidate can win a majority.", zh_CN: "同一任期内至少有三个节点投了票，也有投票请求得到了应答，但没有候选人能赢得多数票。"}
+  - say: {en: "You have made candidates compete in one term: at least three nodes have voted, but no candidate can win a majority.", zh_CN: "你让几个候选人在同一任期内竞争：至少有三个节点投了票，但没有候选人能赢得多数票。"}
     when: "votes_are_split and vote_responses > 0 and (timing_actions > 0 or supported_candidates(term) >= 2)"
     points: 3
   - say: {en: "At least three nodes are up, and they all follow one leader again.", zh_CN: "至少有三个节点在运行，并且重新跟随同一个领导者。"}
@@ -48,3 +48,8 @@ mistakes:
       do: ["hold '*' timers", "partition {a},{c} {b},{d} {boss}", "pause {boss}", "campaign {a}", "campaign {b}"]
       wait: "votes_are_split"
     - {do: ["kill {a}", "kill {b}", "kill {c}", "kill {d}", "resume {boss}"], wait: "running == 1 and calm"}
+  # Two nodes are killed and one is isolated, and the student only waits. No two candidates compete for a vote.
+  - - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
+      do: ["kill {boss}", "kill {a}", "partition {b}"]
+      wait: "roles('candidate') == 2"
+    - {do: ["heal"], wait: "calm"}

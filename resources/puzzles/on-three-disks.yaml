@@ -5,7 +5,21 @@ task:
   en: "Get x = 1 onto three of the five disks, and then make the cluster lose it."
   zh_CN: "先让 x = 1 写到五块磁盘里的三块上，再让集群把它丢掉。"
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
-prepare: ["at n1 put x 1", "deliver n1 n2", "kill n1", "timeout n5", "deliver n5 n3", "deliver n5 n4", "kill n5", "start n1", "timeout n1", "drop n1 n2", "drop n1 n3", "drop n1 n4", "timeout n1", "deliver n1 n2", "deliver n1 n3"]
+prepare:
+  - "at n1 put x 1"
+  - "deliver n1 n2"
+  - "drop n1 n3"
+  - "drop n1 n4"
+  - "drop n1 n5"
+  - "timeout n5"
+  - "deliver n5 n1"
+  - "deliver n5 n3"
+  - "deliver n5 n4"
+  - "kill n5"
+  - "timeout n1"
+  - "drop n1 n4"
+  - "deliver n1 n2"
+  - "deliver n1 n3"
 moves: ["kill", "start", "timeout", "deliver", "drop"]
 remember: {place: "entry(n1, 'put x = 1')"}
 goals:

@@ -2,7 +2,7 @@ turns: true
 number: 1
 title: {en: "Pick a leader", zh_CN: "选一个领导者"}
 task: {en: "The leader has crashed. Make n3 the new leader.", zh_CN: "领导者宕机了。请让 n3 成为新的领导者。"}
-cluster: {nodes: 3}
+cluster: {nodes: 3, pre-vote: off, check-quorum: off}
 prepare: ["kill n1"]
 moves: ["timeout"]
 goals:
@@ -20,5 +20,5 @@ lesson: election
 solutions:
   - ["timeout n3"]
 mistakes:
-  # The wrong node wins, and nobody votes against a healthy leader.
-  - ["timeout n2", "timeout n3"]
+  # The wrong node wins.
+  - ["timeout n2"]

@@ -5,7 +5,13 @@ task:
   en: "n1 has the longest log. Get n1 to vote for a node whose log is shorter."
   zh_CN: "n1 的日志最长。请让 n1 把票投给一个日志更短的节点。"
 cluster: {nodes: 3}
-prepare: ["isolate n1", "at n1 put x 1", "at n1 put x 2 --client Bob", "at n1 put x 3 --client Carol", "kill n1", "start n1"]
+prepare:
+  - "isolate n1"
+  - "at n1 put x 1"
+  - "at n1 put x 2 --client Bob"
+  - "at n1 put x 3 --client Carol"
+  - "kill n1"
+  - "start n1"
 moves: ["kill", "start", "isolate", "heal", "timeout"]
 goals:
   - say:

@@ -1472,6 +1472,10 @@
         <source>{0} joins as a learner, so it gets the log, but does not vote or count toward a majority</source>
         <translation>{0} 作为学习者（learner）加入：它接收日志，但不投票，也不计入多数派</translation>
     </message>
+    <message>
+        <source>{0} starts an election for term {1}, but it needs {2} votes and can get at most {3}</source>
+        <translation>{0} 发起任期&#xa0;{1} 的选举，但它需要 {2} 票，最多只能得到 {3} 票</translation>
+    </message>
 </context>
 <context>
     <name>CaptionText</name>
@@ -1510,8 +1514,12 @@
         <translation>复制一份</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
+        <source>Deliver all %1</source>
+        <translation>送达全部 %1 条</translation>
+    </message>
+    <message>
+        <source>Drop all %1</source>
+        <translation>丢弃全部 %1 条</translation>
     </message>
 </context>
 <context>

@@ -11,6 +11,7 @@
 #include "tests/bench/loop_stalls.h"
 #include "tests/bench/open_keys.h"
 #include "tests/bench/preview_cost.h"
+#include "tests/bench/puzzle_cost.h"
 #include "tests/bench/server_process.h"
 #include "tests/bench/subscriber_process.h"
 #include "tests/bench/telemetry_cost.h"
@@ -342,10 +343,12 @@ int main(int argc, char** argv) {
         failures += compareProxied(peers.back(), node, filter, directory, scale, rounds);
     failures += compareLongWork(peers, filter, directory, scale, stallKeys);
     std::filesystem::remove_all(directory + "-tls");
-    if (const auto measured = isSelected("cluster clock", filter) ? bench::measureClock(node) : base::Status();
-        !measured) {
-        std::printf("cluster clock failed: %s\n", measured.error().text.c_str());
-        ++failures;
+    for (const auto& [name, measure] :
+         {std::pair{"cluster clock", &bench::measureClock}, {"puzzles", &bench::measurePuzzles}}) {
+        if (const auto measured = isSelected(name, filter) ? measure(node) : base::Status(); !measured) {
+            std::printf("%s failed: %s\n", name, measured.error().text.c_str());
+            ++failures;
+        }
     }
     if (isSelected("open 1M keys", filter))
         for (const int keysPerTxn : {100, 1}) failures += compareOpening(node, etcd, directory, alone, keysPerTxn);

@@ -124,6 +124,14 @@ std::vector<Rule> electionRules() {
          }},
         {"N starts an election for term #: N is handing over leadership",
          [](In c) { return campaigns(c.node(1), false, c.number(2)) && c.text(1) != c.text(3); }},
+        {"N starts an election for term #, but it needs # votes and can get at most #",
+         [](In c) {
+             return campaigns(c.node(1), false, c.number(2)) && c.number(4) < c.number(3) &&
+                    !reachesMajority(c, c.node(1), false);
+         }},
+        {"N rejects N because term # already has a leader",
+         [](In c) { return c.node(1).term > c.number(3) || c.node(1).leader != 0; }},
+        {"N rejects N because term # is out of date", [](In c) { return c.node(1).term > c.number(3); }},
         {"N starts an election for term #(?:[: ].*)?", [](In c) { return campaigns(c.node(1), false, c.number(2)); }},
         {"N becomes leader of term #(?: as soon as it has # of # votes)?",
          [](In c) {

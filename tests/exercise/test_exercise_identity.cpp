@@ -61,7 +61,8 @@ private slots:
         const Grade grade = gradeRecording({fixtures::pathOf("split-vote"), {}}, {});
         QCOMPARE(grade.goals.front().reason.en, "This did not happen during the attempt.");
         QVERIFY(grade.reason().in("zh_CN").find("votes_are_split") == std::string::npos);
-        QCOMPARE(grade.goals.front().diagnostics, "votes_are_split = 0, vote_responses = 4");
+        QCOMPARE(grade.goals.front().diagnostics.c_str(),
+                 "votes_are_split = 0, vote_responses = 4, timing_actions = 0");
     }
 
 private:

@@ -8,7 +8,11 @@
 
 using namespace raftarium;
 
-std::vector<std::string> fuzz::seeds() { return yamlSeeds(exercise::embeddedFiles()); }
+std::vector<std::string> fuzz::seeds() {
+    std::vector<yaml::EmbeddedFile> files = exercise::embeddedFiles();
+    files.insert(files.end(), exercise::puzzleFiles().begin(), exercise::puzzleFiles().end());
+    return yamlSeeds(files);
+}
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string text(reinterpret_cast<const char*>(data), size);

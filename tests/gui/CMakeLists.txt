@@ -65,6 +65,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_panel_models.cpp
   test_paused_cluster.cpp
   test_post_mortem_workspace.cpp
+  test_puzzle_window.cpp
   test_recordings.cpp
   test_restore_window.cpp
   test_row_model.cpp
@@ -97,7 +98,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   window_test.h
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
 set_tests_properties(test_cluster_link test_cross_links test_entry_fates test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
-set_tests_properties(test_lesson_copy test_lesson_review PROPERTIES TIMEOUT 600)
+set_tests_properties(test_lesson_copy test_lesson_review test_puzzle_window PROPERTIES TIMEOUT 600)
 raftarium_tests_wait(test_lesson_copy test_lesson_review)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player test_live_class PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)

@@ -167,7 +167,10 @@ base::Result<bool> ClockDriver::advanceToEvent(base::Nanoseconds limitNs, bool a
     pause();
     const auto before = settle();
     if (!before) return before.error();
-    return advanceUntil(limitNs, [&](const clock::Settled& now) { return hasNewEvent(*before, now, anyMessage); });
+    auto found =
+        advanceUntil(limitNs, [&](const clock::Settled& now) { return hasNewEvent(*before, now, anyMessage); });
+    report(false);
+    return found;
 }
 
 base::Status ClockDriver::whilePaused(const std::function<base::Status(const Advance&)>& work) {

@@ -17,7 +17,8 @@ constexpr observe::TimeNs kLinkDelayNs = telemetry::kClassroomLinkDelayMs * base
 constexpr observe::TimeNs kHeartbeatNs = base::kSecond;
 // A healed link has its first visible effect after a heartbeat, its response, an empty append and a rejection.
 constexpr observe::TimeNs kQuietNs = kHeartbeatNs + 4 * kLinkDelayNs;
-constexpr observe::TimeNs kQuietWithoutHeartbeatsNs = kLinkDelayNs + 50 * base::kMillisecond;
+// One link delay would do. The rest lets the stage finish showing a lost message.
+constexpr observe::TimeNs kQuietWithoutHeartbeatsNs = kLinkDelayNs + 500 * base::kMillisecond;
 // This is the slowest heartbeat that a cluster accepts. The few that are still sent wait like any other message.
 constexpr PaceSpec kWithoutHeartbeats{25'000, 50'000, telemetry::kClassroomLinkDelayMs};
 constexpr int kRecordingTries = 15;  // of 2 s each

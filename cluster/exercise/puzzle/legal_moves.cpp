@@ -154,11 +154,14 @@ bool isPossible(const Move& move, const Board& board) {
 std::vector<LabeledMove> legalMoves(const Exercise& exercise, const Board& board) {
     std::vector<LabeledMove> moves;
     if (!exercise.puzzle) return moves;
-    for (const MoveRule& rule : exercise.puzzle->rules)
-        for (const Move& move : legal_moves::candidatesOf(rule, exercise.cluster.nodes))
-            if (isPossible(move, board))
-                moves.push_back(
-                    {move, labelOf(move, *exercise.puzzle), legal_moves::describeMessages(messagesOf(move, board))});
+    for (const MoveRule& rule : exercise.puzzle->rules) {
+        for (const Move& move : legal_moves::candidatesOf(rule, exercise.cluster.nodes)) {
+            if (!isPossible(move, board)) continue;
+            const std::vector<observe::Message> messages = messagesOf(move, board);
+            moves.push_back(
+                {move, labelOf(move, *exercise.puzzle), legal_moves::describeMessages(messages), messages.size()});
+        }
+    }
     return moves;
 }
 

@@ -12,8 +12,9 @@ namespace raftarium::exercise {
 
 struct LabeledMove {
     Move move;
-    LocalizedText label;     // "Deliver n1 → n2"
-    LocalizedText detail{};  // what such a move delivers or drops; for an answer, its text
+    LocalizedText label;       // "Deliver n1 → n2"
+    LocalizedText detail{};    // what such a move delivers or drops; for an answer, its text
+    std::size_t messages = 0;  // that it delivers or drops
 };
 
 // A Board is what decides which moves are possible.

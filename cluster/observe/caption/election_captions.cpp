@@ -3,10 +3,12 @@
 
 // These captions follow an election while its candidate is still waiting. The feed's sentences cover its start and end.
 
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/sentences.h"
+#include "cluster/observe/link_faults.h"
 
 #include <algorithm>
 
@@ -20,9 +22,15 @@ bool isCampaigning(const NodeState* node, std::uint64_t term, bool preVote) {
                    : node->role == Role::candidate && node->term == term;
 }
 
+bool hasHeldLink(const ClusterState& state, NodeId from) {
+    return std::ranges::any_of(allVoters(state),
+                               [&](NodeId to) { return to != from && faultsOf(state, from, to).hold; });
+}
+
 // A node that is cut off retries its pre-vote forever. That must not keep interrupting what the majority does, or hide
-// that there is no majority.
+// that there is no majority. A candidate whose messages are held can still win, because the user may deliver them.
 bool isHopeless(const ClusterState& state, NodeId candidate) {
+    if (hasHeldLink(state, candidate)) return false;
     if (areFaultsKnown(state) && state.term > 1 && largestQuorum(state).empty()) return true;
     return canCommit(state, state.leader) && !isQuorum(state.configuration, votersInReach(state, candidate));
 }
@@ -79,11 +87,36 @@ MaybeCaption describeLatePreVote(const Context& context, const NodeState& candid
         {context.self(), candidate.name, vote.term});
 }
 
-// Only the first of its endless attempts is described.
-MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& change) {
-    if (change.cause != RoleCause::electionTimeout || context.event.source != Source::reported ||
-        !canCommit(context.state, context.state.leader))
+// Returns true if the event is the first change of role after the user has expired this node's timer.
+bool followsManualTimeout(const Context& context) {
+    bool isManual = false;
+    context.history.visitBack(context.event.atNs - 1, kindSet<RoleChanged, ActionTaken>(), kMaxEventsVisited,
+                              [&](const Event& event) {
+                                  if (event.node != context.event.node) return true;
+                                  const auto* const action = std::get_if<ActionTaken>(&event.kind);
+                                  isManual = action != nullptr && isAction(*action, "timeOut");
+                                  return false;
+                              });
+    return isManual;
+}
+
+MaybeCaption describeHopelessElection(const Context& context, const RoleChanged& change) {
+    const ClusterState& state = context.state;
+    const NodeId id = context.event.node;
+    const std::vector<NodeId> reached = votersInReach(state, id);
+    if (!isCampaigning(context.node(), change.term, false) || !areFaultsKnown(state) || hasHeldLink(state, id) ||
+        isQuorum(state.configuration, reached) || !state.configuration.votersOutgoing.empty() ||
+        !followsManualTimeout(context))
         return std::nullopt;
+    return context.caption(
+        RAFTARIUM_TEXT("Caption",
+                       "{0} starts an election for term {1}, but it needs {2} votes and can get at most {3}"),
+        {context.self(), change.term, state.configuration.voters.size() / 2 + 1, reached.size()});
+}
+
+// Of its endless attempts, only the first and those that the user has caused are described.
+MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& change) {
+    if (change.cause != RoleCause::electionTimeout || context.event.source != Source::reported) return std::nullopt;
     bool isFirst = true;
     context.history.visitBack(context.event.atNs - 1, kindSet<RoleChanged>(), kMaxEventsVisited,
                               [&](const Event& event) {
@@ -91,7 +124,8 @@ MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& ch
                                   isFirst = std::get<RoleChanged>(event.kind).role != Role::preCandidate;
                                   return false;
                               });
-    if (!isFirst) return std::nullopt;
+    if (!(isFirst && canCommit(context.state, context.state.leader)) && !followsManualTimeout(context))
+        return std::nullopt;
     return context.caption(
         RAFTARIUM_TEXT(
             "Caption",
@@ -102,6 +136,7 @@ MaybeCaption describeCutOffTimeout(const Context& context, const RoleChanged& ch
 }  // namespace
 
 MaybeCaption describe(const Context& context, const RoleChanged& change) {
+    if (change.role == Role::candidate) return describeHopelessElection(context, change);
     if (change.role != Role::preCandidate || !isCampaigning(context.node(), change.term + 1, true)) return std::nullopt;
     if (isHopeless(context.state, context.event.node)) return describeCutOffTimeout(context, change);
     return context.caption(
@@ -121,8 +156,10 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
         return describeLatePreVote(context, *candidate, vote);
     // The reason for ignoring a candidate stays on screen after the candidate has given up at the next heartbeat.
     if (vote.result == VoteResult::leaderLease) {
-        if (voter->leader == 0 || (voter->role == Role::leader && state.configuration.voters.size() > 2))
-            return std::nullopt;
+        // If a follower ignores the candidate too, its reason teaches more than the leader's.
+        const bool hasWitness = std::ranges::any_of(votersInReach(state, vote.candidate),
+                                                    [&](NodeId id) { return id != vote.candidate && id != voter->id; });
+        if (voter->leader == 0 || (voter->role == Role::leader && hasWitness)) return std::nullopt;
     } else if (isHopeless(state, vote.candidate)) {
         return std::nullopt;
     } else if (!isCampaigning(candidate, vote.term, vote.preVote)) {
@@ -139,7 +176,9 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
         voter->log.lastIndex != vote.ownLastIndex || candidate->log.lastIndex != vote.candidateLastIndex;
     if (vote.result == VoteResult::logBehind && logsHaveChanged) return std::nullopt;
     if (vote.result == VoteResult::alreadyVoted && (vote.preVote || voter->term != vote.term)) return std::nullopt;
-    if (vote.result == VoteResult::leaderKnown || vote.result == VoteResult::oldTerm) return std::nullopt;
+    // These are the aftermath of an election, unless the user has delivered the request.
+    const bool isLate = vote.result == VoteResult::leaderKnown || vote.result == VoteResult::oldTerm;
+    if (isLate && !hasHeldLink(state, vote.candidate)) return std::nullopt;
     const std::optional<FeedLine> line = observe::describe(context.event, state);
     return line ? MaybeCaption(FrameCaption{line->text, context.event.atNs}) : std::nullopt;
 }

@@ -4,6 +4,7 @@
 // These captions give the reason when a Raft rule makes a node reject, ignore or postpone something. The rules of
 // elections and of CheckQuorum are described by the votes and role changes that they cause, which etcd shows too.
 
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/rules/rule_book.h"
@@ -79,10 +80,30 @@ MaybeCaption describeMatch(const Context& context, const NodeState& node, const 
         {context.self(), leader, v[0], v[1], v[2]}, v[0]);
 }
 
+// A leader sends the missing entries twice to a follower that has just returned. Returns true if that is the only
+// possible cause of a repeated append, because nobody has held, delayed or duplicated a message.
+bool isRetryAfterReturn(const Context& context) {
+    constexpr TimeNs kCatchUpNs = 5'000'000'000;
+    bool hasReturned = false, isDisturbed = false;
+    context.history.visitBack(context.event.atNs, kindSet<ActionTaken>(), kMaxEventsVisited, [&](const Event& event) {
+        const auto& action = std::get<ActionTaken>(event.kind);
+        const auto isOneOf = [&action](std::initializer_list<const char*> names) {
+            return std::ranges::any_of(names, [&action](const char* name) { return isAction(action, name); });
+        };
+        if (context.event.atNs - event.atNs > kCatchUpNs && !hasReturned) return false;
+        hasReturned = hasReturned || isOneOf({"healAll", "healLink", "startNode"});
+        isDisturbed = isOneOf({"resolveHeld", "holdLink", "delayLink", "repeatOnLink"}) &&
+                      action.json.find(R"("timers")") == std::string::npos;
+        return !isDisturbed;
+    });
+    return hasReturned && !isDisturbed;
+}
+
 MaybeCaption describeOldAppend(const Context& context, const NodeState& node, const RuleValues& v) {
     const std::vector<Message> arrivals = arrivalsOfCause(context);
-    // A new member gets its first entries twice, and that it catches up matters more.
-    if (v[0] == 0 || node.log.commitIndex < v[1] || arrivals.empty() || arrivals.front().entryCount == 0)
+    // A new or reconnected member gets its entries twice, and that it catches up matters more.
+    if (v[0] == 0 || node.log.commitIndex < v[1] || arrivals.empty() || arrivals.front().entryCount == 0 ||
+        isRetryAfterReturn(context))
         return std::nullopt;
     return context.caption(
         RAFTARIUM_TEXT("Caption",

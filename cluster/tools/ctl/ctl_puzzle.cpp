@@ -7,6 +7,7 @@
 #include "cluster/exercise/puzzle/game.h"
 #include "cluster/lesson/fact_tables.h"
 #include "cluster/lesson/facts.h"
+#include "cluster/observe/caption/caption_finder.h"
 #include "cluster/telemetry/operation_text.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -18,6 +19,7 @@
 #include <algorithm>
 #include <poll.h>
 #include <unistd.h>
+#include <utility>
 
 namespace raftarium::tools {
 namespace ctl_puzzle {
@@ -88,6 +90,21 @@ std::string stateText(const observe::ClusterState& state) {
     return out;
 }
 
+// Returns the captions that the stage would show during the last turn, one on each line. They are in English.
+std::string lastTurnText(const Position& position) {
+    observe::History history;
+    history.append(position.events, [](const observe::Event&, const observe::ClusterState&) {});
+    observe::CaptionFinder finder;
+    std::string out, previous;
+    for (std::optional<observe::TimeNs> atNs = position.played.back().fromNs; atNs && *atNs < position.endNs;) {
+        atNs = finder.neighbor(history, {}, *atNs, 1);
+        const observe::TimeNs shownNs = std::min(atNs.value_or(position.endNs), position.endNs);
+        const std::string caption = finder.at(history, history.seek(shownNs), shownNs).text.english();
+        if (std::exchange(previous, caption) != caption) absl::StrAppend(&out, "  · ", caption, "\n");
+    }
+    return out;
+}
+
 class Terminal {
 public:
     Terminal(const exercise::Exercise& exercise, exercise::Game& game, const PuzzleOptions& options)
@@ -129,6 +146,7 @@ private:
         }
         if (!changed && changed.error().code == base::Errc::invalidArgument) return print(changed.error().text + "\n");
         if (!changed) return changed;
+        if (m_game.position().played.size() > moves) (void)print(lastTurnText(m_game.position()));
         showPosition();
         return save();
     }

@@ -79,7 +79,7 @@ FullWindowPage {
                     objectName: "welcomePuzzle"
                     width: choices.choiceWidth
                     height: choices.choiceHeight
-                    thumbnail: "puzzle/two-crowns"
+                    thumbnail: "puzzle/make-a-tie"
                     text: qsTr("Solve a puzzle")
                     description: qsTr("Break a real cluster, one move at a time.")
                     KeyNavigation.right: lessons

@@ -53,9 +53,9 @@ MouseArea {  // a click on the card is not a click on the stage
                 required property var modelData
 
                 width: 1.5 * row.third + row.spacing / 2
-                text: qsTr("%1 (%2)").arg(modelData.label).arg(modelData.detail)
-                isData: true
                 primary: modelData.verb === "deliver"
+                text: modelData.messages === 1 ? (primary ? qsTr("Deliver") : qsTr("Drop"))
+                    : (primary ? qsTr("Deliver all %1") : qsTr("Drop all %1")).arg(modelData.messages)
                 onClicked: root.moves.chosen(modelData.line)
             }
         }

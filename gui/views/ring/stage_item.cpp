@@ -60,7 +60,6 @@ void StageItem::setLooks(Looks looks) {
                      .scripted = has(look::Scripted),
                      .arranged = has(look::Arranged),
                      .lesson = has(look::Lesson)};
-    m_style.showsHolds = !m_style.looks.sheet && !m_style.looks.scripted;
     m_notes.forget();
     emit looksChanged();
     frame();
@@ -127,6 +126,7 @@ void StageItem::frame() {
     input.options = session()->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
     m_style.showsChances = m_showsChances;
+    m_style.showsHolds = !m_inPuzzle && !m_style.looks.sheet && !m_style.looks.scripted;
     const bool isGuided = m_style.looks.lesson || m_style.looks.scripted || m_style.looks.sheet;
     m_style.minBoardWidth = isGuided ? 0 : kMinBoardWidth * input.unit;
     const bool wasDivided = divided();

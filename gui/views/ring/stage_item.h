@@ -31,8 +31,9 @@ class StageItem : public raftarium::gui::SessionItem {
     // Kept free: at the top left for the switches, at the foot for the legend.
     Q_PROPERTY(QSizeF corner MEMBER m_corner NOTIFY roomChanged)
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottomReserve NOTIFY roomChanged)
-    Q_PROPERTY(bool bare MEMBER m_bare NOTIFY roomChanged)          // nothing invites a click
-    Q_PROPERTY(bool inPuzzle MEMBER m_inPuzzle NOTIFY roomChanged)  // a held message's card has room for moves
+    Q_PROPERTY(bool bare MEMBER m_bare NOTIFY roomChanged)  // nothing invites a click
+    // If a puzzle holds messages, it holds all links, so none is marked. A held message's card has room for moves.
+    Q_PROPERTY(bool inPuzzle MEMBER m_inPuzzle NOTIFY roomChanged)
     Q_PROPERTY(int messageFocus READ messageFocus WRITE setMessageFocus NOTIFY messageFocusChanged)  // a MessageFocus
     Q_PROPERTY(int looks READ looks WRITE setLooks NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage

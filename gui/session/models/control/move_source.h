@@ -15,7 +15,7 @@ class MoveSource : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the puzzle player")
-    // Each is {line, verb, label, detail, node, sender}. Only a move on held messages has a sender.
+    // Each is {line, verb, label, detail, node, sender, messages}. The last two are set for a move on held messages.
     Q_PROPERTY(QVariantList all READ all NOTIFY changed)
     Q_PROPERTY(bool canPartition READ canPartition NOTIFY changed)
     Q_PROPERTY(QString hint READ hint NOTIFY changed)  // says what to click

@@ -70,7 +70,6 @@ public:
 
     bool active() const { return m_table != nullptr; }
     bool ready() const { return !m_position.goals.empty(); }
-    bool busy() const { return m_jobs > 0 || !m_isTurnShown || !m_script.empty(); }
     QString name() const { return QString::fromStdString(m_exercise.name); }
     QString title() const;
     QString place() const;

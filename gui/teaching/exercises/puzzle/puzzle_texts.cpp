@@ -84,7 +84,7 @@ void PuzzlePlayer::offerMoves() {
     using Kind = exercise::Move::Kind;
     QVariantList offered;
     bool canPartition = false;
-    for (const auto& [move, label, detail] : m_position.legal) {
+    for (const auto& [move, label, detail, messages] : m_position.legal) {
         canPartition = canPartition || move.kind == Kind::partition;
         if (move.kind == Kind::partition || move.kind == Kind::answer) continue;
         const QString line = QString::fromStdString(move.line());
@@ -92,6 +92,7 @@ void PuzzlePlayer::offerMoves() {
                                    {QStringLiteral("verb"), line.section(u' ', 0, 0)},
                                    {QStringLiteral("label"), localized(label)},
                                    {QStringLiteral("detail"), localized(detail)},
+                                   {QStringLiteral("messages"), static_cast<int>(messages)},
                                    {QStringLiteral("node"), QString::fromStdString(move.node)},
                                    {QStringLiteral("sender"), QString::fromStdString(move.sender)}});
     }
