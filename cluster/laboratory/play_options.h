@@ -4,6 +4,9 @@
 // PlayOptions controls how a schedule is played.
 #pragma once
 
+#include "cluster/control/controller.h"
+#include "cluster/schedule/schedule.h"
+
 #include <cstdint>
 
 namespace raftarium::laboratory {
@@ -15,5 +18,9 @@ struct PlayOptions {
     std::int64_t messageMs = 0;       // how long each message is in flight
     std::int64_t timeoutMs = 60'000;  // how long to wait for a step to settle
 };
+
+// Returns the options for a cluster whose members lack the schedule's rule, with a name such as
+// "without-one-vote-a-term".
+control::CreateOptions clusterFor(const schedule::Schedule& schedule);
 
 }  // namespace raftarium::laboratory

@@ -77,8 +77,9 @@ std::int64_t newLeaseId() {
 
 }  // namespace
 
-CommandExecutor::CommandExecutor(std::shared_ptr<control::Cluster> cluster, std::int64_t retryForMs)
-    : m_cluster(std::move(cluster)), m_retryForMs(retryForMs) {}
+CommandExecutor::CommandExecutor(std::shared_ptr<control::Cluster> cluster, std::int64_t retryForMs,
+                                 const std::shared_ptr<control::Cluster>& supervisor)
+    : m_cluster(std::move(cluster)), m_retryForMs(retryForMs), m_schedules(supervisor ? supervisor : m_cluster) {}
 
 CommandExecutor::~CommandExecutor() {
     // The cluster may outlive the lesson, and it could never elect a leader with its timers held.
@@ -162,28 +163,26 @@ base::Result<control::ClientResponse> CommandExecutor::executeOnce(const Command
 // Continues the current schedule if possible, and otherwise starts the requested one from its beginning.
 base::Result<control::ClientResponse> CommandExecutor::play(const PlaySchedule& play) {
     const schedule::Schedule& wanted = *schedule::builtInSchedule(play.schedule);
-    const auto steps = static_cast<std::size_t>(play.steps);
-    if (steps > wanted.steps.size())  // from a placeholder
+    if (static_cast<std::size_t>(play.steps) > wanted.steps.size())  // from a placeholder
         return base::Error{base::Errc::outOfRange,
                            "the schedule has only " + std::to_string(wanted.steps.size()) + " steps"};
-    const bool continues = m_player && m_player->schedule().name == play.schedule && m_playsWithRule == play.withRule &&
-                           m_player->reports().size() <= steps;
-    if (!continues) {
-        const control::ClusterStatus status = m_cluster->status();
+    if (!m_played || m_played->schedule != play.schedule || m_played->withRule != play.withRule ||
+        m_played->steps > play.steps) {
+        m_played.reset();
+        m_broken.reset();
         laboratory::PlayOptions options;
         options.withRule = play.withRule;
-        options.messageMs = status.spec.timing.linkDelayMs == 0 ? 0 : laboratory::kWatchedMessageMs;
-        auto player = laboratory::Player::create(status.spec.name, wanted, options);
-        if (!player) return player.error();
-        // This restarts the nodes, which aborts the previous player's requests.
-        if (auto begun = (*player)->begin(); !begun) return begun.error();
-        m_player = std::move(*player);
-        m_playsWithRule = play.withRule;
+        options.messageMs = m_cluster->status().spec.timing.linkDelayMs == 0 ? 0 : laboratory::kWatchedMessageMs;
+        if (auto begun = m_schedules.begin(wanted, options); !begun) return begun.error();
+        m_played = play;
+        m_played->steps = 0;
     }
-    while (m_player->reports().size() < steps)
-        if (const auto step = m_player->next(); !step) return step.error();
-    const auto broken = m_player->reports().empty() ? std::nullopt : m_player->reports().back().broken;
-    return Response{std::string(broken ? schedule::propertyName(broken->property) : "")};
+    for (; m_played->steps < play.steps; ++m_played->steps) {
+        const auto report = m_schedules.play(wanted.steps[static_cast<std::size_t>(m_played->steps)]);
+        if (!report) return report.error();
+        m_broken = report->broken;
+    }
+    return Response{std::string(m_broken ? schedule::propertyName(m_broken->property) : "")};
 }
 
 CommandResult executeOnBoth(const Command& command, CommandExecutor& first, CommandExecutor* beside) {

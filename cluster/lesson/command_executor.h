@@ -7,8 +7,8 @@
 
 #include "cluster/control/controller.h"
 #include "cluster/control/requests/named_clients.h"
-#include "cluster/laboratory/player.h"
 #include "cluster/lesson/command.h"
+#include "cluster/lesson/schedule_executor.h"
 
 #include <memory>
 #include <mutex>
@@ -27,8 +27,12 @@ struct CommandResult {
 
 class CommandExecutor {
 public:
-    // If a node does not respond, a command that is safe to repeat is retried for `retryForMs`.
-    explicit CommandExecutor(std::shared_ptr<control::Cluster> cluster, std::int64_t retryForMs = 20'000);
+    static constexpr std::int64_t kRetryForMs = 20'000;
+
+    // If a node does not respond, a command that is safe to repeat is retried for `retryForMs`. If `cluster` was
+    // joined, schedules also need the handle of its `supervisor`.
+    explicit CommandExecutor(std::shared_ptr<control::Cluster> cluster, std::int64_t retryForMs = kRetryForMs,
+                             const std::shared_ptr<control::Cluster>& supervisor = {});
     // Waits for the background commands. Stop the nodes first, or a request to a hanging node blocks this.
     ~CommandExecutor();
 
@@ -37,6 +41,7 @@ public:
     CommandResult execute(Command command);
     // A background command's failure does not fail its step, but it can explain why a later condition never held.
     std::vector<std::string> backgroundErrors() const;
+    ScheduleExecutor& schedules() { return m_schedules; }  // it needs the cluster's events
 
 private:
     using Response = control::ClientResponse;
@@ -52,11 +57,12 @@ private:
     std::vector<std::thread> m_background;
     mutable std::mutex m_errorsMutex;
     std::vector<std::string> m_backgroundErrors;
-    std::unique_ptr<laboratory::Player> m_player;
-    std::string m_rootPassword;  // if the lesson has created that user
-    bool m_playsWithRule = false;
-    bool m_stoppedClock = false;  // by one of these commands, as opposed to the teacher
-    bool m_stalled = false;       // the lesson has stalled background work on a node
+    ScheduleExecutor m_schedules;
+    std::optional<PlaySchedule> m_played;  // the schedule that is in progress, and how far
+    observe::MaybeViolation m_broken;      // by those steps
+    std::string m_rootPassword;            // if the lesson has created that user
+    bool m_stoppedClock = false;           // by one of these commands, as opposed to the teacher
+    bool m_stalled = false;                // the lesson has stalled background work on a node
 };
 
 // Runs the command on both clusters of a side-by-side lesson at the same time, or only on the first if `beside` is

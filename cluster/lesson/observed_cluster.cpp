@@ -34,11 +34,14 @@ base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Opti
     if (self.m_clock->isShared())
         if (auto set = cluster->apply(control::SetClockSpeed{options.speed}); !set) return set.error();
     if (auto started = cluster->apply(control::StartAll{}); !started) return started.error();
+    CommandExecutor& executor = self.m_executor.emplace(cluster, kRetryForMs);
     control::LiveFeed::Observer observer;
-    observer.onEvents = [&self](std::vector<observe::Event> events) { self.m_order.push(std::move(events)); };
+    observer.onEvents = [&self, &executor](std::vector<observe::Event> events) {
+        executor.schedules().noteEvents(events);
+        self.m_order.push(std::move(events));
+    };
     observer.onEnded = [&self] { self.m_stopped = true; };
     self.m_feed.emplace(cluster, std::move(observer), self.m_recording);
-    self.m_executor.emplace(cluster, kRetryForMs);
     return base::Result<std::unique_ptr<ObservedCluster>>(std::move(out));
 }
 
@@ -59,6 +62,7 @@ base::Status ObservedCluster::finishRecording() {
 
 base::Status ObservedCluster::end() {
     (void)finishRecording();
+    if (m_executor) m_executor->schedules().release();
     if (m_own) m_own->stop();
     m_executor.reset();  // its blocked requests were aborted when the members exited
     return m_written;

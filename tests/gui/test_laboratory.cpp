@@ -91,6 +91,29 @@ private slots:
         QVERIFY(lab.objection().step <= 1);
     }
 
+    void pauseStopsAMessageInFlight() {
+        QVERIFY(open("--schedule", "two-leaders").ok());
+        auto& lab = part<Laboratory>("laboratory");
+        auto& session = part<Session>("session");
+        for (int step = 0; step < 3; ++step) {
+            QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Waiting, kPatienceMs);
+            if (step == 2) QVERIFY(session.actions()->cluster()->apply(control::SetClockSpeed{0.01}).ok());
+            press(Qt::Key_Right);
+        }
+        const auto isReleased = [&] { return session.actions()->cluster()->held()->size() < 4; };
+        QTRY_VERIFY_WITH_TIMEOUT(isReleased(), kPatienceMs);
+        press(Qt::Key_Space);
+        QTRY_VERIFY_WITH_TIMEOUT(session.time()->clock()->isPaused(), kPatienceMs);
+        QCOMPARE(shown("laboratoryPlay"), "Play");
+        QCOMPARE(session.actions()->cluster()->held()->size(), 4U);  // during a pause, this lists the one in flight too
+        QCOMPARE(lab.played(), 2);
+
+        session.time()->step(true);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.played(), 3, kPatienceMs);
+        QCOMPARE(lab.status(), Laboratory::Waiting);
+        QVERIFY2(shown("laboratorySentence").contains("n3 votes for n1"), qPrintable(shown("laboratorySentence")));
+    }
+
     void isLeftWhileAClientWaits() {
         QVERIFY(open("--schedule", "lost-write").ok());
         auto& lab = part<Laboratory>("laboratory");

@@ -4,7 +4,7 @@
 // These functions help the tests that play schedules on real processes.
 #pragma once
 
-#include "cluster/laboratory/player.h"
+#include "cluster/lesson/headless_schedule.h"
 
 #include <QTest>
 
@@ -14,10 +14,10 @@
 namespace raftarium::test {
 
 // Fails the current test and returns an empty result if the schedule cannot be played.
-inline laboratory::PlayResult playSchedule(const schedule::Schedule& one, bool withRule) {
+inline lesson::PlayResult playSchedule(const schedule::Schedule& one, bool withRule) {
     laboratory::PlayOptions options;
     options.withRule = withRule;
-    auto result = laboratory::playOnce(one, options);
+    auto result = lesson::playOnce(one, options);
     if (result) return std::move(*result);
     QTest::qFail(result.error().text.c_str(), __FILE__, __LINE__);
     return {};

@@ -4,7 +4,7 @@
 // These tests play every built-in schedule on real processes. Without its rule, the schedule's safety check must fail;
 // with the rule, all checks must pass. RAFTARIUM_SCHEDULE=FILE tests only the schedule that is built from that file.
 // RAFTARIUM_LONG=1 plays each one 20 times, and also slowly.
-#include "cluster/laboratory/player.h"
+#include "cluster/lesson/headless_schedule.h"
 #include "cluster/schedule/library.h"
 #include "tests/laboratory/playing.h"
 #include "tests/runner/test_class.h"
@@ -18,7 +18,7 @@
 #include <utility>
 
 using namespace raftarium;
-using laboratory::PlayResult;
+using lesson::PlayResult;
 using schedule::Schedule;
 
 class TestPlays : public QObject {
@@ -87,7 +87,7 @@ private:
 
     // A teacher talks between two steps. Meanwhile, the nodes commit their backends, which is due within 100 ms.
     static void verifySlowPlayFailsAtTheSameStep(const Schedule& one, const PlayResult& fast) {
-        const auto slow = laboratory::playOnce(one, {}, {}, [](const laboratory::StepReport&) {
+        const auto slow = lesson::playOnce(one, {}, {}, [](const laboratory::StepReport&) {
             QTest::qSleep(300);  // the pause is the test's input, not a wait for a result
             return true;
         });

@@ -3,7 +3,7 @@
 
 // These tests check the schedule player and the commands that record and find schedules, on real processes.
 #include "cluster/laboratory/find_schedule.h"
-#include "cluster/laboratory/player.h"
+#include "cluster/lesson/headless_schedule.h"
 #include "cluster/schedule/library.h"
 #include "cluster/schedule/schedule_file.h"
 #include "tests/laboratory/playing.h"
@@ -31,7 +31,7 @@ private slots:
 
     // Each step lasts longer than the interval of the leader's lease check.
     void noUnscheduledMessagesAreSent() {
-        const auto slow = laboratory::playOnce(*schedule::builtInSchedule("leads-on"), {.messageMs = 600});
+        const auto slow = lesson::playOnce(*schedule::builtInSchedule("leads-on"), {.messageMs = 600});
         QVERIFY(slow.ok());
         for (const auto& step : slow->steps)
             QVERIFY2(test::actsOf(step).find("heartbeat") == std::string::npos, test::actsOf(step).c_str());

@@ -57,7 +57,7 @@ public:
     // start the nodes that are up. Unlike a checkpoint, this leaves no trace in the cluster's history.
     base::Status whileIdle(const std::function<base::Status(const ClusterStatus&, std::vector<Action>)>& read);
 
-    // TurnCluster moves the clock itself, and uses these.
+    // Puzzles and schedules move the clock themselves, and use these.
     ClockDriver& clockDriver() { return m_clock; }
     const NodeCalls& nodeCalls() const { return m_calls; }
     Rewinder& rewinder() { return *m_rewinder; }

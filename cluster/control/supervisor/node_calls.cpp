@@ -66,6 +66,24 @@ base::Status NodeCalls::campaign(const std::string& name) const {
     return callNode(name, [](client::ControlClient& control) { return control.campaign(); });
 }
 
+base::Status NodeCalls::runOutTimer(const std::string& name) const {
+    return callNode(name, [](client::ControlClient& control) { return control.runOutTimer(); });
+}
+
+base::Status NodeCalls::setPace(const std::string& name, const client::PaceSettings& pace) const {
+    return callNode(name, [&pace](client::ControlClient& control) { return control.setPace(pace); });
+}
+
+base::Status NodeCalls::setVoters(const std::string& leader, const std::vector<std::string>& voters) const {
+    std::vector<std::uint64_t> ids;
+    for (const std::string& name : voters) {
+        const auto index = m_table.find(name);
+        if (!index) return index.error();
+        ids.push_back(m_table.at(*index).spec.id);
+    }
+    return callNode(leader, [&ids](client::ControlClient& control) { return control.setVoters(ids); });
+}
+
 base::Status NodeCalls::trimLog(const std::string& name) const {
     return callNode(name, [](client::ControlClient& control) { return control.trimLog(); });
 }

@@ -23,6 +23,10 @@ public:
     NodeCalls(const NodeTable& table, const NodeAccess& access) : m_table(table), m_access(access) {}
 
     base::Status campaign(const std::string& node) const;
+    base::Status runOutTimer(const std::string& node) const;  // at once, whatever the node's role
+    base::Status setPace(const std::string& node, const client::PaceSettings& pace) const;
+    // Asks the leader to make these nodes the voters, and all others learners.
+    base::Status setVoters(const std::string& leader, const std::vector<std::string>& voters) const;
     base::Status trimLog(const std::string& node) const;
     base::Status transferLeadership(const std::string& to) const;
     base::Status setHolds(const std::string& node, const client::HoldSettings& holds) const;

@@ -25,11 +25,7 @@ bool isOpenWatch(const telemetry::ClientStatus& status) {
 }  // namespace
 }  // namespace turn_clients
 
-TurnClients::TurnClients(std::shared_ptr<LocalCluster> cluster) : m_cluster(std::move(cluster)), m_named(m_cluster) {
-    m_cluster->onEvent([this](const observe::Event& event) { noteEvent(event); });
-}
-
-TurnClients::~TurnClients() { m_cluster->onEvent({}); }
+TurnClients::TurnClients(std::shared_ptr<LocalCluster> cluster) : m_cluster(std::move(cluster)), m_named(m_cluster) {}
 
 void TurnClients::noteEvent(const observe::Event& event) {
     const auto* const status = std::get_if<telemetry::Shared<telemetry::ClientStatus>>(&event.kind);
@@ -53,6 +49,10 @@ std::vector<TurnClient> TurnClients::clients() const {
     all.reserve(m_clients.size());
     for (const auto& [name, client] : m_clients) all.push_back(client);
     return all;
+}
+
+void TurnClients::dismissAll() {
+    for (const TurnClient& client : clients()) m_named.remove(client.request.client);
 }
 
 base::Result<std::uint64_t> TurnClients::openCallsAt(observe::NodeId node) const {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// TurnClients sends the requests of a cluster that runs in turns. Clients are threads on real time, so each method
-// waits until they have done all that they can while the clock is paused. Use it from one thread.
+// TurnClients sends the requests of a cluster that runs in turns or steps. Clients are threads on real time, so each
+// method waits until they have done all that they can without the cluster's clock. Use it from one thread.
 #pragma once
 
 #include "cluster/control/requests/named_clients.h"
@@ -26,11 +26,11 @@ struct TurnClient {
 
 class TurnClients {
 public:
-    // A rewind ends all clients, so create a new object after it. This takes over the cluster's event callback.
+    // A rewind ends all clients, so create a new object after it.
     explicit TurnClients(std::shared_ptr<LocalCluster> cluster);
-    ~TurnClients();
-    TurnClients(const TurnClients&) = delete;
-    TurnClients& operator=(const TurnClients&) = delete;
+
+    // Whoever observes the cluster must pass on its events, from another thread.
+    void noteEvent(const observe::Event& event);
 
     // Returns once the node has the request, or has responded. The request must name its client.
     base::Status send(const ClientRequest& request);
@@ -40,12 +40,12 @@ public:
     base::Status awaitResponses();
     base::Status awaitEndOfWatch(const std::string& client);
     std::vector<TurnClient> clients() const;
+    void dismissAll();  // takes the clients off the stage
 
 private:
     base::Result<std::uint64_t> openCallsAt(observe::NodeId node) const;
     base::Status await(const std::function<base::Result<bool>()>& isDone);
     telemetry::ClientStatus statusOf(const std::string& client) const;
-    void noteEvent(const observe::Event& event);
 
     const std::shared_ptr<LocalCluster> m_cluster;
     mutable std::mutex m_mutex;

@@ -35,7 +35,19 @@ bool isResponse(const observe::Message& message) {
 TurnCluster::TurnCluster(std::unique_ptr<TemporaryCluster> own)
     : m_own(std::move(own)), m_cluster(std::dynamic_pointer_cast<LocalCluster>(m_own->cluster())) {
     m_cluster->keepDelaysOfDeliveries();
-    m_clients.emplace(m_cluster);
+    createClients();
+}
+
+TurnCluster::~TurnCluster() { endClients(); }
+
+void TurnCluster::createClients() {
+    m_clients = std::make_unique<TurnClients>(m_cluster);
+    m_cluster->onEvent([this](const observe::Event& event) { m_clients->noteEvent(event); });
+}
+
+void TurnCluster::endClients() {
+    m_cluster->onEvent({});
+    m_clients.reset();
 }
 
 base::Result<std::unique_ptr<TurnCluster>> TurnCluster::start(const CreateOptions& options,
@@ -163,10 +175,10 @@ base::Status TurnCluster::awaitEndOfWatch(const std::string& client, TurnEnd& en
 }
 
 base::Status TurnCluster::rewind(const TurnEnd& end) {
-    m_clients.reset();
+    endClients();
     m_restNs = 0;
     const base::Status rewound = m_cluster->rewind({.toNs = end.stampNs});
-    m_clients.emplace(m_cluster);
+    createClients();
     if (!rewound) return rewound;
     // Nobody returns to the moves that were taken back.
     if (const auto past = m_cluster->past(); past && past->keptBranch != 0)

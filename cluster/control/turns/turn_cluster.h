@@ -10,7 +10,6 @@
 #include "cluster/control/turns/turn_clients.h"
 
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +27,9 @@ public:
     // The nodes are running, but none is the leader yet.
     static base::Result<std::unique_ptr<TurnCluster>> start(const CreateOptions& options,
                                                             const std::string& nodeProgram);
+    ~TurnCluster();
+    TurnCluster(const TurnCluster&) = delete;
+    TurnCluster& operator=(const TurnCluster&) = delete;
 
     // These are the inputs.
     base::Status apply(const Action& action);
@@ -52,6 +54,8 @@ public:
 private:
     explicit TurnCluster(std::unique_ptr<TemporaryCluster> own);
 
+    void createClients();
+    void endClients();
     base::Result<bool> advanceToEvent(observe::TimeNs limitNs, bool anyMessage);
     base::Status deliverResponses();
     base::Status awaitEmptyLinks();
@@ -59,7 +63,7 @@ private:
 
     const std::unique_ptr<TemporaryCluster> m_own;  // first, because it can only be deleted after the others let go
     const std::shared_ptr<LocalCluster> m_cluster;
-    std::optional<TurnClients> m_clients;
+    std::unique_ptr<TurnClients> m_clients;
     bool m_holdsMessages = false;
     observe::TimeNs m_restNs = 0;
 };

@@ -5,7 +5,7 @@
 #include "cluster/archive/file_use.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/laboratory/find_schedule.h"
-#include "cluster/laboratory/player.h"
+#include "cluster/lesson/headless_schedule.h"
 #include "cluster/schedule/library.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -80,7 +80,7 @@ ordered_json toJson(const observe::MaybeViolation& broken, const std::vector<Ste
     return {{"light", schedule::propertyName(broken->property)}, {"rule", broken->rule.english()}, {"facts", facts}};
 }
 
-ordered_json toJson(const Schedule& played, const laboratory::PlayResult& result) {
+ordered_json toJson(const Schedule& played, const lesson::PlayResult& result) {
     auto steps = ordered_json::array();
     for (const StepReport& one : result.steps)
         steps.push_back({{"step", one.step + 1},
@@ -99,7 +99,7 @@ void printStep(const Schedule& played, const StepReport& one, bool differs) {
     std::fflush(stdout);
 }
 
-std::string brokenText(const laboratory::PlayResult& result) {
+std::string brokenText(const lesson::PlayResult& result) {
     std::string out = std::string("violated: ") + schedule::propertyName(result.broken->property) + ". " +
                       result.broken->rule.english() + "\n";
     for (const observe::Fact* fact : {&result.broken->earlier, &result.broken->later})
@@ -107,7 +107,7 @@ std::string brokenText(const laboratory::PlayResult& result) {
     return out;
 }
 
-base::Status asExpected(const Schedule& played, const laboratory::PlayResult& result, bool withRule) {
+base::Status asExpected(const Schedule& played, const lesson::PlayResult& result, bool withRule) {
     if (withRule && result.broken)
         return base::Error{base::Errc::aborted, "a safety check failed even with the rule enabled"};
     if (withRule || !played.breaks) return {};
@@ -128,7 +128,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     const schedule::RuleInfo& rule = schedule::ruleInfo(found->without);
     if (plain && found->without != schedule::MissingRule::none)
         std::printf("Without the rule \"%s\":\n", rule.title.source);
-    const auto without = laboratory::playOnce(*found, options, arguments.nodeProgram, [&](const StepReport& one) {
+    const auto without = lesson::playOnce(*found, options, arguments.nodeProgram, [&](const StepReport& one) {
         if (plain) printStep(*found, one, false);
         return !isSignalWaiting();
     });
@@ -139,8 +139,8 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     if (arguments.withRule) {
         if (plain) std::printf("\nReplay with the rule:\n");
         options.withRule = true;
-        const auto with = laboratory::playOnce(*found, options, arguments.nodeProgram,
-                                               [](const StepReport&) { return !isSignalWaiting(); });
+        const auto with = lesson::playOnce(*found, options, arguments.nodeProgram,
+                                           [](const StepReport&) { return !isSignalWaiting(); });
         if (!with) return with.error();
         const auto differs = laboratory::firstDifference(without->steps, with->steps);
         out["with"] = toJson(*found, *with);

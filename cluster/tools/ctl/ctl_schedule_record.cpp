@@ -3,8 +3,7 @@
 
 // This file implements "raftariumctl schedule record", which saves the steps that the user chooses on real processes.
 #include "cluster/control/spec/paths.h"
-#include "cluster/control/temporary_cluster.h"
-#include "cluster/laboratory/player.h"
+#include "cluster/lesson/headless_schedule.h"
 #include "cluster/os/atomic_write.h"
 #include "cluster/schedule/schedule_file.h"
 #include "cluster/tools/ctl/ctl_command.h"
@@ -71,12 +70,11 @@ std::string stepOutcome(const laboratory::StepReport& report) {
     return out;
 }
 
-base::Status recordSteps(laboratory::Player& player, const std::string& file) {
-    if (auto begun = player.begin(); !begun) return begun;
+// Appends the steps to `written`, except those that are impossible.
+base::Status recordSteps(lesson::HeadlessSchedule& cluster, schedule::Schedule written, const std::string& file) {
     (void)print(
         std::string("Type a step (timer: n1, writes: x = 1 at n1, dies: n2 ...) or the number of a held message. Press "
                     "Ctrl-D to finish.\n"));
-    schedule::Schedule written = player.schedule();  // impossible steps are left out
     std::vector<schedule::MessageChoice> held;
     while (const auto line = answeredLine()) {
         if (line->empty()) continue;
@@ -85,8 +83,7 @@ base::Status recordSteps(laboratory::Player& player, const std::string& file) {
             std::fprintf(stderr, "%s\n", step.error().text.c_str());
             continue;
         }
-        player.append(*step);
-        const auto report = player.next();
+        const auto report = cluster.play(*step);
         if (!report) return report.error();
         held = report->held;
         (void)print(stepOutcome(*report));
@@ -113,13 +110,9 @@ base::Status recordSchedule(const RecordArguments& arguments) {
         return usage("--without " + arguments.without +
                      ": unknown rule; run 'raftariumctl schedule rules' to list the rules");
     blockSignals();
-    const auto cluster = control::TemporaryCluster::create(laboratory::clusterFor(begin), arguments.nodeProgram);
+    const auto cluster = lesson::HeadlessSchedule::start(begin, {}, arguments.nodeProgram);
     if (!cluster) return cluster.error();
-    const auto player = laboratory::Player::create((*cluster)->name(), begin);
-    if (!player) return player.error();
-    base::Status recorded = recordSteps(**player, arguments.file);
-    (*cluster)->stop();  // before destroying the player, which waits for its clients
-    return recorded;
+    return recordSteps(**cluster, begin, arguments.file);
 }
 
 }  // namespace

@@ -190,10 +190,7 @@ Item {
         target: root.session.time
         property: "viewOnly"
         restoreMode: Binding.RestoreNone
-        value: root.mode.breakRaft
-               || (root.second?.session ?? null) !== null
-               || (root.mode.inLesson && root.lessons.playsSchedule
-                   && (root.preparing || root.lessons.state === LessonPlayer.Running))
+        value: (root.second?.session ?? null) !== null
     }
     Binding {
         target: root.session.time

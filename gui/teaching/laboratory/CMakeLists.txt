@@ -1,3 +1,3 @@
 raftarium_gui_area(laboratory MODULE Raftarium.Laboratory
   IMPORTS Raftarium.Lessons Raftarium.Models Raftarium.Theme
-  DEPS raftarium_gui_lessons raftarium_gui_models raftarium_gui_theme raftarium_laboratory)
+  DEPS raftarium_gui_lessons raftarium_gui_models raftarium_gui_theme raftarium_lesson)

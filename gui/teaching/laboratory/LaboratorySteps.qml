@@ -73,6 +73,7 @@ Card {
             objectName: "laboratoryNext"
             text: qsTr("Step →")
             enabled: root.laboratory.shown < root.laboratory.played || root.laboratory.status === Laboratory.Waiting
+                     || root.laboratory.paused
             primary: enabled
             onClicked: root.laboratory.next()
         }
@@ -80,7 +81,8 @@ Card {
             objectName: "laboratoryPlay"
             readonly property bool over: root.ended || root.laboratory.status === Laboratory.Failed
             width: Math.max(implicitWidth, 5.6 * Theme.bodySize)
-            text: over ? qsTr("Replay") : root.laboratory.playing ? qsTr("Pause") : qsTr("Play")
+            text: over ? qsTr("Replay")
+                : root.laboratory.playing || (root.moving && !root.laboratory.paused) ? qsTr("Pause") : qsTr("Play")
             onClicked: over ? root.laboratory.again(root.laboratory.ruleEnabled) : root.laboratory.togglePlayback()
         }
         PushButton {

@@ -7,10 +7,7 @@
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 
-#include <QThreadPool>
-
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace raftarium::gui {
@@ -19,17 +16,6 @@ namespace {
 
 constexpr int kAnnouncedMs = 1200;  // how long a caption is shown before its step runs
 constexpr int kReadMs = 2000;       // how long an outcome is shown during automatic playback
-constexpr int kCatchUpPollMs = 20;
-
-// Returns whether the history has an event from each node that is at least as recent as that node's time.
-bool hasCaughtUp(const observe::History& history, std::map<observe::NodeId, observe::TimeNs> times) {
-    for (std::size_t position = history.size(); position > 0 && !times.empty(); --position) {
-        const observe::Event& event = history.at(position - 1);
-        const auto wanted = times.find(event.node);
-        if (wanted != times.end() && event.sequence != 0 && event.atNs >= wanted->second) times.erase(wanted);
-    }
-    return times.empty();
-}
 
 // Moves the playhead to just after a completed step, counted from 1. Step 0 is the moment before the first step.
 void showStep(Session& session, const std::vector<laboratory::StepReport>& reports, int step) {
@@ -43,12 +29,13 @@ Laboratory::Laboratory(Session& session, Session::Clock clock, QObject* parent)
     : QObject(parent), m_session(session), m_recorded(std::move(clock), session.settings()) {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, [this] {
-        if (m_status == Preparing)
-            finishSetup();
-        else if (m_status == Moving)
+        if (m_status == Moving)
             step();
         else if (m_playing && m_status == Waiting)
             announce();
+    });
+    connect(&m_session, &Session::eventsArriving, this, [this](const std::vector<observe::Event>& events) {
+        if (m_executor) m_executor->noteEvents(events);
     });
     connect(&m_session, &Session::phaseChanged, this, [this] {
         if (m_status == Preparing && m_session.phase() == Session::Failed)
@@ -102,27 +89,18 @@ void Laboratory::start() {
     laboratory::PlayOptions options;
     options.withRule = m_ruleEnabled;
     options.messageMs = m_hurried ? 0 : laboratory::kWatchedMessageMs;
-    using Begun = base::Result<std::shared_ptr<laboratory::Player>>;
+    m_executor = std::make_shared<lesson::ScheduleExecutor>(m_session.actions()->sharedCluster());
     onPool(
-        this,
-        [name = m_session.clusterName().toStdString(), schedule = m_schedule, options]() -> Begun {
-            auto player = laboratory::Player::create(name, schedule, options);
-            if (!player) return player.error();
-            if (const base::Status begun = (*player)->begin(); !begun) return begun.error();
-            return std::shared_ptr<laboratory::Player>(std::move(*player));
-        },
-        [this, play = m_play](Begun begun) {
+        this, [executor = m_executor, schedule = m_schedule, options] { return executor->begin(schedule, options); },
+        [this, play = m_play](const base::Status& begun) {
             if (play != m_play) return;
             if (!begun) return fail(begun.error());
-            m_player = std::move(*begun);
             finishSetup();
         });
 }
 
-// Like the player, the header's safety checks ignore violations during the setup. The session has its own telemetry
-// streams, so it must have seen the whole setup before its checks are restarted.
+// Like the steps' reports, the header's safety checks ignore violations during the setup.
 void Laboratory::finishSetup() {
-    if (!hasCaughtUp(m_session.history(), m_player->lastEventTimes())) return m_pause.start(kCatchUpPollMs);
     if (m_session.invariants()->violation()) m_session.invariants()->checkOn(m_session.history().live());
     setStatus(Waiting);
     if (m_playing) m_pause.start(m_hurried ? 0 : kReadMs);
@@ -143,13 +121,11 @@ void Laboratory::leave() {
     emit left();
 }
 
-// The player may still be waiting for nodes or clients.
 void Laboratory::release() {
     ++m_play;
     m_pause.stop();
-    if (!m_player) return;
-    m_player->cancel();
-    QThreadPool::globalInstance()->start([player = std::exchange(m_player, nullptr)]() mutable { player.reset(); });
+    m_paused = false;
+    if (m_executor) std::exchange(m_executor, nullptr)->release();
 }
 
 void Laboratory::setStatus(Status status) {
@@ -170,6 +146,8 @@ void Laboratory::next() {
         show(m_shown + 1);
     else if (m_status == Waiting)
         announce();
+    else if (m_paused)
+        resume();
     else if (m_status == Ended && !m_ruleEnabled)
         again(true);
 }
@@ -203,7 +181,16 @@ void Laboratory::showRecorded() {
 
 void Laboratory::togglePlayback() {
     if (m_status == Ended || m_status == Failed) return;
+    if (m_status == Moving && !m_paused) {
+        m_paused = true;
+        m_playing = false;
+        m_pause.stop();
+        m_session.time()->pause();
+        emit changed();
+        return;
+    }
     m_playing = !m_playing;
+    if (m_paused) return resume();
     if (m_playing) show(played());
     if (m_playing && m_status == Waiting)
         announce();
@@ -211,21 +198,32 @@ void Laboratory::togglePlayback() {
         emit changed();
 }
 
+void Laboratory::resume() {
+    m_paused = false;
+    m_session.time()->resume();
+    if (!m_stepHasBegun) step();
+    emit changed();
+}
+
 void Laboratory::announce() {
     m_session.player()->follow();
+    m_session.time()->resume();
+    m_stepHasBegun = false;
     setStatus(Moving);
     m_pause.start(m_hurried ? 0 : kAnnouncedMs);
 }
 
 void Laboratory::step() {
+    m_stepHasBegun = true;
     onPool(
-        this, [player = m_player] { return player->next(); },
+        this, [executor = m_executor, step = m_schedule.steps.at(reports().size())] { return executor->play(step); },
         [this, play = m_play](base::Result<laboratory::StepReport> report) {
             if (play == m_play) take(std::move(report));
         });
 }
 
 void Laboratory::take(base::Result<laboratory::StepReport> report) {
+    if (std::exchange(m_paused, false)) m_session.time()->resume();  // nothing moves between steps anyway
     if (!report) return fail(report.error());
     (m_ruleEnabled ? m_with : m_without).push_back(std::move(*report));
     m_shown = played();

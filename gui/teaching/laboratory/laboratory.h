@@ -7,7 +7,7 @@
 // It lives on the GUI thread and waits for the nodes on the thread pool.
 #pragma once
 
-#include "cluster/laboratory/player.h"
+#include "cluster/lesson/schedule_executor.h"
 #include "gui/session/models/looks.h"
 #include "gui/session/models/row_model.h"
 #include "gui/session/models/session.h"
@@ -43,6 +43,7 @@ class Laboratory : public QObject {
     Q_PROPERTY(int shown READ shown NOTIFY changed)                 // the current step, from 1; 0 before the first
     Q_PROPERTY(int played READ played NOTIFY changed)
     Q_PROPERTY(bool playing READ playing NOTIFY changed)  // steps advance automatically
+    Q_PROPERTY(bool paused READ paused NOTIFY changed)    // the cluster is paused in the middle of a step
     Q_PROPERTY(int held READ held NOTIFY changed)         // so many messages wait
 
     // The disabled rule, what nodes do without it, its cost, and the last step that it would have rejected.
@@ -83,6 +84,7 @@ public:
     int shown() const { return m_shown; }
     int played() const { return static_cast<int>(reports().size()); }
     bool playing() const { return m_playing; }
+    bool paused() const { return m_paused; }
     int held() const;
     QString rule() const;
     QString without() const;
@@ -95,10 +97,10 @@ public:
     base::Status tryOpen(const QString& schedule);
     Q_INVOKABLE void open(const QString& schedule);
     Q_INVOKABLE void leave();
-    Q_INVOKABLE void next();                   // runs the next step, or shows it if it has already run
+    Q_INVOKABLE void next();                   // runs the next step, finishes a paused one, or shows one that has run
     Q_INVOKABLE void back();                   // shows the previous step
     Q_INVOKABLE void show(int step);           // one that was played
-    Q_INVOKABLE void togglePlayback();         // starts or stops playing the remaining steps
+    Q_INVOKABLE void togglePlayback();         // pauses, or plays the remaining steps
     Q_INVOKABLE void again(bool ruleEnabled);  // restarts with new processes
 
     // The owner of the cluster calls these when the cluster is ready, and when something else has replaced it.
@@ -127,6 +129,7 @@ private:
     void fail(const base::Error& error);
     void finishSetup();
     void announce();
+    void resume();
     void step();
     void take(base::Result<laboratory::StepReport> report);
     void release();
@@ -135,7 +138,7 @@ private:
     Session m_recorded;
     RowModel<StepRow> m_steps, m_stepsWithRule;
     schedule::Schedule m_schedule;
-    std::shared_ptr<laboratory::Player> m_player;  // null until the nodes are idle
+    std::shared_ptr<lesson::ScheduleExecutor> m_executor;
     Reports m_without, m_with;
     std::optional<laboratory::Difference> m_difference;
     std::uint64_t m_play = 0;  // identifies the run, so that stale results are ignored
@@ -144,7 +147,8 @@ private:
     QTimer m_pause;  // the reading pause before a step and between automatic steps
     int m_shown = 0;
     std::string m_language{base::kEnglish};
-    bool m_ruleEnabled = false, m_playing = false, m_hurried = false;
+    bool m_ruleEnabled = false, m_playing = false, m_paused = false, m_hurried = false;
+    bool m_stepHasBegun = false;  // it is no longer just announced
 };
 
 }  // namespace raftarium::gui

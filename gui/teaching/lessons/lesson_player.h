@@ -47,7 +47,6 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(QString name READ name NOTIFY lessonChanged)
     Q_PROPERTY(raftarium::gui::LessonRow lesson READ lessonRow NOTIFY lessonChanged)
     Q_PROPERTY(bool sheet READ sheet NOTIFY lessonChanged)  // show only the caption, the stage and the step buttons
-    Q_PROPERTY(bool playsSchedule READ playsSchedule NOTIFY lessonChanged)
     Q_PROPERTY(bool ruleDisabled READ ruleDisabled NOTIFY lessonChanged)  // the nodes lack one of Raft's rules
     // A failed safety check is part of the lesson, so it does not interrupt it.
     Q_PROPERTY(bool violationExpected READ violationExpected NOTIFY lessonChanged)
@@ -130,7 +129,6 @@ public:
     QString name() const { return m_shown.lesson.row.name; }
     LessonRow lessonRow() const { return m_shown.lesson.row; }
     bool sheet() const { return m_shown.lesson.sheet; }
-    bool playsSchedule() const;
     bool violationExpected() const;
     bool ruleDisabled() const { return m_shown.lesson.ruleDisabled; }
     State state() const { return m_shown.state; }

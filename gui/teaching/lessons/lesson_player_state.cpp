@@ -97,8 +97,6 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     return out;
 }
 
-bool LessonPlayer::playsSchedule() const { return m_runner && !m_runner->run().lesson().played.empty(); }
-
 // A cluster that is forced to continue from one node discards committed entries.
 bool LessonPlayer::violationExpected() const {
     const auto forcesNewCluster = [](const lesson::Step& one) {

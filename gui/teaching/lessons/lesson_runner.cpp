@@ -5,6 +5,7 @@
 
 #include "cluster/control/spec/pace.h"
 #include "cluster/lesson/etcd_support.h"
+#include "gui/session/models/session.h"
 
 #include <QMetaObject>
 #include <QPointer>
@@ -41,6 +42,7 @@ LessonRunner::LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::v
 
 // The performer's destructor may wait for requests that only end with the cluster, so it runs on the worker.
 LessonRunner::~LessonRunner() {
+    if (m_performer) m_performer->schedules().release();
     m_worker.start([performer = std::move(m_performer), beside = std::move(m_besidePerformer)]() mutable {
         performer.reset();
         beside.reset();
@@ -56,7 +58,7 @@ control::CreateOptions LessonRunner::clusterOptions() const {
     return options;
 }
 
-base::Status LessonRunner::connectToCluster() {
+base::Status LessonRunner::connectToCluster(Session& session) {
     auto cluster = control::joinCluster(m_run.lesson().cluster.name);
     if (!cluster) return cluster.error();
     if (m_run.lesson().besideEtcd) {
@@ -64,7 +66,10 @@ base::Status LessonRunner::connectToCluster() {
         if (!beside) return beside.error();
         m_besidePerformer = std::make_shared<lesson::CommandExecutor>(std::move(*beside));
     }
-    m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster));
+    m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster), lesson::CommandExecutor::kRetryForMs,
+                                                            session.actions()->sharedCluster());
+    connect(&session, &Session::eventsArriving, this,
+            [this](const std::vector<observe::Event>& events) { m_performer->schedules().noteEvents(events); });
     return {};
 }
 

@@ -17,6 +17,8 @@
 
 namespace raftarium::gui {
 
+class Session;
+
 class LessonRunner : public QObject {
     Q_OBJECT
 
@@ -28,7 +30,7 @@ public:
     ~LessonRunner() override;
 
     control::CreateOptions clusterOptions() const;
-    base::Status connectToCluster();
+    base::Status connectToCluster(Session& session);
     bool connected() const { return m_performer != nullptr; }
 
     // Shows the current state to the run (see Run::update), and starts the next command if one is due.

@@ -50,6 +50,7 @@ public:
 
     void setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster);  // null: there is none to act on
     control::Cluster* cluster() const { return m_cluster.get(); }
+    const std::shared_ptr<control::Cluster>& sharedCluster() const { return m_cluster; }
     const std::shared_ptr<control::NamedClients>& namedClients() const { return m_clients; }  // null without a cluster
     bool busy() const { return m_running > 0; }
 

@@ -163,14 +163,17 @@ QString TimeControl::waitingText() const {
 
 void TimeControl::togglePause() {
     if (m_cluster && !hasClock() && m_player.following())
-        m_actions.say(
-            m_clock->isShared()
-                ? tr("Only the view is paused. The cluster has to keep pace with a schedule or a second cluster.")
-                : tr("Only the view is paused. This cluster follows real time, so it keeps running."),
-            {}, false);
+        m_actions.say(m_clock->isShared()
+                          ? tr("Only the view is paused. The cluster has to keep pace with a second cluster.")
+                          : tr("Only the view is paused. This cluster follows real time, so it keeps running."),
+                      {}, false);
     if (!controlsCluster()) return m_player.togglePlay();
     emit m_actions.requested();
     setRunning(clusterPaused());
+}
+
+void TimeControl::pause() {
+    if (m_clock->isShared()) setRunning(false);
 }
 
 void TimeControl::resume() {

@@ -74,6 +74,7 @@ public:
     Q_INVOKABLE void setSpeed(qreal speed);
     Q_INVOKABLE void scaleSpeed(qreal factor);
     Q_INVOKABLE void useAutoSpeed();
+    void pause();
     void resume();  // runs the cluster if it is paused
 
     void allowAutoSpeed() { m_autoAllowed = true; }
