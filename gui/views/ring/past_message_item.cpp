@@ -30,7 +30,11 @@ void PastMessageItem::setScene(StageItem* scene) {
     if (scene == m_scene) return;
     if (m_scene) m_scene->disconnect(this);
     m_scene = scene;
-    if (scene) connect(scene, &StageItem::layoutChanged, this, &PastMessageItem::frame);
+    if (scene)
+        connect(scene, &StageItem::layoutChanged, this, [this] {
+            m_placedText.clear();
+            frame();
+        });
     emit sceneChanged();
     frame();
 }
@@ -63,11 +67,12 @@ void PastMessageItem::frame() {
         begin = path.from;
         end = path.to;
     }
-    if (flight == m_flight && begin == m_from && end == m_to && !coversNote()) return;
+    const QString text = flight ? say(*flight) : QString();
+    if (flight == m_flight && begin == m_from && end == m_to && text == m_placedText && !coversNote()) return;
     m_flight = flight;
     m_from = begin;
     m_to = end;
-    m_text = flight ? say(*flight) : QString();
+    m_text = m_placedText = text;
     if (flight) {
         QFont font(Theme::instance()->sans());
         font.setPixelSize(Theme::instance()->bodySize());

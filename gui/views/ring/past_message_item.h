@@ -45,6 +45,7 @@ private:
     std::optional<observe::Flight> m_flight;  // that is drawn
     QPointF m_from, m_to;
     QString m_text;
+    QString m_placedText;  // a place was sought for it in the present layout
     observe::TimeNs m_selectedNs = 0;
     QRectF m_textPlace;
 };
