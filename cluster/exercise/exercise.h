@@ -62,6 +62,10 @@ struct Puzzle {
     LocalizedText point;  // what the student has shown by solving it
     std::string lesson;   // the name of the built-in lesson that explains it; may be empty
 
+    bool allows(const Move& move) const {
+        const auto allowsIt = [&move](const MoveRule& rule) { return rule.allows(move); };
+        return move.kind == Move::Kind::answer || std::ranges::any_of(rules, allowsIt);
+    }
     // Returns the shortest solution, which is empty if the file has none.
     Moves bestSolution() const { return solutions.empty() ? Moves() : std::ranges::min(solutions, {}, &Moves::size); }
 };

@@ -78,7 +78,13 @@ void Grader::endTurn(const Turn& turn, const observe::ClusterState& state) {
     ++m_turns;
     if (isOver()) return;
     const auto move = Move::parse(turn.move, m_exercise.cluster.nodes);
-    if (move && move->kind == Move::Kind::answer) checkAnswer(move->choice, turn.endNs);
+    // A student may have added moves to their copy of the puzzle.
+    if (!move || !m_exercise.puzzle || !m_exercise.puzzle->allows(*move)) {
+        m_failure = base::localize(RAFTARIUM_TEXT("Course", "“{0}” is not a move of this puzzle."), {turn.move});
+        m_failureNs = turn.endNs;
+        return;
+    }
+    if (move->kind == Move::Kind::answer) checkAnswer(move->choice, turn.endNs);
     if (!isOver()) checkConditions(state, turn.endNs);
     m_reachedInTurn.resize(m_reachedNs.size(), m_turns);
 }

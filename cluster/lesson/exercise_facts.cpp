@@ -66,6 +66,16 @@ Value hasReadStaleData(const observe::ClusterState& state, std::span<const Value
     return std::int64_t{client != nullptr && client->isStale()};
 }
 
+Value forwardedTo(const observe::ClusterState& state, std::span<const Value> arguments) {
+    const observe::ClientStatus* const client = clientNamed(state, arguments[0]);
+    if (client == nullptr || client->phase != observe::ClientPhase::waiting) return std::string();
+    for (const auto& [id, call] : state.calls)
+        if (call.node == client->node && call.receivedNs >= client->sentNs && call.forwardedTo != 0 &&
+            call.operation->key == client->operation.key)
+            return state.nameOf(call.forwardedTo);
+    return std::string();
+}
+
 Value rejectedCandidate(const observe::ClusterState& state, std::span<const Value> arguments) {
     const observe::NodeState* const node = fact_tables::member(state, arguments[0]);
     const bool hasRejected = node != nullptr && node->rejectedCandidate != 0 && node->rejectedTerm == node->term;
@@ -87,6 +97,9 @@ constexpr std::array kExerciseFacts{
          fact_tables::kNoFacet, true},
     Fact{"stale_read", 1, 1, "stale_read('Bob')",
          "true if the client's latest read missed a change that was committed before it was sent", hasReadStaleData,
+         fact_tables::kNoFacet, true},
+    Fact{"forwarded", 1, 1, "forwarded('Alice')",
+         "the leader to which the client's node has forwarded a write that is still waiting, or ''", forwardedTo,
          fact_tables::kNoFacet, true},
     Fact{"rejected", 1, 1, "rejected(NODE)", "the last candidate that the node denied its vote in its current term",
          rejectedCandidate, fact_tables::ofNode({observe::Facet::vote}), true},

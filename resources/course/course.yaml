@@ -379,7 +379,7 @@ puzzles:
   - name: shorter-log-wins
     summary: {en: "Which log is more up to date?", zh_CN: "哪份日志比较新？"}
     keywords: {en: "longest log, last term", zh_CN: "最长的日志, 最后的任期"}
-    thumbnail: "logs F2:2bbb F3:23.. F3:23.."
+    thumbnail: "logs F2:2bb F3:23. F3:23."
   - name: follower-needs-snapshot
     summary: {en: "When is the log not enough?", zh_CN: "什么时候光靠日志不够？"}
     keywords: {en: "trim the log, lagging follower", zh_CN: "裁剪日志, 落后的跟随者"}

@@ -16,8 +16,8 @@ hints:
   - en: "Time out n3 to raise its term, and then heal the links."
     zh_CN: "让 n3 超时来提高它的任期，再修复链路。"
 point:
-  en: "n3 could not win, but its higher term alone forced a healthy leader to step down. With PreVote, a node raises its term only after a majority has said that it would vote for that node."
-  zh_CN: "n3 赢不了选举，但光凭更高的任期，就逼得健康的领导者下了台。开启预投票后，节点要先确认多数派愿意投票给它，才会提高任期。"
+  en: "n3 won no election, but its higher term alone forced a healthy leader to step down. With PreVote, a node raises its term only after a majority has said that it would vote for that node."
+  zh_CN: "n3 并没有当选，但光凭更高的任期，就逼得健康的领导者下了台。开启预投票后，节点要先确认多数派愿意投票给它，才会提高任期。"
 lesson: follower-returns
 solutions:
   - ["timeout n3", "heal"]

@@ -16,6 +16,14 @@ never:
       en: "Alice’s write was acknowledged, so she will get no error."
       zh_CN: "Alice 的写入得到了确认，她不会再收到错误了。"
     when: "outcome('Alice') == 'ok'"
+  - say:
+      en: "Alice’s node forwarded x = 1 to a leader that it could not reach. It does not send the write again, so the write is lost."
+      zh_CN: "Alice 连的节点把 x = 1 转发给了一个连不上的领导者。它不会重发，所以这次写入丢了。"
+    when: "forwarded('Alice') != '' and logs_with('put x = 1') == 0"
+  - say:
+      en: "Alice got an error, and no log has x = 1, so it can never be committed."
+      zh_CN: "Alice 收到了错误，而且没有哪份日志里有 x = 1，它再也不可能提交了。"
+    when: "outcome('Alice') == 'error' and logs_with('put x = 1') == 0"
 hints:
   - en: "Alice gets an error if her node dies while she is waiting. She waits for as long as the leader has no majority."
     zh_CN: "Alice 等待时，如果她连的节点宕机了，她就会收到错误。只要领导者连不上多数派，她就得一直等。"
@@ -29,6 +37,8 @@ solutions:
   - ["partition n1,n2", "at n2 put x 1", "kill n2", "heal"]
   - ["partition n1,n2", "at n1 put x 1", "kill n1", "heal", "timeout n2"]
 mistakes:
+  # The write is forwarded to a dead leader.
+  - ["kill n1", "at n2 put x 1"]
   # The write is lost with its only copy.
   - ["isolate n1", "at n1 put x 1", "kill n1", "timeout n2"]
   # The write succeeds at once.

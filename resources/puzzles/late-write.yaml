@@ -27,7 +27,11 @@ never:
   - say:
       en: "Alice’s write was committed before Bob took the lock."
       zh_CN: "Bob 还没拿到锁，Alice 的写入就提交了。"
-    when: "value(leader, 'x') == '1' and value(leader, 'lock') != 'Bob'"
+    when: "value(leader, 'x') == '1' and (value(leader, 'lock') != 'Bob' or mod_revision(leader, 'x') < mod_revision(leader, 'lock'))"
+  - say:
+      en: "Alice’s node forwarded x = 1 to a leader that it could not reach. It does not send the write again, so the write is lost."
+      zh_CN: "Alice 连的节点把 x = 1 转发给了一个连不上的领导者。它不会重发，所以这次写入丢了。"
+    when: "forwarded('Alice') != '' and logs_with('put x = 1') == 0"
 hints:
   - en: "A follower forwards a write to its leader at once. A node that knows no leader keeps the write until it finds one."
     zh_CN: "跟随者会立刻把写入转发给领导者。不知道领导者是谁的节点会先留着写入，等找到领导者再转发。"
@@ -43,6 +47,8 @@ solutions:
   - ["isolate n3", "timeout n3", "at n3 put x 1", "expire", "at n1 txn lock=Bob if lock@0 --client Bob", "heal"]
 mistakes:
   # The write is forwarded at once, and lost on the cut link.
-  - ["isolate n3", "at n3 put x 1", "expire", "at n1 txn lock=Bob if lock@0 --client Bob", "heal"]
+  - ["isolate n3", "at n3 put x 1"]
+  # Both requests wait at one node, and Alice's is first.
+  - ["isolate n3", "timeout n3", "at n3 put x 1", "expire", "at n3 txn lock=Bob if lock@0 --client Bob", "heal"]
   # Alice writes only after she has lost the lock.
   - ["expire", "at n1 txn lock=Bob if lock@0 --client Bob", "at n1 put x 1"]

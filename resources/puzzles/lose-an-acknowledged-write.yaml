@@ -8,7 +8,9 @@ cluster: {nodes: 3, pre-vote: off, check-quorum: off}
 prepare: ["isolate n3", "at n1 put x 1"]
 moves: ["kill", "start", "isolate", "heal", "timeout"]
 goals:
-  - say: {en: "n3 has asked for a vote without having x = 1.", zh_CN: "n3 在没有 x = 1 的情况下请求了投票。"}
+  - say:
+      en: "n3 lacks x = 1, and its vote request has reached another node."
+      zh_CN: "n3 没有 x = 1，而它的投票请求已经送到了另一个节点。"
     when: "entry(n3, 'put x = 1') == 0 and (rejected(n1) == n3 or rejected(n2) == n3)"
   - say: {en: "It can’t be done. Which rule keeps n3 from winning?", zh_CN: "这做不到。是哪条规则让 n3 无法当选？"}
     answers:

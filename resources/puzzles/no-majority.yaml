@@ -5,10 +5,10 @@ task: {en: "Kill as few nodes as you can, so that an election fails.", zh_CN: "�
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 moves: ["kill", "timeout"]
 goals:
-  - say: {en: "The cluster has no leader.", zh_CN: "集群没有领导者。"}
-    when: "leader == ''"
-  - say: {en: "A node has started an election, and cannot win it.", zh_CN: "有节点发起了选举，却赢不了。"}
-    when: "roles('candidate') > 0 and running < majority"
+  - say:
+      en: "The cluster has no leader, and a candidate cannot win its election."
+      zh_CN: "集群没有领导者，候选人也赢不了选举。"
+    when: "leader == '' and roles('candidate') > 0 and running < majority"
 never:
   - say: {en: "You killed more nodes than necessary.", zh_CN: "你杀死的节点比需要的多。"}
     when: "running < 2"

@@ -5,13 +5,7 @@ task:
   en: "n1 has the longest log. Get n1 to vote for a node whose log is shorter."
   zh_CN: "n1 的日志最长。请让 n1 把票投给一个日志更短的节点。"
 cluster: {nodes: 3}
-prepare:
-  - "isolate n1"
-  - "at n1 put x 1"
-  - "at n1 put x 2 --client Bob"
-  - "at n1 put x 3 --client Carol"
-  - "kill n1"
-  - "start n1"
+prepare: ["isolate n1", "at n1 put x 1", "at n1 put x 2 --client Bob", "kill n1", "start n1"]
 moves: ["kill", "start", "isolate", "heal", "timeout"]
 goals:
   - say:
@@ -25,11 +19,15 @@ never:
   - say:
       en: "n1’s entries were overwritten before it voted, so its log is not the longest anymore."
       zh_CN: "n1 还没投票，它的条目就被覆盖了，它的日志不再是最长的。"
-    when: "entry(n1, 'put x = 3') == 0 and (vote(n1) == '' or vote(n1) == n1)"
+    when: "entry(n1, 'put x = 2') == 0 and (vote(n1) == '' or vote(n1) == n1)"
   - say:
       en: "n1 has copied its entries to another node, so its log is not the longest anymore."
       zh_CN: "n1 把条目复制给了别的节点，它的日志不再是最长的。"
-    when: "logs_with('put x = 3') > 1"
+    when: "logs_with('put x = 2') > 1"
+  - say:
+      en: "Another log has grown as long as n1’s, so n1’s log is not the longest anymore."
+      zh_CN: "别的日志已经和 n1 的一样长，n1 的日志不再是最长的。"
+    when: "entry(n1, 'put x = 2') > 0 and (last(n2) >= last(n1) or last(n3) >= last(n1))"
 hints:
   - en: "A voter first compares the terms of the last entries. The length counts only if those terms are equal."
     zh_CN: "投票时先比较最后一个条目的任期。任期相同，才比较日志的长度。"
@@ -46,5 +44,7 @@ solutions:
 mistakes:
   # The new leader overwrites n1's entries before any vote.
   - ["timeout n2", "heal"]
+  # Each election makes the other logs longer.
+  - ["timeout n2", "kill n2", "start n2", "timeout n3"]
   # n1 rejects a shorter log of the same term.
   - ["kill n2", "heal", "timeout n3"]

@@ -6,12 +6,12 @@ task:
   zh_CN: "这些节点投票时不比较日志。请让一次线性一致读漏掉已确认的写入。"
 cluster: {nodes: 3, pre-vote: off, check-quorum: off, without: newer-log-wins}
 prepare: ["at n1 put x 1"]
-moves: ["kill", "isolate", "heal", "timeout", "put x 2", "get x --client Bob"]
+moves: ["kill", "start", "isolate", "heal", "timeout", "put x 2", "get x --client Bob"]
 goals:
   - say: {en: "Alice’s write of x = 2 is acknowledged.", zh_CN: "Alice 写入 x = 2，并得到了确认。"}
     when: "logs_with('put x = 2') > 0 and outcome('Alice') == 'ok'"
   - say: {en: "A node without x = 2 is the leader.", zh_CN: "一个没有 x = 2 的节点成了领导者。"}
-    when: "leader != '' and entry(leader, 'put x = 2') == 0"
+    when: "leader != '' and term(leader) == term and entry(leader, 'put x = 2') == 0"
     hidden: true
   - say: {en: "After that, Bob reads x = 1.", zh_CN: "在这之后，Bob 读到了 x = 1。"}
     when: "stale_read('Bob')"

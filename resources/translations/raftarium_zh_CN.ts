@@ -1476,6 +1476,22 @@
         <source>{0} starts an election for term {1}, but it needs {2} votes and can get at most {3}</source>
         <translation>{0} 发起任期&#xa0;{1} 的选举，但它需要 {2} 票，最多只能得到 {3} 票</translation>
     </message>
+    <message>
+        <source>{0}&apos;s transaction is committed, but its compare fails</source>
+        <translation>{0} 的事务已提交，但比较条件不成立</translation>
+    </message>
+    <message>
+        <source>{0} accepts {1}&apos;s entries up to entry {2}</source>
+        <translation>{0} 接受了 {1} 的条目，直到条目 {2}</translation>
+    </message>
+    <message>
+        <source>{0} commits another entry {2}, so {1} is lost for good</source>
+        <translation>{0} 提交了另一个条目 {2}，{1} 就此彻底丢失</translation>
+    </message>
+    <message>
+        <source>{0} drops entries {1} to {2}, including {3}, which conflict with the leader&apos;s log</source>
+        <translation>{0} 丢弃了条目 {1} 至 {2}（包括 {3}），因为它们与领导者的日志冲突</translation>
+    </message>
 </context>
 <context>
     <name>CaptionText</name>
@@ -4357,6 +4373,62 @@
         <source>There are no more hints.</source>
         <translation>没有更多提示了。</translation>
     </message>
+    <message>
+        <source>“{0}” is not a move of this puzzle.</source>
+        <translation>这个谜题里没有“{0}”这一步。</translation>
+    </message>
+    <message>
+        <source>The puzzle is solved already.</source>
+        <translation>谜题已经解开了。</translation>
+    </message>
+    <message>
+        <source>The game is over. Undo a move, or start over.</source>
+        <translation>这一局已经结束。请撤销一步，或者重新开始。</translation>
+    </message>
+    <message>
+        <source>A game can have at most {0} moves. Undo some, or start over.</source>
+        <translation>一局最多走 {0} 步。请撤销几步，或者重新开始。</translation>
+    </message>
+    <message>
+        <source>“{0}” is not possible now, because {1}.</source>
+        <translation>现在不能走“{0}”：{1}。</translation>
+    </message>
+    <message>
+        <source>{0} is still waiting for a response</source>
+        <translation>{0} 还在等待响应</translation>
+    </message>
+    <message>
+        <source>this write has been sent already</source>
+        <translation>这次写入已经发送过了</translation>
+    </message>
+    <message>
+        <source>it would change nothing</source>
+        <translation>它不会带来任何变化</translation>
+    </message>
+    <message>
+        <source>no open question has this answer</source>
+        <translation>当前没有哪个问题有这个答案</translation>
+    </message>
+    <message>
+        <source>no leader has a lease</source>
+        <translation>没有哪个领导者持有租约</translation>
+    </message>
+    <message>
+        <source>{0} is down</source>
+        <translation>{0} 已宕机</translation>
+    </message>
+    <message>
+        <source>{0} is a leader</source>
+        <translation>{0} 是领导者</translation>
+    </message>
+    <message>
+        <source>no message waits on that link</source>
+        <translation>那条链路上没有等待的消息</translation>
+    </message>
+    <message>
+        <source>Type “moves” to see what is possible, or “undo” to go back.</source>
+        <translation>输入“moves”查看可走的步骤，输入“undo”撤销一步。</translation>
+    </message>
 </context>
 <context>
     <name>CourseCard</name>
@@ -5526,18 +5598,6 @@
         <source>This file looks like a submission. Choose another name.</source>
         <translation>此文件可能是学生提交的作业。请换一个文件名。</translation>
     </message>
-    <message>
-        <source>The game is over. Undo a move, or start over.</source>
-        <translation>这一局已经结束。请撤销一步，或者重新开始。</translation>
-    </message>
-    <message>
-        <source>A game can have at most {0} moves. Undo some, or start over.</source>
-        <translation>一局最多只能走 {0} 步。请撤销几步，或者重新开始。</translation>
-    </message>
-    <message>
-        <source>“{0}” is not possible in this puzzle now.</source>
-        <translation>这道谜题现在不能执行“{0}”。</translation>
-    </message>
 </context>
 <context>
     <name>ExplanationPane</name>
@@ -6413,7 +6473,7 @@
         <translation>集群已重新打开，原有的故障都已修复，所有节点都已启动</translation>
     </message>
     <message>
-        <source>its election timer was expired manually</source>
+        <source>its election timer was triggered manually</source>
         <translation>它的选举定时器被手动触发</translation>
     </message>
     <message>
@@ -6928,6 +6988,10 @@
     <message>
         <source>Export the grades</source>
         <translation>导出成绩</translation>
+    </message>
+    <message>
+        <source>Puzzles</source>
+        <translation>谜题</translation>
     </message>
 </context>
 <context>
@@ -10063,7 +10127,7 @@
     </message>
     <message>
         <source>Lessons…</source>
-        <translation>课程……</translation>
+        <translation>课程…</translation>
     </message>
     <message>
         <source>Glossary</source>
@@ -11729,7 +11793,7 @@
     </message>
     <message>
         <source>Lessons…</source>
-        <translation>课程……</translation>
+        <translation>课程…</translation>
     </message>
     <message>
         <source>course chapters browse learn</source>
@@ -13206,6 +13270,10 @@
     <message>
         <source>Explain the selection (W), or right-click any item</source>
         <translation>解释所选内容（W），也可以右键单击任意一项</translation>
+    </message>
+    <message>
+        <source>Choose Ring to make a move.</source>
+        <translation>切换到“环形”才能走下一步。</translation>
     </message>
 </context>
 <context>
@@ -24300,6 +24368,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Click a node to make a move.</source>
         <translation>点击一个节点，走出一步。</translation>
     </message>
+    <message>
+        <source>This is an earlier moment. Click the stage to return.</source>
+        <translation>这是较早的时刻。点击舞台即可返回。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::RankedTree</name>
@@ -24944,8 +25016,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>画面已放慢</translation>
     </message>
     <message>
-        <source>Only the view is paused. The cluster has to keep pace with a schedule or a second cluster.</source>
-        <translation>只有画面暂停了。这个集群要与剧本或另一个集群保持同步，不会停下。</translation>
+        <source>Only the view is paused. The cluster has to keep pace with a second cluster.</source>
+        <translation>只有画面暂停了。这个集群要与另一个集群保持同步，不会停下。</translation>
     </message>
 </context>
 <context>

@@ -61,8 +61,9 @@ private slots:
         const Grade grade = gradeRecording({fixtures::pathOf("split-vote"), {}}, {});
         QCOMPARE(grade.goals.front().reason.en, "This did not happen during the attempt.");
         QVERIFY(grade.reason().in("zh_CN").find("votes_are_split") == std::string::npos);
-        QCOMPARE(grade.goals.front().diagnostics.c_str(),
-                 "votes_are_split = 0, vote_responses = 4, timing_actions = 0");
+        QCOMPARE(
+            grade.goals.front().diagnostics.c_str(),
+            "votes_are_split = 0, vote_responses = 4, timing_actions = 0, supported_candidates(term) = 1, term = 2");
     }
 
 private:

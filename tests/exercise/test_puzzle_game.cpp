@@ -76,11 +76,29 @@ private slots:
 
     void onlyLegalMovesArePlayed() {
         QVERIFY(start("pick-a-leader"));
-        for (const char* line : {"kill n2", "timeout n1", "heal", "partition n2", "answer 1", "at n2 put x 1"})
-            QVERIFY2(play(line).contains("is not possible"), line);
+        for (const char* line : {"kill n2", "heal", "partition n2", "at n2 put x 1"})
+            QVERIFY2(play(line).endsWith("is not a move of this puzzle."), line);
+        QVERIFY(play("timeout n1").endsWith("“timeout n1” is not possible now, because n1 is down."));
+        QVERIFY(play("answer 1").endsWith("because no open question has this answer."));
         QVERIFY(m_game->position().played.empty());
         QCOMPARE(play("timeout n3"), "");
-        QVERIFY(play("timeout n2").contains("The game is over"));
+        QVERIFY(play("timeout n2").contains("solved already"));
+    }
+
+    void aMoveThatTheTeachersFileLacksEarnsNothing() {
+        QVERIFY(start("two-crowns"));
+        for (const exercise::Move& move : m_task.puzzle.value_or(exercise::Puzzle()).bestSolution())
+            QVERIFY(m_game->play(move).ok());
+        QVERIFY(grade().passed());
+        const QString file = m_directory.filePath("extra-move.raftrace");
+        QVERIFY(m_game->save(file.toStdString(), "Ada").ok());
+        exercise::Exercise stricter = m_task;
+        exercise::Puzzle& puzzle = stricter.puzzle.emplace(m_task.puzzle.value_or(exercise::Puzzle()));
+        std::erase_if(puzzle.rules,
+                      [](const auto& rule) { return rule.pattern.kind == exercise::Move::Kind::isolate; });
+        const exercise::Grade strict = exercise::gradeRecording({file.toStdString(), {}}, {&stricter, {}});
+        QCOMPARE(strict.points(), 0);
+        QVERIFY(strict.reason().en.ends_with("“isolate n1” is not a move of this puzzle."));
     }
 
     void anotherProgramCannotSolveIt() {
@@ -119,10 +137,11 @@ private slots:
 
     void theTerminalTakesMovesAsPeopleTypeThem() {
         const QString file = m_directory.filePath("terminal.raftrace");
-        const QString played = ctl({"exercise", "run", "depose-from-afar", "--student", "Ada", "-o", file},
-                                   "hint\r\nkil n1\nkill n1\ntimeout n9\n\n  HEAL \nundo\nTimeout N3\r\nheal");
+        const QString played =
+            ctl({"exercise", "run", "depose-from-afar", "--student", "Ada", "-o", file},
+                "\xEF\xBB\xBFhint\r\n# a comment\nkil n1\nkill n1\ntimeout n9\n\n  HEAL \nundo\nTimeout N3\r\nheal");
         for (const char* expected :
-             {"A leader steps down as soon as", "unknown move \"kil\"", "“kill n1” is not possible",
+             {"A leader steps down as soon as", "unknown move \"kil\"", "“kill n1” is not a move",
               "unknown node \"n9\"", "but it needs 2 votes and can get at most 1", "n1 steps down as leader",
               "With PreVote, a node raises"})
             QVERIFY2(played.contains(expected), qPrintable(expected + ('\n' + played)));

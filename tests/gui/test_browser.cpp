@@ -56,8 +56,7 @@ private slots:
     void clusterStartsOnlyAfterBrowsing() {
         startWith(BrowserState::Welcome);
         const QSignalSpy clusterRequests(m_state.get(), &BrowserState::clusterRequested);
-        press(Qt::Key_Right);
-        press(Qt::Key_Return);
+        for (const Qt::Key key : {Qt::Key_Right, Qt::Key_Right, Qt::Key_Return}) press(key);
         QVERIFY(isOpen("lessonBrowser") && !isOpen("welcomeScreen") && !m_lessons->catalog()->offering());
         QCOMPARE(clusterRequests.size(), 0);
         press(Qt::Key_Escape);
@@ -66,7 +65,7 @@ private slots:
 
     void tourWaitsForTheCluster() {
         startWith(BrowserState::Welcome);
-        for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Return}) press(key);
+        for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Return}) press(key);
         frame();
         QVERIFY(!isOpen("welcomeScreen") && !isOpen("tour"));
         m_session->startLive(QStringLiteral("model"), m_cluster);

@@ -426,7 +426,7 @@ private slots:
         script.add(2, ElectionDeadline{4'000'000'000, 3'000'000'000});
         script.add(2, RoleChanged{Role::candidate, 4, 0, RoleCause::electionTimeout});
         QCOMPARE(script.caption(),
-                 std::string("n2 starts an election for term 4: its election timer was expired manually"));
+                 std::string("n2 starts an election for term 4: its election timer was triggered manually"));
     }
 };
 

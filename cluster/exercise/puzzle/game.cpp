@@ -17,8 +17,6 @@ namespace {
 constexpr int kMaxStartupTurns = 10;
 constexpr observe::TimeNs kBeforeExpiryNs = base::kSecond;
 
-base::Error refusal(base::Text text) { return base::sayError(base::Errc::invalidArgument, std::move(text)); }
-
 // Returns a time within which the leader's next lease expires.
 observe::TimeNs shortestTtlNs(const observe::ClusterState& state) {
     std::int64_t seconds = 0;
@@ -66,9 +64,9 @@ base::Status Game::prepare() {
         if (auto ended = endAt(m_cluster->finishTurn()); !ended) return ended;
     }
     for (const Move& move : m_puzzle.preparation) {
-        if (!isPossible(move, board()))
-            return base::Error{base::Errc::invalidArgument,
-                               "cannot prepare the puzzle: \"" + move.line() + "\" is not possible at that point"};
+        if (const auto objection = objectionTo(move, board()))
+            return base::Error{base::Errc::invalidArgument, "cannot prepare the puzzle: \"" + move.line() +
+                                                                "\" is not possible, because " + objection->english()};
         PlayedMove unused;
         if (auto ended = endAt(takeTurn(move, unused)); !ended) return ended;
     }
@@ -77,13 +75,21 @@ base::Status Game::prepare() {
 
 // --- Moves ---------------------------------------------------------------------------------------------------------
 
-bool Game::isLegal(const Move& move) const {
-    // A partition into more than two groups is not listed.
-    if (move.kind == Move::Kind::partition)
-        return isPossible(move, board()) && std::ranges::any_of(m_position.legal, [](const LabeledMove& legal) {
-                   return legal.move.kind == Move::Kind::partition;
-               });
-    return std::ranges::any_of(m_position.legal, [&](const auto& legal) { return legal.move.line() == move.line(); });
+std::optional<base::Text> Game::whyRefused(const Move& move) const {
+    if (m_position.isSolved()) return base::Text{RAFTARIUM_TEXT("Course", "The puzzle is solved already."), {}};
+    if (m_position.isOver())
+        return base::Text{RAFTARIUM_TEXT("Course", "The game is over. Undo a move, or start over."), {}};
+    if (m_moves.size() == kMaxMoves)
+        return base::Text{RAFTARIUM_TEXT("Course", "A game can have at most {0} moves. Undo some, or start over."),
+                          {kMaxMoves}};
+    if (!m_puzzle.allows(move))
+        return base::Text{RAFTARIUM_TEXT("Course", "“{0}” is not a move of this puzzle."), {move.line()}};
+    // A partition into more than two groups is possible, but is not listed.
+    const auto isSame = [&move](const LabeledMove& legal) { return legal.move.line() == move.line(); };
+    auto objection = std::ranges::any_of(m_position.legal, isSame) ? std::nullopt : objectionTo(move, board());
+    if (!objection) return std::nullopt;
+    return base::Text{RAFTARIUM_TEXT("Course", "“{0}” is not possible now, because {1}."),
+                      {move.line(), std::move(*objection)}};
 }
 
 base::Status Game::applyInput(const Move& move) {
@@ -151,13 +157,7 @@ base::Status Game::awaitCanceledWatches(control::TurnEnd& end) {
 }
 
 base::Status Game::play(const Move& move, bool scripted) {
-    if (m_position.isOver())
-        return game::refusal({RAFTARIUM_TEXT("Exercises", "The game is over. Undo a move, or start over."), {}});
-    if (m_moves.size() == kMaxMoves)
-        return game::refusal(
-            {RAFTARIUM_TEXT("Exercises", "A game can have at most {0} moves. Undo some, or start over."), {kMaxMoves}});
-    if (!isLegal(move))
-        return game::refusal({RAFTARIUM_TEXT("Exercises", "“{0}” is not possible in this puzzle now."), {move.line()}});
+    if (auto reason = whyRefused(move)) return base::sayError(base::Errc::invalidArgument, std::move(*reason));
     if (auto restored = restore(); !restored) return restored;
     PlayedMove played{.kind = move.kind, .label = labelOf(move, m_puzzle), .scripted = scripted};
     auto end = takeTurn(move, played);

@@ -62,7 +62,7 @@ private:
     Game(Exercise exercise, Puzzle puzzle, std::unique_ptr<control::TurnCluster> cluster);
 
     base::Status prepare();
-    bool isLegal(const Move& move) const;
+    std::optional<base::Text> whyRefused(const Move& move) const;
     base::Status applyInput(const Move& move);
     base::Result<control::TurnEnd> takeTurn(const Move& move, PlayedMove& played);
     base::Status awaitCanceledWatches(control::TurnEnd& end);

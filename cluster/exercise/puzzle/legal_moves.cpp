@@ -39,13 +39,28 @@ bool changesLinks(const Move& move, const Board& board) {
     return false;
 }
 
+using Objection = std::optional<base::Text>;
+
+Objection unless(bool isPossible, base::TextTemplate reason, std::vector<base::TextValue> values = {}) {
+    return isPossible ? Objection() : base::Text{reason, std::move(values)};
+}
+
 // A client sends one request at a time. Each put is sent only once, so that a goal can tell what became of it.
-bool canSend(const Move& move, const Board& board) {
-    const bool isBusy = std::ranges::any_of(board.state.clients, [&move](const observe::ClientStatus& client) {
-        return client.name == move.request.client && client.phase == observe::ClientPhase::waiting;
-    });
+Objection objectionToRequest(const Move& move, const Board& board) {
+    for (const observe::ClientStatus& client : board.state.clients)
+        if (client.name == move.request.client && client.phase == observe::ClientPhase::waiting)
+            return base::Text{RAFTARIUM_TEXT("Course", "{0} is still waiting for a response"), {client.name}};
     const bool isRepeated = std::ranges::count(board.played, move.requestText, &Move::requestText) > 0;
-    return !isBusy && !(move.request.verb == Verb::put && isRepeated);
+    return unless(move.request.verb != Verb::put || !isRepeated,
+                  RAFTARIUM_TEXT("Course", "this write has been sent already"));
+}
+
+bool canCompact(const observe::NodeState& node, const Board& board) {
+    return node.revision > std::max<std::int64_t>(node.compactRevision, 1) &&
+           std::ranges::none_of(board.state.clients, [](const observe::ClientStatus& client) {
+               return client.phase == observe::ClientPhase::waiting &&
+                      client.operation.kind == observe::OperationKind::compact;
+           });
 }
 
 std::vector<Move> candidatesOf(const MoveRule& rule, int nodes) {
@@ -113,42 +128,37 @@ std::vector<observe::Message> messagesOf(const Move& move, const Board& board) {
     return messages;
 }
 
-bool isPossible(const Move& move, const Board& board) {
+std::optional<base::Text> objectionTo(const Move& move, const Board& board) {
     using enum Move::Kind;
+    using legal_moves::unless;
+    constexpr base::TextTemplate kNoChange = RAFTARIUM_TEXT("Course", "it would change nothing");
+    if (move.kind == isolate || move.kind == partition || move.kind == heal)
+        return unless(legal_moves::changesLinks(move, board), kNoChange);
+    if (move.kind == answer) return base::Text{RAFTARIUM_TEXT("Course", "no open question has this answer"), {}};
+    if (move.kind == expire) {
+        const observe::NodeState* const leader = lesson::fact_tables::leaderOf(board.state);
+        return unless(leader != nullptr && !leader->leases.empty(), RAFTARIUM_TEXT("Course", "no leader has a lease"));
+    }
     const observe::NodeState* const node = lesson::fact_tables::member(board.state, move.node);
     const bool isUp = node != nullptr && node->process == observe::ProcessState::running;
+    if (move.kind == start) return unless(!isUp, kNoChange);
+    if (!isUp) return base::Text{RAFTARIUM_TEXT("Course", "{0} is down"), {move.node}};
     switch (move.kind) {
-        case kill:
-            return isUp;
-        case start:
-            return !isUp;
         case timeout:
-            return isUp && node->role != observe::Role::leader;
+            return unless(node->role != observe::Role::leader, RAFTARIUM_TEXT("Course", "{0} is a leader"),
+                          {move.node});
         case trim:
-            return isUp && node->log.appliedIndex >= node->log.firstIndex;
+            return unless(node->log.appliedIndex >= node->log.firstIndex, kNoChange);
         case compact:
-            return isUp && node->revision > std::max<std::int64_t>(node->compactRevision, 1) &&
-                   std::ranges::none_of(board.state.clients, [](const observe::ClientStatus& client) {
-                       return client.phase == observe::ClientPhase::waiting &&
-                              client.operation.kind == observe::OperationKind::compact;
-                   });
+            return unless(legal_moves::canCompact(*node, board), kNoChange);
         case deliver:
         case drop:
-            return isUp && !messagesOf(move, board).empty();
-        case isolate:
-        case partition:
-        case heal:
-            return legal_moves::changesLinks(move, board);
-        case expire: {
-            const observe::NodeState* const leader = lesson::fact_tables::leaderOf(board.state);
-            return leader != nullptr && !leader->leases.empty();
-        }
+            return unless(!messagesOf(move, board).empty(), RAFTARIUM_TEXT("Course", "no message waits on that link"));
         case request:
-            return isUp && legal_moves::canSend(move, board);
-        case answer:
-            break;
+            return legal_moves::objectionToRequest(move, board);
+        default:
+            return std::nullopt;
     }
-    return false;
 }
 
 std::vector<LabeledMove> legalMoves(const Exercise& exercise, const Board& board) {
@@ -156,7 +166,7 @@ std::vector<LabeledMove> legalMoves(const Exercise& exercise, const Board& board
     if (!exercise.puzzle) return moves;
     for (const MoveRule& rule : exercise.puzzle->rules) {
         for (const Move& move : legal_moves::candidatesOf(rule, exercise.cluster.nodes)) {
-            if (!isPossible(move, board)) continue;
+            if (objectionTo(move, board)) continue;
             const std::vector<observe::Message> messages = messagesOf(move, board);
             moves.push_back(
                 {move, labelOf(move, *exercise.puzzle), legal_moves::describeMessages(messages), messages.size()});

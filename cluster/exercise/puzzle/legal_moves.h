@@ -4,8 +4,10 @@
 // These functions list the moves that a puzzle allows at one moment, and name them for the student.
 #pragma once
 
+#include "cluster/base/text.h"
 #include "cluster/exercise/exercise.h"
 
+#include <optional>
 #include <vector>
 
 namespace raftarium::exercise {
@@ -28,8 +30,8 @@ struct Board {
 // The order is that of the puzzle's rules, and then that of the nodes. Only partitions into two groups are listed.
 std::vector<LabeledMove> legalMoves(const Exercise& exercise, const Board& board);
 std::vector<LabeledMove> answersTo(const Goal& goal);
-// Returns false if the move would be refused or would change nothing, whatever the puzzle's rules.
-bool isPossible(const Move& move, const Board& board);
+// Says why the move cannot be played, whatever the puzzle's rules. Answers are left to answersTo().
+std::optional<base::Text> objectionTo(const Move& move, const Board& board);
 // Returns the messages that a move delivers or drops.
 std::vector<observe::Message> messagesOf(const Move& move, const Board& board);
 LocalizedText labelOf(const Move& move, const Puzzle& puzzle);

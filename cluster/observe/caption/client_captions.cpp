@@ -9,6 +9,7 @@
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/feed/sentences.h"
 #include "cluster/observe/lock_holders.h"
+#include "cluster/telemetry/compare_failed.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
@@ -25,6 +26,9 @@ MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
     if (client.phase == ClientPhase::waiting)
         return caption(RAFTARIUM_TEXT("Caption", "{0} sends {1} to {2}"), {client.name, write, node});
     if (client.phase == ClientPhase::answered) {
+        if (client.error == telemetry::kCompareFailed)
+            return caption(RAFTARIUM_TEXT("Caption", "{0}'s transaction is committed, but its compare fails"),
+                           {client.name});
         if (!context.busy || !client.error.empty() || !changesKeys(client.operation.kind)) return std::nullopt;
         return caption(RAFTARIUM_TEXT("Caption", "{0} confirms {1} to {2}"), {node, write, client.name});
     }

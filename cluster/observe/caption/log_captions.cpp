@@ -5,6 +5,7 @@
 
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
+#include "cluster/observe/link_faults.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -13,6 +14,7 @@ namespace raftarium::observe::captions {
 namespace {
 
 constexpr std::uint64_t kMaxEntriesVisited = 256;
+constexpr TimeNs kLateNs = 250'000'000;  // a follower that is only a little slower than the majority missed nothing
 
 // Returns the writes in (`after`, `last`], the newest first.
 std::vector<const LogEntry*> writesIn(const LogView& log, std::uint64_t after, std::uint64_t last) {
@@ -76,7 +78,9 @@ MaybeCaption describeWaiting(const Context& context, const NodeState& leader, co
                            ? RAFTARIUM_TEXT("Caption", "{0} has received {1}, but has not synced it to disk yet")
                            : RAFTARIUM_TEXT("Caption", "{0} have received {1}, but have not synced it to disk yet"),
                        {nameList(state, nodes), write});
-    if (areFaultsKnown(state) && !canCommit(state, leader.id))
+    // A held message can still be delivered.
+    const bool isHeld = std::ranges::any_of(leader.faults, [](const auto& link) { return link.second.hold; });
+    if (!isHeld && areFaultsKnown(state) && !canCommit(state, leader.id))
         return caption(
             RAFTARIUM_TEXT("Caption", "{0} appends {1} to its log as entry {2}, but no majority can acknowledge it"),
             {name, write, entry.index});
@@ -135,11 +139,13 @@ std::uint64_t commitIndexAt(const History& history, TimeNs timeNs, NodeId node) 
     return index;
 }
 
+bool hasJustOverwritten(const NodeState& node, TimeNs atNs) {
+    return node.overwrittenNs != 0 && std::abs(atNs - node.overwrittenNs) < kLateNs;
+}
+
 MaybeCaption describeCatchUp(const Context& context, const NodeState& node, const LogAppended& appended) {
-    constexpr TimeNs kLateNs = 250'000'000;  // a follower that is only a little slower than the majority missed nothing
     const TimeNs atNs = context.event.atNs;
-    const bool hasJustOverwritten = node.overwrittenNs != 0 && std::abs(atNs - node.overwrittenNs) < kLateNs;
-    if (!isRunning(&node) || node.role == Role::leader || hasJustOverwritten) return std::nullopt;
+    if (!isRunning(&node) || node.role == Role::leader || hasJustOverwritten(node, atNs)) return std::nullopt;
     const std::uint64_t first = appended.firstIndex;
     const std::uint64_t last = std::min(appended.lastIndex, commitIndexAt(context.history, atNs - kLateNs, 0));
     const std::vector<const LogEntry*> writes = writesIn(node.log, first - 1, last);
@@ -162,6 +168,31 @@ MaybeCaption describeMemberChange(const Context& context, const NodeState& node,
         RAFTARIUM_TEXT("Caption",
                        "{0} appends a membership change as entry {1}. It takes effect after it is committed"),
         {context.self(), index}, index);
+}
+
+// Entries that change no key are news only if somebody has delivered them by hand.
+MaybeCaption describeDeliveredEntries(const Context& context, const NodeState& node, const LogAppended& appended) {
+    if (!isRunning(&node) || node.leader == 0 || node.leader == node.id || node.log.lastIndex != appended.lastIndex ||
+        hasJustOverwritten(node, context.event.atNs) || !faultsOf(context.state, node.leader, node.id).hold ||
+        !writesIn(node.log, appended.firstIndex - 1, appended.lastIndex).empty())
+        return std::nullopt;
+    return context.caption(RAFTARIUM_TEXT("Caption", "{0} accepts {1}'s entries up to entry {2}"),
+                           {context.self(), context.state.nameOf(node.leader), appended.lastIndex}, appended.lastIndex);
+}
+
+// This is the end of figure 8: a write has been overwritten on some nodes, but others could have brought it back.
+MaybeCaption describeFinalLoss(const Context& context, const NodeState& leader, std::uint64_t commitBefore) {
+    const auto& nodes = context.state.nodes;
+    for (const auto& [id, node] : nodes) {
+        const LogEntry& write = node.overwritten;
+        if (node.overwrittenNs == 0 || write.index <= commitBefore || write.index > leader.log.commitIndex ||
+            hasEntry(leader, write) ||
+            std::ranges::none_of(nodes, [&write](const auto& other) { return hasEntry(other.second, write); }))
+            continue;
+        return context.caption(RAFTARIUM_TEXT("Caption", "{0} commits another entry {2}, so {1} is lost for good"),
+                               {context.self(), writeText(*write.operation), write.index}, write.index);
+    }
+    return std::nullopt;
 }
 
 MaybeCaption describeCommitNotice(const Context& context, const NodeState& follower, const LogEntry& write) {
@@ -188,7 +219,8 @@ MaybeCaption describe(const Context& context, const LogAppended& appended) {
     if (context.node() == nullptr) return std::nullopt;
     MaybeCaption caption = describeCatchUp(context, *context.node(), appended);
     if (!caption) caption = describeMemberChange(context, *context.node(), appended.lastIndex);
-    return caption ? caption : describeNewestWrite(context, appended.lastIndex);
+    if (!caption) caption = describeNewestWrite(context, appended.lastIndex);
+    return caption ? caption : describeDeliveredEntries(context, *context.node(), appended);
 }
 
 MaybeCaption describe(const Context& context, const WalSynced& sync) {
@@ -216,7 +248,8 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     const std::uint64_t before = commitIndexAt(context.history, context.event.atNs - 1, node->id);
     const std::vector<const LogEntry*> writes =
         writesIn(node->log, before == 0 ? commit.index - 1 : before, commit.index);
-    if (writes.empty()) return std::nullopt;
+    if (writes.empty())
+        return node->role == Role::leader && before != 0 ? describeFinalLoss(context, *node, before) : std::nullopt;
     // Only the leader of a term can commit that term's entries. Followers learn of the same commit later.
     if (node->role != Role::leader || node->term != last->term)
         return describeCommitNotice(context, *node, *writes.front());
@@ -237,11 +270,16 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     return context.caption(pattern, {context.self(), writeText(*entry.operation), entry.index}, entry.index);
 }
 
-MaybeCaption describe(const Context& context, const LogTruncated&) {
+MaybeCaption describe(const Context& context, const LogTruncated& truncated) {
     const NodeState* const node = context.node();
     if (node == nullptr || node->overwrittenNs != context.event.atNs || hasEntry(*node, node->overwritten))
         return std::nullopt;
     const LogEntry& entry = node->overwritten;
+    if (truncated.fromIndex < entry.index)
+        return context.caption(
+            RAFTARIUM_TEXT("Caption",
+                           "{0} drops entries {1} to {2}, including {3}, which conflict with the leader's log"),
+            {context.self(), truncated.fromIndex, truncated.toIndex, writeText(*entry.operation)}, entry.index);
     return context.caption(
         RAFTARIUM_TEXT("Caption", "{0} drops {1} (entry {2}), which conflicts with the leader's log"),
         {context.self(), writeText(*entry.operation), entry.index}, entry.index);

@@ -82,7 +82,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const RoleChan
             if (was && change.cause == RoleCause::electionTimeout && wasExpiredEarly(*was, event.atNs)) {
                 // A lone voter skips its timeout by itself.
                 if (was->configuration.voters.size() == 1) return feedLine(event, Say::electionSeen, {self, term}, 1);
-                const base::Text reason{RAFTARIUM_TEXT("Feed", "its election timer was expired manually"), {}};
+                const base::Text reason{RAFTARIUM_TEXT("Feed", "its election timer was triggered manually"), {}};
                 return feedLine(event, Say::electionStartedBecause, {self, term, reason}, 1);
             }
             if (was && was->deadline.timeoutNs > 0 &&

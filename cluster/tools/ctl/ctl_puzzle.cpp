@@ -15,6 +15,7 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/strip.h>
 
 #include <algorithm>
 #include <poll.h>
@@ -62,6 +63,12 @@ std::uint64_t firstIndexAfterStartup(const observe::ClusterState& state) {
     return 1;
 }
 
+std::string requestText(const observe::ClientStatus& client) {
+    if (client.verb == observe::ClientVerb::read) return "get " + client.operation.key;
+    if (client.verb == observe::ClientVerb::watch) return "watch " + client.operation.key;
+    return telemetry::summaryOf(client.operation);
+}
+
 // The words are those of the facts that a puzzle's goals use.
 std::string stateText(const observe::ClusterState& state) {
     const auto fact = [&state](const char* name, const std::string& of) {
@@ -83,8 +90,8 @@ std::string stateText(const observe::ClusterState& state) {
     std::string out = columns(rows);
     for (const observe::ClientStatus& client : state.clients)
         absl::StrAppend(
-            &out, "  ", client.name, " at ", state.nameOf(client.node), ": ", telemetry::summaryOf(client.operation),
-            ": ", fact("outcome", client.name),
+            &out, "  ", client.name, " at ", state.nameOf(client.node), ": ", requestText(client), ": ",
+            fact("outcome", client.name),
             client.results.empty() ? "" : ", " + client.results.back().key + " = " + client.results.back().value,
             client.error.empty() ? "" : ", " + client.error, "\n");
     return out;
@@ -105,6 +112,13 @@ std::string lastTurnText(const Position& position) {
     return out;
 }
 
+base::LocalizedText localized(const base::Text& text) {
+    std::vector<base::LocalizedValue> values;
+    for (const base::TextValue& value : text.values)
+        values.emplace_back(value.text ? localized(*value.text) : base::LocalizedText(value.plain, {}));
+    return base::localize(text.pattern, values);
+}
+
 class Terminal {
 public:
     Terminal(const exercise::Exercise& exercise, exercise::Game& game, const PuzzleOptions& options)
@@ -120,15 +134,15 @@ public:
         showMoves();
         base::Status status = save();
         while (status && !m_game.position().isSolved()) {
-            const std::optional<std::string> line = readLine();
-            const std::string word = absl::AsciiStrToLower(absl::StripAsciiWhitespace(line.value_or("quit")));
+            const std::string line(absl::StripPrefix(readLine().value_or("quit"), "\xEF\xBB\xBF"));
+            const std::string word = absl::AsciiStrToLower(absl::StripAsciiWhitespace(line));
             if (word == "quit" || word == "exit") break;
             if (word == "moves" || word == "help")
                 showMoves();
             else if (word == "hint")
                 showHint();
-            else if (!word.empty())
-                status = change(word, line.value_or(""));
+            else if (!word.empty() && !word.starts_with('#'))
+                status = change(word, line);
         }
         if (status && m_game.position().isSolved()) say(m_game.position().point);
         return status;
@@ -144,7 +158,13 @@ private:
             const auto move = exercise::Move::parse(line, m_exercise.cluster.nodes);
             changed = move ? m_game.play(*move) : move.error();
         }
-        if (!changed && changed.error().code == base::Errc::invalidArgument) return print(changed.error().text + "\n");
+        if (!changed && changed.error().code == base::Errc::invalidArgument) {
+            const base::Error& error = changed.error();
+            say(error.said ? localized(*error.said) : base::LocalizedText(error.text, {}));
+            say(base::localize(
+                RAFTARIUM_TEXT("Course", "Type “moves” to see what is possible, or “undo” to go back.")));
+            return {};
+        }
         if (!changed) return changed;
         if (m_game.position().played.size() > moves) (void)print(lastTurnText(m_game.position()));
         showPosition();

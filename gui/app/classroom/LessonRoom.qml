@@ -82,6 +82,10 @@ Item {
     }
 
     Connections {
+        target: root.mode.puzzle
+        function onOpened() { root.pictures.current = ViewList.indexOf("ring") }
+    }
+    Connections {
         target: root.panes
         function onInspectorShownChanged() {
             if (!root.panes.inspectorShown)

@@ -51,7 +51,6 @@ PopupMenu {
     ExerciseMenu {
         title: qsTr("Exercises")
         exercises: root.exercises?.builtIn ?? null
-        listsPuzzles: false
         ticked: Array.from(root.exercises?.completed ?? [])
         onExerciseChosen: name => root.exerciseRequested(name)
 

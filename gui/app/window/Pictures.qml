@@ -140,6 +140,12 @@ Item {
         onPartitioningRequested: on => root.usePartitionTool(on)
     }
     TextLabel {
+        anchors { right: parent.right; margins: Theme.gapLarge; verticalCenter: moveBar.verticalCenter }
+        visible: moveBar.visible && root.name !== "ring" && (root.moves?.all.length ?? 0) > 0
+        text: qsTr("Choose Ring to make a move.")
+        color: Theme.color.accent
+    }
+    TextLabel {
         id: pastHint
         objectName: "pastHint"
         anchors { left: bar.right; right: parent.right; margins: Theme.gapLarge; verticalCenter: bar.verticalCenter }

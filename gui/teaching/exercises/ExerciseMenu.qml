@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// ExerciseMenu lists the built-in exercises, followed by the entries that its user adds.
+// ExerciseMenu lists the built-in exercises or puzzles, followed by the entries that its user adds.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,7 +13,7 @@ PopupMenu {
     id: root
 
     property Rows exercises: null
-    property bool listsPuzzles: true
+    property bool listsPuzzles: false
     property var ticked: []  // exercise names
     signal exerciseChosen(string name)
 
@@ -24,7 +24,7 @@ PopupMenu {
 
             required property exerciseChoice row
 
-            offered: root.listsPuzzles || !row.isPuzzle
+            offered: root.listsPuzzles === row.isPuzzle
             implicitWidth: !offered ? 0 : titleMetrics.width + 5 * Theme.gap  // leaves room for the check mark
             text: row.title
             isData: true
@@ -41,5 +41,5 @@ PopupMenu {
         onObjectAdded: (index, object) => root.insertItem(index, object as MenuEntry)
         onObjectRemoved: (index, object) => root.removeItem(object as MenuEntry)
     }
-    MenuLine {}
+    MenuLine { visible: !root.listsPuzzles }
 }

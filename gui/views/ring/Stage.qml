@@ -152,7 +152,7 @@ SmoothRectangle {
         checkable: true
         checked: stage.showsChances
         text: qsTr("Who could win?")
-        hint: qsTr("Show which nodes could win an election with their logs as they are now, and whose votes they would get")
+        hint: checked ? "" : qsTr("Show which nodes could win an election with their logs as they are now, and whose votes they would get")
         onClicked: stage.showsChances = checked
     }
     PushButton {

@@ -96,7 +96,8 @@ void StageItem::updateScene(const ViewInput& input) {
     for (const ViewNode& node : m_scene.nodes()) ids.push_back(node.id);
     ids.resize(std::min(ids.size(), layout().places.size()));
     if (change != RingScene::LayoutChange::none || ids != idsBefore) {
-        if (sameRoom && (ids != idsBefore || change == RingScene::LayoutChange::clients) && !input.reducedMotion)
+        if (sameRoom && !ids.empty() && (ids != idsBefore || change == RingScene::LayoutChange::clients) &&
+            !input.reducedMotion)
             m_glide.start(m_shown, idsBefore, layout(), ids);
         else
             m_glide.stop();

@@ -208,8 +208,9 @@ bool StageItem::canPartition() const {
 QPointF StageItem::menuPosition(const QString& name, QSizeF menu) {
     const QPointF node = centreOf(name);
     const qreal step = 8 * m_shown.unit, reach = m_shown.ringRadius + step;
-    // The menu may reach into the caption and the controls, to stay close to its node.
-    const QRectF area = boundingRect().adjusted(0, -6 * step, 0, 10 * step);
+    // The menu may reach into the caption and the controls, to stay close to its node. In a puzzle, the second
+    // click of a double click would then make or undo a move.
+    const QRectF area = boundingRect().adjusted(0, -6 * step, 0, (m_inPuzzle ? -6 : 10) * step);
     const auto place = cheapestPlace(area, menu, step, node, [&](const QRectF& rect, qreal) {
         if (discTouches(node, reach, rect)) return kUnusablePlace;
         // A menu that is far from its node seems to belong to another one, which is worse than covering one.

@@ -42,6 +42,8 @@ PuzzlePlayer::PuzzlePlayer(StudentProfile& profile)
 void PuzzlePlayer::showIn(Session& session) {
     m_session = &session;
     connect(session.player(), &Player::moved, this, &PuzzlePlayer::followPlayhead);
+    connect(session.player(), &Player::changed, this, &PuzzlePlayer::notePlayhead);
+    connect(session.player(), &Player::moved, this, &PuzzlePlayer::notePlayhead);
 }
 
 PuzzlePlayer::~PuzzlePlayer() = default;
@@ -123,7 +125,9 @@ void PuzzlePlayer::finishJob(const base::Status& status, exercise::Position posi
     m_session->startReplay(title(), std::move(events));
     m_session->player()->follow();
     finishTurn();
-    if (isFirst) emit opened();
+    if (!isFirst) return;
+    m_session->roster()->select({});
+    emit opened();
 }
 
 void PuzzlePlayer::play(const QString& line) {
@@ -197,6 +201,13 @@ void PuzzlePlayer::followPlayhead() {
     m_isTurnShown = true;
     player.setSpeed(1);  // only heartbeats are left
     finishTurn();
+}
+
+// The arrow keys leave the playhead at an earlier caption.
+void PuzzlePlayer::notePlayhead() {
+    const Player& player = *m_session->player();
+    const bool isPast = ready() && player.mode() == Player::Paused && player.atNs() < player.edgeNs();
+    if (std::exchange(m_showsPast, isPast) != isPast) offerMoves();
 }
 
 void PuzzlePlayer::finishTurn() {

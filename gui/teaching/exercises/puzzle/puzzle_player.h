@@ -107,6 +107,7 @@ private:
     void showTurn(const exercise::PlayedMove& move, std::vector<observe::Event> events);
     void showPresent();
     void followPlayhead();
+    void notePlayhead();
     void finishTurn();
     void continueSolution();
     void stopSolution();
@@ -122,6 +123,7 @@ private:
     exercise::Position m_position;  // without its events, which the session has
     std::size_t m_shownGoals = 0;   // that are checked off on the screen
     bool m_isTurnShown = true;
+    bool m_showsPast = false;
     int m_jobs = 0;
     std::size_t m_hintsShown = 0;
     exercise::Moves m_script;  // the rest of the solution that is being shown

@@ -101,10 +101,14 @@ void PuzzlePlayer::offerMoves() {
     // The legend gets its place back once the student knows what to click.
     const bool hasDelivered =
         std::ranges::any_of(m_position.played, [](const auto& played) { return played.kind == Kind::deliver; });
-    m_moves.set(std::move(offered), canPartition,
-                hasMessages && !hasDelivered           ? tr("Messages wait for you. Click a message, or its receiver.")
-                : ready() && m_position.played.empty() ? tr("Click a node to make a move.")
-                                                       : QString());
+    QString hint;
+    if (m_showsPast)
+        hint = tr("This is an earlier moment. Click the stage to return.");
+    else if (hasMessages && !hasDelivered)
+        hint = tr("Messages wait for you. Click a message, or its receiver.");
+    else if (ready() && m_position.played.empty())
+        hint = tr("Click a node to make a move.");
+    m_moves.set(std::move(offered), canPartition, std::move(hint));
 }
 
 }  // namespace raftarium::gui

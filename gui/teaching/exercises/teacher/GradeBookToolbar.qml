@@ -78,6 +78,13 @@ Item {
         ticked: [root.book.exercise]
         onExerciseChosen: name => root.assign(name)
 
+        ExerciseMenu {
+            title: qsTr("Puzzles")
+            listsPuzzles: true
+            exercises: root.builtIn
+            ticked: exerciseMenu.ticked
+            onExerciseChosen: name => root.assign(name)
+        }
         MenuEntry {
             text: qsTr("Any built-in exercise")
             ticked: root.book.exercise.length === 0
