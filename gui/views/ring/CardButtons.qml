@@ -47,7 +47,8 @@ MouseArea {  // a click on the card is not a click on the stage
             }
         }
         Repeater {
-            model: Array.from(root.moves?.all ?? []).filter(move => `${move.sender} ${move.node}` === root.scene.heldLink)
+            model: Array.from(root.moves?.all ?? [])
+                        .filter(move => `${move.sender} ${move.node}` === root.scene.heldLink)
 
             PushButton {
                 required property var modelData

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// PlayedMoves takes the place of the timeline in a puzzle. It lists the moves so far, and a click on one goes back to it.
+// PlayedMoves replaces the timeline in a puzzle. It lists the moves so far, and a click on one goes back to it.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -38,7 +38,8 @@ Card {
     }
     ListView {
         id: list
-        anchors { left: buttons.right; right: score.left; margins: Theme.gapLarge; verticalCenter: parent.verticalCenter }
+        anchors { left: buttons.right; right: score.left; margins: Theme.gapLarge }
+        anchors.verticalCenter: parent.verticalCenter
         height: Theme.controlHeight
         orientation: ListView.Horizontal
         spacing: Theme.gapSmall
@@ -64,7 +65,8 @@ Card {
         WheelHandler {
             onWheel: event => {
                 const last = list.originX + Math.max(0, list.contentWidth - list.width)
-                list.contentX = Math.max(list.originX, Math.min(last, list.contentX - event.angleDelta.y - event.angleDelta.x))
+                const wanted = list.contentX - event.angleDelta.y - event.angleDelta.x
+                list.contentX = Math.max(list.originX, Math.min(last, wanted))
             }
         }
     }
@@ -72,7 +74,8 @@ Card {
         id: score
         objectName: "puzzleScore"
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: parent.verticalCenter }
-        text: qsTr("%n move(s)", "", root.count) + (root.puzzle.best > 0 ? " · " + qsTr("best known: %1").arg(root.puzzle.best) : "")
+        text: qsTr("%n move(s)", "", root.count)
+              + (root.puzzle.best > 0 ? " · " + qsTr("best known: %1").arg(root.puzzle.best) : "")
     }
     Shortcut {
         enabled: root.count > 0

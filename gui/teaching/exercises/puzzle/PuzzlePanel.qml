@@ -22,7 +22,8 @@ Card {
 
     Flickable {
         id: scroll
-        anchors { left: parent.left; right: parent.right; top: parent.top; bottom: buttons.top; margins: Theme.gapLarge; bottomMargin: Theme.gap }
+        anchors { left: parent.left; right: parent.right; top: parent.top; bottom: buttons.top }
+        anchors { margins: Theme.gapLarge; bottomMargin: Theme.gap }
         contentHeight: texts.height
         clip: true
         boundsBehavior: Flickable.StopAtBounds

@@ -44,7 +44,8 @@ Rectangle {
         }
         WrappedLabel {
             visible: !root.puzzle.solved || root.puzzle.showsSolution
-            text: root.puzzle.solved ? qsTr("To solve it yourself, click “Start over”.") : qsTr("Click “Undo” to try something else.")
+            text: root.puzzle.solved ? qsTr("To solve it yourself, click “Start over”.")
+                                     : qsTr("Click “Undo” to try something else.")
             quiet: true
             font.pixelSize: Theme.smallSize
         }
