@@ -67,7 +67,7 @@ void Run::dismissClients() {
                             (client.isUnanswered() && client.verb == observe::ClientVerb::write);
         const bool isDone = !isOpen || fate == observe::EntryFate::committed || fate == observe::EntryFate::overwritten;
         const auto isThisClient = [&](const observe::Target& target) {
-            return target.kind == "client" && target.name == client.name;
+            return target.kind == observe::TargetKind::client && target.name == client.name;
         };
         const bool isWatching =
             client.verb == observe::ClientVerb::watch && client.phase != observe::ClientPhase::rejected;
@@ -83,8 +83,8 @@ bool Run::prepareTargets() {
     bool hasFacts = false;
     for (const observe::Target& target : current().targets) {
         targets.push_back({target.kind, fillIn(target.node, m_state, m_names), fillIn(target.name, m_state, m_names)});
-        if (target.kind == "checks" && m_checker != nullptr) targets.back().facts = checkResults(*m_checker);
-        hasFacts |= observe::targetKind(target.kind)->hasFacts;
+        if (target.kind == observe::TargetKind::checks && m_checker != nullptr) targets.back().facts = checkResults(*m_checker);
+        hasFacts |= observe::syntaxOf(target.kind).hasFacts;
     }
     if (hasFacts)
         m_queue.assign(1, Command(ReadTargets{std::move(targets)}));

@@ -155,19 +155,19 @@ client::ClientOptions anonymousClient(const control::ClusterStatus& cluster) {
 std::vector<std::string> readTargetFacts(const observe::Target& target, const control::ClusterStatus& cluster,
                                          const std::string& rootPassword) {
     using namespace target_facts;
-    if (target.kind == "checks") return target.facts;
+    if (target.kind == observe::TargetKind::checks) return target.facts;
     if (cluster.nodes.empty()) return {};
-    if (target.kind == "file") return ofFile(cluster.spec, target.name);
-    if (target.kind == "certificate") return ofCertificate(cluster.spec, target.name);
-    if (target.kind == "private-key") return ofPrivateKey(cluster.spec.credentials().keyFile);
-    if (target.kind == "auth") return ofAuth(anonymousClient(cluster));
-    if (target.kind == "user") return ofUser(anonymousClient(cluster), target.name, rootPassword);
-    if (target.kind == "flags" && target.node.empty()) return ofCommonFlags(cluster, target.name);
+    if (target.kind == observe::TargetKind::file) return ofFile(cluster.spec, target.name);
+    if (target.kind == observe::TargetKind::certificate) return ofCertificate(cluster.spec, target.name);
+    if (target.kind == observe::TargetKind::privateKey) return ofPrivateKey(cluster.spec.credentials().keyFile);
+    if (target.kind == observe::TargetKind::auth) return ofAuth(anonymousClient(cluster));
+    if (target.kind == observe::TargetKind::user) return ofUser(anonymousClient(cluster), target.name, rootPassword);
+    if (target.kind == observe::TargetKind::flags && target.node.empty()) return ofCommonFlags(cluster, target.name);
     const auto node = std::ranges::find(cluster.nodes, target.node, [](const auto& one) { return one.spec.name; });
     if (node == cluster.nodes.end()) return {};
-    if (target.kind == "stored") return ofStoredKey(node->spec, target.name);
-    if (target.kind == "connection") return ofConnection(cluster.spec, node->spec);
-    return target.kind == "flags" ? ofFlags(cluster.spec, node->spec, target.name) : Facts();
+    if (target.kind == observe::TargetKind::stored) return ofStoredKey(node->spec, target.name);
+    if (target.kind == observe::TargetKind::connection) return ofConnection(cluster.spec, node->spec);
+    return target.kind == observe::TargetKind::flags ? ofFlags(cluster.spec, node->spec, target.name) : Facts();
 }
 
 }  // namespace raftarium::lesson

@@ -5,37 +5,23 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace raftarium::observe {
 
-struct Target {
-    std::string kind;
-    std::string node{};  // a name; empty for any node
-    std::string name{};
-    // Telemetry does not describe files and settings, so the lesson reads them when the caption appears. This is empty
-    // if they could not be read. cluster/lesson/target_facts.h lists the facts of each kind.
-    std::vector<std::string> facts{};
+enum class TargetKind : std::uint8_t { node, log, votes, entry, key, layer, client, message, members, alarms, tally, comparison, terms, match, links, timers, trail, action, checks, connection, file, stored, flags, certificate, privateKey, user, auth };
 
-    // Returns the form that lesson files use, such as "at n2 entry put x = 5".
-    std::string text() const {
-        return (node.empty() ? "" : "at " + node + " ") + kind + (name.empty() ? "" : " " + name);
-    }
-    // A target may give only the first words of a name: "put x" matches "put x = 5".
-    bool matchesName(const std::string& fullName) const {
-        return name.empty() || fullName == name || fullName.starts_with(name + " ");
-    }
-    friend bool operator==(const Target&, const Target&) = default;
-};
-
-struct TargetKind {
+struct TargetSyntax {
     std::string_view name, usage;
     bool needsNode = false, needsName = false, hasFacts = false;
 };
 
-inline constexpr auto kTargetKinds = std::to_array<TargetKind>({
+// These are in the order of TargetKind. Recordings and pages store the names.
+inline constexpr auto kTargetSyntax = std::to_array<TargetSyntax>({
     {.name = "node", .usage = "node [NODE]"},
     {.name = "log", .usage = "log [NODE]"},
     {.name = "votes", .usage = "[at NODE] votes"},
@@ -69,12 +55,34 @@ inline constexpr auto kTargetKinds = std::to_array<TargetKind>({
     {.name = "auth", .usage = "auth", .hasFacts = true},
 });
 
-// Returns null for an unknown kind.
-inline const TargetKind* targetKind(std::string_view name) {
-    for (const TargetKind& kind : kTargetKinds)
-        if (kind.name == name) return &kind;
-    return nullptr;
+static_assert(kTargetSyntax.size() == static_cast<std::size_t>(TargetKind::auth) + 1);
+
+inline const TargetSyntax& syntaxOf(TargetKind kind) { return kTargetSyntax.at(static_cast<std::size_t>(kind)); }
+
+inline std::optional<TargetKind> targetKindNamed(std::string_view name) {
+    for (std::size_t i = 0; i < kTargetSyntax.size(); ++i)
+        if (kTargetSyntax.at(i).name == name) return static_cast<TargetKind>(i);
+    return std::nullopt;
 }
+
+struct Target {
+    TargetKind kind = TargetKind::node;
+    std::string node{};  // a name; empty for any node
+    std::string name{};
+    // Telemetry does not describe files and settings, so the lesson reads them when the caption appears. This is empty
+    // if they could not be read. cluster/lesson/target_facts.h lists the facts of each kind.
+    std::vector<std::string> facts{};
+
+    // Returns the form that lesson files use, such as "at n2 entry put x = 5".
+    std::string text() const {
+        return (node.empty() ? "" : "at " + node + " ") + std::string(syntaxOf(kind).name) + (name.empty() ? "" : " " + name);
+    }
+    // A target may give only the first words of a name: "put x" matches "put x = 5".
+    bool matchesName(const std::string& fullName) const {
+        return name.empty() || fullName == name || fullName.starts_with(name + " ");
+    }
+    friend bool operator==(const Target&, const Target&) = default;
+};
 
 // These are in the order of telemetry::MessageKind.
 inline constexpr auto kTargetMessageNames =

@@ -181,11 +181,11 @@ private slots:
 
     void aCaptionPointsAtNoValue() {
         observe::Caption caption;
-        caption.view.targets = {{"stored", "n1", "a = b", {"a = b = 5ec2e7"}},
-                                {"stored", "n2", "a = b", {""}},
-                                {"auth", "", "", {"on"}},
-                                {"entry", "", "put x = 5ec2e7"},
-                                {"key", "", "x = 5ec2e7"}};
+        caption.view.targets = {{observe::TargetKind::stored, "n1", "a = b", {"a = b = 5ec2e7"}},
+                                {observe::TargetKind::stored, "n2", "a = b", {""}},
+                                {observe::TargetKind::auth, "", "", {"on"}},
+                                {observe::TargetKind::entry, "", "put x = 5ec2e7"},
+                                {observe::TargetKind::key, "", "x = 5ec2e7"}};
         caption.view.pendingRequest = "get x --rev=6";
         const auto targets = observe::withoutValues(caption).view.targets;
         QCOMPARE(targets.at(0).facts.at(0), std::string("a = b = …"));

@@ -24,7 +24,8 @@ Said saidOf(const pb::Said& in) { return {in.en(), in.zh_cn()}; }
 ViewChoice viewChoiceOf(const pb::ViewChoice& in) {
     std::vector<Target> targets;
     for (const pb::Target& one : in.targets())
-        targets.push_back({one.kind(), one.node(), one.name(), {one.facts().begin(), one.facts().end()}});
+        if (const auto kind = targetKindNamed(one.kind()))  // a newer version may know more kinds
+            targets.push_back({*kind, one.node(), one.name(), {one.facts().begin(), one.facts().end()}});
     return {.view = in.view(),
             .node = in.node(),
             .layers = {in.layers().begin(), in.layers().end()},

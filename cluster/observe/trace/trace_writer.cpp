@@ -41,7 +41,7 @@ void encodeViewChoice(const ViewChoice& choice, pb::ViewChoice& out) {
     out.set_pending_request(choice.pendingRequest);
     for (const Target& target : choice.targets) {
         pb::Target& one = *out.add_targets();
-        one.set_kind(target.kind);
+        one.set_kind(std::string(syntaxOf(target.kind).name));
         one.set_node(target.node);
         one.set_name(target.name);
         for (const std::string& fact : target.facts) one.add_facts(fact);

@@ -44,9 +44,9 @@ void addLandmark(const ViewOptions& options, ViewOutput& output, Landmark landma
 
 void addEntryLandmark(const ViewInput& input, ViewOutput& output, const QRectF& rect, observe::NodeId node,
                       const observe::LogEntry* entry) {
-    if (entry != nullptr && input.options.pointsAt("entry"))
+    if (entry != nullptr && input.options.pointsAt(observe::TargetKind::entry))
         addLandmark(input.options, output,
-                    {"entry", rect, node, entryName(*input.state, *entry->operation), entry->index});
+                    {observe::TargetKind::entry, rect, node, entryName(*input.state, *entry->operation), entry->index});
 }
 
 const observe::LogEntry* targetEntry(const ViewInput& input, const observe::Target& target) {
@@ -73,7 +73,7 @@ bool markTarget(const ViewInput& input, const observe::Target& target, const Vie
         if (found.empty() || landmark.order == found.front()->order) found.push_back(&landmark);
     }
     // The view has already emphasized its accent.
-    if (target.kind != "layer" || target.name != input.options.accent)
+    if (target.kind != observe::TargetKind::layer || target.name != input.options.accent)
         for (const Landmark* landmark : found) drawCornerMarks(input, landmark->rect, shapes);
     return !found.empty();
 }

@@ -145,7 +145,7 @@ QRectF drawNodeStrip(const ViewInput& input, QString (*statOf)(const observe::No
         }
         const QRectF rect(left, top, width, height);
         drawStripButton(input, button, rect, shown && button.state == shown, shapes);
-        addLandmark(input.options, output, {"node", rect, button.node->id});
+        addLandmark(input.options, output, {observe::TargetKind::node, rect, button.node->id});
         output.hitAreas.push_back(
             {.rect = rect,
              .node = button.node->id,

@@ -46,7 +46,7 @@ struct ViewOptions {
     bool freePlay = false;  // no lesson chooses the picture, so a wide stage also shows the logs and the clients
 
     bool names(std::string_view layer) const { return std::find(layers.begin(), layers.end(), layer) != layers.end(); }
-    bool pointsAt(std::string_view kind) const {
+    bool pointsAt(observe::TargetKind kind) const {
         return std::any_of(targets.begin(), targets.end(), [kind](const auto& target) { return target.kind == kind; });
     }
     friend bool operator==(const ViewOptions&, const ViewOptions&) = default;
@@ -103,7 +103,7 @@ struct HitArea {
 
 // A Landmark is a part of the picture that a caption can point at; see landmarks.h.
 struct Landmark {
-    std::string_view kind;  // of observe::kTargetKinds
+    observe::TargetKind kind = observe::TargetKind::node;
     QRectF rect;
     observe::NodeId node = 0;
     std::string name{};

@@ -21,15 +21,15 @@ struct ViewCanvas {
         return runAnimation(input, output, atNs, durationMs, delayMs);
     }
     void addLayerLandmark(std::string_view layer, const QRectF& rect) const {
-        addLandmark(input.options, output, {"layer", rect, 0, std::string(layer)});
+        addLandmark(input.options, output, {observe::TargetKind::layer, rect, 0, std::string(layer)});
     }
     // `change` is one version of a key, which may be a tombstone.
     void addKeyLandmark(const QRectF& rect, const auto& change, std::int64_t revision) const {
-        if (!input.options.pointsAt("key")) return;
+        if (!input.options.pointsAt(observe::TargetKind::key)) return;
         std::string name(change.key.view());
         name.append(change.deleted ? " deleted" : " = ").append(change.value.view());
         addLandmark(input.options, output,
-                    {"key", rect, input.selectedNode, std::move(name), static_cast<std::uint64_t>(revision)});
+                    {observe::TargetKind::key, rect, input.selectedNode, std::move(name), static_cast<std::uint64_t>(revision)});
     }
     // Makes an area clickable, and outlines it if its subject is selected. `em` is the size of the text nearby.
     void addHitArea(HitArea area, qreal em) const {

@@ -89,7 +89,7 @@ bool CaptionHistory::mergeWithNext(const lesson::Run& run) {
     if (m_entries.empty() || reviewing() || run.step() + 1 >= steps.size()) return false;
     const lesson::Step& next = steps[run.step() + 1];
     if (!isPlainCaption(run.current()) || !isPlainCaption(next) || run.view().pause) return false;
-    const auto isObject = [](const observe::Target& target) { return observe::targetKind(target.kind)->hasFacts; };
+    const auto isObject = [](const observe::Target& target) { return observe::syntaxOf(target.kind).hasFacts; };
     if (std::ranges::any_of(run.current().targets, isObject)) return false;
     const bool storageView = !observe::layersOfView(run.viewChoice().view).empty();
     if (storageView && next.viewChoice != run.current().viewChoice) return false;

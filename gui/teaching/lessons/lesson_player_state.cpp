@@ -176,7 +176,7 @@ void LessonPlayer::showPicture() {
     if (m_playback.beside) {
         observe::ViewChoice beside = options;
         // Files and settings are read from the first cluster only.
-        std::erase_if(beside.targets, [](const auto& target) { return observe::targetKind(target.kind)->hasFacts; });
+        std::erase_if(beside.targets, [](const auto& target) { return observe::syntaxOf(target.kind).hasFacts; });
         m_playback.beside->views()->setOptions(beside);
     }
     const auto replayingFor = replayed ? std::optional(shownStep()) : std::nullopt;

@@ -26,7 +26,7 @@ void drawNodeStatus(const Canvas& canvas, const DiskMoment& moment, const QRectF
                       .pixels = std::min(1.3 * unit, nameBox.height() / 1.2),
                       .align = Qt::AlignLeft,
                       .isData = true});
-    addLandmark(canvas.input.options, canvas.output, {"log", box, node.id});
+    addLandmark(canvas.input.options, canvas.output, {observe::TargetKind::log, box, node.id});
     canvas.output.hitAreas.push_back({.rect = box, .node = node.id, .tooltip = nodeName(canvas, node.id)});
     const SyncStatus status = moment.down ? SyncStatus{QCoreApplication::translate("DiskView", "not running"), {}}
                                           : syncStatus(canvas, moment);

@@ -155,10 +155,10 @@ void addRowLandmarks(const ViewInput& input, const MatrixFrame& frame, std::size
     const qreal u = layout.unit;
     addLandmark(
         input.options, output,
-        {"node", {12 * u, frame.rowTops[place] + 4 * u, layout.names - 24 * u, layout.rowHeight - 8 * u}, row.id});
+        {observe::TargetKind::node, {12 * u, frame.rowTops[place] + 4 * u, layout.names - 24 * u, layout.rowHeight - 8 * u}, row.id});
     if (!hasFacet(row.node, observe::Facet::log) || frame.columns.empty()) return;
     addLandmark(input.options, output,
-                {"log", frame.cell(place, frame.columns.front()) | frame.cell(place, frame.columns.back()), row.id});
+                {observe::TargetKind::log, frame.cell(place, frame.columns.front()) | frame.cell(place, frame.columns.back()), row.id});
     // A narrow cell with only a term does not show what the entry is.
     for (const MatrixColumn& column : frame.columns)
         if (column.index != frame.view.foldedIndex && (column.index == frame.atHand || layout.metrics.labelWidth > 0))

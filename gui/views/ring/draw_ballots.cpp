@@ -126,11 +126,11 @@ std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame) {
             const auto [earlier, later] = halvesForBallots(frame, at, room);
             drawBallot(shapes, frame, at, earlier, {Vote::cast, first->second});
             votes.push_back(
-                {"votes", drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor}), node->id});
+                {observe::TargetKind::votes, drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor}), node->id});
         } else {
             const Ballot ballot = ballotOf(frame, *node);
             const QRectF rect = drawBallot(shapes, frame, at, room, ballot);
-            if (ballot.vote != Vote::none) votes.push_back({"votes", rect, node->id});
+            if (ballot.vote != Vote::none) votes.push_back({observe::TargetKind::votes, rect, node->id});
         }
     }
     return votes;

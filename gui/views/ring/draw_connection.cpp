@@ -16,7 +16,7 @@ namespace connection_diagram {
 
 constexpr qreal kBandShare = 0.5;  // of the height, if there are cards below the band
 
-bool isAuthority(const observe::Target& target) { return target.kind == "certificate" && target.name == "CA"; }
+bool isAuthority(const observe::Target& target) { return target.kind == observe::TargetKind::certificate && target.name == "CA"; }
 
 // The size is at most `pixels`, and as much smaller as the text needs, down to `minPixels`.
 void writeCentered(ShapeList& shapes, const QRectF& box, const QString& text, Lettering look, int minPixels) {
@@ -29,7 +29,7 @@ void writeCentered(ShapeList& shapes, const QRectF& box, const QString& text, Le
 }  // namespace connection_diagram
 
 ConnectionDiagram::Column ConnectionDiagram::columnOf(const observe::Target& target) {
-    if (target.kind == "certificate" && !connection_diagram::isAuthority(target))
+    if (target.kind == observe::TargetKind::certificate && !connection_diagram::isAuthority(target))
         return target.name == "client" ? client : node;
     return target.node.empty() ? middle : node;
 }
@@ -50,7 +50,7 @@ bool ConnectionDiagram::placeInColumns(const ViewInput& input, std::span<const I
     std::array<std::vector<IndexedCard>, 3> columns;
     for (IndexedCard one : others) {
         // An arrow from the CA replaces the line that names the signer.
-        if (targets[one.index].kind == "certificate" && one.card.found) one.card.lines.resize(1);
+        if (targets[one.index].kind == observe::TargetKind::certificate && one.card.found) one.card.lines.resize(1);
         columns[columnOf(targets[one.index])].push_back(std::move(one));
     }
     const qreal gap = (std::ranges::any_of(targets, connection_diagram::isAuthority) ? 5.0 : 0.6) * m_pixels;
@@ -127,7 +127,7 @@ void ConnectionDiagram::drawCardLinks(const ViewInput& input, ShapeList& shapes)
         const QPointF owner = centerOf(column);
         const qreal top = column == client ? m_band.bottom() : owner.y();
         shapes.line({owner.x(), top}, {owner.x(), card.rect.center().y()}, 2.5 * input.unit, ink);
-        if (authority == m_cards.end() || target.kind != "certificate" || target.facts.size() < 2) continue;
+        if (authority == m_cards.end() || target.kind != observe::TargetKind::certificate || target.facts.size() < 2) continue;
         const std::vector<std::string>& signer = targets[authority->index].facts;
         if (signer.empty() || signer.front() != target.facts[1]) continue;
         const qreal y = card.rect.center().y();

@@ -31,7 +31,7 @@ void addLogLandmarks(const ViewInput& input, const StageFrame& frame, std::size_
     const LogWindow window = logWindow(*frame.state, layout.columns);
     for (int column = 0; column < layout.columns && !frame.looks.values; ++column)
         add(layout.cellRect(place, column), node->log.find(window.first + static_cast<std::uint64_t>(column)));
-    addLandmark(input.options, output, {"log", strip, node->id});
+    addLandmark(input.options, output, {observe::TargetKind::log, strip, node->id});
 }
 
 void drawMessagePath(ShapeList& shapes, const StageFrame& frame, const observe::Message& message) {
@@ -54,13 +54,13 @@ void RingScene::drawTargets(ViewOutput& output, ShapeList& shapes) const {
     const qreal side = 2 * layout.ringRadius;
     for (std::size_t place = 0; place < m_frame.ids.size(); ++place) {
         addLandmark(options, output,
-                    {"node", centeredRect(layout.places[place].centre, side, side), m_frame.ids[place]});
+                    {observe::TargetKind::node, centeredRect(layout.places[place].centre, side, side), m_frame.ids[place]});
         addLogLandmarks(m_input, m_frame, place, output);
     }
     for (std::size_t i = 0; i < layout.clients.size(); ++i)
         if (const observe::ClientStatus& client = m_frame.clients[i].status;
             layout.clients[i].detail != CardDetail::icon)
-            addLandmark(options, output, {"client", layout.clients[i].card, client.node, client.name});
+            addLandmark(options, output, {observe::TargetKind::client, layout.clients[i].card, client.node, client.name});
     for (const observe::Message& message : m_targetMessages) drawMessagePath(shapes, m_frame, message);
     m_overlay.draw(m_input, 0, output, shapes);
 }

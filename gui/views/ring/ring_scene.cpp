@@ -104,9 +104,9 @@ std::vector<ClientNeeds> RingScene::updateClients(const ViewInput& input, const 
                          std::none_of(input.state->clients.begin(), input.state->clients.end(),
                                       [&client](const auto& other) { return other.sentNs > client.status.sentNs; });
         for (const observe::Target& target : input.options.targets)
-            if (target.kind == "client" && target.matchesName(client.status.name)) {
+            if (target.kind == observe::TargetKind::client && target.matchesName(client.status.name)) {
                 needs.isNewest = true;
-                needs.isSubject = input.options.targets.front().kind == "client";
+                needs.isSubject = input.options.targets.front().kind == observe::TargetKind::client;
             }
     }
     return all;
@@ -160,7 +160,7 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_input = input;
     m_targetMessages.clear();
     for (const observe::Target& target : input.options.targets)
-        if (const auto message = target.kind == "message" ? targetMessage(input, target) : std::nullopt)
+        if (const auto message = target.kind == observe::TargetKind::message ? targetMessage(input, target) : std::nullopt)
             m_targetMessages.push_back(*message);
     m_frame.looks = style.looks;
     m_frame.looks.phone = isNarrow(input);
@@ -196,9 +196,9 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     updateValues(input);
     updateElection(input, style);
     // In a lesson, ballots take the place of the logs, so the caption's targets decide between them.
-    if (input.options.pointsAt("entry") || input.options.pointsAt("log") || input.options.pointsAt("client"))
+    if (input.options.pointsAt(observe::TargetKind::entry) || input.options.pointsAt(observe::TargetKind::log) || input.options.pointsAt(observe::TargetKind::client))
         m_frame.looks.ballots = false;
-    if (input.options.pointsAt("votes")) m_frame.looks.ballots = true;
+    if (input.options.pointsAt(observe::TargetKind::votes)) m_frame.looks.ballots = true;
     m_frame.heldPlaces = placeHeldMessages(m_frame);
     m_frame.watchClients = ringWatchClients(ring_scene::withNodes(input, m_nodes), shown);
     m_groups = groupsOf(*input.state, m_frame.ids);

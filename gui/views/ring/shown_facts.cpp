@@ -108,24 +108,24 @@ Card objectFromFacts(const observe::Target& target) {
                 Tone::doubtful,
                 false};
     const std::string& first = target.facts.front();
-    if (target.kind == "file") return shown_facts::file(target);
-    if (target.kind == "certificate") return shown_facts::certificate(target);
-    if (target.kind == "user") return shown_facts::user(target);
-    if (target.kind == "checks") return shown_facts::checks(target);
-    if (target.kind == "connection") return shown_facts::connection(target);
-    if (target.kind == "auth")
+    if (target.kind == observe::TargetKind::file) return shown_facts::file(target);
+    if (target.kind == observe::TargetKind::certificate) return shown_facts::certificate(target);
+    if (target.kind == observe::TargetKind::user) return shown_facts::user(target);
+    if (target.kind == observe::TargetKind::checks) return shown_facts::checks(target);
+    if (target.kind == observe::TargetKind::connection) return shown_facts::connection(target);
+    if (target.kind == observe::TargetKind::auth)
         return {first == "on" ? Card::Icon::lock : Card::Icon::settings,
                 QCoreApplication::translate("Ring", "Authentication"),
                 {{first == "on" ? QCoreApplication::translate("Ring", "enabled")
                                 : QCoreApplication::translate("Ring", "disabled")}}};
-    if (target.kind == "private-key")
+    if (target.kind == observe::TargetKind::privateKey)
         return {Card::Icon::lock,
                 QCoreApplication::translate("Ring", "Client’s private key"),
                 {{shown_facts::fact(target, 0)},
                  {target.facts.back().ends_with("------")
                       ? QCoreApplication::translate("Ring", "Only its owner can read it")
                       : shown_facts::fact(target, 1)}}};
-    if (target.kind == "stored")
+    if (target.kind == observe::TargetKind::stored)
         return {Card::Icon::file,
                 QCoreApplication::translate("Ring", "Database of %1").arg(QString::fromStdString(target.node)),
                 {{first.empty()

@@ -203,13 +203,13 @@ std::optional<observe::Message> targetMessage(const ViewInput& input, const obse
 }
 
 std::optional<Card> objectFromHistory(const ViewInput& input, const observe::Target& target) {
-    if (target.kind == "message") return shown_history::message(input, target);
-    if (target.kind == "votes") return shown_history::election(input, target);
-    if (target.kind == "tally") return shown_history::tally(input, target);
-    if (target.kind == "comparison") return shown_history::comparison(input, target);
-    if (target.kind == "action") return shown_history::action(input, target);
-    if (target.kind == "timers") return shown_history::timers(input);
-    if (target.kind == "trail") return shown_history::trail(input, target);
+    if (target.kind == observe::TargetKind::message) return shown_history::message(input, target);
+    if (target.kind == observe::TargetKind::votes) return shown_history::election(input, target);
+    if (target.kind == observe::TargetKind::tally) return shown_history::tally(input, target);
+    if (target.kind == observe::TargetKind::comparison) return shown_history::comparison(input, target);
+    if (target.kind == observe::TargetKind::action) return shown_history::action(input, target);
+    if (target.kind == observe::TargetKind::timers) return shown_history::timers(input);
+    if (target.kind == observe::TargetKind::trail) return shown_history::trail(input, target);
     return std::nullopt;
 }
 

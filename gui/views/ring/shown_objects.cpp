@@ -182,15 +182,14 @@ QString nodeList(const ViewInput& input, const std::vector<observe::NodeId>& ids
 }
 
 std::optional<Card> shownObject(const ViewInput& input, const observe::Target& target) {
-    if (target.kind == "client") return shown_objects::client(*input.state, target.name);
-    if (target.kind == "members") return shown_objects::members(input);
-    if (target.kind == "alarms") return shown_objects::alarms(*input.state);
-    if (target.kind == "terms") return shown_objects::terms(input);
-    if (target.kind == "match") return shown_objects::matchIndexes(input);
-    if (target.kind == "links") return shown_objects::links(input, target.node);
-    if (target.kind == "entry") return shown_objects::entry(input, target);
-    const observe::TargetKind* kind = observe::targetKind(target.kind);
-    if (kind != nullptr && kind->hasFacts) return objectFromFacts(target);
+    if (target.kind == observe::TargetKind::client) return shown_objects::client(*input.state, target.name);
+    if (target.kind == observe::TargetKind::members) return shown_objects::members(input);
+    if (target.kind == observe::TargetKind::alarms) return shown_objects::alarms(*input.state);
+    if (target.kind == observe::TargetKind::terms) return shown_objects::terms(input);
+    if (target.kind == observe::TargetKind::match) return shown_objects::matchIndexes(input);
+    if (target.kind == observe::TargetKind::links) return shown_objects::links(input, target.node);
+    if (target.kind == observe::TargetKind::entry) return shown_objects::entry(input, target);
+    if (observe::syntaxOf(target.kind).hasFacts) return objectFromFacts(target);
     return objectFromHistory(input, target);
 }
 

@@ -142,7 +142,7 @@ Rows chooseRows(const ViewInput& input, const Scene& scene, std::size_t maxKeys)
     for (const observe::Target& target : input.options.targets)
         for (const observe::StoreRow& row : scene.model.store.rows)
             if (const std::string key(row.key.view());
-                target.kind == "key" && (target.name == key || target.name.starts_with(key + " ")))
+                target.kind == observe::TargetKind::key && (target.name == key || target.name.starts_with(key + " ")))
                 add(row.key.view());
     if (!input.options.keys.empty()) add(input.options.keys.front());
     if (scene.read && scene.read->rangeEnd.empty()) add(scene.read->key.view());

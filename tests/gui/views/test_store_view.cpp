@@ -398,7 +398,7 @@ private slots:
         script.put("exam", "2");
         Stage stage(script);
         stage.options.layers = {"chart"};
-        stage.options.targets = {{"key", "", "room = 2"}};
+        stage.options.targets = {{observe::TargetKind::key, "", "room = 2"}};
         const QStringList texts = stage.draw({390, 640}).texts();
         for (const char* text : {"room = 1", "room = 2", "students = 1", "exam = 2"})
             QVERIFY2(texts.contains(text), qPrintable(texts.join('|')));

@@ -29,14 +29,14 @@ private slots:
         const observe::ClusterState state = *m_scene.inputAt(5, test::kProjectorStage).state;
         const observe::LogView& log = state.node(state.leader)->log;
         const std::string leader = state.nameOf(state.leader);
-        const Targets present{{"node", "n2"},
-                              {"log", "n3"},
-                              {"entry", leader, summaryOf(*log.find(log.lastIndex)->operation)},
-                              {"message", leader, "append"}};
-        const Targets absent{{"node", "n9"},
-                             {"client", "", "Zoe"},
-                             {"message", leader, "snapshot"},
-                             {"entry", "", "pu"},
+        const Targets present{{observe::TargetKind::node, "n2"},
+                              {observe::TargetKind::log, "n3"},
+                              {observe::TargetKind::entry, leader, summaryOf(*log.find(log.lastIndex)->operation)},
+                              {observe::TargetKind::message, leader, "append"}};
+        const Targets absent{{observe::TargetKind::node, "n9"},
+                             {observe::TargetKind::client, "", "Zoe"},
+                             {observe::TargetKind::message, leader, "snapshot"},
+                             {observe::TargetKind::entry, "", "pu"},
                              {"from a later version"}};
         for (const char* view : {"ring", "logs"}) {
             const QImage plain = draw(view, {}).image();
@@ -48,8 +48,8 @@ private slots:
             QCOMPARE(draw(view, absent).image(), plain);
         }
         // The Logs view scrolls to an old entry. The ring has no cell for it, and a card only if it is the subject.
-        const Targets old{{"entry", "", summaryOf(*log.find(2)->operation)}};
-        QCOMPARE(draw("ring", {{"node", "n2"}, old.front()}).output().missingTargets, old);
+        const Targets old{{observe::TargetKind::entry, "", summaryOf(*log.find(2)->operation)}};
+        QCOMPARE(draw("ring", {{observe::TargetKind::node, "n2"}, old.front()}).output().missingTargets, old);
         QCOMPARE(draw("ring", old).output().missingTargets, Targets());
         QCOMPARE(draw("logs", old, test::kSmallStage).output().missingTargets, Targets());
     }
@@ -71,13 +71,13 @@ private slots:
         }
         test::SyntheticScene scene(1'000'000'000, std::move(events));
         const gui::ViewInput input = scene.inputAt(1, test::kProjectorStage);
-        QVERIFY(gui::targetMessage(input, {"message", "n2", "vote-request to n3"}) == request);
-        QVERIFY(!gui::targetMessage(input, {"message", "n2", "vote-request to n1"}));
+        QVERIFY(gui::targetMessage(input, {observe::TargetKind::message, "n2", "vote-request to n3"}) == request);
+        QVERIFY(!gui::targetMessage(input, {observe::TargetKind::message, "n2", "vote-request to n1"}));
     }
 
     void cardsFitEveryViewAndStage() {
-        const Targets targets{{"file", "", "all.db", {"20480", "5", "a", "b"}},
-                              {"user", "", "ada", {"student", "read notes/*"}}};
+        const Targets targets{{observe::TargetKind::file, "", "all.db", {"20480", "5", "a", "b"}},
+                              {observe::TargetKind::user, "", "ada", {"student", "read notes/*"}}};
         for (const char* view : {"ring", "logs", "store", "watch", "disk"})
             for (const auto& [name, size] : test::kNamedStages) {
                 const test::DrawnView drawn = draw(view, targets, size);
@@ -90,7 +90,7 @@ private slots:
     }
 
     void theFirstTargetHasTheLargestText() {
-        const observe::Target user{"user", "", "ada", {"student", "read notes/*"}};
+        const observe::Target user{observe::TargetKind::user, "", "ada", {"student", "read notes/*"}};
         const auto pixelsOf = [](const test::DrawnView& drawn, const QString& text) {
             int pixels = 0;
             for (const gui::LetteredText& one : drawn.shapes().texts())
@@ -98,8 +98,8 @@ private slots:
             return pixels;
         };
         for (const char* view : {"ring", "logs", "store"}) {
-            const test::DrawnView subject = draw(view, {user, {"node", "n2"}});
-            QVERIFY2(pixelsOf(subject, "User ada") > 1.3 * pixelsOf(draw(view, {{"node", "n2"}, user}), "User ada"),
+            const test::DrawnView subject = draw(view, {user, {observe::TargetKind::node, "n2"}});
+            QVERIFY2(pixelsOf(subject, "User ada") > 1.3 * pixelsOf(draw(view, {{observe::TargetKind::node, "n2"}, user}), "User ada"),
                      view);
             QVERIFY2(pixelsOf(subject, "User ada") > pixelsOf(subject, "n2"), view);
             QCOMPARE(subject.output().missingTargets, Targets());
@@ -113,7 +113,7 @@ private slots:
         });
         QVERIFY(stale != partitioned.state->nodes.end());
         const observe::LogView& log = stale->second.log;
-        const Targets lost{{"entry", stale->second.name, summaryOf(*log.find(log.lastIndex)->operation)}};
+        const Targets lost{{observe::TargetKind::entry, stale->second.name, summaryOf(*log.find(log.lastIndex)->operation)}};
         const auto describedAt = [&](double seconds) {
             gui::ViewInput input = m_scene.inputAt(seconds, test::kProjectorStage);
             input.options.targets = lost;
@@ -127,7 +127,7 @@ private slots:
 
     void aFailedCheckIsExplainedAndAnUnknownOneIsNotPassed() {
         const auto card = [](std::vector<std::string> facts) {
-            return gui::objectFromFacts({"checks", "", "", std::move(facts)});
+            return gui::objectFromFacts({observe::TargetKind::checks, "", "", std::move(facts)});
         };
         const gui::Card open = card({"passed", "unknown", "passed", "passed", "passed", "passed"});
         QCOMPARE(open.lines.size(), 5U);
@@ -147,9 +147,9 @@ private slots:
             alice.phase = observe::ClientPhase::answered;
             input.state = &state;
             const auto drawWith = [&](std::vector<std::string> facts) {
-                input.options.targets = {{"connection", "n1", "Alice", std::move(facts)},
-                                         {"certificate", "", "CA", {"ca", "ca"}},
-                                         {"certificate", "", "n1", {"n1", "ca"}}};
+                input.options.targets = {{observe::TargetKind::connection, "n1", "Alice", std::move(facts)},
+                                         {observe::TargetKind::certificate, "", "CA", {"ca", "ca"}},
+                                         {observe::TargetKind::certificate, "", "n1", {"n1", "ca"}}};
                 return test::DrawnView(*gui::findView("ring")->create(), input);
             };
             const test::DrawnView secure = drawWith({"TLS 1.3", "9f 02 c4 7b 11"});
@@ -179,24 +179,24 @@ private slots:
         };
         const observe::ClusterState state = *m_scene.inputAt(5, test::kProjectorStage).state;
         const std::string leader = state.nameOf(state.leader), term = std::to_string(state.term);
-        QVERIFY(described(5, {"tally"}).startsWith(QString::fromStdString(leader + " won term " + term)));
-        QCOMPARE(described(5, {"terms"}),
+        QVERIFY(described(5, {observe::TargetKind::tally}).startsWith(QString::fromStdString(leader + " won term " + term)));
+        QCOMPARE(described(5, {observe::TargetKind::terms}),
                  QString::fromStdString("Current terms term " + term + ": n1, n2, n3, n4, n5"));
-        QCOMPARE(described(5, {"match"}).count(": "), 4);
-        QCOMPARE(described(5, {"timers"}).count("s left"), 4);
-        QCOMPARE(described(5, {"members"}).count("Side: "), 0);
-        QCOMPARE(described(14.5, {"members"}).count("Side: "), 2);
-        QCOMPARE(described(5, {"action", "", "remove n2"}), QString());
+        QCOMPARE(described(5, {observe::TargetKind::match}).count(": "), 4);
+        QCOMPARE(described(5, {observe::TargetKind::timers}).count("s left"), 4);
+        QCOMPARE(described(5, {observe::TargetKind::members}).count("Side: "), 0);
+        QCOMPARE(described(14.5, {observe::TargetKind::members}).count("Side: "), 2);
+        QCOMPARE(described(5, {observe::TargetKind::action, "", "remove n2"}), QString());
     }
 
     void aCardNeverDisplacesTheRing() {
-        const test::DrawnView drawn = draw("ring", {{"members"}}, {860, 210});
+        const test::DrawnView drawn = draw("ring", {{observe::TargetKind::members}}, {860, 210});
         QCOMPARE(drawn.texts(), draw("ring", {}, {860, 210}).texts());
         QCOMPARE(drawn.output().missingTargets.size(), 1U);
     }
 
     void anUnreadableObjectSaysSo() {
-        const Targets targets{{"user", "", "ada"}};
+        const Targets targets{{observe::TargetKind::user, "", "ada"}};
         const test::DrawnView drawn = draw("ring", targets);
         QVERIFY(drawn.texts().contains("could not be read") && !drawn.texts().contains("has no permissions"));
         QCOMPARE(drawn.output().missingTargets, targets);

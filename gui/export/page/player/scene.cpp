@@ -24,10 +24,12 @@ std::string takeField(std::string_view& text, char separator) {
     return field;
 }
 
-observe::Target targetOf(std::string_view fields) {
-    observe::Target target{takeField(fields, '\t'), takeField(fields, '\t'), takeField(fields, '\t')};
+void addTarget(std::string_view fields, std::vector<observe::Target>& targets) {
+    const auto kind = observe::targetKindNamed(takeField(fields, '\t'));
+    if (!kind) return;
+    observe::Target target{*kind, takeField(fields, '\t'), takeField(fields, '\t')};
     while (!fields.empty()) target.facts.push_back(takeField(fields, '\t'));
-    return target;
+    targets.push_back(std::move(target));
 }
 
 }  // namespace
@@ -49,7 +51,7 @@ void Scene::choose(std::string_view lines) {
     choice.accent = takeField(lines, '\n');
     choice.pendingRequest = takeField(lines, '\n');
     const std::string targets = takeField(lines, '\n');
-    for (std::string_view rest = targets; !rest.empty();) choice.targets.push_back(targetOf(takeField(rest, '\r')));
+    for (std::string_view rest = targets; !rest.empty();) addTarget(takeField(rest, '\r'), choice.targets);
     while (!lines.empty())
         if (auto key = base::bytesOfText(takeField(lines, '\n'))) choice.keys.push_back(std::move(*key));
     choose(choice);
